@@ -179,7 +179,6 @@ def test_a_portuguese_cluster_reads_how_it_was_counted_in_its_language(app, hous
     db.session.execute(db.update(Cluster).values(locale="pt_PT"))
     db.session.commit()
     client = app.test_client().as_user(house.staff_user.id, "staff")
-    client.page_limit += 1  # the ballots, to count them again
     for paper in ("dossier", "certificate"):
         shown = client.get(f"/decisions/{number}/{paper}").text
         assert "Com direito de voto: " in shown

@@ -31,7 +31,6 @@ def readers(app, house):
     """The delegates of M01 and M02, and the secretariat, at their browsers."""
     hats = [(house.delegates[code].id, f"member:{member.id}") for code, member in house.members.items()]
     found = [app.test_client().as_user(*who) for who in (*hats, (house.staff_user.id, "staff"))]
-    found[1].page_limit += 1  # what is owed today, for whoever has no vote
     return found
 
 

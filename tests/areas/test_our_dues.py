@@ -51,7 +51,6 @@ def ours(member):
     """What its delegate reads."""
     member = db.session.merge(member)
     contact = current_app.test_client().as_user(factories.delegate(member), f"member:{member.id}")
-    contact.page_limit += 1  # what is offered for paying early
     db.session.commit()
     return contact.get("/dues/mine").text.replace("\u00a0", " ")
 
