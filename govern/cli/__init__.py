@@ -8,11 +8,13 @@ from typing import NoReturn
 
 import click
 
+from govern import __version__
 from govern.cli.commands import Commands
 from govern.kernel.errors import GovernError, InputError
 
 
 @click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"]})
+@click.version_option(__version__, message="Govern %(version)s")
 def govern() -> None:
     """Govern: dues, votes, minutes, tasks and reviews of a cluster as one record."""
 
