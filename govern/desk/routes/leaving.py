@@ -11,7 +11,7 @@ from werkzeug.wrappers import Response as Redirect
 from govern.accounts.actions.mails import ROLE_NAMES
 from govern.cluster.queries import get_cluster, today_here
 from govern.desk import actions
-from govern.desk.forms import LeavingForm
+from govern.desk.forms import MERGED, LeavingForm
 from govern.desk.queries.leaving import list_held
 from govern.desk.routes import bp
 from govern.dues.queries import standing_of
@@ -127,7 +127,20 @@ def _offered(form: LeavingForm, member_id: int) -> LeavingForm:
 @allow(may_keep, member=get_card)
 def leave(member: Card) -> Response | Redirect:
     """Record it, with everything that follows."""
-    form, key = LeavingForm(), member.member.id
+    return _record(member, LeavingForm())
+
+
+@bp.post("/members/<int:member_id>/merge")
+@allow(may_keep, member=get_card)
+def merge(member: Card) -> Response | Redirect:
+    """Record a merger, which this address stands for without being told how the member leaves."""
+    told = request.form.copy()
+    told["how"] = MERGED
+    return _record(member, LeavingForm(told))
+
+
+def _record(member: Card, form: LeavingForm) -> Response | Redirect:
+    key = member.member.id
     if _offered(form, key).validate_on_submit() and accepted(
         form, lambda: actions.record_leaving(actor(), member.member, **form.values(get_member))
     ):

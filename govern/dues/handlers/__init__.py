@@ -4,6 +4,7 @@ from govern.dues.handlers.adoption import adopt_tariffs, withdraw_tariffs
 from govern.dues.handlers.documents import (
     MAKERS,
     YEARS_BILLS,
+    YEARS_MAIL,
     YEARS_RUN,
     receipt_document,
     receipt_print,
@@ -14,6 +15,7 @@ from govern.dues.handlers.documents import (
 __all__ = [
     "MAKERS",
     "YEARS_BILLS",
+    "YEARS_MAIL",
     "YEARS_RUN",
     "adopt_tariffs",
     "receipt_document",

@@ -19,6 +19,7 @@ from govern.dues.forms import FirstIssueForm, IssueForm
 from govern.dues.models import Assessment
 from govern.dues.queries import FiscalYear
 from govern.dues.queries.declarations import list_drafts
+from govern.dues.queries.invoices import list_unsent
 from govern.dues.routes import bp
 from govern.dues.routes.words import words_of
 from govern.files.actions import start_making
@@ -172,6 +173,25 @@ def issue(year: FiscalYear) -> Response:
     if making is None:
         return _year_page(queries.get_year(year.year), form)
     return redirect(url_for("files.show", making_id=making.id), code=303)
+
+
+@bp.post("/years/<int:year_id>/send")
+@allow(rules.may_keep_dues, year=get_fiscal_year)
+def send_year(year: FiscalYear) -> Response:
+    """Mail the open invoices that nobody has sent, in the background, and issue none."""
+    form = PlainForm()
+    making = attempt(form, lambda: _mail(year)) if form.validate_on_submit() else None
+    if making is None:
+        return _year_page(queries.get_year(year.year), form)
+    return redirect(url_for("files.show", making_id=making.id), code=303)
+
+
+def _mail(year: FiscalYear) -> Making:
+    title = messages.gettext("Invoices of %(year)s", year=str(year.year))
+    back, total = url_for("dues.year", year_id=year.year), len(list_unsent(year.year, today_here()))
+    return start_making(
+        actor(), handlers.YEARS_MAIL, title, arguments={"year": year.year}, total=total, back=back, for_staff=True
+    )
 
 
 @bp.post("/years/<int:year_id>/zip")

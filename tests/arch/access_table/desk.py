@@ -25,6 +25,7 @@ TABLE = {
     "desk.home": ("may_open_home", EVERYBODY),
     "desk.hand_over": ("may_read_handover", {"secretariat"}, {"appointment_id": "@asked_appointment"}),
     "desk.leaving": ("may_keep", {"secretariat"}),
+    "desk.merge": ("may_keep", {"secretariat"}),
     "desk.leave": ("may_keep", {"secretariat"}),
     "desk.decisions": ("may_read_register", EVERYBODY),
     "desk.decisions_file": ("may_read_register", EVERYBODY),

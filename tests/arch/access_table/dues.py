@@ -64,6 +64,7 @@ TABLE = {
     "dues.ask_relief": ("may_declare_units", {"delegate", "dues_contact"}),
     "dues.withdraw_request": ("may_declare_units", {"delegate", "dues_contact"}),
     "dues.invoice": ("may_read_invoice", READERS),
+    "dues.send_year": ("may_keep_dues", STAFF, {"year_id": 2026}),
     "dues.zip_invoices": ("may_read_ledger", READERS, {"year_id": 2026}),
     "dues.totals": ("may_read_totals", READERS | {"seat", "chair"}),
     "dues.tariffs": ("may_read_tariffs", EVERYBODY),
