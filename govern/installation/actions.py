@@ -2,7 +2,7 @@
 
 import os
 from dataclasses import replace
-from email.message import EmailMessage
+from email.errors import MessageError
 from pathlib import Path
 
 from govern import config
@@ -14,7 +14,10 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.notifications.actions.sending import Server, guess_server, send_now, told
+from govern.notifications.actions import end_pause
+from govern.notifications.actions.composing import SenderError
+from govern.notifications.actions.sending import guess_server, send_now, told
+from govern.notifications.rules import Server
 
 
 def note_round(folder: Path) -> None:
@@ -24,37 +27,41 @@ def note_round(folder: Path) -> None:
     os.utime(folder / ROUND, (seen, seen))
 
 
-def choose_server(place: str, user: str, password: str) -> Server:
-    """The server at HOST:PORT. InputError for an account without its password.
+def choose_server(place: str, user: str, password: str, *, tenant: str = "", client: str = "") -> Server:
+    """The server at HOST:PORT. InputError for an account without its password, or of a tenant without its secret.
 
     Left empty, the password that is set is kept, but only for the same account of the same server: nobody gets it sent
     to another one.
     """
     try:
-        server = guess_server(place)
+        server = replace(guess_server(place), user=user, tenant=tenant, client=client)
     except SettingsError:
         raise InputError(_("%(place)s is no mail server. Type a name such as mail.example.org.", place=place)) from None
     kept = find_server()
-    if user and not password and kept:
-        same = replace(kept, password="") == replace(server, user=user)
-        password = kept.password if same else ""
+    if not password and kept and replace(kept, password="") == server:
+        password = kept.password
     if user and not password:
-        raise InputError(_("Type the password of %(user)s.", user=user))
-    return replace(server, user=user, password=password)
+        raise InputError(_("Type the client secret.") if tenant else _("Type the password of %(user)s.", user=user))
+    return replace(server, password=password)
 
 
-def try_server(settings: Settings, to: str, subject: str, text: str) -> None:
+def try_server(settings: Settings, to: str, subject: str, text: str, *, language: str) -> None:
     """Send a mail while somebody waits; InputError says in plain words why the server did not take it.
 
-    Must be called while no transaction is open: the server may take its time.
+    Must be called while no transaction is open: the server may take its time. A mail that is taken ends a pause.
     """
-    message = EmailMessage()
-    message["From"], message["To"], message["Subject"] = settings.mail_from, to, subject
-    message.set_content(text)
     try:
-        send_now(settings, message)
-    except (OSError, SettingsError) as error:
+        send_now(settings, to, subject, text, language=language)
+    except SenderError:
+        raise InputError(
+            _(
+                "Mail servers do not take %(sender)s as a sender. Use an address without accents before the @.",
+                sender=settings.mail_from,
+            )
+        ) from None
+    except (OSError, SettingsError, MessageError, ValueError) as error:
         raise InputError(explain(error, told(error))) from None
+    end_pause()
 
 
 def set_mail(actor: Actor, settings: Settings) -> None:

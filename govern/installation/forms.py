@@ -7,6 +7,11 @@ from wtforms.validators import DataRequired, InputRequired, Length, NumberRange,
 
 LONG = 300
 LARGEST_PORT = 65535
+ADDRESS = (
+    InputRequired(_l("Type an address like a@b.org.")),
+    Regexp(r"^\s*[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+\s*$", message=_l("Type an address like a@b.org.")),
+)
+IDENTIFIER = Regexp(r"^\s*[A-Za-z0-9.-]{1,300}\s*$", message=_l("Copy this ID from the page of the application."))
 
 
 class MailForm(FlaskForm):
@@ -30,10 +35,13 @@ class MailForm(FlaskForm):
     )
     user = StringField(_l("User name"), [Length(max=LONG)])
     password = PasswordField(_l("Password"), [Length(max=LONG)])
-    sender = StringField(
-        _l("Sender"),
-        [
-            InputRequired(_l("Type an address like a@b.org.")),
-            Regexp(r"^\s*[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+\s*$", message=_l("Type an address like a@b.org.")),
-        ],
-    )
+    sender = StringField(_l("Sender"), ADDRESS)
+
+
+class MicrosoftForm(FlaskForm):
+    """The application that is registered for Govern in a tenant of Microsoft 365, and the mailbox it sends from."""
+
+    tenant = StringField(_l("Directory (tenant) ID"), [IDENTIFIER])
+    client = StringField(_l("Application (client) ID"), [IDENTIFIER])
+    secret = PasswordField(_l("Client secret"), [Length(max=LONG)])
+    mailbox = StringField(_l("Mailbox"), ADDRESS)

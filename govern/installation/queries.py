@@ -12,8 +12,9 @@ from govern.config import Settings, SettingsError
 from govern.installation import rules
 from govern.installation.rules import Sign
 from govern.kernel import clock
-from govern.notifications.actions.sending import Server, read_server
-from govern.notifications.queries import list_undelivered
+from govern.notifications.actions.sending import read_server
+from govern.notifications.queries import find_pause, list_undelivered
+from govern.notifications.rules import Server
 
 ROUND = "worker.round"
 LIBRARIES = ("pango-1.0", "pangoft2-1.0", "harfbuzz-subset")
@@ -21,7 +22,7 @@ _MEGABYTE = 1_000_000
 
 
 def list_signs(settings: Settings) -> list[Sign]:
-    """What anybody who looks after the cluster can act on; two statements."""
+    """What anybody who looks after the cluster can act on; three statements."""
     now = clock.now()
     backup = find_last_entry("backup.made")
     mail = find_server()
@@ -56,6 +57,8 @@ def is_idle(folder: Path) -> bool:
 
 
 def _undelivered() -> Iterator[Sign]:
+    if pause := find_pause():
+        yield rules.paused_sign(pause.since, pause.remedy, pause.reason)
     addresses = list_undelivered()
     waiting = [one for one in addresses if not one.refused]
     if waiting:

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from flask import Blueprint, Response, current_app, redirect, url_for
+from flask_babel import get_locale
 from flask_babel import gettext as _
 from sqlalchemy import select
 from werkzeug.wrappers import Response as Redirect
@@ -11,9 +12,12 @@ from govern import config, database
 from govern.accounts.queries import get_user
 from govern.config import Settings
 from govern.installation import actions, queries, rules
-from govern.installation.forms import MailForm
+from govern.installation.forms import MailForm, MicrosoftForm
 from govern.kernel.errors import RuleBrokenError
+from govern.notifications.actions import signing_in
 from govern.notifications.actions.sending import server_url
+from govern.notifications.queries import find_pause
+from govern.notifications.rules import Server
 from govern.web.access import actor, allow, public
 from govern.web.forms import accepted, say, typed
 from govern.web.pages import page
@@ -52,7 +56,7 @@ def _settings() -> Settings:
 def mail() -> Response:
     """Through which server mails go out."""
     server, form = queries.find_server(), MailForm(formdata=None)
-    if server is not None:
+    if server is not None and not server.tenant:
         form.host.data, form.port.data, form.user.data = server.host, server.port, server.user
         form.sender.data = config.sender()
     return _mail(form)
@@ -65,6 +69,7 @@ def _mail(form: MailForm) -> Response:
         server=queries.find_server(),
         sender=config.sender(),
         fixed=_fixed(),
+        pause=find_pause(),
     )
 
 
@@ -87,8 +92,33 @@ def set_mail() -> Response | Redirect:
 
 def _set(form: MailForm) -> None:
     place = f"{typed(form.host)}:{form.port.data}"
-    server = actions.choose_server(place, typed(form.user), form.password.data or "")
-    settings = replace(config.current(), mail_url=server_url(server), mail_from=typed(form.sender))
+    _use(actions.choose_server(place, typed(form.user), form.password.data or ""), typed(form.sender))
+
+
+@bp.route("/settings/mail/microsoft", methods=["GET", "POST"])
+@allow(rules.may_set_mail)
+def microsoft() -> Response | Redirect:
+    """Send through Microsoft 365, which takes no passwords; kept if it takes a mail to whoever sets it."""
+    if fixed := _fixed():
+        raise RuleBrokenError(fixed)
+    server = queries.find_server()
+    kept = (
+        {"tenant": server.tenant, "client": server.client, "mailbox": server.user} if server and server.tenant else {}
+    )
+    form = MicrosoftForm(data=kept)
+    if form.validate_on_submit() and accepted(form, lambda: _set_microsoft(form)):
+        return _sent()
+    return page("installation/microsoft.html", form=form, has_secret=bool(kept))
+
+
+def _set_microsoft(form: MicrosoftForm) -> None:
+    mailbox, tenant, client = typed(form.mailbox), typed(form.tenant), typed(form.client)
+    place = signing_in.MICROSOFT_SERVER
+    _use(actions.choose_server(place, mailbox, typed(form.secret), tenant=tenant, client=client), mailbox)
+
+
+def _use(server: Server, sender: str) -> None:
+    settings = replace(config.current(), mail_url=server_url(server), mail_from=sender)
     _try(settings)
     actions.set_mail(actor(), settings)
 
@@ -96,8 +126,9 @@ def _set(form: MailForm) -> None:
 def _try(settings: Settings) -> None:
     to, subject = _email(), _("Test mail")
     text = _("Mails from Govern reach you. There is nothing to do.")
+    language = str(get_locale())
     release()  # the server may take its time, and others want to write
-    actions.try_server(settings, to, subject, text)
+    actions.try_server(settings, to, subject, text, language=language)
 
 
 def _sent() -> Redirect:

@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 
 from govern.kernel.actor import Actor, Role
 from govern.kernel.messages import gettext as _
+from govern.notifications.rules import Cause, TokenError, TokenRefusedError, cause_in
 
 OK, WARN, BAD = "ok", "warn", "bad"
 BACKUP_AGE = timedelta(days=7)
@@ -111,8 +112,19 @@ def mail_sign(server: str, *, demo: bool) -> Sign:
 
 
 def waiting_sign(since: datetime, reason: str) -> Sign:
-    """The server takes no mail at present."""
+    """The server takes no mail for some addresses at present."""
     text = _("Mails have been waiting since %(time)s. The mail server says: %(reason)s", time=since, reason=reason)
+    return Sign(BAD, "mail", text)
+
+
+def paused_sign(since: datetime, remedy: str, reason: str) -> Sign:
+    """Server or account take no mail at all."""
+    text = _(
+        "No mail has gone out since %(time)s. %(remedy)s The reason given: %(reason)s",
+        time=since,
+        remedy=remedy,
+        reason=reason,
+    )
     return Sign(BAD, "mail", text)
 
 
@@ -127,13 +139,27 @@ def refused_sign(addresses: list[str]) -> Sign:
 
 def explain(error: Exception, answer: str) -> str:
     """What a mail server's refusal means and what to do; ``answer``: its own words, or the error's."""
-    advice = next(
-        (text for kinds, text in ADVICE if isinstance(error, kinds)), _("The mail server did not take the mail.")
+    return _("%(advice)s It says: %(answer)s", advice=_advice(error, answer), answer=answer)
+
+
+def _advice(error: Exception, answer: str) -> str:
+    if "5.7.139" in answer:
+        return _("Microsoft refuses this way to sign in. Choose “Use Microsoft 365” and follow the manual.")
+    if "5.7.3 " in answer:
+        return _("Microsoft does not let this application use the mailbox. Check its permissions as the manual says.")
+    if "5.7.9 " in answer:
+        return _("Google needs an app password here, not the password of the account.")
+    if cause_in(answer) is Cause.LIMIT:
+        return _("The mail account has reached the limit of its provider. Try again later.")
+    kind = smtplib.SMTPSenderRefused if cause_in(answer) is Cause.SENDER else type(error)
+    return next(
+        (text for kinds, text in ADVICE if issubclass(kind, kinds)), _("The mail server did not take the mail.")
     )
-    return _("%(advice)s It says: %(answer)s", advice=advice, answer=answer)
 
 
 ADVICE: tuple[tuple[type[Exception], str], ...] = (
+    (TokenRefusedError, _("Microsoft refuses this tenant, application or secret. A secret may have expired.")),
+    (TokenError, _("Microsoft's sign-in service does not answer. Try again later.")),
     (smtplib.SMTPAuthenticationError, _("The mail server refuses this user name or password.")),
     (smtplib.SMTPSenderRefused, _("The mail server sends no mails from this sender. Use the address of the account.")),
     (smtplib.SMTPRecipientsRefused, _("The mail server takes no mails to your address.")),

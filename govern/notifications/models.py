@@ -5,8 +5,9 @@ from datetime import datetime
 from sqlalchemy import ForeignKey, Index, false
 from sqlalchemy.orm import Mapped, mapped_column
 
-from govern.database import Instant
+from govern.database import Instant, choice_type
 from govern.extensions import Model
+from govern.notifications.rules import Cause
 
 
 class Mail(Model):
@@ -16,7 +17,8 @@ class Mail(Model):
     mails of this kind, "" for what everybody must be told. ``enclosure``: the file that goes with it, as kind and key.
     ``button``: the paragraph of the text that is shown as one. ``language``: the one it is written in.
     ``urgent``: somebody sits and waits for it, so it goes before all others. ``given_up_at``: it was refused for good,
-    or tried too often; it stays unsent until somebody has it sent again.
+    or tried too often; it stays unsent until somebody has it sent again. ``paused_by``: it waits with the whole
+    queue, and ``last_error`` is not about its recipient.
     """
 
     __tablename__ = "mail"
@@ -41,6 +43,7 @@ class Mail(Model):
     last_error: Mapped[str] = mapped_column(default="")
     urgent: Mapped[bool] = mapped_column(default=False, server_default=false())
     given_up_at: Mapped[datetime | None] = mapped_column(Instant)
+    paused_by: Mapped[Cause | None] = mapped_column(choice_type(Cause))
 
 
 class MailOptOut(Model):

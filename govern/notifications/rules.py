@@ -1,8 +1,12 @@
 """How mails are written and tried again. Pure."""
 
+import re
+from dataclasses import dataclass, field
 from datetime import timedelta
 from enum import StrEnum
 from typing import NotRequired, TypedDict
+
+from govern.kernel.messages import gettext as _
 
 LONGEST_ANSWER = timedelta(minutes=10)
 """How long a server may take to answer, above all after the text of a mail (RFC 5321, 4.5.3.2.6): by then it may have
@@ -18,6 +22,78 @@ FINAL = range(500, 600)
 
 SMALL_PRINT = "\n\n-- \n"
 """The line before what mail programs show in small letters."""
+
+
+@dataclass(frozen=True, slots=True)
+class Server:
+    """Where mail goes, read from GOVERN_MAIL_URL.
+
+    With ``tenant`` and ``client`` it is Microsoft 365: ``user`` is the mailbox, ``password`` the client's secret.
+    """
+
+    scheme: str
+    host: str
+    port: int
+    user: str = ""
+    password: str = field(default="", repr=False)
+    tenant: str = ""
+    client: str = ""
+
+
+class TokenError(OSError):
+    """Microsoft did not answer with a token."""
+
+
+class TokenRefusedError(TokenError):
+    """Microsoft refuses the tenant, the application or its secret; the message has its words."""
+
+
+class Cause(StrEnum):
+    """Why the queue is paused."""
+
+    AWAY = "away"
+    SIGN_IN = "sign_in"
+    SENDER = "sender"
+    LIMIT = "limit"
+
+
+PAUSES = {
+    Cause.AWAY: timedelta(minutes=1),
+    Cause.SIGN_IN: timedelta(minutes=15),  # providers lock an account that is tried too often
+    Cause.SENDER: timedelta(minutes=15),
+    Cause.LIMIT: timedelta(minutes=30),
+}
+"""How long it is until the next try."""
+REMEDIES = {
+    Cause.AWAY: _("The mail server does not answer. Tell the person who runs it."),
+    Cause.SIGN_IN: _(
+        "Govern cannot sign in to the mail account. The administrator can enter a new password or secret under "
+        "Settings > Mail."
+    ),
+    Cause.SENDER: _(
+        "Mails cannot be sent from this sender. The administrator can change the sender under Settings > Mail."
+    ),
+    Cause.LIMIT: _(
+        "The mail account has reached the limit of its provider. Govern goes on by itself when the provider allows "
+        "it, usually within a day."
+    ),
+}
+# Providers answer for the account with the codes that mean "no such mailbox" too. A full mailbox also "exceeds a
+# quota", so only words about sending count.
+_OF_THE_ACCOUNT = {
+    Cause.LIMIT: re.compile(
+        r"\b5\.4\.5\b|\b5\.7\.23[23]\b|SubmissionQuotaExceeded|(sending|submission|relay) (limit|quota|rate)"
+        r"|(daily|hourly) (message |e?-?mail )?(limit|quota)|max e?mails per",
+        re.IGNORECASE,
+    ),
+    Cause.SIGN_IN: re.compile(r"^53[045] |authentication (is )?required", re.IGNORECASE),
+    Cause.SENDER: re.compile(r"\b5\.1\.[78]\b|\b5\.7\.60\b|SendAsDenied|sender address rejected", re.IGNORECASE),
+}
+
+
+def cause_in(answer: str) -> Cause | None:
+    """What a server's answer, code and words, says of the account; None where it says nothing of that."""
+    return next((cause for cause, words in _OF_THE_ACCOUNT.items() if words.search(answer)), None)
 
 
 class Words(TypedDict):

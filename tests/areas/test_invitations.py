@@ -70,6 +70,11 @@ def test_the_notice_is_an_invitation_that_moves_and_ends(app, house, called):
     assert (again["UID"], again["LOCATION"]) == (event["UID"], "Hall 2")
     assert again["SEQUENCE"] > event["SEQUENCE"]
     assert again.decoded("DTSTART") == later
+    calendars = [part for part in moved[0][3].walk() if part.get_content_subtype() in {"calendar", "ics"}]
+    assert [(part.get_content_type(), part.get_content_charset(), part.is_attachment()) for part in calendars] == [
+        ("text/calendar", "utf-8", False),
+        ("application/ics", None, True),
+    ]
     actions.move_meeting(house["staff"], called, starts_at=later, ends_at=ends, place="Hall 2", mode=Mode.HYBRID)
     assert sent(app) == [], "nothing moved, so nobody is told"
     actions.cancel_meeting(house["staff"], called, reason="Storm")

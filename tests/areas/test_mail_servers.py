@@ -232,7 +232,9 @@ def test_a_mail_server_that_takes_nothing_for_hours_is_shown(app, post, inbox):
     assert mail_signs(app) == []
     db.session.rollback()
     with clock.frozen_at(start + timedelta(hours=5)):
-        assert "rep@example.org" in client.get("/undelivered").text
+        assert "No mail goes out: 1 mail waits" in client.get("/").text
+        page = client.get("/undelivered").text
+        assert ("does not answer" in page, "rep@example.org" in page) == (True, False)
         (sign,) = mail_signs(app)
         assert "ConnectionRefusedError" in sign.text
         db.session.rollback()

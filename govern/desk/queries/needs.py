@@ -21,6 +21,7 @@ from govern.kernel.actor import Actor
 from govern.meetings.queries import needs_you as meeting_needs
 from govern.members.queries.needs import needs_you as member_needs
 from govern.notifications.queries import needs_you as mail_needs
+from govern.notifications.queries import pause_needs_you as pause_needs
 from govern.reviews.queries.needs import needs_you as review_needs
 from govern.secret_ballots.queries.needs import needs_you as key_needs
 from govern.tasks.queries import goals_need_you as goal_needs
@@ -44,6 +45,7 @@ SOURCES: tuple[Source, ...] = (
     interest_needs,
     appointment_needs,
     mail_needs,
+    pause_needs,
     needs_of_recounts,
 )
 MORE: dict[str, Source] = {}
@@ -172,6 +174,7 @@ BADGES = {
     "term": "bodies",
     "interests": "interests",
     "mail": "people",
+    "mail_paused": "people",
     "commitments": "standards",
     "agreement": "standards",
     "law": "standards",

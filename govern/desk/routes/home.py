@@ -151,6 +151,15 @@ KINDS = {
         "mail",
         lazy("See what to do"),
     ),
+    "mail_paused": Kind(
+        lambda number: ngettext(
+            "No mail goes out: %(num)s mail waits", "No mail goes out: %(num)s mails wait", int(number)
+        ),
+        "desk.undelivered",
+        "",
+        "mail",
+        lazy("See why"),
+    ),
     "recount": Kind(
         lazy("A new count gives another result: %(title)s"), "desk.recount", "corrected_id", "scale", lazy("Compare")
     ),

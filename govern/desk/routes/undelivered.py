@@ -7,7 +7,7 @@ from werkzeug.wrappers import Response as Redirect
 from govern.desk import rules
 from govern.desk.routes import bp
 from govern.notifications.actions import send_again, settle
-from govern.notifications.queries import list_undelivered
+from govern.notifications.queries import find_pause, list_undelivered
 from govern.web.access import allow
 from govern.web.forms import say
 from govern.web.pages import page
@@ -16,9 +16,8 @@ from govern.web.pages import page
 @bp.get("/undelivered")
 @allow(rules.may_see_undelivered)
 def undelivered() -> Response:
-    """Every address that takes no mail."""
-    lines = list_undelivered()
-    return page("desk/undelivered.html", lines=lines)
+    """Every address that takes no mail, or why none goes out."""
+    return page("desk/undelivered.html", lines=list_undelivered(), pause=find_pause())
 
 
 @bp.post("/undelivered")

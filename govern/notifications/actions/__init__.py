@@ -1,7 +1,7 @@
 """Queue mails, and send what is due."""
 
 from govern.notifications.actions.composing import Enclosure, show_mails
-from govern.notifications.actions.queue import forget_mails, queue_mail, send_again, settle
+from govern.notifications.actions.queue import end_pause, forget_mails, queue_mail, send_again, settle
 from govern.notifications.actions.sending import enclose, send_due
 from govern.notifications.rules import MailKind, Words
 
@@ -10,6 +10,7 @@ __all__ = [
     "MailKind",
     "Words",
     "enclose",
+    "end_pause",
     "forget_mails",
     "queue_mail",
     "send_again",

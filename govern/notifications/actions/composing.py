@@ -3,6 +3,7 @@
 import hashlib
 from collections.abc import Callable
 from dataclasses import dataclass
+from email.errors import MessageError
 from email.header import Header
 from email.headerregistry import Address
 from email.message import EmailMessage, MIMEPart
@@ -14,6 +15,7 @@ from sqlalchemy import select
 
 from govern import database
 from govern.cluster.queries import CLUSTERS, LOGOS
+from govern.config import SettingsError
 from govern.notifications.actions.queue import Due
 
 
@@ -71,22 +73,36 @@ def read_letterhead() -> Letterhead:
     return Letterhead(*row) if row else Letterhead()
 
 
+class SenderError(SettingsError):
+    """No mail can come from the address that is set."""
+
+
+def read_sender(sender: str) -> Address:
+    """The sender as every server takes it; SenderError where there is no such form."""
+    name, address = parseaddr(sender)
+    try:
+        return Address(name, addr_spec=_with_ascii_domain(address))
+    except (MessageError, ValueError, IndexError):  # the last is Python's answer to an address that ends too soon
+        raise SenderError(
+            f"GOVERN_MAIL_FROM: {sender!r} is no address that mail servers take. Use one without accents before the @."
+        ) from None
+
+
 def compose(mail: Due, sender: str, head: Letterhead, file: Enclosure | None = None) -> EmailMessage:
     """The whole message. The same mail has the same Message-ID at every try.
 
     ``sender``: the address of this installation; the cluster's name goes before it where it has none of its own.
     """
-    name, address = parseaddr(sender)
-    domain = address.rpartition("@")[2].strip() or "localhost"
+    ours = read_sender(sender)
     message = EmailMessage(policy=SAFE)
-    message["From"] = Address(name or head.name, addr_spec=_with_ascii_domain(address))
+    message["From"] = Address(ours.display_name or head.name, ours.username, ours.domain)
     message["To"] = Address(addr_spec=_with_ascii_domain(mail.to))
     if head.answers_to:
         user, _, host = _with_ascii_domain(head.answers_to).rpartition("@")
         message["Reply-To"] = Address(head.name, user, host)
     message["Subject"] = mail.subject
     message["Date"] = format_datetime(mail.created_at)
-    message["Message-ID"] = f"<{hashlib.sha256(mail.key.encode()).hexdigest()[:32]}@{domain}>"
+    message["Message-ID"] = f"<{hashlib.sha256(mail.key.encode()).hexdigest()[:32]}@{ours.domain}>"
     message["Auto-Submitted"] = "auto-generated"
     if mail.unsubscribe:
         message["List-Unsubscribe"] = f"<{mail.unsubscribe}>"
@@ -102,6 +118,7 @@ def compose(mail: Due, sender: str, head: Letterhead, file: Enclosure | None = N
         main, _, sub = kind.partition("/")
         if method:  # mail programs show an invitation that stands beside the text, others want the file
             message.add_alternative(file.content.decode(), subtype=sub, params={"method": method})
+            main, sub = "application", "ics"  # as text/calendar it would be a second invitation (RFC 6047, 2.4)
         message.add_attachment(file.content, maintype=main, subtype=sub, filename=file.name)
     return message
 

@@ -1,22 +1,23 @@
 """The queue: one row per mail."""
 
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from flask_babel import get_locale
 from flask_babel import gettext as _
 from sqlalchemy import and_, column, exists, func, or_, select, table, update
+from sqlalchemy.orm import aliased
 
 from govern import database
 from govern.cluster.queries import find_cluster
 from govern.extensions import db
-from govern.jobs.rules import FIRST_WAIT, wait_before_next
+from govern.jobs.rules import wait_before_next
 from govern.kernel import clock
 from govern.notifications.actions import preferences
 from govern.notifications.models import Mail
 from govern.notifications.queries import refused
-from govern.notifications.rules import LEASE, MOST_TRIES, WIPED, MailKind, as_text, one_line
+from govern.notifications.rules import LEASE, MOST_TRIES, PAUSES, WIPED, Cause, MailKind, as_text, one_line
 
 # People live in an area above this one: read by column, so that no import runs upwards.
 USERS = table("user", column("id"), column("name"), column("email"), column("active"))
@@ -130,7 +131,7 @@ def claim() -> Due | None:
         if row is None:
             return None
         taken = update(Mail).where(Mail.id == row.id)
-        connection.execute(taken.values(leased_until=now + LEASE, tries=Mail.tries + 1))
+        connection.execute(taken.values(leased_until=now + LEASE, tries=Mail.tries + 1, paused_by=None))
     found = dict(row._mapping) | {"tries": row.tries + 1, "lease": now + LEASE}
     reader = found.pop("reader")
     return Due(**found | {"subject": f"{reader}: {row.subject}" if reader else row.subject})
@@ -144,9 +145,16 @@ def _reader() -> Any:
     return mine.where(exists().where(*same)).scalar_subquery()
 
 
-def _due(now: datetime) -> Any:
+def _waiting(now: datetime) -> Any:
     free = or_(Mail.leased_until.is_(None), Mail.leased_until < now)
     return (Mail.sent_at.is_(None), Mail.not_before <= now, Mail.given_up_at.is_(None), free)
+
+
+def _due(now: datetime) -> Any:
+    """During a pause only what somebody sits and waits for is tried."""
+    other = aliased(Mail)
+    paused = exists().where(other.sent_at.is_(None), other.not_before > now, other.paused_by.is_not(None))
+    return (*_waiting(now), or_(Mail.urgent, ~paused))
 
 
 def mark_sent(mail: Due) -> None:
@@ -169,11 +177,24 @@ def _change(mail: Due, **values: Any) -> None:
         connection.execute(update(Mail).where(Mail.id == mail.id, Mail.leased_until == mail.lease).values(**values))
 
 
-def postpone_all(why: str) -> None:
-    """The server takes none at present: what is due waits a little. No mail was offered, so none loses a try."""
+def pause(cause: Cause, why: str, offered: Due | None = None) -> None:
+    """Server or account take no mail at present: all that is due waits, and none loses a try.
+
+    ``offered``: the mail that met the refusal. It goes behind the others, in case the refusal was about it after all.
+    """
     now = clock.now()
+    paused = {"paused_by": cause, "last_error": why, "not_before": now + PAUSES[cause]}
     with database.short_write() as connection:
-        connection.execute(update(Mail).where(*_due(now)).values(not_before=now + FIRST_WAIT, last_error=why))
+        connection.execute(update(Mail).where(*_waiting(now)).values(**paused))
+    if offered is not None:
+        behind = {"not_before": now + PAUSES[cause] + timedelta(microseconds=1)}
+        _change(offered, leased_until=None, tries=offered.tries - 1, **paused | behind)
+
+
+def end_pause() -> None:
+    """The account works again: what waited for that goes out now."""
+    paused = update(Mail).where(Mail.sent_at.is_(None), Mail.paused_by.is_not(None))
+    db.session.execute(paused.values(paused_by=None, last_error="", not_before=clock.now()))
 
 
 def forget_mails(user_id: int, address: str) -> None:

@@ -3,25 +3,38 @@
 import os
 import smtplib
 import ssl
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from datetime import timedelta
 from email.errors import MessageError
 from email.message import EmailMessage
 from functools import partial
 from pathlib import Path
-from urllib.parse import quote, unquote, urlsplit
+from secrets import token_hex
+from urllib.parse import parse_qsl, quote, unquote, urlencode, urlsplit
 
 import structlog
 
 from govern import database
 from govern.config import Settings, SettingsError
 from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.errors import GovernError
-from govern.notifications.actions.composing import Enclosure, compose, read_letterhead
-from govern.notifications.actions.queue import Due, claim, has_due, mark_failed, mark_sent, postpone_all
-from govern.notifications.rules import BATCH, FINAL, LONGEST_ANSWER, one_line
+from govern.notifications.actions.composing import Enclosure, SenderError, compose, read_letterhead, read_sender
+from govern.notifications.actions.queue import Due, claim, has_due, mark_failed, mark_sent, pause
+from govern.notifications.actions.signing_in import sign_in
+from govern.notifications.rules import (
+    BATCH,
+    FINAL,
+    LONGEST_ANSWER,
+    Cause,
+    Server,
+    TokenRefusedError,
+    as_text,
+    cause_in,
+    one_line,
+)
 
 log = structlog.get_logger()
 Deliver = Callable[[EmailMessage], object]
@@ -44,17 +57,6 @@ ABOUT_ONE_MAIL = (
     MessageError,
     ValueError,
 )
-
-
-@dataclass(frozen=True, slots=True)
-class Server:
-    """Where mail goes, read from GOVERN_MAIL_URL."""
-
-    scheme: str
-    host: str
-    port: int
-    user: str = ""
-    password: str = field(default="", repr=False)
 
 
 _enclosures: dict[str, Callable[[int, str], Enclosure]] = {}
@@ -86,9 +88,13 @@ def _enclosed(mail: Due) -> Enclosure | None:
 def read_server(url: str) -> Server:
     """``smtp+starttls://host:587`` or ``smtps://host``, name and password before the host; SettingsError otherwise.
 
-    Unencrypted ``smtp://`` is for a relay on this machine only.
+    Unencrypted ``smtp://`` is for a relay on this machine only. Microsoft 365 has ``?tenant=...&client=...`` behind it.
     """
-    parts = urlsplit(url)
+    try:
+        parts = urlsplit(url)
+        (parts.hostname or "").encode("idna")
+    except ValueError:  # which may repeat the password
+        raise SettingsError("GOVERN_MAIL_URL: check the host. In the password write [ as %5B and ] as %5D.") from None
     if parts.scheme not in PORTS or not parts.hostname:
         raise SettingsError("GOVERN_MAIL_URL must be smtp+starttls://HOST:PORT or smtps://HOST:PORT.")
     if parts.scheme == PLAIN and parts.hostname not in LOCAL:
@@ -99,7 +105,11 @@ def read_server(url: str) -> Server:
         raise SettingsError(
             "GOVERN_MAIL_URL: the port is a number up to 65535. In the password write / as %2F, # as %23, ? as %3F."
         ) from None
-    return Server(parts.scheme, parts.hostname, port, unquote(parts.username or ""), unquote(parts.password or ""))
+    user, password, asked = unquote(parts.username or ""), unquote(parts.password or ""), dict(parse_qsl(parts.query))
+    tenant, client = asked.get("tenant", ""), asked.get("client", "")
+    if (tenant or client) and not (tenant and client and user and user.isascii() and password):
+        raise SettingsError("GOVERN_MAIL_URL: Microsoft 365 needs MAILBOX:SECRET@HOST:PORT?tenant=ID&client=ID.")
+    return Server(parts.scheme, parts.hostname, port, user, password, tenant, client)
 
 
 def guess_server(place: str) -> Server:
@@ -114,7 +124,8 @@ def server_url(server: Server) -> str:
     """What ``read_server`` reads."""
     account = f"{quote(server.user, safe='')}:{quote(server.password, safe='')}@" if server.user else ""
     host = f"[{server.host}]" if ":" in server.host else server.host
-    return f"{server.scheme}://{account}{host}:{server.port}"
+    application = f"?{urlencode({'tenant': server.tenant, 'client': server.client})}" if server.tenant else ""
+    return f"{server.scheme}://{account}{host}:{server.port}{application}"
 
 
 def send_due(
@@ -134,19 +145,23 @@ def send_due(
                     if not go_on() or (turn and not is_open()) or (mail := claim()) is None:
                         break
                     sent += _sent(mail, settings, deliver)
-        except (OSError, SettingsError) as error:  # no connection, or it broke
+        except (OSError, SettingsError) as error:  # no connection, it broke, or nobody could sign in
             log.warning("mail server not reached", error=told(error))
-            postpone_all(told(error))
+            pause(_cause_of(error) or Cause.AWAY, told(error))
     return sent
 
 
 def _sent(mail: Due, settings: Settings, deliver: Deliver) -> bool:
-    """Whether the server took it. What is wrong with this mail alone does not stop the others; OSError does."""
+    """Whether the server took it. What is wrong with this mail alone does not stop the others; all else does."""
     try:
         deliver(compose(mail, settings.mail_from, read_letterhead(), _enclosed(mail)))
     except ABOUT_ONE_MAIL as error:
+        if cause := _cause_of(error):
+            log.warning("mail account refused", error=told(error))
+            pause(cause, told(error), mail)
+            return False
         codes = _codes(error)
-        mark_failed(mail, told(error), final=_is_final(error, codes))
+        mark_failed(mail, told(error), final=all(code in FINAL for code in codes))
         if HANGS_UP in codes:
             raise
         return False
@@ -164,11 +179,18 @@ def _codes(error: BaseException) -> list[int]:
     return [error.smtp_code] if isinstance(error, smtplib.SMTPResponseException) else []
 
 
-def _is_final(error: BaseException, codes: Sequence[int]) -> bool:
-    """Whether asking again is no use. A refused sender is this installation's fault, which somebody will mend."""
-    if isinstance(error, smtplib.SMTPSenderRefused):
-        return codes == [TOO_LARGE]
-    return all(code in FINAL for code in codes)
+def _cause_of(error: BaseException) -> Cause | None:
+    """What is wrong with the account, so that no mail would fare better; None for any other failure."""
+    codes = _codes(error)
+    if codes and (said := cause_in(told(error))):
+        return said
+    if isinstance(error, TokenRefusedError):
+        return Cause.SIGN_IN
+    if isinstance(error, SenderError):
+        return Cause.SENDER
+    if isinstance(error, smtplib.SMTPSenderRefused) and codes != [TOO_LARGE]:
+        return Cause.SENDER if error.smtp_code in FINAL else Cause.AWAY
+    return Cause.SIGN_IN if isinstance(error, smtplib.SMTPAuthenticationError) and error.smtp_code in FINAL else None
 
 
 def told(error: BaseException) -> str:
@@ -186,12 +208,30 @@ def told(error: BaseException) -> str:
 
 def check_server(settings: Settings) -> None:
     """Connect, check the certificate, sign in and leave; OSError or SettingsError says why that did not work."""
-    with _connect(read_server(settings.mail_url), settings.mail_ca_file):
+    read_sender(settings.mail_from)
+    with _connect(settings):
         return
 
 
-def send_now(settings: Settings, message: EmailMessage) -> None:
-    """Send one mail while somebody waits for the answer; OSError or SettingsError says why it was not taken."""
+def send_now(settings: Settings, to: str, subject: str, text: str, *, language: str) -> None:
+    """Send one mail, built like all others, while somebody waits; errors say why it was not taken."""
+    now = clock.now()
+    mail = Due(
+        id=0,
+        key=token_hex(16),
+        to=to,
+        subject=subject,
+        text=as_text(text, "", "", ""),
+        button="",
+        language=language,
+        secret=False,
+        created_at=now,
+        tries=1,
+        unsubscribe="",
+        enclosure="",
+        lease=now,
+    )
+    message = compose(mail, settings.mail_from, read_letterhead())
     with _deliverer(settings, CONNECT_SECONDS) as (deliver, _is_open):
         deliver(message)
 
@@ -199,10 +239,11 @@ def send_now(settings: Settings, message: EmailMessage) -> None:
 @contextmanager
 def _deliverer(settings: Settings, answer_seconds: float) -> Iterator[tuple[Deliver, Callable[[], bool]]]:
     """What delivers a mail, and whether the connection is still open: many servers end it after some mails."""
+    read_sender(settings.mail_from)
     if not settings.mail_url:
         yield _to_files(settings.instance / "mail"), lambda: True
         return
-    with _connect(read_server(settings.mail_url), settings.mail_ca_file) as connection:
+    with _connect(settings) as connection:
         if connection.sock is not None:
             connection.sock.settimeout(answer_seconds)
         yield connection.send_message, partial(_is_open, connection)
@@ -215,9 +256,10 @@ def _is_open(connection: smtplib.SMTP) -> bool:
         return False
 
 
-def _connect(server: Server, ca_file: str) -> smtplib.SMTP:
+def _connect(settings: Settings) -> smtplib.SMTP:
     """An open connection, signed in; the server's certificate and name are checked before anything is said."""
-    context = ssl.create_default_context(cafile=ca_file or None)
+    server = read_server(settings.mail_url)
+    context = ssl.create_default_context(cafile=settings.mail_ca_file or None)
     if server.scheme == TLS:
         connection: smtplib.SMTP = smtplib.SMTP_SSL(server.host, server.port, timeout=CONNECT_SECONDS, context=context)
     else:
@@ -226,7 +268,7 @@ def _connect(server: Server, ca_file: str) -> smtplib.SMTP:
         if server.scheme == STARTTLS:
             connection.starttls(context=context)
         if server.user:
-            connection.login(server.user, server.password)
+            sign_in(connection, server)
     except BaseException:
         connection.close()
         raise
