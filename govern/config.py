@@ -107,10 +107,10 @@ def with_file(env: Mapping[str, str]) -> dict[str, str]:
     path = Path(env.get("GOVERN_INSTANCE", "instance")).absolute() / FILE
     if path.exists():
         _refuse_open(path)
-    return _read_file(path) | {name: value for name, value in env.items() if value}
+    return read_file(path) | {name: value for name, value in env.items() if value}
 
 
-def _read_file(path: Path) -> dict[str, str]:
+def read_file(path: Path) -> dict[str, str]:
     """The settings in the file, none when there is no file; SettingsError naming the line that holds none."""
     try:
         lines = path.read_text().splitlines()
@@ -122,8 +122,14 @@ def _read_file(path: Path) -> dict[str, str]:
         if line.strip() and not line.startswith("#"):
             if name not in IN_FILE:
                 raise SettingsError(f"{path}, line {number}: {name!r} is no setting. There are {', '.join(IN_FILE)}.")
-            found[name] = value.strip()
+            found[name] = _unquoted(value.strip())
     return found
+
+
+def _unquoted(value: str) -> str:
+    """Take away quotes around the whole value, as shells and systemd do."""
+    quote = value[:1]
+    return value[1:-1] if quote in {'"', "'"} and value[1:].endswith(quote) and quote not in value[1:-1] else value
 
 
 def store(instance: Path, values: Mapping[str, str]) -> None:
@@ -145,7 +151,7 @@ def store(instance: Path, values: Mapping[str, str]) -> None:
 def current() -> Settings:
     """The settings with the mail server of this moment: the variables go before what was set in the browser."""
     settings: Settings = current_app.config["GOVERN"]
-    url, sender, ca_file = (_read_file(settings.instance / FILE).get(name, "") for name in MAIL)
+    url, sender, ca_file = (read_file(settings.instance / FILE).get(name, "") for name in MAIL)
     return replace(
         settings,
         mail_url=settings.mail_url or url,

@@ -142,6 +142,7 @@ NAVIGATION = (
         endpoint="cluster.index",
         rule=cluster_rules.may_administer,
         group="cluster",
+        count_key="settings",
     ),
     NavEntry(
         label=lambda: _("Dues"),

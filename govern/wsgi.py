@@ -1,8 +1,9 @@
-"""Entry point for a production WSGI server; refuses a demo's secrets, and a database that is missing or old."""
+"""Entry point for a WSGI server; refuses a demo's secrets, a database that is missing or old, and other keys."""
 
 from govern import config
 from govern.app import create_app
 from govern.cli.checking import require_database
+from govern.cli.locks import mark_running
 from govern.cli.running import opened
 from govern.kernel import memory
 
@@ -10,4 +11,5 @@ memory.one_arena()
 app = create_app(config.load_production())
 with opened(app):
     require_database()
+lock = mark_running(app)
 memory.give_back()

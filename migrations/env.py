@@ -1,5 +1,6 @@
 """Runs the one migration history on SQLite (batch mode) and on PostgreSQL, each in one transaction."""
 
+from collections import Counter
 from typing import Any
 
 from alembic import context
@@ -7,6 +8,12 @@ from flask import current_app
 
 extension = current_app.extensions["migrate"]
 db = extension.db
+
+
+def orphans(connection: Any) -> Counter[tuple[str, str]]:
+    """SQLite: how many rows of each table point to a row of another that is not there."""
+    rows = connection.connection.dbapi_connection.execute("PRAGMA foreign_key_check")
+    return Counter((table, parent) for table, _row, parent, _key in rows)
 
 
 def run() -> None:
@@ -25,9 +32,10 @@ def run() -> None:
             **arguments,
         )
         with context.begin_transaction():
+            before = orphans(connection) if lite else Counter()  # a flaw that was there already stops no upgrade
             context.run_migrations()
-            if lite and (broken := connection.exec_driver_sql("PRAGMA foreign_key_check").fetchall()):
-                raise RuntimeError(f"the migration breaks foreign keys: {broken[:5]}")
+            if lite and (broken := orphans(connection) - before):
+                raise RuntimeError(f"the migration breaks foreign keys: {dict(broken)}")
         if connection.in_transaction():
             connection.commit()
         if lite:

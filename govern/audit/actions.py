@@ -1,24 +1,26 @@
 """Append to the log, and seal what was appended. Nothing else in Govern writes it, and the database refuses changes."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from secrets import token_hex
 from typing import Any
 
 import structlog
-from sqlalchemy import insert, text
+from sqlalchemy import delete, insert, text
 
+from govern import database
 from govern.audit import queries
-from govern.audit.keys import mac_key, signing_key
-from govern.audit.models import AuditEntry, AuditHead, AuditSeal
+from govern.audit.keys import AUDIT, SIGNING, VARIABLES, key_digest, mac_key, signing_key
+from govern.audit.models import AuditEntry, AuditHead, AuditKey, AuditSeal
+from govern.audit.queries.known_keys import check_keys, find_wrong_keys
 from govern.audit.rules.entries import code_of, payload_of
 from govern.audit.rules.heads import fingerprint, public_bytes, sign_head
 from govern.audit.rules.merkle import HASH_BYTES, Frontier, leaf_hash
 from govern.compiled import Compiled, Work
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, Actor
-from govern.kernel.errors import RuleBrokenError
+from govern.kernel.actor import Actor
+from govern.kernel.errors import InputError, RuleBrokenError
 
 SALT_BYTES = 16
 SEALED_AT_ONCE = 500
@@ -73,12 +75,47 @@ def seal(limit: int = SEALED_AT_ONCE) -> int:
     and reported by the verification. RuleBrokenError when the last head itself does not hold: nothing is built on it.
     """
     _be_the_only_sealer()
-    key = signing_key()
-    key_id = fingerprint(public_bytes(key))
     last = queries.find_latest_head_row()
-    if last is not None and last.key_id != key_id:
-        record(SYSTEM, "audit_key.changed", "audit_key", key_id, before={"key": last.key_id}, after={"key": key_id})
-    found = list(islice(_sealable(queries.list_unsealed(queries.settled_entry_id())), limit))
+    if last is not None and last.key_id != fingerprint(public_bytes(signing_key())):
+        raise RuleBrokenError("The newest head was signed with another key; nothing is sealed. Run govern check.")
+    return _seal(last, limit)
+
+
+def note_keys() -> None:
+    """Have the database know its keys, and make them for a new one; WrongKeyError unless they fit its log."""
+    check_keys()
+    rows = [{"name": name, "digest": key_digest(name)} for name in VARIABLES]
+    db.session.execute(database.upsert_into(AuditKey).values(rows).on_conflict_do_nothing(index_elements=["name"]))
+    check_keys()  # another server may have noted its own meanwhile
+
+
+def replace_keys(actor: Actor, lost: Collection[str]) -> None:
+    """Go on with other keys: those that are there now, or new ones. InputError while a further key is wrong.
+
+    Heads and certificates carry the key that signed them, so they stay valid. Entries that wait for their seal cannot
+    be proved without the lost audit key: they are sealed as they are found, and the log says which they were.
+    """
+    _be_the_only_sealer()
+    wrong = find_wrong_keys()
+    faults = [told for name, told in wrong.items() if name not in lost]
+    faults += [f"The {name} key is the right one, so nothing was replaced." for name in lost if name not in wrong]
+    if faults:
+        raise InputError(faults)
+    unproven = [entry.id for entry in queries.list_unsealed(queries.settled_entry_id())] if AUDIT in lost else []
+    if AUDIT in lost:
+        record(actor, "audit_key.replaced", "audit_key", key_digest(AUDIT), after={"entries": unproven})
+    if SIGNING in lost:
+        last, key_id = queries.find_latest_head_row(), fingerprint(public_bytes(signing_key()))
+        before = {"key": last.key_id} if last else None
+        record(actor, "audit_key.changed", "audit_key", key_id, before=before, after={"key": key_id})
+    while _seal(queries.find_latest_head_row(), SEALED_AT_ONCE, frozenset(unproven)) == SEALED_AT_ONCE:
+        pass
+    db.session.execute(delete(AuditKey))
+    db.session.add_all(AuditKey(name=name, digest=key_digest(name)) for name in VARIABLES)
+
+
+def _seal(last: AuditHead | None, limit: int, unproven: Collection[int] = ()) -> int:
+    found = list(islice(_sealable(queries.list_unsealed(queries.settled_entry_id()), unproven), limit))
     if not found:
         return 0
     frontier = _frontier_of(last)
@@ -88,7 +125,7 @@ def seal(limit: int = SEALED_AT_ONCE) -> int:
         insert(AuditSeal),
         [{"position": start + n, "entry_id": entry, "leaf_hash": leaf} for n, (entry, leaf) in enumerate(found)],
     )
-    head = sign_head(key, frontier.size, frontier.root(), clock.now())
+    head = sign_head(signing_key(), frontier.size, frontier.root(), clock.now())
     db.session.execute(
         insert(AuditHead).values(
             size=head.size,
@@ -109,14 +146,14 @@ def _be_the_only_sealer() -> None:
         db.session.execute(text("SELECT pg_advisory_xact_lock(:key)"), {"key": _SEALER_LOCK})
 
 
-def _sealable(entries: Iterable[Sequence[Any]]) -> Iterator[tuple[int, bytes]]:
-    """(id, leaf hash) of those entries that Govern itself wrote, each once."""
+def _sealable(entries: Iterable[Sequence[Any]], unproven: Collection[int]) -> Iterator[tuple[int, bytes]]:
+    """(id, leaf hash) of those entries that Govern itself wrote, each once; ``unproven`` ones need no code."""
     secret = mac_key()
     for chunk in _chunks(entries):
         leaves = [leaf_hash(payload) for _, payload, _ in chunk]
         taken = queries.sealed_among(leaves)
         for (entry_id, payload, code), leaf in zip(chunk, leaves, strict=True):
-            if code != code_of(secret, payload) or leaf in taken:
+            if (code != code_of(secret, payload) and entry_id not in unproven) or leaf in taken:
                 log.error("an audit entry is not sealed: Govern did not write it", entry=entry_id)
                 continue
             taken.add(leaf)

@@ -1,10 +1,12 @@
 """The installation's two secrets: the code of entries not yet sealed, and the key that signs heads.
 
-Each comes from the environment (GOVERN_AUDIT_KEY, GOVERN_SIGNING_KEY) or from a 0600 file in the instance folder, which
-is made when it is first needed.
+Each comes from the environment or from a 0600 file in the instance folder, which is made when it is first needed. No
+command and no server gets that far where the database knows another key (queries.known_keys).
 """
 
+import hmac
 import os
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 from flask import current_app
@@ -14,33 +16,47 @@ from govern.config import SettingsError, private_file
 if TYPE_CHECKING:
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
+AUDIT, SIGNING = "audit", "signing"
+VARIABLES = {AUDIT: "GOVERN_AUDIT_KEY", SIGNING: "GOVERN_SIGNING_KEY"}
 SEED_BYTES = 32
 
 
 def mac_key() -> bytes:
-    """The HMAC key, read once per application."""
-    found: bytes | None = current_app.extensions.get("govern_mac_key")
-    if found is None:
-        settings = current_app.config["GOVERN"]
-        given = os.environ.get("GOVERN_AUDIT_KEY", "") or private_file(
-            settings.instance / "audit.key", os.urandom(32).hex()
-        )
-        found = current_app.extensions["govern_mac_key"] = given.encode()
-    return found
+    """The HMAC key."""
+    return _secret(AUDIT)
 
 
 def signing_key() -> "Ed25519PrivateKey":
-    """The Ed25519 key that signs heads, read once per application; SettingsError when what is given is no key."""
+    """The Ed25519 key that signs heads; SettingsError when what is given is no key."""
     # Loaded here: 5 MB that only the process that seals or verifies needs.
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey  # noqa: PLC0415
 
-    found: Ed25519PrivateKey | None = current_app.extensions.get("govern_signing_key")
+    return Ed25519PrivateKey.from_private_bytes(_secret(SIGNING))
+
+
+def key_file(name: str) -> Path:
+    """Where a key lies, unless the environment gives it."""
+    folder: Path = current_app.config["GOVERN"].instance
+    return folder / f"{name}.key"
+
+
+def has_key(name: str) -> bool:
+    """Whether the key is there; asking makes none."""
+    return bool(os.environ.get(VARIABLES[name])) or key_file(name).exists()
+
+
+def key_digest(name: str) -> str:
+    """What the database knows a key by; it tells nothing of the key."""
+    return hmac.digest(_secret(name), b"govern key", "sha256").hex()
+
+
+def _secret(name: str) -> bytes:
+    """Read a key once per application."""
+    kept = f"govern_{name}_key"
+    found: bytes | None = current_app.extensions.get(kept)
     if found is None:
-        settings = current_app.config["GOVERN"]
-        path = settings.instance / "signing.key"
-        given = os.environ.get("GOVERN_SIGNING_KEY", "") or private_file(path, os.urandom(SEED_BYTES).hex())
-        found = Ed25519PrivateKey.from_private_bytes(_seed(given))
-        current_app.extensions["govern_signing_key"] = found
+        given = os.environ.get(VARIABLES[name]) or private_file(key_file(name), os.urandom(SEED_BYTES).hex())
+        found = current_app.extensions[kept] = _seed(given) if name == SIGNING else given.encode()
     return found
 
 

@@ -55,3 +55,12 @@ class AuditHead(Model):
     public_key: Mapped[bytes] = mapped_column(LargeBinary)
     peaks: Mapped[bytes] = mapped_column(LargeBinary)
     signature: Mapped[bytes] = mapped_column(LargeBinary)
+
+
+class AuditKey(Model):
+    """A key that the log is written with (``name``: audit or signing), known by its ``keys.key_digest``."""
+
+    __tablename__ = "audit_key"
+
+    name: Mapped[str] = mapped_column(primary_key=True)
+    digest: Mapped[str]

@@ -1,9 +1,11 @@
 """The zip of a backup: a manifest with the size and hash of every file, and nothing that the manifest does not name."""
 
 import hashlib
+import io
 import json
 import os
 import zipfile
+import zlib
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path, PurePosixPath
@@ -11,10 +13,11 @@ from typing import IO, Any
 
 from govern.kernel import clock
 from govern.kernel.canonical import instant_text
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, RuleBrokenError
 
 FORMAT = "govern-backup/1"
 MANIFEST = "manifest.json"
+VERDICT = "check.json"
 LARGEST_MANIFEST = 50_000_000
 _PIECE = 1 << 20
 
@@ -42,31 +45,65 @@ class Manifest:
         return f"{clock.now():%Y%m%dT%H%M%SZ}"
 
 
-def write_archive(target: Path, manifest: Manifest, files: Mapping[str, Path]) -> str:
+@dataclass(frozen=True, slots=True)
+class Verdict:
+    """What the check of a copy found. A file of its own: earlier versions refuse a manifest with more in it.
+
+    ``sealed_ballots`` is asked only of a copy that passed.
+    """
+
+    flaws: Sequence[str]
+    sealed_ballots: bool
+
+
+def write_archive(target: Path, manifest: Manifest, files: Mapping[str, Path], verdict: Verdict | None) -> str:
     """Write ``files`` and their manifest to ``target``, readable by the owner alone; returns the SHA-256 of the zip.
 
-    The file appears when it is complete and on disk, and then replaces an older one of that name.
+    The file appears when it is complete, on disk and read back, and then replaces an older one of that name.
     """
-    target.absolute().parent.mkdir(parents=True, exist_ok=True)
     unfinished = target.with_name(f".{target.name}.unfinished")
-    handle = os.open(unfinished, os.O_RDWR | os.O_CREAT | os.O_TRUNC, 0o600)
     try:
-        with os.fdopen(handle, "w+b") as out:
-            seen: dict[str, Mapping[str, Any]] = {}
-            with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
-                for name, path in files.items():
-                    with path.open("rb") as source, archive.open(name, "w", force_zip64=True) as entry:
-                        seen[name] = _copy(source, entry)
-                text = json.dumps(asdict(replace(manifest, files=seen)), indent=2, sort_keys=True)
-                archive.writestr(MANIFEST, text)
+        with os.fdopen(os.open(unfinished, os.O_RDWR | os.O_CREAT | os.O_TRUNC, 0o600), "w+b") as out:
+            _write_zip(out, manifest, files, verdict)
             out.flush()
             os.fsync(out.fileno())
-            out.seek(0)
-            digest = hashlib.file_digest(out, "sha256").hexdigest()
+        with zipfile.ZipFile(unfinished) as archive:
+            if archive.testzip():
+                raise RuleBrokenError(f"{target} does not read as it was written. Check that disk.")
         unfinished.replace(target)
+    except OSError as error:
+        which = f" ({error.filename})" if error.filename else ""
+        raise RuleBrokenError(f"{target} could not be written: {error.strerror}{which}.") from error
     finally:
         unfinished.unlink(missing_ok=True)
-    return digest
+    return file_digest(target)
+
+
+def _write_zip(out: IO[bytes], manifest: Manifest, files: Mapping[str, Path], verdict: Verdict | None) -> None:
+    seen: dict[str, Mapping[str, Any]] = {}
+    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
+        for name, path in files.items():
+            with path.open("rb") as source, archive.open(name, "w", force_zip64=True) as entry:
+                seen[name] = _copy(source, entry)
+        if verdict:
+            with archive.open(VERDICT, "w") as entry:
+                seen[VERDICT] = _copy(io.BytesIO(json.dumps(asdict(verdict), indent=2).encode()), entry)
+        archive.writestr(MANIFEST, json.dumps(asdict(replace(manifest, files=seen)), indent=2, sort_keys=True))
+
+
+def file_digest(file: Path) -> str:
+    """Compute the SHA-256 of a file of any size."""
+    with file.open("rb") as source:
+        return hashlib.file_digest(source, "sha256").hexdigest()
+
+
+def find_verdict(file: Path) -> Verdict | None:
+    """What the check said when the backup was made; None when there was none, or it cannot be read."""
+    try:
+        with zipfile.ZipFile(file) as archive:
+            return Verdict(**json.loads(archive.read(VERDICT)))
+    except (zipfile.BadZipFile, zlib.error, OSError, KeyError, ValueError, TypeError):
+        return None
 
 
 def read_archive(file: Path, folder: Path) -> Manifest:
@@ -128,7 +165,7 @@ def _unpack(archive: zipfile.ZipFile, manifest: Manifest, folder: Path) -> list[
         try:
             with archive.open(name) as source, os.fdopen(handle, "wb") as out:
                 same = _copy(source, out) == dict(wanted)
-        except zipfile.BadZipFile:
+        except (zipfile.BadZipFile, zlib.error):
             same = False
         if not same:
             faults.append(f"{name} was changed or damaged: its hash is not the one in the manifest.")

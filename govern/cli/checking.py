@@ -3,16 +3,19 @@
 import json
 import os
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 from tempfile import NamedTemporaryFile
 
 import click
+from flask import Flask
 
 from govern.audit.rules.heads import Head, head_document, head_text, parse_head
 from govern.cli import refuse
-from govern.cli.running import make_app, opened
-from govern.kernel.errors import RuleBrokenError
-from govern.kernel.findings import Finding
+from govern.cli.running import make_app, opened, require_version, revisions
+from govern.installation.rules import Event
+from govern.jobs.rules import told
+from govern.kernel.findings import Check, Finding
 
 
 @click.command()
@@ -28,12 +31,16 @@ def check(witness: Path | None, *, as_json: bool) -> None:
     from govern.audit.queries import find_latest_head
 
     kept = parse_head(witness.read_bytes()) if witness and witness.exists() else None
-    with opened(make_app()):
-        require_database()
+    with opened(make_app()) as app:
+        require_version()
         database.set_mode(database.READ)
         findings = run_checks(kept)
         head = find_latest_head()
     faults = [fault for finding in findings for fault in finding.faults]
+    if faults:
+        note_outcome(app, failed=Event.WITNESS_FAILED if kept else Event.CHECK_FAILED)
+    else:
+        note_outcome(app, mended=[Event.CHECK_FAILED, *([Event.WITNESS_FAILED] if witness else [])])
     if as_json:
         click.echo(json.dumps(_as_json(findings, head)))
     else:
@@ -72,46 +79,74 @@ def _keep(witness: Path, head: Head | None, *, quiet: bool) -> None:
 def run_checks(witness: Head | None = None) -> list[Finding]:
     """Run all of govern.areas.CHECKS while the database refuses writes; needs an application context.
 
-    Before the cluster is founded there is nothing but the log to look at.
+    Before the cluster is founded there is nothing but the log to look at, and without its keys not even that.
     """
     from govern import database
     from govern.areas import CHECKS
     from govern.audit.queries import invariants
+    from govern.audit.queries.known_keys import find_wrong_keys
     from govern.cluster.queries import find_cluster
     from govern.extensions import db
 
     database.set_mode(database.READ)
     try:
+        if wrong := find_wrong_keys():
+            return [Finding("keys of the audit log", len(wrong), list(wrong.values()))]
         chosen = CHECKS if find_cluster() else invariants.CHECKS
-        return [one(witness) if one is invariants.check_log else one() for one in chosen]
+        return [_run(partial(one, witness) if one is invariants.check_log else one) for one in chosen]
     finally:
         db.session.rollback()
 
 
-def require_database() -> None:
-    """RuleBrokenError while the database is missing or was made by another version of this program."""
-    there, needed = revisions()
-    if there is None:
-        raise RuleBrokenError("There is no database yet. Make one with: govern init")
-    if there != needed:
-        raise RuleBrokenError(f"The database has version {there}, this program needs {needed}. Run: govern upgrade")
-
-
-def revisions() -> tuple[str | None, str]:
-    """(version of the database, version this program needs); the first None while there are no tables."""
-    from sqlalchemy import inspect, text
-
-    from govern import config, database
+def _run(one: Check) -> Finding:
+    """A record so damaged that a check breaks off does not pass it, and the other checks still run."""
     from govern.extensions import db
 
-    # Every migration's file begins with its version. Alembic would cost each server that asks 12 MB.
-    needed = max(file.stem.partition("_")[0] for file in (config.MIGRATIONS / "versions").glob("*.py"))
-    if db.engine.dialect.name == "sqlite" and not Path(str(db.engine.url.database)).exists():
-        return None, needed
-    with database.short_read() as connection:
-        if not inspect(connection).has_table("alembic_version"):
-            return None, needed
-        return connection.scalar(text("SELECT version_num FROM alembic_version")), needed
+    try:
+        return one()
+    except Exception as error:
+        db.session.rollback()
+        name = getattr(getattr(one, "func", one), "__name__", "A check")
+        return Finding(name, 0, [f"{name} could not read the record to its end: {told(error)}"])
+
+
+def note_outcome(app: Flask, *, failed: Event | None = None, reason: str = "", mended: Sequence[Event] = ()) -> None:
+    """Tell the administrator of a failure, or end its alarm; where the database takes neither, say so and go on."""
+    from govern import database
+    from govern.extensions import db
+    from govern.installation.actions import end_alarms, raise_alarm
+    from govern.installation.queries import list_alarms
+
+    try:
+        with opened(app):
+            database.set_mode(database.READ)
+            there, needed = revisions()
+            if there != needed or not (failed or any(alarm.event in mended for alarm in list_alarms())):
+                return
+            db.session.rollback()
+            database.set_mode(database.WRITE)
+            end_alarms(*mended)
+            if failed:
+                raise_alarm(failed, reason)
+            db.session.commit()
+    except Exception as error:  # the command's own result matters more
+        click.echo(f"The administrator could not be told in Govern. {told(error)}", err=True)
+
+
+def require_database() -> None:
+    """GovernError unless the database is there, is of this version, and knows the keys of this machine."""
+    from govern import database
+    from govern.audit.queries.known_keys import check_keys
+    from govern.extensions import db
+
+    require_version()
+    before = database.READ if database.is_reading() else database.WRITE
+    database.set_mode(database.READ)
+    try:
+        check_keys()
+    finally:
+        db.session.rollback()
+        database.set_mode(before)
 
 
 @click.command()

@@ -11,6 +11,7 @@ COMMANDS = {
     "bank": ("bank", "bank"),
     "check": ("checking", "check"),
     "compare": ("comparing", "compare"),
+    "confirm-restore": ("copies", "confirm_restore"),
     "count": ("recount", "count"),
     "demo": ("running", "demo"),
     "department": ("founding", "department"),
@@ -19,11 +20,12 @@ COMMANDS = {
     "export": ("bundles", "export"),
     "import": ("standards", "import_group"),  # with the imports of payments and standards among the others
     "init": ("founding", "init"),
+    "replace-key": ("upgrading", "replace_key"),
     "restore": ("copies", "restore"),
     "setup": ("installing", "setup"),
     "serve": ("running", "serve"),
     "unlock": ("unlocking", "unlock"),
-    "upgrade": ("running", "upgrade"),
+    "upgrade": ("upgrading", "upgrade"),
     "verify": ("bundles", "verify"),
     "work": ("work", "work"),
 }

@@ -7,13 +7,23 @@ import subprocess
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, closing, contextmanager
 from pathlib import Path
-from typing import Protocol
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from sqlalchemy import URL, make_url
 
 from govern.config import database_url
 from govern.kernel import clock
 from govern.kernel.errors import InputError, RuleBrokenError
+
+if TYPE_CHECKING:
+    import psycopg
+
+
+class View(NamedTuple):
+    """How to read exactly what a copy holds: at ``url``, each transaction beginning with ``begin`` if there is one."""
+
+    url: str
+    begin: str = ""
 
 
 class Database(Protocol):
@@ -23,8 +33,8 @@ class Database(Protocol):
     copy_name: str
     set_aside: str
 
-    def copy_to(self, target: Path) -> None:
-        """Write a consistent copy, whatever is written meanwhile."""
+    def copied(self, target: Path) -> AbstractContextManager[View]:
+        """Context: write a consistent copy, whatever is written meanwhile, and yield how to read it."""
 
     def contents(self) -> Sequence[str]:
         """Words for what it holds already; empty when nothing would be overwritten."""
@@ -47,15 +57,16 @@ class SQLiteDatabase:
         self.path = Path(str(url.database)).absolute()
         self.set_aside = ""
 
-    def copy_to(self, target: Path) -> None:
+    @contextmanager
+    def copied(self, target: Path) -> Iterator[View]:
         """SQLite's own online copy: one reading transaction, so writers go on."""
-        with closing(sqlite3.connect(self.path)) as source, closing(sqlite3.connect(target)) as out:
-            source.execute("PRAGMA busy_timeout=30000")
-            source.backup(out)
-            out.execute("PRAGMA journal_mode=DELETE")  # one file, nothing beside it
-            verdict = out.execute("PRAGMA integrity_check").fetchone()[0]
-        if verdict != "ok":
-            raise RuleBrokenError(f"The database itself is damaged, the copy was thrown away: {verdict}")
+        try:
+            with closing(sqlite3.connect(self.path)) as source, closing(sqlite3.connect(target)) as out:
+                source.execute("PRAGMA busy_timeout=30000")
+                source.backup(out)
+        except sqlite3.Error as error:
+            raise RuleBrokenError(f"{self.path} could not be copied: {error}.") from error
+        yield View(f"sqlite:///{target}")
 
     def contents(self) -> Sequence[str]:
         """The path, when there is anything in the file."""
@@ -89,9 +100,19 @@ class PostgresDatabase:
         self.url = url
         self.set_aside = ""
 
-    def copy_to(self, target: Path) -> None:
-        """One snapshot of all tables; schemas that restoring set aside are left out."""
-        self._run("pg_dump", "--format=custom", "--exclude-schema=before_restore_*", f"--file={target}")
+    @contextmanager
+    def copied(self, target: Path) -> Iterator[View]:
+        """One snapshot of all tables, kept open for reading; schemas that restoring set aside are left out."""
+        with self.connect() as connection:
+            connection.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ")
+            ((snapshot,),) = connection.execute("SELECT pg_export_snapshot()")
+            how = ("--format=custom", "--exclude-schema=before_restore_*", f"--snapshot={snapshot}")
+            self._run("pg_dump", *how, f"--file={target}", self._dbname)
+            self._run("pg_restore", f"--file={os.devnull}", str(target))  # reads all of it
+            yield View(
+                self.url.render_as_string(hide_password=False),
+                f"SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; SET TRANSACTION SNAPSHOT '{snapshot}'",
+            )
 
     def contents(self) -> Sequence[str]:
         """Words for the tables that are there."""
@@ -109,7 +130,7 @@ class PostgresDatabase:
         occupied = bool(self.contents())
         self._ask(f'ALTER SCHEMA public RENAME TO "{schema}"; CREATE SCHEMA public')
         try:
-            self._run("pg_restore", "--exit-on-error", "--single-transaction", "--no-owner", "--dbname=", str(copy))
+            self._run("pg_restore", "--exit-on-error", "--single-transaction", "--no-owner", self._dbname, str(copy))
             yield self.url.render_as_string(hide_password=False)
         except BaseException:
             self._ask(f'DROP SCHEMA public CASCADE; ALTER SCHEMA "{schema}" RENAME TO public')
@@ -119,10 +140,21 @@ class PostgresDatabase:
         else:
             self._ask(f'DROP SCHEMA "{schema}"')
 
-    def _ask(self, statement: str) -> str:
+    def connect(self) -> "psycopg.Connection[Any]":
+        """Open a connection of its own; RuleBrokenError when the server does not answer."""
         import psycopg
 
-        with psycopg.connect(self.url.set(drivername="postgresql").render_as_string(hide_password=False)) as connection:
+        try:
+            return psycopg.connect(self.url.set(drivername="postgresql").render_as_string(hide_password=False))
+        except psycopg.OperationalError as error:
+            raise RuleBrokenError(f"The database does not answer: {str(error).splitlines()[0]}") from error
+
+    @property
+    def _dbname(self) -> str:
+        return f"--dbname={without_password(self.url.set(drivername='postgresql'))}"
+
+    def _ask(self, statement: str) -> str:
+        with self.connect() as connection:
             cursor = connection.execute(statement.encode())
             found = cursor.fetchone() if cursor.description else None
             return str(found[0]) if found else ""
@@ -130,16 +162,17 @@ class PostgresDatabase:
     def _run(self, tool: str, *arguments: str) -> None:
         """Run one of PostgreSQL's tools; the password travels in the environment, not where everybody sees it."""
         command = [str(find_tool(tool)), "--no-password", *arguments]
-        plain = self.url.set(drivername="postgresql", password=None).render_as_string(hide_password=False)
-        command = [f"--dbname={plain}" if part == "--dbname=" else part for part in command]
-        if tool == "pg_dump":
-            command.append(f"--dbname={plain}")
         env = dict(os.environ)
-        if self.url.password:
-            env["PGPASSWORD"] = self.url.password
+        if password := self.url.query.get("password") or self.url.password:
+            env["PGPASSWORD"] = str(password)
         done = subprocess.run(command, env=env, capture_output=True, text=True, check=False)  # noqa: S603 - our own words
         if done.returncode:
             raise RuleBrokenError(f"{tool} failed: {done.stderr.strip()}")
+
+
+def without_password(url: URL | str) -> str:
+    """The address of a database as anybody may read it."""
+    return make_url(url)._replace(password=None).difference_update_query(["password"]).render_as_string()
 
 
 def find_tool(tool: str) -> Path:

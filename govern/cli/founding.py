@@ -5,18 +5,17 @@ from collections.abc import Callable
 import click
 from flask import Flask, url_for
 
-from govern.cli.running import make_app, migrate_database, opened
+from govern.cli.running import COMMAND_LINE, make_app, opened
+from govern.cli.upgrading import upgrade_database
 from govern.cluster.queries import as_stored, today_here
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import HatKind, Role
 from govern.kernel.catalogues import languages
 from govern.kernel.clock import is_zone
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 
-INSTALLER = Actor(user_id=0, name="Govern", label="the command line")
 
-
-@click.command()
+@click.command(hidden=True)  # the part of setup that came first; scripts still call it
 @click.option("--name", help="Name of the cluster.")
 @click.option("--zone", help="Time zone in which its deadlines are meant, such as Europe/Lisbon.")
 @click.option("--currency", help="Currency of its books, such as EUR.")
@@ -63,7 +62,7 @@ def found(  # noqa: PLR0913 - one per answer
     from govern import database
     from govern.cluster.queries import find_cluster
 
-    migrate_database(app)
+    upgrade_database(app)
     with opened(app):
         database.set_mode(database.READ)
         founded = find_cluster()
@@ -99,8 +98,8 @@ def department(code: str, name: str) -> None:
         require_database()
         database.set_mode(database.WRITE)
         if find_cluster() is None:
-            raise RuleBrokenError("There is no cluster yet. Found it with: govern init")
-        add_department(INSTALLER, code=code, name=name)
+            raise RuleBrokenError("There is no cluster yet. Found it with: govern setup")
+        add_department(COMMAND_LINE, code=code, name=name)
         db.session.commit()
     click.echo(f"{name} can be named in votes now. Invite its liaison under People.")
 
@@ -134,19 +133,19 @@ def _found(app: Flask, answers: dict[str, str], *, email: str, person: str) -> s
     db.session.rollback()
     database.set_mode(database.WRITE)
     found_cluster(
-        INSTALLER,
+        COMMAND_LINE,
         name=answers["name"],
         zone=answers["zone"],
         currency=answers["currency"],
         locale=answers["locale"],
         help_email=email,
     )
-    add_body(INSTALLER, code="GA", name=as_stored(_("General assembly")), kind=BodyKind.ASSEMBLY)
-    user = add_user(INSTALLER, email=email, name=person)
+    add_body(COMMAND_LINE, code="GA", name=as_stored(_("General assembly")), kind=BodyKind.ASSEMBLY)
+    user = add_user(COMMAND_LINE, email=email, name=person)
     today = clock.today(answers["zone"])
     # Both roles are one hat: who installs it can also work in it, until the secretariat's own people are invited.
     for role, title in ((Role.ADMIN, _("Administrator")), (Role.SECRETARIAT, _("Secretariat"))):
-        appoint(INSTALLER, user, HatKind.STAFF, role, valid_from=today, title=as_stored(title))
+        appoint(COMMAND_LINE, user, HatKind.STAFF, role, valid_from=today, title=as_stored(title))
     return _link(app, user.id)
 
 
@@ -159,7 +158,7 @@ def _link(app: Flask, user_id: int) -> str:
 
     database.set_mode(database.WRITE)
     link, token = renew_invitation(get_user(user_id))
-    record(INSTALLER, "invitation.made", "user", user_id, after={"until": link.expires_at})
+    record(COMMAND_LINE, "invitation.made", "user", user_id, after={"until": link.expires_at})
     db.session.commit()
     with app.test_request_context():
         return config.address(url_for("accounts.invitation", token=token))

@@ -2,6 +2,7 @@
 
 import os
 import platform
+import sqlite3
 import stat
 from collections.abc import Iterator, Sequence
 from datetime import date, datetime, timedelta
@@ -11,6 +12,8 @@ from zoneinfo import ZoneInfoNotFoundError
 from sqlalchemy import text
 
 from govern import config, database
+from govern.audit.keys import VARIABLES
+from govern.cli.running import revisions
 from govern.config import Settings, SettingsError
 from govern.installation.queries import list_signs
 from govern.installation.rules import BAD, OK, WARN, Sign
@@ -25,9 +28,6 @@ POSTGRESQL_ENDS = {
     17: date(2029, 11, 8),
     18: date(2030, 11, 14),
 }
-# Before these releases a checkpoint that races with a write can damage an SQLite file in WAL mode.
-SQLITE_FIXED = (3, 51, 3)
-SQLITE_PATCHED = ((3, 44, 6), (3, 50, 7))
 SEALING_DELAY = timedelta(minutes=15)
 CLOCK_SKEW = timedelta(seconds=5)
 OTHERS = stat.S_IRWXG | stat.S_IRWXO
@@ -37,8 +37,6 @@ _VERSION_STEP = 10_000
 
 def examine(settings: Settings) -> list[Sign]:
     """Look at everything; needs an application context."""
-    from govern.cli.checking import revisions
-
     signs = [
         Sign(OK, "Python", platform.python_version()),
         _engine(),
@@ -48,11 +46,12 @@ def examine(settings: Settings) -> list[Sign]:
     ]
     there, needed = revisions()
     if there != needed:
-        todo = "govern init" if there is None else "govern upgrade"
+        todo = "govern setup" if there is None else "govern upgrade"
         return [*signs, Sign(BAD, "database", f"has version {there or 'none'}, needed is {needed}. Run: {todo}")]
     return [
         *signs,
         Sign(OK, "database", f"version {there} is current"),
+        *_keys(),
         *_server_log(),
         *list_signs(settings),
         *_sealing(),
@@ -66,7 +65,7 @@ def _engine() -> Sign:
     from govern.extensions import db
 
     if db.engine.dialect.name == "sqlite":
-        return sqlite_sign(db.engine.dialect.dbapi.sqlite_version_info)  # type: ignore[union-attr]  # pysqlite has it
+        return Sign(OK, "SQLite", sqlite3.sqlite_version)
     with database.short_read() as connection:
         number = int(connection.exec_driver_sql("SHOW server_version_num").scalar_one())
     return postgresql_sign(number // _VERSION_STEP, number % _VERSION_STEP, clock.now().date())
@@ -94,18 +93,11 @@ def postgresql_sign(major: int, minor: int, today: date) -> Sign:
     return Sign(WARN, "PostgreSQL", f"{major} gets no repairs{since}: move to a newer release, with pg_upgrade")
 
 
-def sqlite_sign(version: tuple[int, ...]) -> Sign:
-    """Whether this SQLite has the repair of its write-ahead log."""
-    words = ".".join(str(part) for part in version)
-    patched = any(version[:2] == fix[:2] and version >= fix for fix in SQLITE_PATCHED)
-    if version >= SQLITE_FIXED or patched:
-        return Sign(OK, "SQLite", words)
-    return Sign(
-        WARN,
-        "SQLite",
-        f"{words} has a rare fault that can damage the file when two programs write at once (repaired in 3.51.3, "
-        "3.50.7 and 3.44.6). Keep backups, and let one server process do the writing.",
-    )
+def _keys() -> list[Sign]:
+    from govern.audit.queries.known_keys import find_wrong_keys
+
+    wrong = [Sign(BAD, "keys", told) for told in find_wrong_keys().values()]
+    return wrong or [Sign(OK, "keys", "both are those of the database")]
 
 
 def _settings(settings: Settings) -> Iterator[Sign]:
@@ -113,7 +105,7 @@ def _settings(settings: Settings) -> Iterator[Sign]:
         yield Sign(WARN, "settings", "this is a demonstration: anybody on this machine signs in without a password")
         return
     yield Sign(OK, "settings", f"mode {settings.mode}, address {settings.origin}")
-    for name in ("GOVERN_AUDIT_KEY", "GOVERN_SIGNING_KEY"):
+    for name in VARIABLES.values():
         if os.environ.get(name):
             yield Sign(OK, "settings", f"{name} comes from the environment: a backup will not contain it")
 

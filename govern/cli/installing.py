@@ -10,7 +10,7 @@ import click
 from govern import config
 from govern.cli.founding import answer, found, show_link
 from govern.cli.running import make_app
-from govern.cli.services import FOLDER, PROXY, write_services
+from govern.cli.services import KEEP, PORT, Plan, find_plan, make_backup_folder, show_next, write_services
 from govern.config import Settings
 from govern.kernel.errors import RuleBrokenError
 
@@ -26,27 +26,31 @@ from govern.kernel.errors import RuleBrokenError
 @click.option("--admin-name", help="Full name of the first administrator.")
 @click.option("--locale", help="Language of the cluster.  [default: en]")
 @click.option("--backups", type=click.Path(path_type=Path), help="Folder of the daily backups.  [default: ~/backups]")
-@click.option("--keep", default=14, show_default=True, type=click.IntRange(1), help="How many daily backups stay.")
-def setup(
+@click.option("--keep", type=click.IntRange(1), help=f"How many daily backups stay.  [default: {KEEP}]")
+@click.option("--port", type=click.IntRange(1, 65535), help=f"Port of the server behind the proxy.  [default: {PORT}]")
+def setup(  # noqa: PLR0913 - one option per answer
     *,
     address: str | None,
     mail: str | None,
     mail_from: str | None,
     backups: Path | None,
-    keep: int,
+    keep: int | None,
+    port: int | None,
     **cluster: str | None,
 ) -> None:
     """Found a cluster, and write what it runs by: settings, services, a daily backup, a proxy with HTTPS.
 
     What is not given as an option is asked for. All files go into the instance folder; which of them to copy where is
-    said at the end. Run it again to write the services anew: settings and cluster stay.
+    said at the end. Run it again to write the services anew: the cluster and all that you do not give again stay.
     """
     settings = _settle(address, mail, mail_from)
+    before = find_plan(settings.instance) or Plan()
+    plan = Plan(port or before.port, (backups or before.backups).absolute(), keep or before.keep)
+    if backups or not find_plan(settings.instance):  # a disk that is away today does not stop a new sign-in link
+        make_backup_folder(plan.backups)
     link = found(make_app(), **cluster)
-    copies = (backups or Path.home() / "backups").absolute()
-    copies.mkdir(parents=True, exist_ok=True, mode=0o700)
-    write_services(settings, copies, keep)
-    _show_next(settings)
+    if write_services(settings, plan) or not cluster["admin_email"]:
+        show_next(settings)
     show_link(link)
 
 
@@ -103,24 +107,3 @@ def _mail(given: str | None, sender: str | None, domain: str) -> dict[str, str]:
         server = replace(server, user=user, password=password)
     sender = sender or (server.user if "@" in server.user else f"govern@{domain}")
     return {"GOVERN_MAIL_URL": server_url(server), "GOVERN_MAIL_FROM": sender}
-
-
-def _show_next(settings: Settings) -> None:
-    """The commands that are left to whoever may change the machine."""
-    folder = settings.instance
-    if os.geteuid() == 0:
-        click.echo(
-            "\nYou are root, and so would Govern be. Better make an account for it and run this as that account."
-        )
-    click.echo(
-        f"\nTo start it now and with the machine, run as root:\n"
-        f"  cp {folder / FOLDER}/* /etc/systemd/system/\n"
-        "  systemctl enable --now govern govern-worker govern-backup.timer"
-    )
-    if settings.https:
-        click.echo(
-            f"\nTo open {settings.origin} with HTTPS, run as root (Debian: apt install caddy):\n"
-            f"  cp {folder / PROXY} /etc/caddy/Caddyfile\n"
-            "  systemctl reload caddy"
-        )
-    click.echo()

@@ -1,7 +1,7 @@
-"""Start and upgrade an installation."""
+"""Open an installation, migrate its database, and start its server."""
 
 import os
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -9,7 +9,10 @@ import click
 from flask import Flask
 
 from govern import config
+from govern.kernel.actor import Actor
 from govern.kernel.errors import GovernError, RuleBrokenError
+
+COMMAND_LINE = Actor(user_id=0, name="Govern", label="the command line")
 
 
 def make_app(mode: str | None = None, instance: str | None = None, origin: str = "") -> Flask:
@@ -20,7 +23,7 @@ def make_app(mode: str | None = None, instance: str | None = None, origin: str =
     if instance:
         env["GOVERN_INSTANCE"] = instance
     try:
-        settings = config.load(env, mode=mode or _demo_mode(env))
+        settings = config.load(env, mode=mode or mode_of(env))
         settings.instance.mkdir(parents=True, exist_ok=True, mode=0o700)
     except OSError as error:
         told = f"{error.filename} cannot be used ({error.strerror})"
@@ -50,10 +53,37 @@ def opened(app: Flask) -> Iterator[Flask]:
             db.engine.dispose()
 
 
-def _demo_mode(env: dict[str, str]) -> str | None:
+def mode_of(env: Mapping[str, str], folder: Path | None = None) -> str:
     """DEMO when the folder holds a demonstration and nothing else is asked for: its commands need no secret then."""
-    folder = Path(env.get("GOVERN_INSTANCE", "instance"))
-    return config.DEMO if "GOVERN_MODE" not in env and (folder / "demo.key").exists() else None
+    is_demo = ((folder or Path(env.get("GOVERN_INSTANCE", "instance"))) / "demo.key").exists()
+    return env.get("GOVERN_MODE", config.DEMO if is_demo else config.PRODUCTION)
+
+
+def revisions() -> tuple[str | None, str]:
+    """(version of the database, version this program needs); the first None while there are no tables."""
+    from sqlalchemy import inspect, text
+
+    from govern import database
+    from govern.extensions import db
+
+    # Every migration's file begins with its version. Alembic would cost each server that asks 12 MB.
+    needed = max(file.stem.partition("_")[0] for file in (config.MIGRATIONS / "versions").glob("*.py"))
+    if db.engine.dialect.name == "sqlite" and not Path(str(db.engine.url.database)).exists():
+        return None, needed
+    with database.short_read() as connection:
+        if not inspect(connection).has_table("alembic_version"):
+            return None, needed
+        return connection.scalar(text("SELECT version_num FROM alembic_version")), needed
+
+
+def require_version() -> None:
+    """RuleBrokenError while the database is missing or was made by another version of this program."""
+    there, needed = revisions()
+    if there is None:
+        raise RuleBrokenError("There is no database yet. Make one with: govern setup")
+    if there != needed:
+        todo = "Run: govern upgrade" if there < needed else "Install the newer version of Govern that made it."
+        raise RuleBrokenError(f"The database has version {there}, this program needs {needed}. {todo}")
 
 
 def _make_private_file() -> None:
@@ -64,17 +94,29 @@ def _make_private_file() -> None:
         Path(name).touch(mode=0o600, exist_ok=True)
 
 
-def migrate_database(app: Flask) -> None:
-    """Bring the database to the newest version."""
+def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
+    """Bring the database to the newest version; every migration goes through here. ``lost``: keys to replace.
+
+    WrongKeyError when the keys are not those of the database: the tables are migrated then, and nothing is recorded.
+    """
     from flask_migrate import upgrade as run_migrations
 
     from govern import database
+    from govern.audit.actions import note_keys, replace_keys
+    from govern.extensions import db
 
     database.set_mode(database.WRITE)  # whatever this process did before
     with opened(app):
         _make_private_file()
+        there, needed = revisions()
+        if there is not None and there > needed:
+            require_version()
         run_migrations(directory=str(config.MIGRATIONS))
         _check_columns()
+        if lost:
+            replace_keys(COMMAND_LINE, lost)
+        note_keys()
+        db.session.commit()
 
 
 def _check_columns() -> None:
@@ -120,10 +162,3 @@ def serve(host: str, port: int) -> None:
 
     # Whatever GOVERN_MODE says: a demonstration is never served to others, and no key of one is made here.
     serve_production(make_app(mode=config.PRODUCTION), host, port)
-
-
-@click.command()
-def upgrade() -> None:
-    """Bring an existing database to this version."""
-    migrate_database(make_app())
-    click.echo("The database is up to date.")

@@ -9,6 +9,7 @@ from flask import Flask
 
 from govern import config
 from govern.cli.checking import require_database
+from govern.cli.locks import running
 from govern.cli.running import opened
 from govern.cluster.queries import today_here
 
@@ -77,4 +78,5 @@ def _serve(app: Flask, host: str, port: int) -> None:
 
     # With proxies in front the application itself reads as many of their headers as there are proxies.
     direct = not app.config["GOVERN"].proxies
-    serve(app, host=host, port=port, threads=THREADS, ident="govern", clear_untrusted_proxy_headers=direct)
+    with running(app):
+        serve(app, host=host, port=port, threads=THREADS, ident="govern", clear_untrusted_proxy_headers=direct)

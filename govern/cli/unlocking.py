@@ -2,7 +2,7 @@
 
 import click
 
-from govern.cli.running import make_app, opened
+from govern.cli.running import COMMAND_LINE, make_app, opened
 from govern.kernel.errors import RuleBrokenError
 
 
@@ -19,7 +19,6 @@ def unlock(email: str, name: str) -> None:
     from govern.accounts.queries import list_people_at
     from govern.accounts.rules import same_name
     from govern.cli.checking import require_database
-    from govern.cli.founding import INSTALLER
     from govern.extensions import db
 
     with opened(make_app()):
@@ -34,6 +33,6 @@ def unlock(email: str, name: str) -> None:
             names = ", ".join(user.name for user in found)
             raise RuleBrokenError(f"Several people have this address: {names}. Say who it is with --name.")
         user, name = found[0], found[0].name
-        stop_second_step(INSTALLER, user)
+        stop_second_step(COMMAND_LINE, user)
         db.session.commit()
     click.echo(f"{name} signs in without a code from now on, and is told so by mail.")

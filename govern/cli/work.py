@@ -15,6 +15,7 @@ from flask import Flask
 
 from govern.cli import refuse
 from govern.cli.checking import require_database
+from govern.cli.locks import WORKING, running
 from govern.cli.running import make_app, opened
 from govern.config import Settings
 
@@ -31,7 +32,8 @@ def work(once: bool) -> None:  # noqa: FBT001 - click passes options by name
     with opened(app):
         require_database()
     if once:
-        failed = run_round(app)
+        with running(app):
+            failed = run_round(app)
         if failed:
             refuse(*failed)
         return
@@ -40,17 +42,16 @@ def work(once: bool) -> None:  # noqa: FBT001 - click passes options by name
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: worker.stopping.set())
     click.echo("Working. Stop with Ctrl+C.")
-    with alone:
+    with alone, running(app):
         worker.run()
 
 
 def _only_one(app: Flask) -> IO[bytes]:
     """The file that a worker locks while it runs. The only one takes over what another had begun when it ended."""
-    from govern.installation.queries import ROUND
     from govern.jobs.actions import free_abandoned
 
     settings: Settings = app.config["GOVERN"]
-    file = (settings.instance / ROUND).open("ab")
+    file = (settings.instance / WORKING).open("ab")
     with suppress(BlockingIOError), app.app_context():
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
         free_abandoned()
@@ -67,15 +68,20 @@ def _run_periodic(app: Flask) -> list[str]:
     from govern.areas import PERIODIC
     from govern.installation.actions import note_round
 
-    failures = [failure for one in PERIODIC if (failure := _run_one(app, one))]
-    note_round(app.config["GOVERN"].instance)
-    return failures
+    return [failure for one in (*PERIODIC, note_round) if (failure := _run_one(app, one))]
 
 
 def _send_mails(app: Flask, go_on: Callable[[], bool]) -> list[str]:
-    from govern.areas import deliver
+    return [failure] if (failure := _run_one(app, partial(_deliver, go_on))) else []
 
-    return [failure] if (failure := _run_one(app, partial(deliver, go_on))) else []
+
+def _deliver(go_on: Callable[[], bool]) -> None:
+    """A restored copy may be a trial beside the original: its mails wait."""
+    from govern.areas import deliver
+    from govern.installation.queries import awaits_confirmation
+
+    if not awaits_confirmation():
+        deliver(go_on)
 
 
 def _run_one(app: Flask, act: Callable[[], object]) -> str:

@@ -126,7 +126,7 @@ def translated_for(reader: Reader | None = None) -> Iterator[None]:
 
 
 def get_cluster() -> Cluster:
-    """The cluster's profile; NotFoundError before ``govern init``."""
+    """The cluster's profile; NotFoundError before ``govern setup``."""
     found = db.session.info["cluster"] = fetch(Cluster, 1)  # the identity map alone would let it go
     return found
 
@@ -137,7 +137,7 @@ def today_here() -> date:
 
 
 def find_cluster() -> Cluster | None:
-    """The cluster's profile, or None before ``govern init``."""
+    """The cluster's profile, or None before ``govern setup``."""
     return db.session.get(Cluster, 1)
 
 

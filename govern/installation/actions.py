@@ -1,30 +1,79 @@
-"""Choose the mail server and try it; note that the worker runs."""
+"""Choose the mail server and try it; note that the worker runs; raise and end alarms."""
 
-import os
 from dataclasses import replace
 from email.errors import MessageError
-from pathlib import Path
 
-from govern import config
+from sqlalchemy import delete
+
+from govern import config, database
+from govern.accounts.queries import list_holders
 from govern.audit.actions import record
+from govern.cluster.queries import find_cluster, today_here, translated_for
 from govern.config import Settings, SettingsError
-from govern.installation.queries import ROUND, find_server
-from govern.installation.rules import explain
+from govern.extensions import db
+from govern.installation.models import ServerEvent
+from govern.installation.queries import find_instant, find_server
+from govern.installation.rules import ALARMS, ROUND_NOTED, Event, explain
 from govern.kernel import clock
-from govern.kernel.actor import Actor
-from govern.kernel.errors import InputError
+from govern.kernel.actor import Actor, Role
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.notifications.actions import end_pause
+from govern.notifications.actions import end_pause, queue_mail
 from govern.notifications.actions.composing import SenderError
 from govern.notifications.actions.sending import guess_server, send_now, told
+from govern.notifications.actions.words import link
 from govern.notifications.rules import Server
 
 
-def note_round(folder: Path) -> None:
+def note_round() -> None:
     """The worker has done a round."""
-    seen = clock.now().timestamp()
-    (folder / ROUND).touch(mode=0o600)
-    os.utime(folder / ROUND, (seen, seen))
+    last = find_instant(Event.ROUND)
+    if last is None or abs(clock.now() - last) > ROUND_NOTED:
+        _note(Event.ROUND)
+
+
+def raise_alarm(event: Event, reason: str = "") -> None:
+    """Put a failure on the administrators' Home, and mail it to them, once a day at most."""
+    _note(event, reason)
+    if find_cluster() is None:
+        return
+    (happened, todo), today = ALARMS[event], today_here()
+    for user in list_holders({Role.ADMIN}, today):
+        with translated_for(user):
+            queue_mail(
+                key=f"alarm:{event}:{today}:{user.id}",
+                to=user.email,
+                subject=str(happened),
+                text=_("%(happened)s. %(todo)s", happened=happened, todo=todo),
+                button=(_("See what to do"), link("/settings/alarms", "staff")),
+                small=reason,
+                user_id=user.id,
+            )
+
+
+def end_alarms(*events: Event) -> None:
+    """These are mended."""
+    db.session.execute(delete(ServerEvent).where(ServerEvent.event.in_(events)))
+
+
+def note_restored() -> None:
+    """This database is a restored copy: its mails wait, and what the original noted of its server is void."""
+    end_alarms(*Event)
+    _note(Event.RESTORED)
+
+
+def confirm_restore(actor: Actor) -> None:
+    """The restored copy replaces the original, so its mails go out."""
+    if find_instant(Event.RESTORED) is None:
+        raise RuleBrokenError(_("No restored copy waits for a confirmation. Mails go out as usual."))
+    end_alarms(Event.RESTORED)
+    record(actor, "backup.confirmed", "cluster", 1)
+
+
+def _note(event: Event, reason: str = "") -> None:
+    values = {"at": clock.now(), "reason": reason}
+    statement = database.upsert_into(ServerEvent).values(event=event, **values)
+    db.session.execute(statement.on_conflict_do_update(index_elements=["event"], set_=values))
 
 
 def choose_server(place: str, user: str, password: str, *, tenant: str = "", client: str = "") -> Server:

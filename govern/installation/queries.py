@@ -1,41 +1,75 @@
 """Look at the installation; nothing is changed, and no other machine is asked."""
 
 import shutil
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from ctypes.util import find_library
-from datetime import UTC, datetime
+from datetime import datetime
 from pathlib import Path
+from typing import Any
+
+from sqlalchemy import Date, Select, String, cast, literal, null, select
 
 from govern import config
 from govern.audit.queries import find_last_entry
 from govern.config import Settings, SettingsError
+from govern.database import Instant, short_read
+from govern.extensions import db
 from govern.installation import rules
-from govern.installation.rules import Sign
+from govern.installation.models import ServerEvent
+from govern.installation.rules import Event, Sign
 from govern.kernel import clock
+from govern.kernel.actor import Actor
 from govern.notifications.actions.sending import read_server
 from govern.notifications.queries import find_pause, list_undelivered
 from govern.notifications.rules import Server
 
-ROUND = "worker.round"
 LIBRARIES = ("pango-1.0", "pangoft2-1.0", "harfbuzz-subset")
 _MEGABYTE = 1_000_000
 
 
 def list_signs(settings: Settings) -> list[Sign]:
-    """What anybody who looks after the cluster can act on; three statements."""
+    """What anybody who looks after the cluster can act on."""
+    return [
+        rules.address_sign(settings.origin, https=settings.https, proxies=settings.proxies),
+        *list_watched_signs(settings),
+        rules.paper_sign(able=all(map(find_library, LIBRARIES))),
+        rules.zone_sign(clock.ZONES_HERE, clock.ZONES_PACKAGED, clock.now().date()),
+    ]
+
+
+def list_watched_signs(settings: Settings) -> list[Sign]:
+    """The signs that can change from one hour to the next; five statements."""
     now = clock.now()
     backup = find_last_entry("backup.made")
     mail = find_server()
     return [
-        rules.address_sign(settings.origin, https=settings.https, proxies=settings.proxies),
         rules.mail_sign(mail.host if mail else "", demo=settings.is_demo),
         *_undelivered(),
-        rules.worker_sign(find_round(settings.instance), now),
+        *(rules.alarm_sign(alarm.event, alarm.reason) for alarm in list_alarms()),
+        rules.worker_sign(find_instant(Event.ROUND), now),
         rules.backup_sign(backup.at if backup else None, now),
         rules.disk_sign(free_megabytes(settings.instance)),
-        rules.paper_sign(able=all(map(find_library, LIBRARIES))),
-        rules.zone_sign(clock.ZONES_HERE, clock.ZONES_PACKAGED, now.date()),
     ]
+
+
+def list_alarms() -> Sequence[ServerEvent]:
+    """What is not mended yet, the oldest first."""
+    statement = select(ServerEvent).where(ServerEvent.event.in_(rules.ALARMS))
+    return db.session.scalars(statement.order_by(ServerEvent.at, ServerEvent.id)).all()
+
+
+def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+    """Kind "alarm" for the administrator, with the event as its title."""
+    if not rules.may_answer_alarms(actor):
+        return None
+    return select(
+        cast(literal("alarm"), String).label("kind"),
+        ServerEvent.id.label("object_id"),
+        cast(ServerEvent.event, String).label("title"),
+        cast(literal(""), String).label("detail"),
+        cast(null(), Instant).label("due_at"),
+        cast(null(), Date).label("due_on"),
+    ).where(ServerEvent.event.in_(rules.ALARMS))
 
 
 def free_megabytes(folder: Path) -> int:
@@ -43,17 +77,20 @@ def free_megabytes(folder: Path) -> int:
     return shutil.disk_usage(folder).free // _MEGABYTE
 
 
-def find_round(folder: Path) -> datetime | None:
-    """When the worker last ended a round; None when it never did."""
-    try:
-        return datetime.fromtimestamp((folder / ROUND).stat().st_mtime, UTC)
-    except FileNotFoundError:
-        return None
+def find_instant(event: Event) -> datetime | None:
+    """When it last happened, on any server; None when it never did, or is mended."""
+    return db.session.scalar(select(ServerEvent.at).where(ServerEvent.event == event))
 
 
-def is_idle(folder: Path) -> bool:
-    """Whether the worker does not run."""
-    return rules.worker_sign(find_round(folder), clock.now()).level != rules.OK
+def awaits_confirmation() -> bool:
+    """Whether this is a restored copy that nobody has confirmed; asks in a reading transaction of its own."""
+    with short_read() as connection:
+        return connection.scalar(select(ServerEvent.id).where(ServerEvent.event == Event.RESTORED)) is not None
+
+
+def is_idle() -> bool:
+    """Whether no worker runs."""
+    return rules.worker_sign(find_instant(Event.ROUND), clock.now()).level != rules.OK
 
 
 def _undelivered() -> Iterator[Sign]:

@@ -1,14 +1,13 @@
-"""The page of the mail server, and an address for monitoring."""
+"""The pages of the mail server and of alarms, and two addresses for monitoring."""
 
 from dataclasses import replace
 
 from flask import Blueprint, Response, current_app, redirect, url_for
 from flask_babel import get_locale
 from flask_babel import gettext as _
-from sqlalchemy import select
 from werkzeug.wrappers import Response as Redirect
 
-from govern import config, database
+from govern import config
 from govern.accounts.queries import get_user
 from govern.config import Settings
 from govern.installation import actions, queries, rules
@@ -19,7 +18,7 @@ from govern.notifications.actions.sending import server_url
 from govern.notifications.queries import find_pause
 from govern.notifications.rules import Server
 from govern.web.access import actor, allow, public
-from govern.web.forms import accepted, say, typed
+from govern.web.forms import PlainForm, accepted, say, typed
 from govern.web.pages import page
 from govern.web.transaction import release
 
@@ -31,14 +30,44 @@ UNAVAILABLE = 503
 @public("Anybody may ask whether the server and its worker run")
 def health() -> Response:
     """For monitoring: 200 when all is well, else 503 with the reason."""
-    with database.short_read() as connection:
-        connection.execute(select(1))
-    folder = _settings().instance
-    faults = [
-        *(["The worker is not running."] if queries.is_idle(folder) else []),
-        *(["The disk is almost full."] if queries.free_megabytes(folder) < rules.FREE_MEGABYTES else []),
-    ]
+    faults = ["The worker is not running."] if queries.is_idle() else []
+    if queries.free_megabytes(_settings().instance) < rules.FREE_MEGABYTES:
+        faults.append("The disk is almost full.")
+    return _answer(faults)
+
+
+@bp.get("/health/all")
+@public("Anybody may ask whether backups, checks and mail are in order too")
+def health_all() -> Response:
+    """For monitoring: 503 with one word for each thing that is not well; why, only the administrator reads."""
+    signs = queries.list_watched_signs(_settings())
+    return _answer(sorted({f"Not in order: {sign.about}" for sign in signs if rules.wakes_monitor(sign)}))
+
+
+def _answer(faults: list[str]) -> Response:
     return Response("\n".join(faults or ["ok"]) + "\n", UNAVAILABLE if faults else 200, mimetype="text/plain")
+
+
+@bp.get("/settings/alarms")
+@allow(rules.may_answer_alarms)
+def alarms() -> Response:
+    """What failed on the server, and what to do."""
+    return _alarms(PlainForm(formdata=None))
+
+
+def _alarms(form: PlainForm) -> Response:
+    return page("installation/alarms.html", form=form, alarms=queries.list_alarms(), words=rules.ALARMS)
+
+
+@bp.post("/settings/alarms/restore")
+@allow(rules.may_answer_alarms)
+def confirm_restore() -> Response | Redirect:
+    """The restored copy replaces the original."""
+    form = PlainForm()
+    if form.validate_on_submit() and accepted(form, lambda: actions.confirm_restore(actor())):
+        say(_("Confirmed. Mails go out again."))
+        return redirect(url_for("cluster.index"), code=303)
+    return _alarms(form)
 
 
 def _email() -> str:

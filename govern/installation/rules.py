@@ -5,6 +5,7 @@ import socket
 import ssl
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from enum import StrEnum
 from urllib.parse import urlsplit
 
 from govern.kernel.actor import Actor, Role
@@ -15,6 +16,8 @@ OK, WARN, BAD = "ok", "warn", "bad"
 BACKUP_AGE = timedelta(days=7)
 ROUND_AGE = timedelta(minutes=15)
 """The worker does a round every few seconds, or every ten minutes where a timer starts it."""
+ROUND_NOTED = timedelta(minutes=1)
+"""Rounds are noted no more often: each note is a write to the disk."""
 FREE_MEGABYTES = 500
 MOST_NAMED = 5
 HERE = frozenset({"127.0.0.1", "localhost", "::1"})
@@ -27,6 +30,51 @@ class Sign:
     level: str
     about: str
     text: str
+
+
+class Event(StrEnum):
+    """What is noted of the server; all but the worker's round are alarms."""
+
+    ROUND = "round"
+    BACKUP_FAILED = "backup"
+    CHECK_FAILED = "check"
+    WITNESS_FAILED = "witness"
+    RESTORED = "restore"
+
+
+ALARMS = {
+    Event.BACKUP_FAILED: (_("The last backup failed"), _("On the server, remove the cause and make a backup again.")),
+    Event.CHECK_FAILED: (
+        _("The check found errors in the record"),
+        _("Keep all backups. To see the errors, run on the server: govern check"),
+    ),
+    Event.WITNESS_FAILED: (
+        _("The check with a saved head found errors"),
+        _("Keep all backups. To see the errors, run on the server: govern check --witness FILE"),
+    ),
+    Event.RESTORED: (
+        _("This restored copy sends no mail"),
+        _("If it replaces the original, confirm this on Home, or run on the server: govern confirm-restore"),
+    ),
+}
+"""What happened, and what to do."""
+
+
+def alarm_sign(event: Event, reason: str) -> Sign:
+    """An alarm among the signs."""
+    happened, todo = ALARMS[event]
+    text = _("%(happened)s. %(todo)s", happened=happened, todo=todo)
+    return Sign(BAD, event.value, _("%(advice)s It says: %(answer)s", advice=text, answer=reason) if reason else text)
+
+
+def wakes_monitor(sign: Sign) -> bool:
+    """Whether a monitor is told: not of single addresses that take no mail, which the secretariat mends."""
+    return sign.level == BAD or (sign.level == WARN and sign.about != "mail")
+
+
+def may_answer_alarms(actor: Actor) -> bool:
+    """The secretariat's administrator may read what failed on the server, and confirm a restored copy."""
+    return actor.has(Role.ADMIN)
 
 
 def may_set_mail(actor: Actor) -> bool:

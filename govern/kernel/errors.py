@@ -43,3 +43,7 @@ class InputError(GovernError):
     def __str__(self) -> str:
         """One fault a line."""
         return "\n".join(map(str, self.faults))
+
+
+class WrongKeyError(InputError):
+    """A key of the audit log is missing, or is not the one that the database knows."""

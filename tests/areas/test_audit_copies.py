@@ -189,7 +189,8 @@ def test_a_copy_of_a_log_that_was_tampered_with_is_not_put_in_place(installation
     connection.execute("UPDATE audit_entry SET actor_name = 'Nobody' WHERE id = 3")
     connection.commit()
     connection.close()
-    file = make_backup(tmp_path_factory)
+    file = tmp_path_factory.mktemp("copies") / "copy.zip"
+    assert run(backup, file).exit_code == 1
     db.session.remove()
     db.engine.dispose()
     result = run(restore, file, "--force")
@@ -232,7 +233,7 @@ def test_a_copy_is_consistent_while_others_write(installation):
     writer.execute("UPDATE number_series SET last = last")
     # The copy needs no lock of its own; only the note about it waits for the writer.
     target = installation.parent / "copy.sqlite"
-    databases.of_application().copy_to(target)
-    writer.execute("ROLLBACK")
+    with databases.of_application().copied(target):
+        writer.execute("ROLLBACK")
     writer.close()
     assert sqlite3.connect(target).execute("SELECT count(*) FROM audit_entry").fetchone() == (7,)

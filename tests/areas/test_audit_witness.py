@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import text
 
 from govern.audit import queries
-from govern.audit.actions import record, seal
+from govern.audit.actions import record, replace_keys, seal
 from govern.audit.models import AuditEntry, AuditHead, AuditSeal
 from govern.audit.queries.verification import verify_log
 from govern.audit.rules.heads import head_text, parse_head
@@ -17,7 +17,7 @@ from govern.config import SettingsError
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, RuleBrokenError
 from tests.areas.audit_material import PETRA, TABLES, fill, named, raw, tamper, texts, write
 from tests.client import counted_statements
 
@@ -94,7 +94,9 @@ def test_a_new_signing_key_is_itself_recorded(log):
     log.extensions.pop("govern_signing_key")
     (log.config["GOVERN"].instance / "signing.key").write_text("07" * 32)
     assert "signed with the key" in texts(verify_log())
-    seal()
+    with pytest.raises(RuleBrokenError, match="signed with another key"):
+        seal()
+    replace_keys(SYSTEM, ["signing"])
     db.session.commit()
     entry = db.session.query(AuditEntry).order_by(AuditEntry.id.desc()).first()
     assert (entry.action, entry.object_id) == ("audit_key.changed", queries.find_latest_head().key_id)

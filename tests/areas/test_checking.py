@@ -122,7 +122,7 @@ def test_without_a_database_one_sentence_says_what_to_do(installation, monkeypat
     monkeypatch.setenv("GOVERN_DATABASE_URL", f"sqlite:///{installation / 'other.db'}")
     result = run(check)
     assert isinstance(result.exception, RuleBrokenError)
-    assert "govern init" in str(result.exception)
+    assert "govern setup" in str(result.exception)
 
 
 @pytest.mark.parametrize("engine_name", ["sqlite"])
@@ -175,7 +175,7 @@ def test_old_backups_and_a_sleeping_worker_are_warned_of(app):
     db.session.commit()
     assert ("backup", "ok") in signs(app)
     assert ("worker", "warn") in signs(app)
-    note_round(app.config["GOVERN"].instance)
+    note_round()
     assert ("worker", "ok") in signs(app)
     with clock.frozen_at(clock.now() + timedelta(days=9)):
         found = signs(app)
@@ -219,27 +219,9 @@ def test_a_mail_server_that_does_not_answer_is_bad(monkeypatch):
     assert "mail: the server does not answer" in result.stderr
 
 
-@pytest.mark.parametrize(
-    ("version", "level"),
-    [
-        ((3, 40, 1), "warn"),
-        ((3, 44, 5), "warn"),
-        ((3, 44, 6), "ok"),
-        ((3, 45, 0), "warn"),
-        ((3, 50, 6), "warn"),
-        ((3, 50, 7), "ok"),
-        ((3, 51, 2), "warn"),
-        ((3, 51, 3), "ok"),
-        ((3, 53, 0), "ok"),
-    ],
-)
-def test_which_sqlite_has_the_repair(version, level):
-    assert health.sqlite_sign(version).level == level
-
-
 @pytest.mark.parametrize("engine_name", ["sqlite"])
 def test_a_missing_database_is_bad(installation, monkeypatch):
     monkeypatch.setenv("GOVERN_DATABASE_URL", f"sqlite:///{installation / 'other.db'}")
     result = run(doctor)
     assert result.exit_code == 1
-    assert "govern init" in result.stderr
+    assert "govern setup" in result.stderr

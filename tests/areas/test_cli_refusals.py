@@ -24,7 +24,7 @@ def told(tmp_path, monkeypatch, capsys):
     "command", ["export --all out.zip", "export --decision 2026-001 out.zip", "work --once", "work"]
 )
 def test_without_a_database(told, command):
-    assert told(*command.split()) == (1, "There is no database yet. Make one with: govern init")
+    assert told(*command.split()) == (1, "There is no database yet. Make one with: govern setup")
 
 
 @pytest.mark.parametrize("command", ["check", "export --all out.zip", "work --once", "upgrade", "init"])

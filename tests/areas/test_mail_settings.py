@@ -165,7 +165,8 @@ def test_the_settings_page_says_what_is_missing_on_the_server(administrator):
 def test_monitoring_hears_whether_the_worker_runs(app):
     client = app.test_client()
     assert client.get("/health").status_code == 503
-    note_round(app.config["GOVERN"].instance)
+    note_round()
+    db.session.commit()
     answer = client.get("/health")
     assert (answer.status_code, answer.text) == (200, "ok\n")
     with clock.frozen_at(clock.now() + timedelta(hours=1)):

@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from govern import config, database
 from govern.cli.copies import backup, restore
 from govern.cli.installing import setup
-from govern.cli.running import upgrade
+from govern.cli.upgrading import upgrade
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
 
@@ -209,3 +209,43 @@ def test_a_backup_brings_everything_back_on_a_new_machine(folder, tmp_path, monk
     assert result.exit_code == 0, result.output
     assert stored(tmp_path / "new") == stored(folder)
     assert (tmp_path / "new" / "services" / "govern.service").exists()
+
+
+def test_a_new_link_leaves_the_services_as_they_were_chosen(folder, tmp_path):
+    (tmp_path / "disk 100%").mkdir()
+    first = run(backups=str(tmp_path / "disk 100%"), keep="60", port="8123")
+    assert "systemctl enable" in first.output
+    assert "127.0.0.1:8123" in (folder / "Caddyfile").read_text()
+    before = {path: path.read_text() for path in (folder / "services").iterdir()}
+    assert "serve --port 8123" in before[folder / "services" / "govern.service"]
+    again = run({}, admin_email="ada@example.org")
+    assert "/invitations/" in again.output
+    assert "systemctl" not in again.output
+    assert {path: path.read_text() for path in before} == before
+
+
+def test_the_commands_for_the_proxy_keep_its_other_sites(folder, tmp_path):
+    etc = tmp_path / "caddy"
+    etc.mkdir()
+    (etc / "Caddyfile").write_text("shop.example.org {\n}")
+    lines = [line for line in run().output.splitlines() if line.startswith("  ") and "/etc/caddy" in line]
+    subprocess.run(["sh", "-ec", "\n".join(lines * 2).replace("/etc/caddy", str(etc))], check=True)
+    assert (etc / "Caddyfile").read_text() == f"shop.example.org {{\n}}\nimport {etc}/govern.caddy\n"
+    assert "govern.example.org {" in (etc / "govern.caddy").read_text()
+
+
+def test_backups_are_not_planned_where_they_cannot_lie(folder, tmp_path, tmp_path_factory):
+    unmounted = tmp_path_factory.mktemp("disk")
+    assert "Mount the disk" in str(run(backups=str(unmounted / "govern")).exception)
+    assert list(unmounted.iterdir()) == []
+    (tmp_path / "backups").write_text("what the first release made of: govern backup ~/backups")
+    assert f"mv {tmp_path}/backups {tmp_path}/backups.zip" in str(run().exception)
+
+
+@pytest.mark.parametrize("quote", ['"', "'"])
+def test_a_setting_may_stand_in_quotes(folder, quote):
+    run()
+    sender = '"Lake, office" <office@example.org>'
+    config.store(folder, {"GOVERN_ORIGIN": f"{quote}https://lake.example.org{quote}", "GOVERN_MAIL_FROM": sender})
+    assert (config.load().origin, config.load().https) == ("https://lake.example.org", True)
+    assert config.read_file(folder / "settings.env")["GOVERN_MAIL_FROM"] == sender

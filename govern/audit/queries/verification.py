@@ -166,7 +166,7 @@ class _Verifier:
                 self._fault(
                     _(
                         "The newest head was signed with the key %(key)s, but this installation has the key %(own)s. "
-                        "If you changed the key yourself, run govern work --once to sign with the new one.",
+                        "Copy signing.key from the first server or from a backup.",
                         key=heads[-1].key_id[:16],
                         own=own[:16],
                     )
@@ -302,9 +302,11 @@ class _Verifier:
     def _check_codes_since(self, start: int) -> None:
         """Name the entries whose code does not fit, and the numbers that are missing, from position ``start`` on."""
         last = 0 if start == 0 else None  # ids count from 1
+        replaced = select(func.max(AuditEntry.id)).where(AuditEntry.action == "audit_key.replaced")
+        first_coded = self.connection.scalar(replaced) or 0  # earlier codes were made with a key that is lost
         # One row more than suspected, to see what is missing right behind it.
         for entry_id, payload, code in self._read(_CODES.format(start=max(start - 1, 0))):
-            if code != code_of(self.key, payload):
+            if entry_id >= first_coded and code != code_of(self.key, payload):
                 self._fault(_("Entry %(number)s was altered or inserted later.", number=str(entry_id)), entry_id)
             if last is not None and entry_id > last + 1 and self.misfit:
                 first, end = str(last + 1), str(entry_id - 1)

@@ -49,6 +49,8 @@ ACTIONS = {
     "attendance.removed": _("Participant removed"),
     "attendance.renamed": _("Name of a participant corrected"),
     "audit_key.changed": _("Key of the audit log changed"),
+    "audit_key.replaced": _("Lost key of the audit log replaced"),
+    "backup.confirmed": _("Restored copy confirmed"),
     "backup.made": _("Backup made"),
     "backup.restored": _("Backup restored"),
     "ballot.cast": _("Vote cast"),

@@ -16,6 +16,7 @@ from govern.cluster.queries import today_here
 from govern.dues.queries import needs_you as dues_needs
 from govern.elections.queries.needs import needs_you as nomination_needs
 from govern.extensions import db
+from govern.installation.queries import needs_you as alarm_needs
 from govern.interests.queries import needs_you as interest_needs
 from govern.kernel.actor import Actor
 from govern.meetings.queries import needs_you as meeting_needs
@@ -46,6 +47,7 @@ SOURCES: tuple[Source, ...] = (
     appointment_needs,
     mail_needs,
     pause_needs,
+    alarm_needs,
     needs_of_recounts,
 )
 MORE: dict[str, Source] = {}
@@ -175,6 +177,7 @@ BADGES = {
     "interests": "interests",
     "mail": "people",
     "mail_paused": "people",
+    "alarm": "settings",
     "commitments": "standards",
     "agreement": "standards",
     "law": "standards",

@@ -20,6 +20,7 @@ from govern.desk.routes import bp
 from govern.desk.routes.office import daily_work, share_bars
 from govern.desk.routes.setup import setup_lines
 from govern.desk.routes.words import decision_rows
+from govern.installation.rules import ALARMS, Event
 from govern.invoices.rules.titles import title_of
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
@@ -159,6 +160,9 @@ KINDS = {
         "",
         "mail",
         lazy("See why"),
+    ),
+    "alarm": Kind(
+        lambda event: ALARMS[Event(event)][0], "installation.alarms", "", "triangle-alert", lazy("See what to do")
     ),
     "recount": Kind(
         lazy("A new count gives another result: %(title)s"), "desk.recount", "corrected_id", "scale", lazy("Compare")
@@ -314,7 +318,7 @@ def _is_old(need: Need) -> bool:
 def _tone(need: Need) -> str:
     days = _days_left(need)
     if days is None:
-        return ""
+        return "bad" if need.kind == "alarm" else ""
     return "bad" if days < 0 else "warn" if days <= rules.SOON_DAYS else ""
 
 

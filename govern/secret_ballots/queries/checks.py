@@ -141,6 +141,12 @@ def list_exposures() -> list[Exposure]:
     return [exposure for exposure in found if exposure.copies]
 
 
+def has_sealed_ballots() -> bool:
+    """Whether a copy of the database made now ties sealed ballots to their electors."""
+    boxes = select(BallotBox.vote_id).where(BallotBox.public_key != "", BallotBox.destroyed_at.is_(None))
+    return db.session.scalar(boxes.limit(1)) is not None
+
+
 def find_uncleaned(delay: timedelta) -> datetime | None:
     """Since when opened ballots have waited, longer than ``delay``, for what was sealed to leave the files; or None."""
     statement = select(func.min(BallotBox.opened_at)).where(

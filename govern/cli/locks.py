@@ -1,0 +1,82 @@
+"""Servers and workers show that they run, so that nobody changes the database or the keys under them.
+
+Both kinds of lock end with their process: one on a file, and on PostgreSQL one that other machines see.
+"""
+
+import fcntl
+import os
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from typing import IO, Any
+
+from flask import Flask
+from sqlalchemy import event
+
+from govern.cli import databases
+from govern.kernel.errors import RuleBrokenError
+
+RUNNING, WORKING = "running.lock", "worker.round"
+# Any number will do; it only has to be the same in every process.
+_RUNNING_KEY = 622_006_963
+_STOP_FIRST = (
+    "A server or a worker of this installation is running, so nothing was changed. "
+    "Stop them first, on every machine: systemctl stop govern govern-worker"
+)
+
+
+@contextmanager
+def running(app: Flask) -> Iterator[None]:
+    """Inside, a server or a worker runs; it waits while a backup is being restored."""
+    from govern.extensions import db
+
+    with mark_running(app):
+        try:
+            yield
+        finally:
+            with app.app_context():
+                db.engine.dispose()
+
+
+def mark_running(app: Flask) -> IO[bytes]:
+    """Take the locks, which end with the file returned and the application's connections, or with the process."""
+    from govern.extensions import db
+
+    with app.app_context():
+        engine, database = db.engine, databases.of_application()
+    file = _lock_file(database, app.config["GOVERN"].instance)
+    fcntl.flock(file, fcntl.LOCK_SH)
+    if isinstance(database, databases.PostgresDatabase):
+        event.listen(engine, "connect", _share)  # each connection: those after a restart of PostgreSQL too
+        engine.dispose()
+        engine.connect().close()
+        os.register_at_fork(after_in_child=lambda: engine.dispose(close=False))
+    return file
+
+
+def _share(driver: Any, _record: object) -> None:
+    driver.execute("SELECT pg_advisory_lock_shared(%s)", [_RUNNING_KEY])
+    driver.commit()
+
+
+@contextmanager
+def nothing_running(database: databases.Database, folder: Path) -> Iterator[None]:
+    """Inside, no server and no worker starts; RuleBrokenError when one runs."""
+    with ExitStack() as held:
+        try:
+            fcntl.flock(held.enter_context(_lock_file(database, folder)), fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise RuleBrokenError(_STOP_FIRST) from None
+        if isinstance(database, databases.PostgresDatabase):
+            connection = held.enter_context(database.connect())
+            if connection.execute("SELECT pg_try_advisory_lock(%s)", [_RUNNING_KEY]).fetchone() != (True,):
+                raise RuleBrokenError(_STOP_FIRST)
+            connection.commit()
+        yield
+
+
+def _lock_file(database: databases.Database, folder: Path) -> IO[bytes]:
+    """Beside an SQLite file, which another instance folder may name too."""
+    place = database.path.parent if isinstance(database, databases.SQLiteDatabase) else folder
+    place.mkdir(parents=True, exist_ok=True, mode=0o700)
+    return (place / RUNNING).open("ab")
