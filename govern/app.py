@@ -14,6 +14,7 @@ from govern.extensions import Migrations, babel, csrf, db, htmx, login_manager
 from govern.features import FEATURES, Feature
 from govern.kernel.catalogues import SOURCE, languages
 from govern.kernel.clock import zone_of
+from govern.kernel.writing import MEGABYTE
 from govern.web import (
     access,
     acting,
@@ -31,7 +32,7 @@ from govern.web import (
     transaction,
 )
 
-SIZE_LIMIT = 8 * 1024 * 1024
+SIZE_LIMIT = 8 * MEGABYTE + transaction.BESIDE_FILES
 
 
 def create_app(settings: Settings | None = None, *, features: Sequence[Feature] = FEATURES) -> Flask:

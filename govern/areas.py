@@ -202,10 +202,11 @@ JOBS: dict[str, Callable[..., object]] = {
     CAST_FOR: tell_delegate,
     CHANGED_JOB: follow_appointments,
     "members.tell_of_staff_votes": tell_of_staff_votes,
-    IMPORT_JOB: apply_in_worker,
     BOOKING_JOB: book_in_worker,
 }
 """What the worker does when it finds a job of this name."""
+SLOW_JOBS = {file_actions.STEP_JOB: file_actions.step, IMPORT_JOB: apply_in_worker}
+"""The same for jobs that read or make files first, without the write lock."""
 DAILY: dict[str, Callable[..., object]] = {
     "accounts.forget_expired": account_actions.forget_expired,
     "jobs.forget_done": forget_done,
@@ -262,6 +263,15 @@ def deliver(go_on: Callable[[], bool]) -> None:
     send_due(config.current(), go_on=go_on)
 
 
+def _name_jobs() -> None:
+    for name, work in JOBS.items():
+        handler(name)(work)
+    for name, slow in SLOW_JOBS.items():
+        slow_handler(name)(slow)
+    for name, work in DAILY.items():
+        handler(name, daily=True)(work)
+
+
 def init_app(app: Flask, features: Sequence[Feature] = FEATURES) -> None:
     """Register every area, with no other ``features``, and give the page frame what it shows of them."""
     _join_elections()
@@ -274,14 +284,10 @@ def init_app(app: Flask, features: Sequence[Feature] = FEATURES) -> None:
             bundle.EXPORTS[feature.pages.name] = feature.exports
         if feature.needs:
             needs.MORE[feature.pages.name] = feature.needs
-    for name, work in JOBS.items():
-        handler(name)(work)
-    for name, work in DAILY.items():
-        handler(name, daily=True)(work)
+    _name_jobs()
     account_actions.name_ballots(ballots_waiting)
     name_closed_votes(closed_votes)
     dunning_actions.on_exclusion("board", propose_exclusions)
-    slow_handler(file_actions.STEP_JOB)(file_actions.step)
     for kind, made_by in (papers.MAKERS | dues_handlers.MAKERS | YEAR_MAKERS | PACK_MAKERS).items():
         file_actions.maker(kind, made_by)
     show_mails(write_html)

@@ -1,7 +1,8 @@
 """How the two engines are driven: transaction modes, SQLite's fair write queue, the types every table uses.
 
 A request is either reading (the database itself refuses writes) or writing (one transaction that holds the write lock
-from its first statement, so that what was read is still true when it is written).
+from its first statement, so that what was read is still true when it is written). What reads a file does the one
+after the other: see ``READ_FIRST``.
 """
 
 import fcntl
@@ -28,6 +29,8 @@ from govern.kernel.errors import NotFoundError
 Row = TypeVar("Row", bound=Model)
 READ = "read"
 WRITE = "write"
+READ_FIRST = "read first"
+"""Reading until ``start_writing``: nobody waits for the write lock while a file is read."""
 LOCK_WAIT_SECONDS = 30
 OLDEST_SQLITE = (3, 35)
 _mode: ContextVar[str] = ContextVar("transaction_mode", default=WRITE)
@@ -96,21 +99,31 @@ def in_year(column: Any, year: int, zone: str) -> ColumnElement[bool]:
 
 
 def set_mode(mode: str) -> None:
-    """READ or WRITE for the transactions this context begins from now on."""
+    """READ, READ_FIRST or WRITE for the transactions this context begins from now on."""
     _mode.set(mode)
 
 
 def is_reading() -> bool:
     """Whether the transactions this context begins now are read-only."""
-    return _mode.get() == READ
+    return _mode.get() != WRITE
+
+
+def start_writing() -> None:
+    """The file is read: under READ_FIRST the writing transaction begins here; in other modes nothing happens.
+
+    Others may have written meanwhile, so what depends on the database is checked after this.
+    """
+    if _mode.get() == READ_FIRST:
+        db.session.rollback()
+        _mode.set(WRITE)
 
 
 @contextmanager
-def _as(mode: str) -> Iterator[Connection]:
+def in_mode(mode: str) -> Iterator[None]:
+    """``set_mode`` until the end of the block."""
     token = _mode.set(mode)
     try:
-        with db.engine.begin() as connection:
-            yield connection
+        yield
     finally:
         _mode.reset(token)
 
@@ -122,14 +135,14 @@ def short_write() -> Iterator[Connection]:
     For counters that must survive a refusal (failed sign-ins, rate limits, used one-time codes). Must run before the
     request's own writing transaction begins: RuntimeError otherwise, because the two would wait for each other.
     """
-    with _as(WRITE) as connection:
+    with in_mode(WRITE), db.engine.begin() as connection:
         yield connection
 
 
 @contextmanager
 def short_read() -> Iterator[Connection]:
     """A read-only transaction of its own; holds no write lock while slow work (password hashing) follows."""
-    with _as(READ) as connection:
+    with in_mode(READ), db.engine.begin() as connection:
         yield connection
 
 
@@ -190,7 +203,7 @@ def _connect_postgres(driver: Any, _record: object) -> None:
 
 
 def _begin_postgres(connection: Connection) -> None:
-    if _mode.get() == READ:
+    if is_reading():
         connection.exec_driver_sql("SET TRANSACTION READ ONLY")
 
 
@@ -268,7 +281,7 @@ def _prepare_sqlite(engine: Engine) -> None:
     def begin(connection: Connection) -> None:
         fairy = connection.connection
         driver: Any = fairy.dbapi_connection
-        reading = _mode.get() == READ
+        reading = is_reading()
         # Straight to the driver: every request pays for these.
         if fairy.info.get("reading") is not reading:
             driver.execute(f"PRAGMA query_only={'ON' if reading else 'OFF'}")

@@ -1,15 +1,19 @@
 """Which format a file is, and the reader for it."""
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from govern.bankfiles.archive import Part, is_archive, read_archive
+from govern.bankfiles.archive import Part, is_archive, read_archive, unpacked
 from govern.bankfiles.model import BankFile
-from govern.bankfiles.text import LARGEST
+from govern.bankfiles.text import LARGEST, TOO_MANY
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.tables.sheet import MOST_ROWS
 
+MOST_ENTRIES, MOST_LINES = 100_000, 2_000_000
+"""Of all files that are read together."""
+_ENTRY = re.compile(rb":61:|<STMTTRN>", re.IGNORECASE)
 _SWIFT = re.compile(rb"(^|[\r\n]|@@)\s*:(20|25|28C?|60[FM]|61|86|62[FM]):")
 _BINARY = {
     b"%PDF": _("This is a PDF. Ask the bank for camt.053, MT940, OFX or CSV."),
@@ -38,8 +42,21 @@ def read_each(content: bytes, given: Callable[[bytes], Mapping[str, Any]]) -> li
     if len(content) > LARGEST:
         raise InputError(_("The file is larger than any bank statement (32 MB)."))
     if is_archive(content):
+        _check_amount([part for _name, part in unpacked(content)])
         return read_archive(content, lambda part: _read(part, given(part)))
+    _check_amount([content])
     return [Part("", _read(content, given(content)))]
+
+
+def _check_amount(files: Sequence[bytes]) -> None:
+    """InputError for more than memory should hold; counted, not read. XML counts its elements as it is read."""
+    entries = lines = 0
+    for file in files:
+        ends = max(file.count(b"\n"), file.count(b"\r"), file.count(b"@@"))
+        lines += ends
+        entries += min(ends, MOST_ROWS) if format_of(file) == "table" else sum(1 for _one in _ENTRY.finditer(file))
+    if entries > MOST_ENTRIES or lines > MOST_LINES:
+        raise InputError(TOO_MANY)
 
 
 def _read(content: bytes, given: Mapping[str, Any]) -> BankFile:

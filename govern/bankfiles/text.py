@@ -11,6 +11,7 @@ from govern.tables.days import day_of
 from govern.tables.decoding import one_byte, two_bytes
 
 LARGEST = 32 * 1024 * 1024
+TOO_MANY = _("The file holds too many transactions. Ask the bank for shorter periods.")
 _DECLARED = re.compile(rb"^\s*<\?xml[^>]*encoding=[\"']([A-Za-z0-9._-]+)[\"']")
 _CONTROL = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1b]")
 MONTHS, LAST_OF_FEBRUARY, LONGEST_MONTH = 12, 28, 31

@@ -2,14 +2,17 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from sys import intern
 from typing import Any
 from xml.parsers.expat import ExpatError, ParserCreate
 
-from govern.bankfiles.text import declared_encoding, refuse
+from govern.bankfiles.text import TOO_MANY, declared_encoding, refuse
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 
 DEEPEST = 60
+MOST_ELEMENTS = 800_000
+"""About 20,000 transactions, and 300 MB of memory."""
 
 
 @dataclass(slots=True)
@@ -57,6 +60,7 @@ class _Builder:
     def __init__(self, encoding: str | None) -> None:
         self.root: Node | None = None
         self.open: list[Node] = []
+        self.count = 0
         self.parser: Any = ParserCreate(encoding, namespace_separator=" ")
         self.parser.buffer_text = True
         self.parser.StartElementHandler = self.start
@@ -68,9 +72,12 @@ class _Builder:
         space, _mark, local = name.rpartition(" ")
         parent = self.open[-1] if self.open else None
         plain = {key.rpartition(" ")[2]: value for key, value in attributes.items()}
-        node = Node(local, space, self.parser.CurrentLineNumber, plain, parent)
+        node = Node(intern(local), intern(space), self.parser.CurrentLineNumber, plain, parent)
         if len(self.open) > DEEPEST:
             raise refuse(node.place, _("elements are nested too deeply"))
+        self.count += 1 + len(plain)
+        if self.count > MOST_ELEMENTS:
+            raise InputError(TOO_MANY)
         if parent is None:
             self.root = node
         else:

@@ -20,9 +20,10 @@ def payments(file: Path, map_file: Path | None, *, dry_run: bool, skip_refused: 
     """Record the past payments of FILE (member or invoice, date, amount), all of them or nothing."""
     from govern.cli.checking import require_database
     from govern.cli.running import make_app, opened
+    from govern.database import READ_FIRST, in_mode
 
     content, given = _read(file), _read_map(map_file)
-    with opened(make_app()):
+    with opened(make_app()), in_mode(READ_FIRST):
         require_database()
         report, faults = _record(file.name, content, given, dry_run=dry_run, skip_refused=skip_refused)
     if as_json:

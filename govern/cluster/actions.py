@@ -8,7 +8,7 @@ from sqlalchemy import delete, select, update
 from govern.audit.actions import record
 from govern.cluster import queries, rules
 from govern.cluster.models import Cluster, Department, Holiday, Logo, NumberSeries, SetupSkip, StageChange
-from govern.database import upsert_into
+from govern.database import start_writing, upsert_into
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -95,6 +95,7 @@ def set_logo(actor: Actor, png: bytes | None) -> None:
     """Show this picture on mails and papers; None: no picture any more. InputError for a file that is no small PNG."""
     if png is not None:
         rules.check_logo(png)
+    start_writing()
     db.session.execute(delete(Logo))
     if png is not None:
         db.session.add(Logo(id=1, png=png))

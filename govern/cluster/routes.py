@@ -33,6 +33,7 @@ from govern.kernel.errors import NotFoundError
 from govern.web.access import actor, allow, public
 from govern.web.forms import a_day, accepted, attempt, say, typed
 from govern.web.pages import page
+from govern.web.transaction import reads_first
 
 SIGNS: list[Callable[[Settings], Sequence[Any]]] = []
 """What looks at the server: each sign has a ``level`` (ok, warn, bad) and a ``text``."""
@@ -129,6 +130,7 @@ def _logo(form: LogoForm) -> Response:
 
 @bp.post("/logo")
 @allow(rules.may_administer)
+@reads_first
 def set_logo() -> Response | Redirect:
     """A new one, or none."""
     form, removed = LogoForm(), "remove" in request.form

@@ -9,6 +9,7 @@ from enum import StrEnum
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.writing import KILOBYTE
 
 LEAP_YEAR = 2028
 """A yearly holiday may fall on 29 February."""
@@ -189,7 +190,7 @@ def check_ending(ended_on: date | None, posts: Sequence[str], reason: str) -> No
 
 
 PNG = b"\x89PNG\r\n\x1a\n"
-LARGEST_LOGO, LONGEST_SIDE = 200_000, 2_000
+LARGEST_LOGO, LONGEST_SIDE = 200 * KILOBYTE, 2_000
 _SIZE = slice(16, 24)
 """Where a PNG file says how many pixels wide and high it is."""
 

@@ -3,6 +3,7 @@
 import re
 import unicodedata
 import zipfile
+import zlib
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import timedelta
@@ -12,8 +13,9 @@ from io import BytesIO
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.writing import MEGABYTE
 
-LARGEST = 8 * 1024 * 1024
+LARGEST = 8 * MEGABYTE
 """Bytes of an uploaded file; what Govern makes itself may be larger."""
 LONGEST_NAME = 120
 KEPT_MADE = timedelta(days=30)
@@ -106,8 +108,9 @@ def _type_of_zip(content: bytes) -> str | None:
     try:
         with zipfile.ZipFile(BytesIO(content)) as archive:
             names = set(archive.namelist())
-            kind = archive.read("mimetype")[:100].decode("ascii", "replace") if "mimetype" in names else ""
-    except (zipfile.BadZipFile, OSError, RuntimeError, NotImplementedError):
+            with archive.open("mimetype") if "mimetype" in names else BytesIO() as said:
+                kind = said.read(100).decode("ascii", "replace")
+    except (zipfile.BadZipFile, zlib.error, EOFError, OSError, RuntimeError, NotImplementedError):
         return None
     if kind in {ODT, ODS}:
         return kind
@@ -119,7 +122,7 @@ def check_upload(name: str, content: bytes, *, allowed: Collection[str] = DOCUME
     if not content:
         raise InputError(_("%(name)s is empty.", name=name) if name else _("The file is empty."))
     if len(content) > largest:
-        raise InputError(_("%(name)s is larger than %(value)s MB.", name=name, value=largest // 1024 // 1024))
+        raise InputError(_("%(name)s is larger than %(value)s MB.", name=name, value=largest // MEGABYTE))
     media_type = type_of(content, name)
     if media_type is None or media_type not in allowed:
         if content.startswith(_OLD_OFFICE):

@@ -21,6 +21,7 @@ DAY = "EEE d MMM y"
 DAYS = {"pt": "d MMM y (EEEEEE)"}
 """Where a weekday in front does not fit into a sentence: Portuguese says "em 24 dez.", but "na quinta"."""
 HOUR = "HH:mm"
+KILOBYTE, MEGABYTE = 1024, 1024 * 1024
 LEAST_GROUPED = 10_000
 """Numbers below it are written as they are in a sentence: many are years."""
 # The same days, hours and amounts come again on page after page; writing one costs 20 microseconds.
@@ -50,6 +51,12 @@ class Writer:
     def percent(self, part: int, whole: int) -> str:
         """``part`` of ``whole`` with one decimal, rounded down: "97.8%"."""
         return f"{_decimal_text(part * 1000 // whole if whole else 0, 1, self.locale)}%"
+
+    def size(self, count: int) -> str:
+        """Bytes in the units that limits are stated in: "25.0 MB", "12 kB"."""
+        if count < MEGABYTE:
+            return f"{self.number(max(1, count // KILOBYTE))} kB"
+        return f"{_decimal_text(count * 10 // MEGABYTE, 1, self.locale)} MB"
 
     def day(self, value: date) -> str:
         """A calendar day: "Tue 24 Nov 2026"; of an instant, the day it has in the zone."""

@@ -19,11 +19,23 @@ from govern.papers.models import Paper
 from govern.papers.rules import LONGEST_TITLE, PACK, Place, check_changing, check_paper, title_of
 
 
-class Upload(NamedTuple):
-    """A file as it was sent."""
+class Upload:
+    """A file as it was sent. It is read here and now, so that this can be done before the write lock is taken."""
 
-    name: str
-    content: bytes
+    def __init__(self, name: str, content: bytes) -> None:
+        """Whatever is wrong with it is told by ``checked``."""
+        self.name, self.content = name, content
+        self._found: Checked | InputError
+        try:
+            self._found = check_paper(name, content)
+        except InputError as refused:
+            self._found = refused
+
+    def checked(self) -> Checked:
+        """What can be kept of it, or InputError."""
+        if isinstance(self._found, InputError):
+            raise self._found
+        return self._found
 
 
 class Added(NamedTuple):
@@ -127,7 +139,7 @@ def _lock(place: Place) -> None:
 
 def _check_new(file: Upload, here: Mapping[str, Paper]) -> Checked:
     """What can be kept of it; InputError also for what is ``here`` already, by its fingerprint."""
-    checked = check_paper(*file)
+    checked = file.checked()
     if (same := here.get(sha256_hex(checked.content))) is not None:
         raise InputError(_("%(name)s is already here, as “%(title)s”.", name=checked.name, title=same.title))
     return checked

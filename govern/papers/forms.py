@@ -30,5 +30,5 @@ class TakeAwayForm(FlaskForm):
 
 
 def uploads(files: list[FileStorage | str]) -> list[Upload]:
-    """The files that were really chosen."""
+    """The files that were really chosen, each read and checked."""
     return [Upload(one.filename or "", one.read()) for one in files if isinstance(one, FileStorage) and one.filename]

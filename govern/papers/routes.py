@@ -2,15 +2,17 @@
 
 from typing import Any
 
-from flask import Blueprint, redirect, request, url_for
+from flask import Blueprint, redirect, url_for
 from flask.sansio.blueprints import BlueprintSetupState
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
+from govern.database import start_writing
 from govern.files.queries import get_file
 from govern.files.routes import send_file
+from govern.kernel.writing import MEGABYTE
 from govern.papers import actions, queries, rules
 from govern.papers.forms import PapersForm, TakeAwayForm, VersionForm, uploads
 from govern.papers.queries import Line
@@ -18,6 +20,7 @@ from govern.papers.rules import Place
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, say, typed
 from govern.web.pages import page
+from govern.web.transaction import reads_first, take_files
 
 bp = Blueprint("papers", __name__, url_prefix="/papers")
 
@@ -25,7 +28,7 @@ bp = Blueprint("papers", __name__, url_prefix="/papers")
 @bp.url_value_preprocessor
 def take_more(_endpoint: str | None, _values: dict[str, Any] | None) -> None:
     """Papers are larger than other forms; said here, before anything reads the body."""
-    request.max_content_length = rules.MOST_AT_ONCE + rules.MEGABYTE
+    take_files(rules.MOST_AT_ONCE)
 
 
 @bp.get("/on/<string:place_id>")
@@ -37,11 +40,13 @@ def index(place: Place) -> Response:
 
 @bp.post("/on/<string:place_id>")
 @allow(rules.may_add, place=queries.get_place)
+@reads_first
 def add(place: Place) -> Response:
     """Keep the files that can be kept, and say what is wrong with the others."""
     form = PapersForm()
     if form.validate_on_submit():
         files, title = uploads(form.files.data), typed(form.title)
+        start_writing()
         done = attempt(form, lambda: actions.add_papers(actor(), place, files, title=title))
         if done:
             say(ngettext("%(num)s paper is added.", "%(num)s papers are added.", len(done.papers)))
@@ -70,11 +75,13 @@ def edit(paper: Place) -> Response:
 
 @bp.post("/<int:paper_id>/edit")
 @allow(rules.may_add, paper=queries.get_paper)
+@reads_first
 def update(paper: Place) -> Response:
     """Put the newer version in front."""
     form = VersionForm()
     if form.validate_on_submit():
         file = next(iter(uploads([form.file.data])), None)
+        start_writing()
         if attempt(form, lambda: actions.replace_paper(actor(), paper, file, title=typed(form.title))):
             say(_("The new version is added. The earlier one can still be read."))
             return redirect(url_for(".index", place_id=paper.id), code=303)
@@ -113,8 +120,8 @@ def _limits() -> dict[str, Any]:
     """What a file may be, in words, and the bytes that a browser refuses beforehand."""
     told = _(
         "PDF, images, Word, Excel, PowerPoint, OpenDocument, CSV or text; up to %(each)s MB each, %(all)s MB together.",
-        each=rules.LARGEST // rules.MEGABYTE,
-        all=rules.MOST_AT_ONCE // rules.MEGABYTE,
+        each=rules.LARGEST // MEGABYTE,
+        all=rules.MOST_AT_ONCE // MEGABYTE,
     )
     return {"limits": told, "largest": rules.LARGEST}
 

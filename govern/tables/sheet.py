@@ -5,7 +5,8 @@ import io
 import re
 import unicodedata
 import warnings
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from contextlib import closing
 from dataclasses import dataclass
 from datetime import date, datetime
 from functools import lru_cache
@@ -18,8 +19,13 @@ from govern.kernel.texts import printable
 from govern.tables.days import day_parts
 from govern.tables.decoding import readings
 from govern.tables.headings import Understood
+from govern.tables.packing import trim_workbook
 
-MOST_ROWS = 50_000
+MOST_ROWS, MOST_COLUMNS, MOST_CELLS = 50_000, 1000, 3_000_000
+"""Of one table. Empty rows, and empty columns at its end, do not count."""
+LAST_ROW = 1_048_576
+"""Of any spreadsheet."""
+LONGEST_LINE = 1_000_000
 LARGEST_UNPACKED = 64 * 1024 * 1024
 """Bytes of XML in a spreadsheet: 50,000 rows of members need a third of it, a file made to fill the memory far more."""
 DELIMITERS = (";", "\t", "|", ",")
@@ -104,7 +110,7 @@ def find_table(content: bytes, understood: Understood, written: Written = AS_FOU
     Of several sheets, of several ways to read a text, and of several rows that could be headings, the one is taken of
     which most headings are ``understood``. ``ragged``: rows may be longer than the headings, and quotes be careless.
     """
-    rows = _filled(_table_in(content, understood, written, careless=ragged), written.skip)
+    rows = [row for row in _table_in(content, understood, written, careless=ragged) if row[0] > written.skip]
     if not rows:
         raise InputError(_("The file is empty."))
     return _under_headings(rows, _headings_in(rows, understood)[1], ragged=ragged)
@@ -114,22 +120,60 @@ def text_of(content: bytes, understood: Understood) -> str:
     """The file as CSV text: of a spreadsheet the sheet that ``read_sheet`` takes, so that the numbers of rows stay."""
     if not content.startswith(ZIP):
         return _way_of(content, understood, AS_FOUND)[0]
-    out = io.StringIO()
-    csv.writer(out, lineterminator="\n").writerows(_table_in(content, understood, AS_FOUND, careless=False))
+    out, last = io.StringIO(), 0
+    writer = csv.writer(out, lineterminator="\n")
+    for number, cells in _table_in(content, understood, AS_FOUND, careless=False):
+        out.write("\n" * (number - last - 1))
+        writer.writerow(cells)
+        last = number
     return out.getvalue()
 
 
-def _table_in(content: bytes, understood: Understood, written: Written, *, careless: bool) -> list[tuple[Cell, ...]]:
+def _table_in(content: bytes, understood: Understood, written: Written, *, careless: bool) -> list[Row]:
     if content.startswith(OLD_EXCEL):
         raise InputError(_("This is an old Excel file (.xls). Save it as .xlsx or .csv and try again."))
     if not content.startswith(ZIP):
         return _csv_rows(*_way_of(content, understood, written), careless=careless)
     tables = _xlsx_tables(content, written.decimal)
-    return max(tables, key=lambda table: _headings_in(_filled(table), understood)[0])
+    return max(tables, key=lambda table: _headings_in(table, understood)[0])
 
 
-def _filled(table: Sequence[tuple[Cell, ...]], skip: int = 0) -> list[Row]:
-    return [(number, row) for number, row in enumerate(table, 1) if number > skip and any(cell != "" for cell in row)]
+def _filled(table: Iterable[Sequence[Cell]]) -> list[Row]:
+    """The rows that hold something, with their numbers; InputError as soon as they are too many or too wide."""
+    rows: list[Row] = []
+    count = 0
+    for number, cells in enumerate(table, 1):
+        if not any(cells):
+            continue
+        if any(cells[MOST_COLUMNS:]):
+            raise _too_wide(number)
+        rows.append((number, tuple(cells if len(cells) <= MOST_COLUMNS else cells[: _width(cells[:MOST_COLUMNS])])))
+        count += len(rows[-1][1])
+        _check_size(len(rows), count)
+    return rows
+
+
+def _width(cells: Sequence[Cell]) -> int:
+    """Up to the last cell that holds something."""
+    return next((place for place in range(len(cells), 0, -1) if cells[place - 1]), 0)
+
+
+def _too_wide(row: int) -> InputError:
+    told = _(
+        "Row %(row)s has more than %(most)s columns. Delete what stands beside the table.", row=row, most=MOST_COLUMNS
+    )
+    return InputError(told)
+
+
+def _check_size(rows: int, cells: int = 0) -> None:
+    if rows > MOST_ROWS:
+        raise InputError(
+            _("The file has more than %(most_rows)s rows. Cut it into several files.", most_rows=MOST_ROWS)
+        )
+    if cells > MOST_CELLS:
+        raise InputError(
+            _("The table has more than %(most)s cells. Delete the columns you do not need.", most=MOST_CELLS)
+        )
 
 
 def _headings_in(rows: Sequence[Row], understood: Understood) -> tuple[int, int]:
@@ -159,6 +203,7 @@ def _under_headings(rows: Sequence[Row], at: int, *, ragged: bool) -> Sheet:
             )
         )
     width = width if too_wide else len(said)
+    _check_size(len(below), len(below) * width)
     headings = ("",) * width if headless else (*(str(cell) for cell in said), *("",) * (width - len(said)))
     headers = tuple(heading or f"column {place}" for place, heading in enumerate(headings, 1))
     return Sheet(headers, tuple((n, (cells + ("",) * width)[:width]) for n, cells in below), tuple(rows[:at]))
@@ -188,24 +233,27 @@ def _reader(lines: Iterable[str], delimiter: str, *, strict: bool = False) -> An
         ) from None
 
 
-def _csv_rows(text: str, delimiter: str, *, careless: bool, strict: bool = True) -> list[tuple[Cell, ...]]:
+def _csv_rows(text: str, delimiter: str, *, careless: bool, strict: bool = True) -> list[Row]:
     """``careless``: a quote inside a text is one; a text without its last quote would still swallow the rows below."""
-    reader = _reader(io.StringIO(text, newline=""), delimiter, strict=strict)
-    rows: list[tuple[Cell, ...]] = []
+    reader = _reader(_lines(text), delimiter, strict=strict)
     try:
-        for row in reader:
-            rows.append(tuple(_clean(cell) for cell in row))
-            _check_length(rows)
+        return _filled([cell and _clean(cell) for cell in row] for row in reader)
     except csv.Error as error:
         if careless and "expected after" in str(error):
             return _csv_rows(text, delimiter, careless=False, strict=False)
         raise InputError(
             _("line %(line_num)s: %(error)s. Check the quotes in this line.", line_num=reader.line_num, error=error)
         ) from None
-    return rows
 
 
-def _xlsx_tables(content: bytes, decimal: str) -> list[list[tuple[Cell, ...]]]:
+def _lines(text: str) -> Iterator[str]:
+    for number, line in enumerate(io.StringIO(text, newline=""), 1):
+        if len(line) > LONGEST_LINE:
+            raise _too_wide(number)
+        yield line
+
+
+def _xlsx_tables(content: bytes, decimal: str) -> list[list[Row]]:
     import zlib  # noqa: PLC0415 - only for spreadsheets
     from zipfile import BadZipFile  # noqa: PLC0415 - as above
 
@@ -217,30 +265,38 @@ def _xlsx_tables(content: bytes, decimal: str) -> list[list[tuple[Cell, ...]]]:
             warnings.simplefilter("ignore")
             return _book_tables(content, decimal or ".")
     # Both XML readers that openpyxl may use, the standard library's and lxml, raise kinds of SyntaxError.
-    except (BadZipFile, InvalidFileException, SyntaxError, zlib.error, EOFError, KeyError, ValueError, OSError):
+    except (
+        BadZipFile,
+        InvalidFileException,
+        SyntaxError,
+        zlib.error,
+        EOFError,
+        KeyError,
+        ValueError,
+        OSError,
+        RuntimeError,
+    ):
         raise InputError(_("The file is not a readable XLSX file. Save it again, or save it as CSV.")) from None
 
 
-def _book_tables(content: bytes, decimal: str) -> list[list[tuple[Cell, ...]]]:
-    from zipfile import ZipFile  # noqa: PLC0415 - only for spreadsheets
-
+def _book_tables(content: bytes, decimal: str) -> list[list[Row]]:
     from openpyxl import load_workbook  # noqa: PLC0415 - heavy, and most files are CSV
 
-    with ZipFile(io.BytesIO(content)) as archive:
-        if sum(part.file_size for part in archive.infolist()) > LARGEST_UNPACKED:
-            raise InputError(
-                _("The spreadsheet is too large when unpacked. Save it as CSV, or cut it in several files.")
-            )
-    book = load_workbook(io.BytesIO(content), read_only=True, data_only=True)
-    tables: list[list[tuple[Cell, ...]]] = []
-    for sheet in book.worksheets:
-        rows: list[tuple[Cell, ...]] = []
-        tables.append(rows)
-        for row in sheet.iter_rows():
-            rows.append(tuple(_shown(cell, decimal) for cell in row))
-            _check_length(rows)
-    book.close()
-    return tables or [[]]
+    trimmed = trim_workbook(content, LARGEST_UNPACKED, _check_size)
+    with closing(load_workbook(trimmed, read_only=True, data_only=True, keep_links=False)) as book:
+        return [_sheet_rows(sheet, decimal) for sheet in book.worksheets] or [[]]
+
+
+def _sheet_rows(sheet: Any, decimal: str) -> list[Row]:
+    """Its rows, all as wide as the widest."""
+    sheet.reset_dimensions()  # the size that a file states reaches to its last coloured cell, or is simply wrong
+    found = sheet.iter_rows()
+    rows = _filled(row and [_shown(cell, decimal) for cell in row] for row in islice(found, LAST_ROW))
+    if next(found, None) is not None:
+        raise ValueError("a row below the last one that a spreadsheet has")
+    width = max((_width(cells) for _number, cells in rows), default=0)
+    _check_size(len(rows), len(rows) * width)
+    return [(number, (cells + ("",) * width)[:width]) for number, cells in rows]
 
 
 def _shown(cell: Any, decimal: str) -> Cell:
@@ -255,13 +311,6 @@ def _shown(cell: Any, decimal: str) -> Cell:
         text = f"{value:.12g}"
         return (text + "0" if re.fullmatch(r"-?\d+\.\d{3}", text) else text).replace(".", decimal)
     return _cell(value)
-
-
-def _check_length(rows: Sequence[object]) -> None:
-    if len(rows) > MOST_ROWS:
-        raise InputError(
-            _("The file has more than %(most_rows)s rows. Cut it into several files.", most_rows=MOST_ROWS)
-        )
 
 
 def _cell(value: object) -> Cell:

@@ -3,16 +3,17 @@
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import printable
+from govern.kernel.writing import MEGABYTE
 from govern.tables.decoding import one_byte, two_bytes
 
-LARGEST = 4_000_000
+LARGEST = 4 * MEGABYTE
 """Bytes of a file that is read as a text."""
 
 
 def decode(content: bytes) -> str:
     """The text of a file; InputError for one that is none."""
     if len(content) > LARGEST:
-        raise InputError(_("A text can have at most %(most)s MB. Split it into chapters.", most=LARGEST // 1_000_000))
+        raise InputError(_("A text can have at most %(most)s MB. Split it into chapters.", most=LARGEST // MEGABYTE))
     wide = two_bytes(content)
     try:
         text = content.decode(wide) if wide else _narrow(content)

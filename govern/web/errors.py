@@ -15,6 +15,7 @@ from werkzeug.wrappers import Response
 from govern.extensions import db
 from govern.kernel.actor import under
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError, TooManyError
+from govern.kernel.writing import MEGABYTE
 from govern.web.access import declared
 from govern.web.pages import wants_fragment
 from govern.web.pdf import PdfFailedError
@@ -175,7 +176,7 @@ def _http(error: Exception) -> Response:
         return _session_over(code)
     told = _("Go back and try again, or start from home.")
     if code == 413 and request.max_content_length:  # noqa: PLR2004
-        most = request.max_content_length // 1024 // 1024
+        most = request.max_content_length // MEGABYTE
         told = _("You can send at most %(size)s MB at once. Go back and send fewer or smaller files.", size=most)
     return _answer(code, titles.get(code, _("This did not work")), told)
 

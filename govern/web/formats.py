@@ -32,6 +32,7 @@ FILTERS = (
     "country",
     "number",
     "percent",
+    "size",
     "day",
     "day_short",
     "month_short",

@@ -13,10 +13,10 @@ from wtforms import Field, HiddenField, SelectMultipleField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.widgets import CheckboxInput, ListWidget
 
-from govern.extensions import db
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.countries import country_names
 from govern.kernel.errors import InputError, RuleBrokenError
+from govern.web.transaction import release
 
 T = TypeVar("T")
 
@@ -85,7 +85,7 @@ def attempt(form: FlaskForm, act: Callable[[], T]) -> T | None:
         messages = refused.faults
     except RuleBrokenError as refused:
         messages = [str(refused)]
-    db.session.rollback()
+    release()
     form.form_errors = [*form.form_errors, *messages]
     return None
 

@@ -4,7 +4,10 @@ The commit happens inside ``dispatch_request``, where Flask still maps errors to
 commit becomes a clear page, never a success shown for something that was not stored.
 """
 
-from flask import Flask, request
+from collections.abc import Callable
+from typing import Any, TypeVar
+
+from flask import Flask, current_app, request
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -14,6 +17,9 @@ from govern.web.typed import TypedRequest
 
 SAFE = frozenset({"GET", "HEAD", "OPTIONS"})
 FIRST_ERROR = 400
+BESIDE_FILES = 512 * 1024
+"""Bytes of a form beside its files. Less than a megabyte, so that a refusal names the same limit as the form."""
+View = TypeVar("View", bound=Callable[..., Any])
 
 
 class UnreadableError(Exception):
@@ -37,9 +43,26 @@ class GovernApp(Flask):
         return response
 
 
+def reads_first(view: View) -> View:
+    """Declare a view that reads a file, sent now or earlier: it holds no write lock until ``start_writing``."""
+    vars(view)["reads_first"] = True
+    return view
+
+
+def take_files(size: int) -> None:
+    """Let this request bring files of ``size`` bytes together; to be said before anything reads its body."""
+    request.max_content_length = size + BESIDE_FILES
+
+
 def release() -> None:
-    """Give the write lock back before slow work or a transaction of its own; only while nothing was written yet."""
+    """Roll back and free the write lock, before slow work or after a refusal. A view that reads first reads again."""
     db.session.rollback()
+    if _reads_first():
+        database.set_mode(database.READ_FIRST)
+
+
+def _reads_first() -> bool:
+    return request.method not in SAFE and hasattr(current_app.view_functions.get(request.endpoint or ""), "reads_first")
 
 
 def _holds_nul() -> bool:
@@ -54,4 +77,5 @@ def init_app(app: Flask) -> None:
     def choose_mode() -> None:
         if _holds_nul():
             raise UnreadableError(_("A field contains a character that cannot be saved. Remove it and try again."))
-        database.set_mode(database.READ if request.method in SAFE else database.WRITE)
+        writing = database.READ_FIRST if _reads_first() else database.WRITE
+        database.set_mode(database.READ if request.method in SAFE else writing)

@@ -9,7 +9,7 @@ from openpyxl import Workbook
 
 from govern.kernel.errors import InputError
 from govern.tables.days import read_day, rough_day
-from govern.tables.sheet import LARGEST_UNPACKED
+from govern.tables.sheet import LARGEST_UNPACKED, text_of
 from govern.tables.sheet import read_sheet as read_any
 
 KNOWN = {"name", "type", "beds", "code", "member since", "no.", "organisation"}
@@ -193,3 +193,54 @@ def test_headings_repeated_on_every_page_are_no_rows():
 def test_a_quote_that_never_ends_is_named_before_it_swallows_rows():
     with pytest.raises(InputError, match="Check the quotes"):
         read_sheet(b'Name,Beds\n"Lakeside Clinic,40\nHotel Aurora,90\n')
+
+
+def with_rows(rows, corner=b"B2"):
+    """The spreadsheet of one member with ``rows`` below, saying that it reaches to ``corner``."""
+
+    def change(name, text):
+        more = text.replace(b"</sheetData>", rows + b"</sheetData>").replace(b'"A1:B2"', b'"A1:%b"' % corner)
+        return more if name == SHEET else text
+
+    return spreadsheet(change)
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        b'<row r="1048576"><c r="XFD1048576" s="0"/></row>',
+        b"".join(b'<row r="%d"><c r="XFD%d" s="0"></c></row>' % (at, at) for at in range(3, 60_000)),
+        b"".join(b'<row r="%d"><c r="A%d" t="str"><f>""</f><v/></c></row>' % (at, at) for at in range(3, 60_000)),
+    ],
+    ids=["far corner", "coloured column", "formulas without a result"],
+)
+def test_empty_cells_are_no_rows_and_no_columns(rows):
+    assert read_sheet(with_rows(rows, b"XFD1048576")) == read_sheet(spreadsheet())
+
+
+def test_rows_keep_their_numbers_and_cells_their_columns_whatever_size_the_file_states():
+    placed = b'<row r="70000"><c r="A70000" s="0"/><c r="B70000"><v>7</v></c></row>'
+    following = b'<row r="70000"><c r="A70000" s="0"/><c><v>7</v></c></row>'
+    for book in (with_rows(placed), with_rows(following)):
+        for content in (book, text_of(book, understood).encode()):
+            assert read_sheet(content).rows[-1] == (70_000, ("", "7"))
+
+
+def test_empty_lines_and_columns_of_a_text_are_none_either():
+    found = read_sheet(b"code;name" + b";" * 16_000 + b"\n" + b";\n" * 60_000 + b"M01;Sorriso\n")
+    assert (found.headers, found.rows) == (("code", "name"), ((60_002, ("M01", "Sorriso")),))
+
+
+@pytest.mark.parametrize(
+    ("make", "told"),
+    [
+        (lambda: with_rows(b'<row r="3"><c r="XFD3"><v>1</v></c></row>'), "Row 3 has more than 1000 columns"),
+        (lambda: with_rows(b"<row>" + b"<c/>" * 400_000 + b"</row>"), "too large when unpacked"),
+        (lambda: with_rows(b'<row r="99999999999"><c r="A3"><v>1</v></c></row>'), "not a readable XLSX"),
+        (lambda: b"code;name" + b";" * 900 + b"\n" + b"M01\n" * 5000, "more than 3,000,000 cells"),
+        (lambda: b"code;name\n" + b"a;" * 600_000, "Row 2 has more than 1000 columns"),
+    ],
+)
+def test_a_table_that_would_fill_the_memory_is_refused(make, told):
+    with pytest.raises(InputError, match=told):
+        read_sheet(make())

@@ -1,6 +1,6 @@
 """What is done with bank accounts and statements. Each action checks, changes, records; it never commits."""
 
-from govern.banking.actions.accounts import add_account, add_billed_account, close_account
+from govern.banking.actions.accounts import add_account, close_account
 from govern.banking.actions.booking import (
     book_certain,
     book_charge,
@@ -18,7 +18,6 @@ from govern.banking.actions.imports import confirm_import, discard_import, map_s
 
 __all__ = [
     "add_account",
-    "add_billed_account",
     "book_certain",
     "book_charge",
     "book_chosen",

@@ -8,6 +8,7 @@ from govern.audit.actions import record
 from govern.banking.models import BankAccount
 from govern.banking.rules.accounts import plain_number
 from govern.cluster.queries import as_stored, get_cluster, today_here
+from govern.database import start_writing
 from govern.extensions import db
 from govern.invoices.queries.billing import sender_on
 from govern.kernel.actor import Actor
@@ -52,7 +53,11 @@ def add_account(actor: Actor, *, name: str, number: str, currency: str, ledger_a
 def add_billed_account(actor: Actor) -> None:
     """While there is none: the account that invoices name, so that nobody types it twice."""
     sender = sender_on(today_here())
-    if sender.iban and db.session.scalar(select(BankAccount.id).limit(1)) is None:
+    any_account = select(BankAccount.id).limit(1)
+    if not sender.iban or db.session.scalar(any_account) is not None:
+        return
+    start_writing()
+    if db.session.scalar(any_account) is None:
         add_account(actor, name=as_stored(_("Main account")), number=sender.iban, currency=get_cluster().currency)
 
 

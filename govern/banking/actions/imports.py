@@ -2,7 +2,6 @@
 
 import json
 from collections.abc import Mapping
-from contextlib import suppress
 from typing import Any
 
 from sqlalchemy import delete, exists, func, insert, select
@@ -11,9 +10,11 @@ from govern.audit.actions import record
 from govern.bankfiles.currencies import same_currency
 from govern.bankfiles.headings import FIELDS, MANY
 from govern.bankfiles.model import Entry, UnclearTableError
+from govern.banking.actions.accounts import add_billed_account
 from govern.banking.models import BankImport, BankLine, BankMovement, BankStatement, LineBooking
-from govern.banking.queries.previews import MAPS, PreviewStatement, kept_map, preview_of
+from govern.banking.queries.previews import MAPS, PreviewStatement, kept_map, preview_for, read_parts
 from govern.banking.rules.identity import Found, Keys
+from govern.database import start_writing
 from govern.dues.actions.payments import book_alone
 from govern.extensions import db
 from govern.kernel import clock
@@ -29,11 +30,18 @@ from govern.tables.headings import check_map
 def upload_statement(actor: Actor, *, file_name: str, content: bytes, given: Mapping[str, Any]) -> BankImport:
     """Keep a bank file to be previewed and then imported; InputError when it cannot be trusted as a whole.
 
-    A table that is not understood is kept too: somebody can say what its columns hold.
+    A table that is not understood is kept too: somebody can say what its columns hold. The first file brings the
+    account that invoices name.
     """
     given = kept_map(content) | dict(given)
-    with suppress(UnclearTableError):
-        preview_of(content, given)
+    try:
+        parts = read_parts(content, given)
+    except UnclearTableError:
+        parts = []
+    add_billed_account(actor)
+    if parts:
+        preview_for(parts, given)
+    start_writing()
     run = BankImport(
         file_name=file_name,
         file_hash=sha256_hex(content),
@@ -50,8 +58,8 @@ def upload_statement(actor: Actor, *, file_name: str, content: bytes, given: Map
 
 def map_statement(actor: Actor, run: BankImport, given: Mapping[str, Any], *, name: str = "") -> None:
     """Say which column of a table holds which field (heading -> field); ``name`` keeps the map for the next tables."""
-    if run.content is None:
-        raise RuleBrokenError(_("This import is finished or cancelled. Upload the file again."))
+    start_writing()
+    _waiting(run)
     columns = {heading: field for heading, field in given.items() if heading != "account_id"}
     check_map(columns, FIELDS, MANY)
     run.mapping = canonical_text(given)
@@ -59,16 +67,25 @@ def map_statement(actor: Actor, run: BankImport, given: Mapping[str, Any], *, na
     record(actor, "bank_file.mapped", "bank_import", run.id, after={"mapping": given, "saved_as": name.strip()})
 
 
+def _waiting(run: BankImport) -> bytes:
+    """The file that is still to be imported, or RuleBrokenError."""
+    if run.content is None:
+        raise RuleBrokenError(_("This import is finished or cancelled. Upload the file again."))
+    return run.content
+
+
 def confirm_import(actor: Actor, run: BankImport, *, with_alike: bool = False) -> int:
     """Add what is new in the file, and what only seems to be here when told so; returns how many movements.
 
     What is known stays as it is. RuleBrokenError when the file was imported already.
     """
+    given = json.loads(run.mapping)
+    parts = read_parts(_waiting(run), given)
+    start_writing()
     book_alone()
     db.session.refresh(run)
-    if run.content is None:
-        raise RuleBrokenError(_("This import is finished or cancelled. Upload the file again."))
-    preview = preview_of(run.content, json.loads(run.mapping))
+    _waiting(run)
+    preview = preview_for(parts, given)
     wanted = {Found.NEW, Found.ALIKE} if with_alike else {Found.NEW}
     for found in preview.statements:
         _add_statement(run, found, wanted)

@@ -8,9 +8,10 @@ from sqlalchemy import insert, select, update
 
 from govern.audit.actions import record
 from govern.banking.models import PastImport, PastPayment
-from govern.banking.queries.past import plan_of
+from govern.banking.queries.past import plan_for
 from govern.banking.rules.past import HEADINGS, PastPlan, understood
 from govern.cluster.queries import as_stored
+from govern.database import start_writing
 from govern.dues.actions.payments import Received, book_alone, record_payments, reverse_payments
 from govern.dues.queries import Payment
 from govern.extensions import db
@@ -22,7 +23,7 @@ from govern.kernel.messages import gettext as _
 from govern.members.actions.importing import keep_mapping
 from govern.members.queries.imports import fitting_mapping, list_mappings
 from govern.tables.headings import check_map, said_columns
-from govern.tables.sheet import read_sheet
+from govern.tables.sheet import read_sheet, written_in
 
 KIND = "payments"
 
@@ -32,8 +33,9 @@ def upload_past(actor: Actor, *, file_name: str, content: bytes, given: Mapping[
 
     Without a map the saved one that fits is taken.
     """
-    headers = read_sheet(content, understood).headers
+    headers = read_sheet(content, understood, written_in(given or {})).headers
     known = fitting_mapping(list_mappings(KIND), lambda saved: said_columns(headers, HEADINGS, saved))
+    start_writing()
     run = PastImport(
         file_name=file_name,
         file_hash=sha256_hex(content),
@@ -50,6 +52,7 @@ def upload_past(actor: Actor, *, file_name: str, content: bytes, given: Mapping[
 
 def map_past(actor: Actor, run: PastImport, given: Mapping[str, str], *, name: str = "") -> None:
     """Say which column holds which field (heading -> field); ``name`` keeps the map for the next tables."""
+    start_writing()
     _waiting(run)
     check_map(given, HEADINGS)
     run.mapping = canonical_text(given)
@@ -76,8 +79,10 @@ def import_past(  # noqa: PLR0913 - the fields of an import
     actor: Actor, *, file_name: str, content: bytes, given: Mapping[str, str], today: date, skip_refused: bool = False
 ) -> tuple[PastImport | None, PastPlan]:
     """Upload and record a table at once; (None, plan) when every payment of it is recorded already."""
+    sheet = read_sheet(content, understood, written_in(given))
+    start_writing()
     book_alone()
-    plan = plan_of(content, given, today=today)
+    plan = plan_for(sheet, given, today=today)
     _check(plan, skip_refused=skip_refused)
     if not plan.created:
         return None, plan
@@ -90,9 +95,13 @@ def record_past(actor: Actor, run: PastImport, *, today: date, skip_refused: boo
 
     InputError with one fault per refused row unless ``skip_refused``: nothing is written then.
     """
+    given = json.loads(run.mapping)
+    sheet = read_sheet(_waiting(run), understood, written_in(given))
+    start_writing()
     book_alone()
     db.session.refresh(run)
-    plan = plan_of(_waiting(run), json.loads(run.mapping), today=today)
+    _waiting(run)
+    plan = plan_for(sheet, given, today=today)
     _check(plan, skip_refused=skip_refused)
     # Oldest first, so that the books tell of each day what was so on that day.
     ordered = sorted(plan.created, key=lambda one: (one.received_on, one.row))

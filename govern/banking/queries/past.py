@@ -17,12 +17,16 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.members.queries import list_names
 from govern.members.rules.naming import by_text
-from govern.tables.sheet import read_sheet, written_in
+from govern.tables.sheet import Sheet, read_sheet, written_in
 
 
 def plan_of(content: bytes, given: Mapping[str, str], *, today: date) -> PastPlan:
     """What recording the payments of a CSV or XLSX table would do; InputError when it cannot be read as a whole."""
-    sheet = read_sheet(content, understood, written_in(given))
+    return plan_for(read_sheet(content, understood, written_in(given)), given, today=today)
+
+
+def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> PastPlan:
+    """The same for a table that is read already."""
     members = list_names()
     numbers = db.session.execute(select(Invoice.number, Invoice.member_id))
     recorded = select(PastPayment.identity).where(PastPayment.undone_at.is_(None))

@@ -109,9 +109,18 @@ def preview_of(content: bytes, given: Mapping[str, Any]) -> Preview:
     InputError when nothing can be trusted, or is of an account or currency that is not ours. Of several files each is
     taken or refused on its own, and a movement that stands in two of them comes in once.
     """
+    return preview_for(read_parts(content, given), given)
+
+
+def read_parts(content: bytes, given: Mapping[str, Any]) -> list[Part]:
+    """The file, or each in a ZIP, read with the maps of columns that fit; InputError when nothing can be trusted."""
     columns = {name: value for name, value in given.items() if name != "account_id"}
     maps = list_mappings(MAPS) if is_archive(content) else {}
-    parts = read_each(content, lambda part: _fitting(part, maps) | columns)
+    return read_each(content, lambda part: _fitting(part, maps) | columns)
+
+
+def preview_for(parts: Sequence[Part], given: Mapping[str, Any]) -> Preview:
+    """``preview_of`` for files that are read already."""
     statements = read_statements()
     accounts = list({account.id: account for account, _day, _closing in statements}.values())
     chosen = next((account for account in accounts if account.id == given.get("account_id")), None)

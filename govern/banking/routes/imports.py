@@ -27,6 +27,7 @@ from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page
 from govern.web.forms import PlainForm, accepted, attempt, say, typed
 from govern.web.pages import page
+from govern.web.transaction import reads_first
 
 ENTRIES_SHOWN = 200
 
@@ -60,9 +61,9 @@ def _index_page(form: StatementForm) -> Response:
 
 @bp.post("/imports")
 @allow(rules.may_keep_bank)
+@reads_first
 def upload() -> Response:
-    """Keep the file and go to its preview; the first one brings the account that invoices name."""
-    actions.add_billed_account(actor())
+    """Keep the file and go to its preview."""
     form = StatementForm().offer(queries.list_accounts())
     if form.validate_on_submit() and (run := attempt(form, lambda: _upload(form))):
         return _at(run)
@@ -134,6 +135,7 @@ def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | Non
 
 @bp.post("/imports/<int:run_id>/columns")
 @allow(rules.may_keep_bank, run=queries.get_import)
+@reads_first
 def map_import(run: BankImport) -> Response:
     """Keep what was said, and go on to the preview."""
     form, key = PlainForm(), run.id
@@ -150,6 +152,7 @@ def map_import(run: BankImport) -> Response:
 
 @bp.post("/imports/<int:run_id>/confirm")
 @allow(rules.may_keep_bank, run=queries.get_import)
+@reads_first
 def confirm(run: BankImport) -> Response:
     """Add what is new."""
     form = ImportForm()

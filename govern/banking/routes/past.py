@@ -24,6 +24,7 @@ from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page
 from govern.web.forms import PlainForm, accepted, attempt, say
 from govern.web.pages import page
+from govern.web.transaction import reads_first
 
 ROWS_SHOWN = 200
 
@@ -41,6 +42,7 @@ def past_imports() -> Response:
 
 @bp.post("/past-payments")
 @allow(rules.may_keep_bank)
+@reads_first
 def upload_past() -> Response:
     """Keep the table and go to its check."""
     form = PastForm()
@@ -101,6 +103,7 @@ def _columns_page(run: PastImport, unclear: Sequence[str], form: PlainForm | Non
 
 @bp.post("/past-payments/<int:run_id>/columns")
 @allow(rules.may_keep_bank, run=queries.get_past_import)
+@reads_first
 def map_past(run: PastImport) -> Response:
     """Keep what was said, and go on to the check."""
     form, key = PlainForm(), run.id
@@ -113,6 +116,7 @@ def map_past(run: PastImport) -> Response:
 
 @bp.post("/past-payments/<int:run_id>/record")
 @allow(rules.may_keep_bank, run=queries.get_past_import)
+@reads_first
 def record_past(run: PastImport) -> Response:
     """Record all of it, or nothing and say why."""
     form, key = RecordForm(), run.id

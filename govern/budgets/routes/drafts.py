@@ -14,6 +14,7 @@ from govern.budgets.queries.limits import breaches_in, breaches_with, list_limit
 from govern.budgets.routes import YEAR, bp
 from govern.budgets.rules.limits import percent
 from govern.cluster.queries import as_stored, list_departments, today_here
+from govern.database import start_writing
 from govern.kernel import messages
 from govern.votes.actions import prepare_vote
 from govern.votes.models import Motion
@@ -23,6 +24,7 @@ from govern.votes.rules import figures, may_manage
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, say, typed
 from govern.web.pages import page, wants_fragment
+from govern.web.transaction import reads_first
 
 
 @bp.get(f"/{YEAR}/draft")
@@ -41,6 +43,7 @@ def draft(year: int) -> Response:
 
 @bp.post(f"/{YEAR}/draft")
 @allow(rules.may_manage)
+@reads_first
 def save_draft(year: int) -> Response | Redirect:
     """Keep it, and put it to the vote where a rule is chosen and no limit is broken."""
     form = DraftForm().offer(offered_rules())
@@ -88,6 +91,7 @@ def _sent(form: DraftForm) -> Grid:
 
 
 def _save(year: int, form: DraftForm, grid: Grid) -> Motion:
+    start_writing()
     draft, lines = queries.find_draft(year), grid.check()
     begun = draft or queries.find_begun(year)
     form.check_seen(begun.text if begun else "")

@@ -11,9 +11,9 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, NotFoundError
 from govern.kernel.messages import gettext as _
+from govern.kernel.writing import MEGABYTE
 from govern.meetings.queries import AgendaItem, Sheet, get_sheet, list_item_lines, list_items
 from govern.papers.queries import Paper, get_papers, papers_of
-from govern.papers.rules import MEGABYTE
 from govern.papers.rules.merging import Joined, read_paper
 from govern.votes.rules import may_see
 

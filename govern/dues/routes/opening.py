@@ -10,6 +10,7 @@ from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import get_cluster, today_here
+from govern.database import start_writing
 from govern.dues import rules
 from govern.dues.actions.opening import import_opening_balances
 from govern.dues.forms import OPENING_FIELDS, OpeningForm
@@ -25,6 +26,7 @@ from govern.web.access import actor, allow
 from govern.web.columns import columns_page, said_columns
 from govern.web.forms import accepted, attempt, say
 from govern.web.pages import page
+from govern.web.transaction import reads_first
 
 COLUMNS, MAP, WRITE = "columns", "map", "write"
 """What a press asks for beside a check: the page of columns, what was chosen there, or the booking."""
@@ -49,6 +51,7 @@ def _page(form: OpeningForm, plan: OpeningPlan | None) -> Response:
 
 @bp.post("/opening")
 @allow(rules.may_keep_dues)
+@reads_first
 def opening_create() -> Response:
     """Check the file; book it once it was shown without a fault."""
     form = OpeningForm()
@@ -57,6 +60,8 @@ def opening_create() -> Response:
         return _page(form, None)
     if form.step.data == COLUMNS or (form.step.data == MAP and not accepted(form, lambda: _map(form))):
         return _columns_page(form, sheet, [])
+    if form.step.data == WRITE:
+        start_writing()
     try:
         plan = _plan(form, sheet)
     except InputError as unclear:

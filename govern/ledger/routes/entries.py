@@ -5,6 +5,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import as_stored, get_cluster, today_here
+from govern.database import start_writing
 from govern.files.queries import get_file
 from govern.files.routes import send_file
 from govern.files.rules import Checked, check_upload
@@ -18,6 +19,7 @@ from govern.ledger.routes import bp
 from govern.web.access import actor, allow
 from govern.web.forms import a_day, attempt, say, typed
 from govern.web.pages import page
+from govern.web.transaction import reads_first
 
 OPENING = "opening"
 
@@ -46,6 +48,7 @@ def new_entry() -> Response:
 
 @bp.post("/entries")
 @allow(rules.may_keep_books)
+@reads_first
 def create_entry() -> Response:
     """Post it, or show more lines when those were asked for."""
     form = EntryForm()
@@ -59,8 +62,10 @@ def create_entry() -> Response:
 
 
 def _book(form: EntryForm) -> Entry:
+    file = _file(form)
+    start_writing()
     legs, key = form.read_legs(get_cluster().currency), form.key("entry", actor().user_id or 0)
-    on, named, file = a_day(form.booked_on), typed(form.document), _file(form)
+    on, named = a_day(form.booked_on), typed(form.document)
     if not named and typed(form.invoice):
         bill = as_stored(messages.gettext("Invoice %(number)s", number=typed(form.invoice)))
         named = ", ".join(filter(None, (bill, typed(form.supplier))))

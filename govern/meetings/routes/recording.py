@@ -2,28 +2,30 @@
 
 from typing import Any
 
-from flask import Response, redirect, request, url_for
+from flask import Response, redirect, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
 from govern.bodies.queries import get_body_by_id, list_bodies
+from govern.database import start_writing
 from govern.meetings import actions, rules
 from govern.meetings.forms import RecordForm
 from govern.meetings.queries import Meeting
 from govern.meetings.routes import bp
 from govern.papers.forms import uploads
-from govern.papers.rules import MEGABYTE, MOST_AT_ONCE
+from govern.papers.rules import MOST_AT_ONCE
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, say, typed
 from govern.web.pages import page
+from govern.web.transaction import reads_first, take_files
 
 
 @bp.url_value_preprocessor
 def take_more(endpoint: str | None, _values: dict[str, Any] | None) -> None:
     """Old minutes are often scanned; said here, before anything reads the body."""
     if endpoint == "meetings.record_held":
-        request.max_content_length = MOST_AT_ONCE + MEGABYTE
+        take_files(MOST_AT_ONCE)
 
 
 @bp.get("/record")
@@ -35,6 +37,7 @@ def ask_record() -> Response:
 
 @bp.post("/record")
 @allow(rules.may_manage)
+@reads_first
 def record_held() -> Response | Redirect:
     """Enter the meeting; nobody is told."""
     form = RecordForm()
@@ -47,6 +50,8 @@ def record_held() -> Response | Redirect:
 
 def _record(form: RecordForm) -> Meeting:
     starts_at, ends_at = form.period(current_user.cluster.zone)
+    files = uploads(form.files.data or [])
+    start_writing()
     return actions.record_held(
         actor(),
         get_body_by_id(form.body.data),
@@ -57,7 +62,7 @@ def _record(form: RecordForm) -> Meeting:
         people=form.names(),
         text=typed(form.text),
         approved=bool(form.approved.data),
-        files=uploads(form.files.data or []),
+        files=files,
     )
 
 

@@ -1,9 +1,10 @@
 """Importing members: checked first, written as a whole, undone as a whole while nothing builds on it."""
 
 import json
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import asdict
 from datetime import date
+from functools import partial
 from itertools import islice
 from typing import Any
 
@@ -11,6 +12,7 @@ from sqlalchemy import Column, delete, insert, select, update
 
 from govern.audit.actions import record
 from govern.cluster.queries import as_stored, today_here
+from govern.database import start_writing
 from govern.extensions import Model, db
 from govern.jobs.actions import enqueue
 from govern.kernel import clock
@@ -28,13 +30,13 @@ from govern.members.models import (
     SavedMapping,
     UnitReport,
 )
-from govern.members.queries.imports import FIELDS, fitting_mapping, list_mappings, plan_of
+from govern.members.queries.imports import FIELDS, fitting_mapping, list_mappings, plan_for, plan_of
 from govern.members.rules import MemberStatus
 from govern.members.rules.cells import understood
 from govern.members.rules.intake import Change, Plan
 from govern.members.rules.persons import PERSON_FIELDS, Person
 from govern.tables.headings import check_map, said_columns
-from govern.tables.sheet import read_sheet
+from govern.tables.sheet import Sheet, read_sheet, written_in
 
 KIND = "members"
 DAYS = frozenset({"joined_on", "left_on", "reported_on"})
@@ -55,8 +57,9 @@ def upload_import(actor: Actor, *, file_name: str, content: bytes, given: Mappin
     """
     if given:
         plan_of(content, given, today=today)
-    headers = read_sheet(content, understood).headers
+    headers = read_sheet(content, understood, written_in(given)).headers
     known = dict(given) or fitting_mapping(list_mappings(KIND), lambda saved: said_columns(headers, FIELDS, saved))
+    start_writing()
     run = ImportRun(
         kind=KIND,
         file_name=file_name,
@@ -72,15 +75,31 @@ def upload_import(actor: Actor, *, file_name: str, content: bytes, given: Mappin
     return run
 
 
+def _waiting(run: ImportRun) -> bytes:
+    """The file that is still to be applied, or RuleBrokenError."""
+    if run.content is None:
+        raise RuleBrokenError(_("This import is closed. Upload the file again."))
+    return run.content
+
+
+def read_import(run: ImportRun) -> Sheet:
+    """The table of an uploaded file; RuleBrokenError when it was applied or thrown away."""
+    return read_sheet(_waiting(run), understood, written_in(json.loads(run.mapping)))
+
+
 def apply_import(actor: Actor, run: ImportRun, *, today: date, skip_refused: bool = False) -> Plan:
     """Write what the uploaded file says, all of it or nothing; returns what was done.
 
     InputError with one fault per refused row unless ``skip_refused``; RuleBrokenError when it was applied already.
     """
+    return _apply(actor, run, read_import(run), today=today, skip_refused=skip_refused)
+
+
+def _apply(actor: Actor, run: ImportRun, sheet: Sheet, *, today: date, skip_refused: bool) -> Plan:
+    start_writing()
     db.session.refresh(run, with_for_update=True)
-    if run.content is None:
-        raise RuleBrokenError(_("This import is closed. Upload the file again."))
-    plan = plan_of(run.content, json.loads(run.mapping), today=today)
+    _waiting(run)
+    plan = plan_for(sheet, json.loads(run.mapping), today=today)
     if plan.refused and not skip_refused:
         raise InputError(
             [
@@ -107,8 +126,8 @@ def map_columns(actor: Actor, run: ImportRun, given: Mapping[str, str], *, name:
 
     InputError when a field is named twice or no column holds the name.
     """
-    if run.content is None:
-        raise RuleBrokenError(_("This import is closed. Upload the file again."))
+    start_writing()
+    _waiting(run)
     check_map(given, FIELDS, many=PERSON_FIELDS)
     if "name" not in given.values():
         raise InputError(_("Choose the column with the name."))
@@ -127,6 +146,7 @@ def keep_mapping(kind: str, name: str, given: Mapping[str, Any]) -> None:
 
 def hand_to_worker(actor: Actor, run: ImportRun, *, rows: int, skip_refused: bool) -> None:
     """Let the worker apply a large file; the page shows when it is done."""
+    start_writing()
     if run.content is None or db.session.get(ImportProgress, run.id) is not None:
         raise RuleBrokenError(_("This import is running or was done already."))
     db.session.add(ImportProgress(run_id=run.id, skip_refused=skip_refused, total=rows))
@@ -134,20 +154,29 @@ def hand_to_worker(actor: Actor, run: ImportRun, *, rows: int, skip_refused: boo
     db.session.flush()
 
 
-def apply_in_worker(arguments: Mapping[str, Any]) -> None:
-    """Job: apply the import as the person who asked for it; a refusal is kept, and nothing is written."""
-    run, progress = (
-        db.session.get_one(ImportRun, arguments["run"]),
-        db.session.get_one(ImportProgress, arguments["run"]),
-    )
+def apply_in_worker(arguments: Mapping[str, Any]) -> Callable[[], None]:
+    """Slow job: read the file, then apply it as the person who asked; a refusal is kept, and nothing is written."""
+    run = db.session.get_one(ImportRun, arguments["run"])
     actor = Actor(user_id=arguments["user"], name=arguments["name"], label=arguments["label"])
-    today, skip = today_here(), progress.skip_refused
+    try:
+        return partial(_apply_read, actor, run, read_import(run))
+    except (InputError, RuleBrokenError) as refused:
+        return partial(_end_progress, run, as_stored(refused))
+
+
+def _apply_read(actor: Actor, run: ImportRun, sheet: Sheet) -> None:
+    skip, fault = db.session.get_one(ImportProgress, run.id).skip_refused, ""
     try:
         with db.session.begin_nested():
-            apply_import(actor, run, today=today, skip_refused=skip)
+            _apply(actor, run, sheet, today=today_here(), skip_refused=skip)
     except (InputError, RuleBrokenError) as refused:
-        progress.fault = as_stored(refused)[:LONGEST_FAULT]
-    progress.done, progress.finished = (0 if progress.fault else progress.total), True
+        fault = as_stored(refused)
+    _end_progress(run, fault)
+
+
+def _end_progress(run: ImportRun, fault: str) -> None:
+    progress = db.session.get_one(ImportProgress, run.id)
+    progress.fault, progress.done, progress.finished = fault[:LONGEST_FAULT], 0 if fault else progress.total, True
     db.session.flush()
 
 

@@ -16,7 +16,7 @@ from govern.members.models import Category, ImportProgress, ImportRun, Member, S
 from govern.members.queries.contacts import known_people
 from govern.members.rules.cells import HEADINGS, LEFT, MEMBER_FIELDS, understood
 from govern.members.rules.intake import Known, KnownCategory, Plan, plan_import
-from govern.tables.sheet import read_sheet, written_in
+from govern.tables.sheet import Sheet, read_sheet, written_in
 
 RUNS_SHOWN = 20
 
@@ -26,7 +26,11 @@ def plan_of(content: bytes, given: Mapping[str, str], *, today: date) -> Plan:
 
     InputError when the file as a whole cannot be read.
     """
-    sheet = read_sheet(content, understood, written_in(given))
+    return plan_for(read_sheet(content, understood, written_in(given)), given, today=today)
+
+
+def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> Plan:
+    """The same for a file that is read already."""
     units: dict[int, dict[int, int]] = {}
     for member_id, of, count in db.session.execute(select(UnitReport.member_id, UnitReport.year, UnitReport.units)):
         units.setdefault(member_id, {})[of] = count

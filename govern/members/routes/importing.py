@@ -17,6 +17,7 @@ from govern.members.actions.importing import (
     discard_import,
     hand_to_worker,
     map_columns,
+    read_import,
     undo_import,
     upload_import,
 )
@@ -24,13 +25,13 @@ from govern.members.forms import FIELD_NAMES, ROLE_NAMES, ApplyForm, UploadForm
 from govern.members.models import ImportRun
 from govern.members.queries.imports import find_progress
 from govern.members.routes import bp
-from govern.members.rules.cells import columns_of, understood
+from govern.members.rules.cells import columns_of
 from govern.members.rules.intake import Plan
-from govern.tables.sheet import read_sheet, written_in
 from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page
 from govern.web.forms import PlainForm, accepted, attempt, say
 from govern.web.pages import page
+from govern.web.transaction import reads_first
 
 ROWS_SHOWN = 200
 MOST_AT_ONCE = 2000
@@ -50,6 +51,7 @@ def imports() -> Response:
 
 @bp.post("/imports")
 @allow(rules.may_keep)
+@reads_first
 def upload() -> Response:
     """Keep the file and go to its check."""
     form = UploadForm()
@@ -102,7 +104,7 @@ def _columns_page(run: ImportRun, unclear: Sequence[str], form: PlainForm | None
     if run.content is None:
         return _at(run)
     given = json.loads(run.mapping)
-    sheet = read_sheet(run.content, understood, written_in(given))
+    sheet = read_import(run)
     return columns_page(
         form or PlainForm(formdata=None),
         sheet,
@@ -120,6 +122,7 @@ def _columns_page(run: ImportRun, unclear: Sequence[str], form: PlainForm | None
 
 @bp.post("/imports/<int:run_id>/columns")
 @allow(rules.may_keep, run=queries.get_run)
+@reads_first
 def map_import(run: ImportRun) -> Response:
     """Keep what was said, and go on to the check."""
     form, key = PlainForm(), run.id
@@ -130,12 +133,13 @@ def map_import(run: ImportRun) -> Response:
 
 @bp.post("/imports/<int:run_id>/apply")
 @allow(rules.may_keep, run=queries.get_run)
+@reads_first
 def apply(run: ImportRun) -> Response:
     """Write it all, or nothing and say why; a large file is written by the worker."""
     form = ApplyForm()
     if not form.validate_on_submit():
         return _import_page(run, form)
-    rows = (run.content or b"").count(b"\n")
+    rows = len(read_import(run).rows) if run.content else 0
     if rows > MOST_AT_ONCE:
         skip = bool(form.skip_refused.data)
         if accepted(form, lambda: _hand_over(queries.get_run(run.id), rows, skip=skip)):

@@ -9,8 +9,8 @@ from govern.files.rules import PDF, Checked, check_upload
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.writing import MEGABYTE
 
-MEGABYTE = 1024 * 1024
 LARGEST = 25 * MEGABYTE
 """Bytes of one paper."""
 MOST_AT_ONCE = 50 * MEGABYTE

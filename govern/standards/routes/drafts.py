@@ -10,6 +10,7 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.bodies.queries import get_body_by_id, list_bodies
 from govern.cluster.queries import list_departments, today_here
+from govern.database import start_writing
 from govern.members.queries import list_categories
 from govern.standards import rules
 from govern.standards.actions import editions as actions
@@ -23,6 +24,7 @@ from govern.standards.routes import bp, words
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, say
 from govern.web.pages import page
+from govern.web.transaction import reads_first
 
 
 @bp.route("/new", methods=["GET", "POST"])
@@ -93,14 +95,20 @@ def _offer(form: SourceForm, draft: Draft, instruments: Mapping[str, Instrument]
 
 @bp.post("/editions/<int:draft_id>")
 @allow(rules.may_draft, draft=get_draft)
+@reads_first
 def revise(draft: Draft) -> Response | Redirect:
     """Save the whole text; one that somebody else changed meanwhile is replaced only when asked again."""
-    form, edition = EditionForm(), draft.edition
+    form = EditionForm()
     if form.validate_on_submit():
-        given = {name: form[name].data for name in ("label", "from_on", "months")}
-        save = partial(actions.revise_edition, actor(), edition, **given)
-        attempt(form, lambda: (form.check_seen(edition.text), save(text=form.written())))
+        attempt(form, lambda: _revise(draft, form))
     return _shown(draft, form) if form.errors else _saved(draft)
+
+
+def _revise(draft: Draft, form: EditionForm) -> None:
+    text, given = form.written(), {name: form[name].data for name in ("label", "from_on", "months")}
+    start_writing()
+    form.check_seen(draft.edition.text)
+    actions.revise_edition(actor(), draft.edition, text=text, **given)
 
 
 def _saved(draft: Draft) -> Redirect:

@@ -89,9 +89,17 @@ def test_the_sheet_with_the_movements_is_read(given):
 def test_a_workbook_is_refused_with_its_row_and_above_its_size(monkeypatch):
     with pytest.raises(InputError, match="line 4, column 'Amount': 'soon' is no amount"):
         read_bank_file(book(*ROWS[:3], [date(2027, 3, 4), "Dues", "soon", 1, "EUR"]))
-    monkeypatch.setattr(sheet, "MOST_ROWS", 4)
-    with pytest.raises(InputError, match="more than 4 rows"):
+    monkeypatch.setattr(sheet, "MOST_ROWS", 3)
+    with pytest.raises(InputError, match="more than 3 rows"):
         read_bank_file(book(*ROWS))
     monkeypatch.setattr(sheet, "LARGEST_UNPACKED", 100)
     with pytest.raises(InputError, match="too large when unpacked"):
         read_bank_file(book(*ROWS))
+
+
+def test_too_many_transactions_are_refused_before_one_is_read():
+    """Also where each file alone would do."""
+    half = b":20:1\n:25:X\n" + b":61:nothing that could be read\n" * 60_000
+    for content in (half * 2, archive.pack([("a.sta", half), ("b.sta", half)]), b":20:1\n" + b"\n" * 2_000_000):
+        with pytest.raises(InputError, match="too many transactions"):
+            read_bank_file(content)
