@@ -35,7 +35,7 @@ def written(*pages, size="A4"):
 
 def photo():
     out = BytesIO()
-    Image.new("RGB", (400, 300), "teal").save(out, "JPEG")
+    Image.new("RGB", (600, 800), "teal").save(out, "JPEG")
     return out.getvalue()
 
 

@@ -1,7 +1,7 @@
 """The pack of a meeting: which papers somebody reads, and the PDF that was made of exactly these."""
 
-from base64 import b64encode
 from collections.abc import Mapping, Sequence
+from contextlib import closing
 from typing import Any, NamedTuple
 
 from govern.cluster.queries import get_cluster
@@ -9,24 +9,26 @@ from govern.files.queries import content_of, get_file
 from govern.files.rules import JPEG, PDF, PNG
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import digest
-from govern.kernel.errors import InputError, NotFoundError
+from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.kernel.writing import MEGABYTE
 from govern.meetings.queries import AgendaItem, Sheet, get_sheet, list_item_lines, list_items
 from govern.papers.queries import Paper, get_papers, papers_of
-from govern.papers.rules.merging import Joined, read_paper
+from govern.papers.rules.merging import Joined
+from govern.papers.rules.renderer import Renderer
 from govern.votes.rules import may_see
 
 MOST_BYTES = 150 * MEGABYTE
 """Of the papers in one pack; what comes behind them is named with its address, as what cannot be joined is."""
+DRAWING = 2
+"""Raised when papers are drawn in another way, so that no pack of the earlier way is handed out."""
 
 
 class Bound(NamedTuple):
-    """A paper as it stands in a pack: ``joined``, or ``image``, or neither where it can only be named."""
+    """A paper as it stands in a pack: ``joined`` is None where it can only be named."""
 
     paper: Paper
     joined: Joined | None
-    image: str
 
 
 class Chapter(NamedTuple):
@@ -53,7 +55,7 @@ def ask_pack(actor: Actor, meeting: Sheet) -> dict[str, Any]:
     held = meeting.meeting
     told = [held.title, held.starts_at, held.ends_at, held.place, get_cluster().locale]
     told += [[line.item.position, line.item.title, "" if line.hidden else line.item.purpose] for line in lines]
-    return {"meeting": meeting.id, "items": items, "told": digest(told)}
+    return {"meeting": meeting.id, "items": items, "told": digest(told), "drawing": DRAWING}
 
 
 def read_pack(asked: Mapping[str, Any]) -> tuple[Sheet, list[Chapter]]:
@@ -63,22 +65,19 @@ def read_pack(asked: Mapping[str, Any]) -> tuple[Sheet, list[Chapter]]:
         raise NotFoundError(_("The agenda has changed meanwhile. Ask for the papers again."))
     found = get_papers([key for _item, _shown, papers in asked["items"] for key in papers])
     chapters, left = [], MOST_BYTES
-    for key, shown, papers in asked["items"]:
-        bound = []
-        for paper in (found[each] for each in papers if each in found):
-            left -= paper.size
-            bound.append(_bind(paper) if left >= 0 else Bound(paper, None, ""))
-        chapters.append(Chapter(items[key], shown, bound))
+    with closing(Renderer()) as renderer:
+        for key, shown, papers in asked["items"]:
+            bound = []
+            for paper in (found[each] for each in papers if each in found):
+                joined = _prepare(paper, renderer) if paper.size <= left else None
+                size = len(joined.content) + sum(map(len, joined.pictures.values())) if joined else 0
+                bound.append(Bound(paper, joined if size <= left else None))
+                left -= size if size <= left else 0
+            chapters.append(Chapter(items[key], shown, bound))
     return get_sheet(asked["meeting"]), chapters
 
 
-def _bind(paper: Paper) -> Bound:
+def _prepare(paper: Paper, renderer: Renderer) -> Joined | None:
     if paper.file_id is None or paper.media_type not in {PDF, PNG, JPEG}:
-        return Bound(paper, None, "")
-    content = content_of(get_file(paper.file_id))
-    if paper.media_type != PDF:
-        return Bound(paper, None, f"data:{paper.media_type};base64,{b64encode(content).decode()}")
-    try:
-        return Bound(paper, read_paper(content), "")
-    except InputError:
-        return Bound(paper, None, "")
+        return None
+    return renderer.prepare(content_of(get_file(paper.file_id)))

@@ -84,7 +84,7 @@ def make_document(step: Step) -> list[Part]:
 
 
 def _length(joined: Joined | None) -> int:
-    """Pages of a paper in the pack: one where it is an image, or only named."""
+    """Pages of a paper in the pack: one where it is only named."""
     return len(joined.wide) if joined else 1
 
 

@@ -1,97 +1,86 @@
 """Put pages of papers onto the pages that were made for them. Pure.
 
 A page is drawn as a whole, as PDF calls it a form: its content is copied without being read, which costs a few
-milliseconds, whatever is on it.
+milliseconds, whatever is on it. Which pages would look different so, and go in as pictures, ``rendering`` finds out.
 """
 
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from io import BytesIO
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
-from govern.kernel.errors import InputError
-from govern.kernel.messages import gettext as _
-
-if TYPE_CHECKING:
-    from pypdf import PageObject, PdfReader, PdfWriter, Transformation
+from pypdf import PageObject, PdfReader, PdfWriter, Transformation
+from pypdf.annotations import Link
+from pypdf.generic import ArrayObject, DecodedStreamObject, DictionaryObject, FloatObject, NameObject, RectangleObject
 
 MILLIMETRE = 72 / 25.4
 TOP, SIDE, BOTTOM = (15 * MILLIMETRE, 7 * MILLIMETRE, 11 * MILLIMETRE)
 """What a page keeps free around a paper: above it stands whose it is, below it the number of the page."""
+MOST_ENLARGED = 1.5
 
 
 class Joined(NamedTuple):
-    """A paper that can be joined: whether each of its pages is wider than high."""
+    """A PDF that can be joined: whether each of its pages is wider than high.
+
+    ``pictures``: what goes in for a page, by its number from 0, as a PDF of one page.
+    """
 
     content: bytes
     wide: Sequence[bool]
-
-
-def read_paper(content: bytes) -> Joined:
-    """The shapes of its pages; InputError for what is damaged or asks for a password."""
-    from pypdf.errors import PyPdfError  # noqa: PLC0415 - for who joins papers alone
-
-    try:
-        return Joined(content, [_is_wide(page) for page in _open(content).pages])
-    except (PyPdfError, ValueError, KeyError, TypeError, AttributeError, RecursionError, NotImplementedError):
-        raise InputError(_("This PDF cannot be read.")) from None
+    pictures: Mapping[int, bytes]
 
 
 def join(frame: bytes, papers: Mapping[int, Joined]) -> bytes:
-    """``frame`` with every page of each paper drawn onto it, from the page on by whose number it is named.
-
-    Links and filled fields of papers stay where they were; a page that cannot be read stays empty.
-    """
-    from pypdf import PdfWriter  # noqa: PLC0415
-    from pypdf.errors import PyPdfError  # noqa: PLC0415
-
+    """``frame`` with every page of each paper drawn onto it, from the page on by whose number it is named."""
     writer, out = PdfWriter(clone_from=BytesIO(frame)), BytesIO()
     # The frame alone was archival and tagged; what is drawn onto it was made by others.
     for claim in ("/Metadata", "/OutputIntents"):
         writer.root_object.pop(claim, None)
     # All stay open until the end: what two pages share is copied once, and known by the reader it came from.
-    readers = {first: _open(paper.content) for first, paper in papers.items()}
-    for first, reader in readers.items():
-        for number, page in enumerate(reader.pages, first):
-            with suppress(PyPdfError, ValueError, KeyError, TypeError, AttributeError, RecursionError):
-                _draw(writer, writer.pages[number], page)
+    readers = []
+    for first, paper in papers.items():
+        reader = open_pdf(paper.content)
+        pictures = {number: open_pdf(picture) for number, picture in paper.pictures.items()}
+        readers += [reader, *pictures.values()]
+        for number, page in enumerate(reader.pages):
+            onto, shown = writer.pages[first + number], pictures[number].pages[0] if number in pictures else page
+            room = RectangleObject((SIDE, BOTTOM, onto.mediabox.width - SIDE, onto.mediabox.height - TOP))
+            draw(writer, onto, shown, room)
+            for link in links_of(page, room):
+                writer.add_annotation(first + number, link)
     writer.write(out)
     return out.getvalue()
 
 
-def _open(content: bytes) -> "PdfReader":
-    from pypdf import PdfReader  # noqa: PLC0415
-
+def open_pdf(content: bytes) -> PdfReader:
+    """A PDF that asks for no password."""
     reader = PdfReader(BytesIO(content))
     if reader.is_encrypted:
         reader.decrypt("")
     return reader
 
 
-def _is_wide(page: "PageObject") -> bool:
-    turned = page.rotation % 180 != 0
-    return bool((page.cropbox.width > page.cropbox.height) != turned)
+def notes_of(page: PageObject) -> list[Any]:
+    """What lies above a page, not in it: links, fields, stamps, boxes, signatures."""
+    found = (note.get_object() for note in page.annotations or ())
+    return [note for note in found if isinstance(note, DictionaryObject)]
 
 
-def _place(onto: "PageObject", page: "PageObject") -> "Transformation":
+def _place(page: PageObject, room: RectangleObject) -> Transformation:
     """Where the page stands upright in the middle of the room, as large as it fits."""
-    from pypdf import Transformation  # noqa: PLC0415
-
     box, turn = page.cropbox, page.rotation % 360
     wide, high = float(box.width), float(box.height)
     back = {0: (0.0, 0.0), 90: (0.0, wide), 180: (wide, high), 270: (high, 0.0)}[turn]
     if turn % 180:
         wide, high = high, wide
-    room = float(onto.mediabox.width) - 2 * SIDE, float(onto.mediabox.height) - TOP - BOTTOM
-    scale = min(room[0] / wide, room[1] / high)
+    scale = min(room.width / wide, room.height / high, MOST_ENLARGED)
     upright = Transformation().translate(-float(box.left), -float(box.bottom)).rotate(-turn).translate(*back)
-    return upright.scale(scale).translate(SIDE + (room[0] - wide * scale) / 2, BOTTOM + (room[1] - high * scale) / 2)
+    corner = room.left + (room.width - wide * scale) / 2, room.bottom + (room.height - high * scale) / 2
+    return upright.scale(scale).translate(*corner)
 
 
-def _draw(writer: "PdfWriter", onto: "PageObject", page: "PageObject") -> None:
-    from pypdf.generic import ArrayObject, DecodedStreamObject, DictionaryObject, FloatObject, NameObject  # noqa: PLC0415
-
-    place, contents = _place(onto, page), page.get_contents()
+def draw(writer: PdfWriter, onto: PageObject, page: PageObject, room: RectangleObject) -> None:
+    """Draw the content of ``page`` into ``room`` of a page of ``writer``."""
+    contents = page.get_contents()
     drawn: Any = page.get("/Resources", DictionaryObject()).get_object()
     form, before, after = DecodedStreamObject(), DecodedStreamObject(), DecodedStreamObject()
     form.set_data(contents.get_data() if contents is not None else b"")
@@ -100,7 +89,7 @@ def _draw(writer: "PdfWriter", onto: "PageObject", page: "PageObject") -> None:
             NameObject("/Type"): NameObject("/XObject"),
             NameObject("/Subtype"): NameObject("/Form"),
             NameObject("/BBox"): ArrayObject(FloatObject(edge) for edge in page.cropbox),
-            NameObject("/Matrix"): ArrayObject(FloatObject(part) for part in place.ctm),
+            NameObject("/Matrix"): ArrayObject(FloatObject(part) for part in _place(page, room).ctm),
             NameObject("/Resources"): drawn.clone(writer),
         }
     )
@@ -111,27 +100,16 @@ def _draw(writer: "PdfWriter", onto: "PageObject", page: "PageObject") -> None:
     resources[NameObject("/XObject")], onto[NameObject("/Resources")] = forms, resources
     before.set_data(b"q\n")
     after.set_data(b"\nQ q /Paper Do Q\n")
-    onto[NameObject("/Contents")] = ArrayObject(
-        [writer._add_object(before), onto.raw_get("/Contents"), writer._add_object(after)]
-    )
-    _keep_notes(writer, onto, page, place)
+    between = [onto.raw_get("/Contents")] if "/Contents" in onto else []
+    onto[NameObject("/Contents")] = ArrayObject([writer._add_object(before), *between, writer._add_object(after)])
 
 
-def _keep_notes(writer: "PdfWriter", onto: "PageObject", page: "PageObject", place: "Transformation") -> None:
-    """Links to the web, filled fields, stamps and signatures lie above a page, not in it."""
-    from pypdf.generic import ArrayObject, FloatObject, NameObject  # noqa: PLC0415
-
-    kept = ArrayObject(onto.get("/Annots", ArrayObject()).get_object())
-    for note in page.get("/Annots", ArrayObject()).get_object():
-        found = note.get_object()
-        to_web = found.get("/A", {}).get_object().get("/S") == "/URI" if "/A" in found else False
-        if not to_web and ("/AP" not in found or page.rotation % 360):
-            continue
-        copy = found.clone(writer, ignore_fields=("/P", "/Parent", "/Popup", "/StructParent"), force_duplicate=True)
-        edges = [float(edge) for edge in found["/Rect"]]
-        corners = [place.apply_on((edges[0], edges[1])), place.apply_on((edges[2], edges[3]))]
-        ends = [pick(corner[axis] for corner in corners) for pick in (min, max) for axis in (0, 1)]
-        copy[NameObject("/Rect")] = ArrayObject(FloatObject(end) for end in ends)
-        kept.append(copy.indirect_reference or writer._add_object(copy))
-    if kept:
-        onto[NameObject("/Annots")] = kept
+def links_of(page: PageObject, room: RectangleObject) -> list[Link]:
+    """The page's links to the web, where they stand once it is drawn into ``room``."""
+    links = []
+    for note in notes_of(page):
+        if "/A" in note and "/URI" in note["/A"]:
+            place, edges = _place(page, room), [float(edge.get_object()) for edge in note["/Rect"]]
+            across, up = map(sorted, zip(place.apply_on(edges[:2]), place.apply_on(edges[2:]), strict=True))
+            links.append(Link(rect=(across[0], up[0], across[1], up[1]), url=str(note["/A"]["/URI"])))
+    return links
