@@ -94,6 +94,7 @@ def _mail(given: str | None, sender: str | None, domain: str) -> dict[str, str]:
     """The settings of the mail server; none when it is to be set later."""
     from dataclasses import replace
 
+    from govern.notifications.actions.composing import read_sender
     from govern.notifications.actions.sending import guess_server, read_server, server_url
 
     question = "Mail server, such as mail.example.org (empty: set it later in the browser)"
@@ -106,4 +107,5 @@ def _mail(given: str | None, sender: str | None, domain: str) -> dict[str, str]:
         password = click.prompt("Your password there", hide_input=True) if user else ""
         server = replace(server, user=user, password=password)
     sender = sender or (server.user if "@" in server.user else f"govern@{domain}")
+    read_sender(sender)
     return {"GOVERN_MAIL_URL": server_url(server), "GOVERN_MAIL_FROM": sender}

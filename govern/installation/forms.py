@@ -11,7 +11,8 @@ ADDRESS = (
     InputRequired(_l("Type an address like a@b.org.")),
     Regexp(r"^\s*[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+\s*$", message=_l("Type an address like a@b.org.")),
 )
-IDENTIFIER = Regexp(r"^\s*[A-Za-z0-9.-]{1,300}\s*$", message=_l("Copy this ID from the page of the application."))
+COPY_ID = _l("Copy this ID from the page of the application.")
+IDENTIFIER = (InputRequired(COPY_ID), Regexp(r"^\s*[A-Za-z0-9.-]{1,300}\s*$", message=COPY_ID))
 
 
 class MailForm(FlaskForm):
@@ -41,7 +42,7 @@ class MailForm(FlaskForm):
 class MicrosoftForm(FlaskForm):
     """The application that is registered for Govern in a tenant of Microsoft 365, and the mailbox it sends from."""
 
-    tenant = StringField(_l("Directory (tenant) ID"), [IDENTIFIER])
-    client = StringField(_l("Application (client) ID"), [IDENTIFIER])
+    tenant = StringField(_l("Directory (tenant) ID"), IDENTIFIER)
+    client = StringField(_l("Application (client) ID"), IDENTIFIER)
     secret = PasswordField(_l("Client secret"), [Length(max=LONG)])
     mailbox = StringField(_l("Mailbox"), ADDRESS)
