@@ -8,6 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.meetings.rules import Answer, Duty, ItemKind, MinutesState, Mode, Outcome, Presence
+from govern.meetings.rules.minutes import without_access
 
 
 class Meeting(Model):
@@ -21,7 +22,8 @@ class Meeting(Model):
     ``moves``: how often it moved after the call; ``expected``: the quorum as the answers forecast it.
     ``statement``: the competition statement as it stood at the call; ``statement_read_at``: when it was read out.
     ``approved_in_id``: the later meeting that approved the minutes, none where silence did. ``signed_by``: by whom the
-    approved minutes are signed.
+    approved minutes are signed. ``minuted_place``: the place as they were approved with it; older ones have ``place``.
+    ``late_notices``: how often somebody got the notice after the call, for calendars.
     """
 
     __tablename__ = "meeting"
@@ -60,6 +62,20 @@ class Meeting(Model):
     minutes_hash: Mapped[str] = mapped_column(default="")
     quorum: Mapped[str] = mapped_column(default="[]", server_default="[]")
     changes: Mapped[int] = mapped_column(default=0, server_default="0")
+    minuted_place: Mapped[str | None]
+    late_notices: Mapped[int] = mapped_column(default=0, server_default="0")
+
+    @property
+    def place_in_minutes(self) -> str:
+        """The place without the way into a video call; approved minutes say what they said then."""
+        if self.minutes_state is not MinutesState.APPROVED:
+            return without_access(self.place)
+        return self.place if self.minuted_place is None else self.minuted_place
+
+    @property
+    def shown_place(self) -> str:
+        """The place on pages: as it was typed, until the minutes are out."""
+        return self.place if self.minutes_state is MinutesState.DRAFT else self.place_in_minutes
 
 
 class AgendaItem(Model):
@@ -68,6 +84,8 @@ class AgendaItem(Model):
     ``agreed_by``: who agreed to take a late item, added in the meeting itself; "" for those of the notice.
     ``held``: its words wait for a release (``rules.held_words`` says which). ``released_at``: when somebody released
     them, and why; other words wait anew.
+    ``confidential``: pages say "closed": it stays with the body. ``earlier_vote_id``: the last vote on the matter
+    before its own, whose conflicts of interest hold until its own has opened.
     """
 
     __tablename__ = "agenda_item"
@@ -88,6 +106,8 @@ class AgendaItem(Model):
     released_at: Mapped[datetime | None] = mapped_column(Instant)
     released_by: Mapped[str] = mapped_column(default="", server_default="")
     release_reason: Mapped[str] = mapped_column(default="", server_default="")
+    confidential: Mapped[bool] = mapped_column(default=False, server_default=false())
+    earlier_vote_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"))
 
 
 class Proposal(Model):

@@ -25,7 +25,7 @@ from govern.reviews.rules import Answer
 from govern.reviews.rules.changes import changed_since
 from govern.votes.queries import Sheet, Vote, get_sheet, get_vote
 from govern.votes.queries.motion_papers import read_motion
-from govern.votes.queries.papers import find_ground
+from govern.votes.queries.papers import barred_for
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, say
 from govern.web.pages import page
@@ -99,7 +99,7 @@ def certificate(review: ReviewLine) -> Response:
 
 def _check_papers(vote: Vote) -> None:
     """What a department reviews is a paper of the item: nobody reads it who was recused."""
-    if find_ground(actor(), vote) is not None:
+    if barred_for(actor(), vote).hides(vote.id):
         raise NotAllowedError(
             _("You represent somebody with a conflict of interest in this decision. You see only the result.")
         )

@@ -14,7 +14,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.votes.rules.access import sees_everything
+from govern.votes.rules.access import VoteHead, is_closed_to, sees_everything
 from govern.votes.rules.course import VoteState
 
 SHORTEST = 14
@@ -123,6 +123,10 @@ class Ring(Protocol):
     """A vote with the people who hold its key."""
 
     @property
+    def sheet(self) -> VoteHead:
+        """The vote."""
+
+    @property
     def state(self) -> VoteState:
         """Where the vote stands."""
 
@@ -144,4 +148,4 @@ def may_set_passphrase(actor: Actor, ring: Ring) -> bool:
 def may_follow(actor: Actor, ring: Ring) -> bool:
     """Whoever holds a part of the key, the secretariat, chairs and auditors may follow the opening of secret
     ballots."""
-    return may_hold(actor, ring) or sees_everything(actor)
+    return may_hold(actor, ring) or (sees_everything(actor) and not is_closed_to(actor, ring.sheet))

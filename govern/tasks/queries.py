@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import (
     ColumnElement,
@@ -41,6 +41,7 @@ from govern.tasks.rules import (
     Owner,
     TaskState,
     answers_for,
+    may_read,
     reads_everything,
     reads_of_others,
 )
@@ -56,8 +57,14 @@ STATES = select(Task.id, Task.state, Task.source_kind, Task.source_id).subquery(
 OWNER: ColumnElement[Any] = func.coalesce(member_card.c.name, BODIES.c.name, DEPARTMENTS.c.name)
 """Whom a task belongs to, None for the secretariat."""
 
-Sources = Mapping[str, Select[int]]
-"""Objects that somebody may open: kind -> keys."""
+
+class Sources(NamedTuple):
+    """What tasks come from, as kind -> keys: what somebody may open, and where it has a conflict of interest."""
+
+    open: Mapping[str, Select[int]]
+    conflicts: Mapping[str, Select[int]]
+
+
 OpenSources = Callable[[Actor], Sources]
 _open_sources: list[OpenSources] = []
 
@@ -92,7 +99,7 @@ class TaskFilter:
 
 
 def name_open_sources(told: OpenSources) -> None:
-    """Have ``told`` say which objects the actor may open (kind -> keys); govern.areas registers it."""
+    """Have ``told`` say which objects the actor may open; govern.areas registers it."""
     _open_sources[:] = [told]
 
 
@@ -211,7 +218,7 @@ def reach(actor: Actor, task: Task) -> tuple[bool, bool]:
     if actor.is_staff:
         return True, True
     sources = _sources_of(actor)
-    source = sources.get(task.source_kind)
+    source = sources.open.get(task.source_kind)
     opens = literal(task.source_id).in_(source) if source is not None else false()
     reads = true() if reads_everything(actor) else literal(task.id).in_(readable_tasks(actor, sources))
     readable, open_source = db.session.execute(select(reads, opens)).one()
@@ -219,7 +226,7 @@ def reach(actor: Actor, task: Task) -> tuple[bool, bool]:
 
 
 def _sources_of(actor: Actor) -> Sources:
-    return {kind: keys for told in _open_sources for kind, keys in told(actor).items()}
+    return _open_sources[0](actor)
 
 
 def read_task(task: Task) -> tuple[list[TaskEvent], Sequence[Line]]:
@@ -241,13 +248,41 @@ def own(actor: Actor) -> ColumnElement[bool]:
 
 
 def readable_tasks(actor: Actor, sources: Sources) -> Select[int]:
-    """Keys of the tasks the actor may open: its own, those of no source, and those that came from ``sources``."""
+    """Keys of the tasks the actor may open: its own, those of no source, and those that came from ``sources``.
+
+    A task of its body is not its own where it has a conflict of interest; one given to its member is.
+    """
     if reads_everything(actor):
         return select(Task.id)
     if not reads_of_others(actor):
         return select(Task.id).where(or_(own(actor), Task.id.in_(select(Goal.task_id).where(_judged_by(actor)))))
-    came = (and_(Task.source_kind == kind, Task.source_id.in_(keys)) for kind, keys in sources.items())
-    return select(Task.id).where(or_(own(actor), Task.source_kind == "", *came))
+    mine = and_(own(actor), or_(Task.body_id.is_(None), ~came_from(sources.conflicts)))
+    return select(Task.id).where(or_(mine, Task.source_kind == "", came_from(sources.open)))
+
+
+def came_from(sources: Mapping[str, Select[int]]) -> ColumnElement[bool]:
+    """Condition: the task came from one of these objects (kind -> keys)."""
+    return or_(false(), *(and_(Task.source_kind == kind, Task.source_id.in_(keys)) for kind, keys in sources.items()))
+
+
+def list_kept(actor: Actor, task_ids: Collection[int]) -> set[int]:
+    """Those of these tasks of bodies from which a conflict of interest keeps the person."""
+    if not task_ids or reads_everything(actor):
+        return set()
+    kept = (Task.id.in_(task_ids), Task.body_id.is_not(None), came_from(_sources_of(actor).conflicts))
+    return set(db.session.scalars(select(Task.id).where(*kept)))
+
+
+def list_told(which: ColumnElement[bool], marked: ColumnElement[bool]) -> Sequence[Row[*tuple[Any, ...]]]:
+    """Rows ``(Task, owner, whether ``marked`` holds)`` of these tasks, by due day."""
+    return db.session.execute(_with_owner().add_columns(marked).where(which).order_by(Task.due_on, Task.id)).all()
+
+
+def list_readable(actor: Actor, which: ColumnElement[bool]) -> Sequence[Row[*tuple[Any, ...]]]:
+    """Rows ``(Task, owner)`` of these tasks that the actor may open, by due day."""
+    if not may_read(actor):
+        return []
+    return db.session.execute(_with_owner().where(which, _readable(actor)).order_by(Task.due_on, Task.id)).all()
 
 
 def is_readable(actor: Actor, task: Task) -> bool:

@@ -253,6 +253,8 @@ def _do(
     sent: NoteForm | LongerForm | ReassignForm | None = None,
 ) -> Response | Redirect:
     """Run ``act`` with the note of the form that has this name on the task's page."""
+    if task.body_id is not None and queries.list_kept(actor(), [task.id]):
+        raise NotAllowedError(_("You cannot open this task: it comes from something you cannot read."))
     form = sent or NoteForm(prefix=name)
     if form.validate_on_submit() and accepted(form, lambda: act(form.note.data or "")):
         say(said)

@@ -4,7 +4,8 @@ Words: a *motion* is a proposed decision with what it touches (*subjects*: budge
 *vote* puts one motion to one body. Opening it freezes rule, text and *roll*: one *elector* per member (assembly) or per
 seat (other bodies), with standing and number of votes on the record date; those without a vote stand on the roll too,
 with the reason and the way out. A *recused* elector is counted nowhere and sees no papers. A *ballot* is named and may
-be replaced until closing.
+be replaced until closing. A *confidential* vote (pages say "closed to others") stays with its body; others see the
+number of its decision. ``queries.papers.barred_for`` says who may not read what.
 
 States of a vote, derived from stored acts and the clock: prepared > open > closed > declared, or withdrawn. No figure
 by answer leaves the area before closing. Declaring draws the *decision's* gapless number of the year and tells other

@@ -48,26 +48,27 @@ def objects(house):
 def personas(house, objects):
     """persona -> a client signed in under exactly that hat; the hat's roles are at least the persona's."""
     clients = {}
-    for name, (kind, role) in PERSONAS.items():
-        statement = (
-            select(Appointment, User)
-            .join(User, User.id == Appointment.user_id)
-            .where(Appointment.kind == kind, Appointment.role == role)
-            .order_by(Appointment.id)
-        )
-        if name == "dues_contact":  # one who is nothing else
-            statement = statement.where(User.name == "Teresa Lobo")
-        if name == "seat":
-            statement = statement.where(User.name != "Dr. Irene Sol")
-        appointment, user = db.session.execute(statement).first()
+    for name, (kind, _role) in PERSONAS.items():
+        appointment = appointment_of(name)
         target = appointment.member_id or appointment.seat_id or appointment.department_id
         key = f"{kind.value}:{target}" if target else kind.value
-        clients[name] = house.test_client().as_user(user.id, key)
+        clients[name] = house.test_client().as_user(appointment.user_id, key)
     db.session.remove()
     db.engine.dispose()
     with closing(sqlite3.connect(file_of(house))) as here, closing(sqlite3.connect(kept_of(house))) as kept:
         here.backup(kept)
     return clients
+
+
+def appointment_of(name):
+    """What the persona acts as."""
+    kind, role = PERSONAS[name]
+    statement = select(Appointment).join(User, User.id == Appointment.user_id).order_by(Appointment.id)
+    if name == "dues_contact":  # one who is nothing else
+        statement = statement.where(User.name == "Teresa Lobo")
+    if name == "seat":
+        statement = statement.where(User.name != "Dr. Irene Sol")
+    return db.session.scalars(statement.where(Appointment.kind == kind, Appointment.role == role)).first()
 
 
 def file_of(house):

@@ -19,10 +19,12 @@ from werkzeug.routing import RequestRedirect
 
 from govern.accounts.models import Appointment
 from govern.extensions import db
+from govern.notifications.models import Mail
 from govern.web.pdf import Printer
 from tests.arch.access_table._objects import _staff
 from tests.arch.access_table._told import TOLD, WAYS
-from tests.arch.conftest import PERSONAS
+from tests.arch.conftest import PERSONAS, appointment_of
+from tests.arch.matters_material import plant_matters
 from tests.arch.secrets_material import plant
 from tests.arch.test_access import TABLE, arguments_of
 
@@ -39,6 +41,12 @@ def planted(house, objects, personas):
     """Keys of what is told about a member for which no persona acts."""
     delegates = select(Appointment).where(Appointment.role == "delegate").order_by(Appointment.id)
     return plant(_staff(), db.session.scalars(delegates).first().member_id, objects["secret_open"])
+
+
+@pytest.fixture(scope="module")
+def matters(personas, planted):
+    """Pages about conflicts of interest and closed items."""
+    return plant_matters(_staff(), planted["own_id"], appointment_of("seat").seat_id)
 
 
 class Walk:
@@ -68,6 +76,12 @@ class Walk:
             if answer.mimetype == "text/html":
                 waiting += [(html.unescape(link), address) for link in LINK.findall(answer.text)]
         return self
+
+    def read_mails(self):
+        """Every mail that was written to this person."""
+        for mail in db.session.scalars(select(Mail).where(Mail.user_id == appointment_of(self.role).user_id)):
+            for secret in secrets_in(f"{mail.subject} {mail.text}"):
+                self.told.setdefault((secret, "mails"), mail.key)
 
     def _is_new(self, address, *, typed):
         try:
@@ -124,22 +138,26 @@ def addresses(app, made, keys):
     yield from (f"/votes/{keys['hidden_vote_id']}{page}" for page in ("", "/discussion", "/versions", "/roll"))
     for secret in filter(str.isalpha, TOLD):  # the beginning alone, because the field repeats what was typed
         yield f"/search?q={secret[:5]}"
+    yield from (f"/search?q={word}" for word in ("Mossp", "Ivyp", "Thymep"))
     yield "/tasks/?owner=all&show=all"
     yield f"/audit/?object=member+{keys['member_id']}"
     yield from (f"/audit/{entry}" for entry in keys["entries"])
 
 
 @pytest.fixture(scope="module")
-def walks(house, objects, personas, planted):
+def walks(house, objects, personas, planted, matters):
     """persona -> where it went and what it read; a PDF says what the page says that it is made from."""
     people = personas | {"nobody": house.test_client()}
     for client in personas.values():
         client.post("/reminders/calendar")  # its page tells the address then
     with patch.object(Printer, "render", lambda _self, document: document.html.encode()):
-        return {
-            name: Walk(house, name, client, planted).go(["/", *addresses(house, objects, planted)])
+        found = {
+            name: Walk(house, name, client, planted).go(["/", *addresses(house, objects, planted), *matters])
             for name, client in people.items()
         }
+    for name in personas:
+        found[name].read_mails()
+    return found
 
 
 @pytest.mark.parametrize("role", [*PERSONAS, "nobody"])

@@ -96,13 +96,13 @@ def test_a_task_that_followed_says_where_it_stands(app, house, number):
     assert "Open" in re.sub(r"<[^>]+>", " ", task[: task.index("</p>")])
 
 
-def test_a_task_is_a_link_for_those_alone_who_may_open_it(app, house, number):
+def test_a_task_is_named_to_those_alone_who_may_open_it(app, house, number):
     liaison = factories.liaison(db.session.get_one(Department, house.department)).id
     db.session.commit()
     for user_id, hat, opens in ((house.staff_user.id, "staff", True), (liaison, f"liaison:{house.department}", False)):
         client = app.test_client().as_user(user_id, hat)
         page = client.get(f"/decisions/{number}").text
-        assert "Order the post" in page
+        assert ("Order the post" in page) is opens
         assert ('href="/tasks/' in page.split("<main")[1]) is opens
 
 

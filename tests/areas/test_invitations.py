@@ -195,6 +195,20 @@ def test_whoever_comes_instead_can_vote_and_is_told_what_holds_now(house, assemb
     assert [subject.split(":")[0] for subject in told] == ["Notice", "No longer invited", "Notice"]
 
 
+def test_each_mail_to_who_is_sent_called_off_and_sent_again_replaces_its_calendar_entry(app, house, assembly):
+    told = []
+    for hour in range(3):
+        with clock.frozen_at(clock.now() + timedelta(hours=hour)):
+            sent(app)
+            if hour == 1:
+                actions.reply(house["hana"], assembly, house.people["hana"], Answer.YES)
+            else:
+                send(house, assembly, "Hana", "Rita")
+            told += [(method, int(event["SEQUENCE"])) for _subject, method, event, _mail in sent(app)]
+    assert [method for method, _sequence in told] == ["REQUEST", "CANCEL", "REQUEST"]
+    assert told[0][1] < told[1][1] < told[2][1]
+
+
 def test_who_sends_somebody_else_can_change_its_mind_and_leave_the_list(house, assembly):
     send(house, assembly, "Hana", "Rita")
     send(house, assembly, "Rita", "Sami")

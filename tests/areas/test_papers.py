@@ -19,8 +19,7 @@ from govern.meetings.actions import add_item, call_meeting, plan_meeting
 from govern.meetings.rules import ItemKind
 from govern.votes import actions, queries
 from govern.votes.models import Vote
-from govern.votes.queries.embedding import list_embedded
-from govern.votes.queries.papers import find_ground, proposed_grounds
+from govern.votes.queries.papers import barred_for, find_ground
 from govern.votes.rules import SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
@@ -185,7 +184,7 @@ def test_the_reading_for_one_person_is_the_proposal_itself(house):
     both = story.prepare(house, story.adopt(house, story.simple()), subjects=[rest, L3])
     assert find_ground(mine["M17"], both) is None
     on_board = story.prepare(house, rule, subjects=[L3])
-    assert proposed_grounds(mine["M17"]) == {on_board.id: "supplier for L3"}
+    assert barred_for(mine["M17"]).grounds == {on_board.id: "supplier for L3"}
     assert find_ground(house.seat("M17"), on_board) == "supplier for L3"
     assert find_ground(house.seat("M01"), on_board) is None
     partner = {"counterparty": Counterparty.MEMBER, "member_id": house.members["M17"].id, "code": ""}
@@ -200,7 +199,7 @@ def test_the_reading_for_one_person_is_the_proposal_itself(house):
     for interest in db.session.scalars(db.select(Interest).where(Interest.member_id == house.members["M17"].id)):
         if interest.ended_at is None:
             end(house.staff, interest)
-    assert proposed_grounds(mine["M17"]) == proposed_grounds(mine["M01"]) == {}
+    assert barred_for(mine["M17"]).grounds == barred_for(mine["M01"]).grounds == {}
 
 
 @pytest.mark.usefixtures("app")
@@ -211,7 +210,7 @@ def test_the_same_text_put_to_the_vote_again_stays_hidden(house):
     with story.after_closing(vote):
         actions.declare(house.staff, vote)
         further = queries.find_call_after(vote.id).vote_id
-        hidden = {code: list_embedded([further], house.delegate(code))[further].hidden for code in ("M01", "M17")}
+        hidden = {code: barred_for(house.delegate(code)).hides(further) for code in ("M01", "M17")}
         grounds = [find_ground(house.delegate(code), queries.get_vote(further)) for code in ("M01", "M17")]
     assert hidden == {"M01": False, "M17": True}
     assert grounds == [None, "owns the hall"]
@@ -228,7 +227,7 @@ def test_a_recusal_that_the_chair_lifts_does_not_come_back_with_the_second_call(
         actions.contest_recusal(house.delegate("M17"), further, "M17", reason="The contract ended")
         actions.rule_on_recusal(house.staff, further, "M17", lifted=True, reason="So it did")
         assert find_ground(house.delegate("M17"), further) is None
-        assert not list_embedded([further.id], house.delegate("M17"))[further.id].hidden
+        assert not barred_for(house.delegate("M17")).hides(further.id)
     with clock.frozen_at(call.opens_at):
         actions.open_call(further.id)
     assert not call.trouble

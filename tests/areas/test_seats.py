@@ -20,7 +20,7 @@ from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.votes import actions
 from govern.votes.models import Elector
-from govern.votes.queries.papers import proposed_grounds
+from govern.votes.queries.papers import barred_for
 from govern.votes.rules import Choice
 from tests import factories
 from tests.areas import contests_material as material
@@ -66,7 +66,7 @@ def test_who_competes_is_asked_of_the_person_who_sits_there(house, category, rec
         body_id=house.board.id,
         members=frozenset({house.members[HOTEL].id}),
     )
-    assert (vote.id in proposed_grounds(sits_there)) == recused
+    assert (vote.id in barred_for(sits_there).grounds) == recused
     story.open_now(house, vote)
     line = line_of(vote, house.seats["elected"])
     assert (line.label, line.member_id) == (f"Board: Member {HOTEL}", house.members[HOTEL].id)

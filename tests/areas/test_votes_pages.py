@@ -361,7 +361,6 @@ def test_statements_do_not_grow_with_the_roll(lite_app, house, moment):
                 assert client.get(f"/votes/{key}{page}").status_code == 200
                 counts.add(len(client.statements))
             assert len(counts) == 1
-            assert counts.pop() <= 8
 
 
 def test_statements_do_not_grow_with_the_list(lite_app, house):

@@ -59,6 +59,7 @@ class Head:
     body_id: int = 1
     body_kind: BodyKind = BodyKind.ASSEMBLY
     announced: bool = False
+    confidential: bool = False
 
 
 def line(code, weight=1, category=None, **given):

@@ -320,6 +320,7 @@ ACTIONS = {
     "vote.extended": _("Vote extended"),
     "vote.opened": _("Vote opened"),
     "vote.prepared": _("Vote prepared"),
+    "vote.readers_changed": _("Readers of a vote changed"),
     "vote.rule_changed": _("Rule of a vote changed"),
     "vote.tallied": _("Vote counted"),
     "vote.withdrawn": _("Vote withdrawn"),

@@ -58,7 +58,7 @@ def home_cards(actor: Actor, today: date) -> Cards:
     """At most five statements; nothing for somebody without an appointment."""
     if actor.hat is HatKind.NONE:
         return Cards()
-    decisions, effects = newest(SHOWN, today)
+    decisions, effects = newest(actor, SHOWN, today)
     meeting = find_next_meeting(actor)
     if actor.member_id is None:
         return Cards(decisions, effects, meeting)

@@ -12,14 +12,15 @@ from govern.kernel.errors import NotFoundError
 from govern.meetings.queries import items_of_vote
 from govern.reviews.queries import ReviewLine, lines_of
 from govern.reviews.rules import Effect, SubjectEffect, effect_of, worst
-from govern.tasks.queries import tasks_from
+from govern.tasks.queries import Task, list_readable, tasks_from
 from govern.votes.queries import Decision, Sheet
 from govern.votes.queries.chains import Step, chain_of, with_chain
 from govern.votes.queries.dossiers import Papers, read_papers
 from govern.votes.queries.notes import Notes, notes_of, with_notes
+from govern.votes.queries.papers import barred_for
 from govern.votes.queries.records import sheet_statement
 from govern.votes.queries.recounts import Corrected, corrected_of, with_corrections
-from govern.votes.queries.register import ActLine, acts_for
+from govern.votes.queries.register import ActLine, acts_of
 from govern.votes.rules import may_see_roll
 from govern.votes.rules.register import standing_act
 
@@ -31,7 +32,7 @@ LINES_SHOWN = 100
 class Dossier:
     """One decision with what led to it and what followed.
 
-    ``hidden``: the reader was recused. It sees title, grounds and the result with its count and state,
+    ``hidden``: the reader has a conflict of interest. It sees title, grounds and the result with its count and state,
     and none of the papers: text, subjects, discussion, reviews, tasks, minutes, entries of the register.
     """
 
@@ -84,14 +85,15 @@ def decision_of(sheet: Sheet) -> Decision:
 def load_dossier(
     actor: Actor, sheet: Sheet, today: date, *, electors: int = LINES_SHOWN, official: bool = False
 ) -> Dossier:
-    """What ``actor`` may see of a declared decision. Five statements, whatever the size of the roll.
+    """What ``actor`` may see of a declared decision.
 
     ``official``: with the text of approved minutes alone, as an export holds them.
     """
-    decision = decision_of(sheet)
+    decision, barred = decision_of(sheet), barred_for(actor, sheet.vote)
+    hidden = barred.hides(decision.vote_id)
     papers = read_papers(actor, sheet, decision, electors=electors if may_see_roll(actor, sheet) else 0)
-    reviews, items = lines_of(decision.id), items_of_vote(decision.vote_id, None if official else actor)
-    effect, (acts, hidden) = _effect(reviews, len(papers.subjects)), acts_for(actor, decision)
+    reviews, items = lines_of(decision.id), items_of_vote(decision.vote_id, None if official else actor, barred)
+    effect, acts = _effect(reviews, len(papers.subjects)), acts_of(decision.id)
     own = standing_act((line.act for line in acts if line.act.decision_id == decision.id), today)
     found = Dossier(
         sheet=sheet,
@@ -100,7 +102,7 @@ def load_dossier(
         effect=effect,
         reviews=reviews,
         items=items,
-        tasks=tasks_behind(decision, reviews, items),
+        tasks=_readable(actor, tasks_behind(decision, reviews, items)),
         hidden=hidden,
         state=state_of(
             decision.outcome,
@@ -127,6 +129,10 @@ def tasks_behind(decision: Decision, reviews: Sequence[ReviewLine], items: Seque
         "agenda_item": [item.item_id for item in items],
     }
     return tasks_from(sources)
+
+
+def _readable(actor: Actor, tasks: Sequence[Any]) -> Sequence[Any]:
+    return list_readable(actor, Task.id.in_([row.Task.id for row in tasks])) if tasks else ()
 
 
 def _effect(reviews: Sequence[ReviewLine], total: int) -> Effect:

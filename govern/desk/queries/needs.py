@@ -26,6 +26,7 @@ from govern.notifications.queries import pause_needs_you as pause_needs
 from govern.reviews.queries.needs import needs_you as review_needs
 from govern.secret_ballots.queries.needs import needs_you as key_needs
 from govern.tasks.queries import goals_need_you as goal_needs
+from govern.tasks.queries import list_kept
 from govern.tasks.queries import needs_you as task_needs
 from govern.votes.queries import needs_you as vote_needs
 from govern.votes.queries.recounts import needs_of_recounts
@@ -77,12 +78,15 @@ class Need:
 
 
 def list_needs(*roles: Actor) -> Sequence[Need]:
-    """What needs a person under these roles, the most urgent first. One statement."""
+    """What needs a person under these roles, the most urgent first. One statement, and some for tasks of bodies."""
     found: dict[tuple[str, int, int], Need] = {}
     for row in _ask(roles, counting=False):
         need = Need(row.kind, row.object_id, row.title, row.detail, row.due_at, row.due_on, row.role)
         found.setdefault((need.kind, need.object_id, 0 if need.kind in PERSONAL else need.role), need)
-    return list(found.values())
+    seat = next((role for role in roles if role.body_id is not None), None)
+    of_bodies = [need for need in found.values() if need.kind == "task" and roles[need.role].body_id is not None]
+    kept = list_kept(seat, [need.object_id for need in of_bodies]) if seat else set()
+    return [need for need in found.values() if not (need in of_bodies and need.object_id in kept)]
 
 
 def count_needs(actor: Actor) -> dict[str, int]:

@@ -1,38 +1,49 @@
 """Which objects somebody may open, by kind: what the pages show, for the log and for all that hangs on them."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 
 from sqlalchemy import Select, select
 
 from govern.bodies.queries import BODIES, SEATS
 from govern.kernel.actor import Actor
+from govern.meetings.models import AgendaItem
 from govern.meetings.queries.lists import readable_items, readable_meetings
+from govern.meetings.queries.reading import conflicted_items
+from govern.reviews.models import Review
 from govern.reviews.queries import readable_reviews
-from govern.tasks.queries import readable_tasks
-from govern.votes.queries import DECISIONS
-from govern.votes.queries.papers import hidden_votes
+from govern.tasks.queries import Sources, readable_tasks
+from govern.votes.models import Decision, Vote
+from govern.votes.queries.papers import Barred, barred_for
 from govern.votes.queries.register import readable_votes
 
 
-def open_objects(actor: Actor, proposed: Collection[int] | None = None) -> Mapping[str, Select[int]]:
-    """Kind -> keys of the objects that the actor may open and is not recused from.
+def open_objects(actor: Actor, barred: Barred | None = None) -> Sources:
+    """Kind -> keys of the objects that the actor may open, and of those in which it has a conflict of interest.
 
-    Kinds that are missing here are open to nobody but the secretariat and the auditor. ``proposed``: unopened votes
-    whose papers are hidden, where they are known already.
+    Kinds that are missing here are open to nobody but the secretariat and the auditor.
     """
-    hidden, votes = hidden_votes(actor, proposed), readable_votes(actor).subquery()
-    return {
-        "vote": select(votes.c.id).where(votes.c.id.not_in(hidden)),
-        "decision": select(DECISIONS.c.id).where(DECISIONS.c.vote_id.not_in(hidden)),
-        "review": readable_reviews(actor),
-        "meeting": readable_meetings(actor),
-        "agenda_item": readable_items(actor, hidden),
-        "body": select(BODIES.c.id),
-        "seat": select(SEATS.c.id),
-    }
+    barred = barred or barred_for(actor)
+    conflicts = sorted(barred.grounds)
+    return Sources(
+        open={
+            "vote": readable_votes(actor).where(Vote.id.not_in(barred.votes)),
+            "decision": select(Decision.id).where(Decision.vote_id.not_in(barred.votes)),
+            "review": readable_reviews(actor, barred),
+            "meeting": readable_meetings(actor),
+            "agenda_item": readable_items(actor, barred),
+            "body": select(BODIES.c.id),
+            "seat": select(SEATS.c.id),
+        },
+        conflicts={
+            "vote": select(Vote.id).where(Vote.id.in_(conflicts)),
+            "decision": select(Decision.id).where(Decision.vote_id.in_(conflicts)),
+            "review": select(Review.id).join(Decision).where(Decision.vote_id.in_(conflicts)),
+            "agenda_item": select(AgendaItem.id).where(conflicted_items(barred)),
+        },
+    )
 
 
 def open_with_tasks(actor: Actor) -> Mapping[str, Select[int]]:
-    """The same with the tasks that came from them."""
+    """What the actor may open, with the tasks that came from it."""
     found = open_objects(actor)
-    return {**found, "task": readable_tasks(actor, found)}
+    return {**found.open, "task": readable_tasks(actor, found)}

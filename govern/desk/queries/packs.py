@@ -44,7 +44,7 @@ def ask_pack(actor: Actor, meeting: Sheet) -> dict[str, Any]:
 
     Another paper, title or time makes other arguments, and so another pack.
     """
-    lines = list_item_lines(actor, meeting.id)
+    lines = [line for line in list_item_lines(actor, meeting.id) if not line.closed]
     motions = {line.item.id: line.vote for line in lines if line.vote and not line.hidden}
     items = []
     for line in lines:
@@ -53,7 +53,7 @@ def ask_pack(actor: Actor, meeting: Sheet) -> dict[str, Any]:
             papers += [paper.id for paper in papers_of("motion", vote.motion.id)]
         items.append([line.item.id, not line.hidden, papers])
     held = meeting.meeting
-    told = [held.title, held.starts_at, held.ends_at, held.place, get_cluster().locale]
+    told = [held.title, held.starts_at, held.ends_at, held.shown_place, get_cluster().locale]
     told += [[line.item.position, line.item.title, "" if line.hidden else line.item.purpose] for line in lines]
     return {"meeting": meeting.id, "items": items, "told": digest(told), "drawing": DRAWING}
 
@@ -61,7 +61,7 @@ def ask_pack(actor: Actor, meeting: Sheet) -> dict[str, Any]:
 def read_pack(asked: Mapping[str, Any]) -> tuple[Sheet, list[Chapter]]:
     """The meeting and its items with the content of their papers, for the worker."""
     items = {item.id: item for item in list_items(asked["meeting"])}
-    if set(items) != {key for key, _shown, _papers in asked["items"]}:
+    if any(key not in items for key, _shown, _papers in asked["items"]):
         raise NotFoundError(_("The agenda has changed meanwhile. Ask for the papers again."))
     found = get_papers([key for _item, _shown, papers in asked["items"] for key in papers])
     chapters, left = [], MOST_BYTES

@@ -15,7 +15,7 @@ from govern.reviews.rules import Effect
 from govern.search.queries import DOCUMENT, hits
 from govern.search.rules import words_of
 from govern.votes.queries import DECISION_KEY, DECISIONS, Decision
-from govern.votes.queries.papers import recused_votes
+from govern.votes.queries.papers import Barred, barred_for
 from govern.votes.queries.recounts import with_corrections
 from govern.votes.queries.register import (
     Mark,
@@ -35,27 +35,30 @@ from govern.votes.rules.register import may_keep_register
 def register(
     actor: Actor, chosen: RegisterFilter, *, text: str, state: DecisionState | None, day: date
 ) -> Select[*tuple[Any, ...]]:
-    """The register cut down, newest first: Decision, body_name, motion_id, mover.
+    """The register cut down, newest first: Decision, body_name, motion_id, mover, closed.
 
     ``text`` is looked for in numbers, titles, decided texts and minutes that the actor may read.
     """
-    statement = register_statement(chosen)
+    barred = barred_for(actor)
+    statement = register_statement(chosen).add_columns(DECISIONS.c.vote_id.in_(barred.closed).label("closed"))
+    if chosen.outcome or state is not None:
+        statement = statement.where(DECISIONS.c.vote_id.not_in(barred.closed))
     if chosen.subject or chosen.department_id is not None:
         # What a decision touches is a paper of it: a search must not tell what its page hides.
-        statement = statement.where(DECISIONS.c.vote_id.not_in(recused_votes(actor)))
+        statement = statement.where(DECISIONS.c.vote_id.not_in(barred.votes))
     if text:
-        statement = statement.where(or_(numbered_like(text), _about(actor, text)))
+        statement = statement.where(or_(numbered_like(text), _about(actor, barred, text)))
     if may_keep_register(actor):
         statement = with_corrections(statement)
     return statement if state is None else statement.where(_in_state(state, day))
 
 
-def _about(actor: Actor, text: str) -> ColumnElement[bool]:
+def _about(actor: Actor, barred: Barred, text: str) -> ColumnElement[bool]:
     words = words_of(text)
     if not words:
         return numbered_like(text)
     hit = hits(words)
-    found = select(DOCUMENT.vote_id).join(hit, hit.c.document_id == DOCUMENT.id).where(or_(*readable(actor)))
+    found = select(DOCUMENT.vote_id).join(hit, hit.c.document_id == DOCUMENT.id).where(or_(*readable(actor, barred)))
     return DECISIONS.c.vote_id.in_(found)
 
 
@@ -82,9 +85,11 @@ def states_on(decisions: Sequence[Decision], day: date) -> Mapping[int, tuple[De
     return _states(decisions, marks_of([decision.id for decision in decisions], day))
 
 
-def newest(limit: int, day: date) -> tuple[Sequence[Row[Any]], Mapping[int, tuple[DecisionState, Effect]]]:
-    """The newest decisions (Decision, body_name) with their states. Two statements."""
-    rows, marks = list_newest(limit, day)
+def newest(
+    actor: Actor, limit: int, day: date
+) -> tuple[Sequence[Row[Any]], Mapping[int, tuple[DecisionState, Effect]]]:
+    """The newest decisions (Decision, body_name, closed) with their states. Two statements."""
+    rows, marks = list_newest(actor, limit, day)
     return rows, _states([row.Decision for row in rows], marks)
 
 

@@ -1,10 +1,11 @@
 """One search over everything this person may see: of each kind the newest first."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
+from flask_babel import gettext as _
 from sqlalchemy import (
     ColumnElement,
     Date,
@@ -18,7 +19,6 @@ from sqlalchemy import (
     column,
     func,
     literal,
-    not_,
     null,
     nulls_last,
     or_,
@@ -33,14 +33,15 @@ from govern.database import Instant, in_year
 from govern.desk.queries.objects import open_objects
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.meetings.queries.lists import readable_meetings
+from govern.meetings.queries.lists import readable_items, readable_meetings
 from govern.members.queries import member_card
+from govern.papers.queries import Paper
 from govern.search.queries import DOCUMENT, hits
 from govern.search.rules import excerpt, words_of
 from govern.tasks.queries import found_tasks
 from govern.texts import plain
 from govern.votes.queries import DECISIONS
-from govern.votes.queries.papers import proposed_grounds, recused_votes
+from govern.votes.queries.papers import Barred, barred_for
 from govern.votes.queries.register import readable_votes
 
 SHORTEST = 2
@@ -75,37 +76,31 @@ class Found:
     total: int
 
 
-def readable(actor: Actor, proposed: Collection[int] = ()) -> list[ColumnElement[bool]]:
-    """Which texts the actor may find: one condition for each kind, one of them must hold.
-
-    Papers, agenda items and minutes are found by nobody who is recused from their vote.
-    ``proposed``: unopened votes whose papers are hidden; a decision has none.
-    """
-    open_to = DOCUMENT.vote_id.in_(readable_votes(actor))
-    hidden = or_(DOCUMENT.vote_id.in_(recused_votes(actor)), DOCUMENT.vote_id.in_(proposed))
-    unhindered = or_(DOCUMENT.vote_id.is_(None), not_(hidden))
+def readable(actor: Actor, barred: Barred) -> list[ColumnElement[bool]]:
+    """Which texts the actor may find: one condition for each kind, one of them must hold."""
+    open_to, items = DOCUMENT.vote_id.in_(readable_votes(actor)), readable_items(actor, barred)
+    minutes = DOCUMENT.meeting_id.in_(readable_meetings(actor, minutes=True))
+    papers = select(Paper.id).where(Paper.on_kind == "agenda_item", Paper.on_id.in_(items))
     return [
         and_(DOCUMENT.kind == "vote", open_to),
-        and_(DOCUMENT.kind == "papers", open_to, unhindered),
-        and_(DOCUMENT.kind.in_(["item", "paper"]), DOCUMENT.meeting_id.in_(readable_meetings(actor)), unhindered),
-        and_(DOCUMENT.kind == "minute", DOCUMENT.meeting_id.in_(readable_meetings(actor, minutes=True)), unhindered),
+        and_(DOCUMENT.kind == "papers", open_to, DOCUMENT.vote_id.not_in(barred.votes)),
+        and_(DOCUMENT.kind == "item", DOCUMENT.source_id.in_(items)),
+        and_(DOCUMENT.kind == "minute", DOCUMENT.source_id.in_(items), minutes),
+        and_(DOCUMENT.kind == "paper", DOCUMENT.source_id.in_(papers)),
     ]
 
 
 def search_everything(actor: Actor, asked: Search) -> Sequence[Found]:
-    """Members, decisions, votes, minutes, meetings and tasks that hold the words; empty below two letters.
-
-    Two statements.
-    """
+    """Members, decisions, votes, minutes, meetings and tasks that hold the words; empty below two letters."""
     if len(asked.words) < SHORTEST:
         return []
-    words, proposed = words_of(asked.words), list(proposed_grounds(actor))
+    words, barred = words_of(asked.words), barred_for(actor)
     parts = [
-        *([_texts(words, readable(actor, proposed))] if words else []),
-        _numbers(asked.words),
+        *([_texts(words, readable(actor, barred))] if words else []),
+        _numbers(asked.words, barred),
         _members(asked.words),
         _meetings(actor, asked.words),
-        _tasks(actor, asked.words, proposed),
+        _tasks(actor, asked.words, barred),
     ]
     rows = db.session.execute(_newest(union_all(*parts).subquery("found"), asked)).all()
     return [_found(row, words) for row in rows]
@@ -178,8 +173,9 @@ def _texts(words: list[str], open_to: Sequence[ColumnElement[bool]]) -> Select[*
     )
 
 
-def _numbers(words: str) -> Select[*tuple[Any, ...]]:
-    found = _hit(literal("decision"), DECISIONS.c.number, DECISIONS.c.title, BODIES.c.name, at=DECISIONS.c.decided_at)
+def _numbers(words: str, barred: Barred) -> Select[*tuple[Any, ...]]:
+    title = case((DECISIONS.c.vote_id.in_(barred.closed), str(_("Closed to others"))), else_=DECISIONS.c.title)
+    found = _hit(literal("decision"), DECISIONS.c.number, title, BODIES.c.name, at=DECISIONS.c.decided_at)
     return (
         found.join_from(DECISIONS, _VOTES, _VOTES.c.id == DECISIONS.c.vote_id)
         .join(BODIES, BODIES.c.id == _VOTES.c.body_id)
@@ -203,6 +199,6 @@ def _meetings(actor: Actor, words: str) -> Select[*tuple[Any, ...]]:
     )
 
 
-def _tasks(actor: Actor, words: str, proposed: Collection[int]) -> Select[*tuple[Any, ...]]:
-    task = found_tasks(actor, words, open_objects(actor, proposed)).subquery("found_task")
+def _tasks(actor: Actor, words: str, barred: Barred) -> Select[*tuple[Any, ...]]:
+    task = found_tasks(actor, words, open_objects(actor, barred)).subquery("found_task")
     return _hit(literal("task"), task.c.id, task.c.title, task.c.owner, day=task.c.due_on)

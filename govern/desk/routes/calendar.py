@@ -20,10 +20,11 @@ from govern.kernel.errors import NotFoundError
 from govern.meetings.actions.calendar import event_of
 from govern.meetings.queries.invited import list_own_meetings
 from govern.notifications.actions import preferences
-from govern.tasks.queries import list_owed
+from govern.tasks.queries import Task, list_kept, list_owed
 from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, Owner
 from govern.vote_reminders.queries import count_extensions, list_closings
 from govern.votes.queries import Sheet, get_sheet
+from govern.votes.queries.papers import seat_holder
 from govern.votes.rules import may_see
 from govern.web.access import allow, public
 
@@ -55,7 +56,14 @@ def calendar(token: str) -> Response:
     with translated_for(owner):
         meetings = [event_of(meeting) for meeting in list_own_meetings(owner.id)] if owner.active else []
         closings = _closings([tuple(row) for row in list_closings(members, seats)])
-        return _calendar([*meetings, *closings, *map(_task, list_owed(_owners(posts)))], "govern.ics")
+        return _calendar([*meetings, *closings, *map(_task, _owed(owner.id, posts))], "govern.ics")
+
+
+def _owed(user_id: int, posts: Iterable[Any]) -> list[Task]:
+    tasks = list_owed(_owners(posts))
+    body_id = next((task.body_id for task in tasks if task.body_id), None)
+    kept = list_kept(seat_holder(user_id, body_id), [task.id for task in tasks]) if body_id else set()
+    return [task for task in tasks if task.id not in kept]
 
 
 def _owners(posts: Iterable[Any]) -> set[Owner]:

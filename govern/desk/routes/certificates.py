@@ -8,7 +8,7 @@ from werkzeug.wrappers import Response as Answer
 
 from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.desk import rules
-from govern.desk.queries.dossier import decision_of, get_declared_sheet
+from govern.desk.queries.dossier import Declared, decision_of, get_declared
 from govern.desk.routes import bp
 from govern.desk.routes.words import OUTCOMES
 from govern.elections.routes import words as contest_words
@@ -46,17 +46,17 @@ def _context(sheet: Sheet) -> dict[str, Any]:
 
 
 @bp.get("/decisions/<string:decision_id>/certificate")
-@allow(rules.may_read_register, decision=get_declared_sheet)
-def certificate(decision: Sheet) -> Response:
+@allow(rules.may_read_dossier, decision=get_declared)
+def certificate(decision: Declared) -> Response:
     """The certificate as a page to be printed."""
-    return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **_context(decision)))
+    return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **_context(decision.sheet)))
 
 
 @bp.get("/decisions/<string:decision_id>/certificate.pdf")
-@allow(rules.may_read_register, decision=get_declared_sheet)
-def certificate_pdf(decision: Sheet) -> Answer:
+@allow(rules.may_read_dossier, decision=get_declared)
+def certificate_pdf(decision: Declared) -> Answer:
     """The same as PDF; the signed document, its signature and key are attached."""
-    context = _context(decision)
+    context = _context(decision.sheet)
     found, number = context["found"], context["document"]["number"]
     kept = {name: getattr(found, name) for name in ("document", "document_hash", "public_key", "signature")}
     signed = Attachment("certificate.json", json.dumps(kept).encode(), "The signed certificate", "Source")

@@ -28,7 +28,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
 from govern.reviews.rules import ReviewState
 from govern.reviews.rules import may_read as may_read_reviews
-from govern.tasks.rules import is_overdue, reads_everything, reads_of_others
+from govern.tasks.rules import is_overdue
 from govern.votes.queries import Sheet, get_decision
 from govern.votes.queries.certificates import in_words
 from govern.votes.queries.dossiers import Papers, RollEntry
@@ -36,6 +36,7 @@ from govern.votes.queries.register import ActLine, RegisterAct
 from govern.votes.routes.results import glance_at, own_vote
 from govern.votes.routes.words import VOTED, why_no_vote
 from govern.votes.rules import sees_reasons
+from govern.votes.rules.access import is_closed_to
 from govern.votes.rules.register import may_keep_register
 from govern.votes.rules.results import steps_of
 from govern.web import formats
@@ -74,6 +75,8 @@ BEFORE: dict[str, Before] = {}
 @allow(rules.may_read_register, decision=get_declared)
 def decision(decision: Declared) -> Response:
     """One dossier: text, discussion, rule, roll, result, reviews, minutes, tasks."""
+    if is_closed_to(actor(), decision.sheet):
+        return page("desk/closed_decision.html", sheet=decision.sheet)
     today = today_here()
     told = _told(load_dossier(actor(), decision.sheet, today), actor())
     mine = told["papers"].own
@@ -84,11 +87,9 @@ def decision(decision: Declared) -> Response:
         may_keep=may_keep_register(actor()),
         may_export=rules.may_export(actor()),
         opens_reviews=may_read_reviews(actor()),
-        opens_tasks=reads_everything(actor()) or reads_of_others(actor()),
-        own_department=actor().department_id,
         is_overdue=is_overdue,
         today=today,
-        notes=decision.notes,
+        notes=decision.notes.told_to(actor()),
         chain=decision.chain,
         mine=own_vote(mine.elector, mine.choice, mine.cast_by) if mine else None,
         counted=url_for("votes.count", vote_id=decision.sheet.vote.id),
@@ -98,14 +99,14 @@ def decision(decision: Declared) -> Response:
 
 
 @bp.get("/decisions/<string:decision_id>/dossier")
-@allow(rules.may_read_register, decision=get_declared)
+@allow(rules.may_read_dossier, decision=get_declared)
 def dossier(decision: Declared) -> Response:
     """The same to be printed from the browser."""
     return make_response(render_print(PAPER, notice=why_no_pdf(), **_on_paper(decision, actor())))
 
 
 @bp.get("/decisions/<string:decision_id>/dossier.pdf")
-@allow(rules.may_read_register, decision=get_declared)
+@allow(rules.may_read_dossier, decision=get_declared)
 def dossier_pdf(decision: Declared) -> Answer:
     """The same as PDF."""
     number = decision_of(decision.sheet).number
@@ -150,7 +151,7 @@ def _on_paper(declared: Declared, reader: Actor, *, official: bool = False) -> d
     with translated_for():
         told = _told(found, reader)
         told["steps"] = in_words(declared.sheet, steps_of(loads(decision_of(declared.sheet).result)))
-    return told | {"notes": declared.notes, "sender": sender_on(today), "language": cluster.locale}
+    return told | {"notes": declared.notes.told_to(reader), "sender": sender_on(today), "language": cluster.locale}
 
 
 def _told(dossier: Dossier, reader: Actor) -> dict[str, Any]:

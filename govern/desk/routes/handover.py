@@ -65,6 +65,8 @@ def _acting(post: Appointment, name: str, label: str) -> Actor:
         department_id=post.department_id,
         seat_id=post.seat_id,
         body_id=seat.body_id if seat else None,
+        members=actor().members,
+        seats=actor().seats,
     )
 
 

@@ -14,8 +14,8 @@ from govern.tasks import rules as tasks
 from govern.tasks.queries import Task, get_task, is_readable
 from govern.tasks.rules import TaskState
 from govern.votes import rules as votes
-from govern.votes.queries import Sheet, get_sheet, get_vote, lock_motion, votes_of
-from govern.votes.queries.papers import find_ground
+from govern.votes.queries import Sheet, get_sheet, lock_motion, votes_of
+from govern.votes.queries.papers import barred_for
 
 
 def _find_motion(motion_id: int) -> Sequence[Sheet]:
@@ -33,10 +33,11 @@ def _lock_motion(motion_id: int) -> Sequence[Sheet]:
 
 
 def _reads_motion(actor: Actor, sheets: Sequence[Sheet]) -> bool:
-    """Whoever may see a vote on the motion and is recused from none."""
+    """Whoever may see a vote on the motion and is barred from none."""
     if not any(votes.may_see(actor, sheet) for sheet in sheets):
         return False
-    return all(find_ground(actor, sheet.vote) is None for sheet in sheets)
+    barred = barred_for(actor)
+    return not any(barred.hides(sheet.vote.id) for sheet in sheets)
 
 
 def _why_motion_fixed(sheets: Sequence[Sheet]) -> str:
@@ -55,7 +56,7 @@ def _lock_review(review_id: int) -> ReviewLine:
 
 
 def _reads_review(actor: Actor, line: ReviewLine) -> bool:
-    return reviews.may_read(actor) and find_ground(actor, get_vote(line.vote_id)) is None
+    return reviews.may_read(actor) and not barred_for(actor).hides(line.vote_id)
 
 
 def _adds_to_review(actor: Actor, line: ReviewLine) -> bool:
@@ -77,6 +78,7 @@ HOLDERS = {
         fixed=_why_motion_fixed,
         name=lambda sheets: str(sheets[-1].motion.title),
         href=lambda sheets: url_for("votes.show", vote_id=sheets[-1].vote.id),
+        readers=lambda sheets: "body" if sheets[-1].confidential else "decision",
     ),
     "task": Holder(
         find=get_task,
@@ -86,6 +88,7 @@ HOLDERS = {
         fixed=_why_task_fixed,
         name=lambda task: str(task.title),
         href=lambda task: url_for("tasks.show", task_id=task.id),
+        readers=lambda _task: "task",
     ),
     "review": Holder(
         find=get_line,
@@ -95,5 +98,6 @@ HOLDERS = {
         fixed=_why_review_fixed,
         name=lambda line: f"{line.review.subject_code} {line.review.subject_title}",
         href=lambda line: url_for("reviews.show", review_id=line.id),
+        readers=lambda _line: "review",
     ),
 }

@@ -53,7 +53,29 @@ def effect_tag(state: DecisionState, effect: Effect) -> tuple[str, str]:
 
 def decision_rows(rows: Sequence[Any], states: Mapping[int, tuple[DecisionState, Effect]]) -> list[DecisionRow]:
     """``rows`` of the register with the state of each."""
-    return [decision_row(row.Decision, row.body_name, *states[row.Decision.id]) for row in rows]
+    return [
+        _closed_row(row.Decision, row.body_name)
+        if row.closed
+        else decision_row(row.Decision, row.body_name, *states[row.Decision.id])
+        for row in rows
+    ]
+
+
+def _closed_row(decision: Any, body: str) -> DecisionRow:
+    """What others know of a decision that stays with its body."""
+    return DecisionRow(
+        number=decision.number,
+        title=_("Closed to others"),
+        href=url_for("desk.decision", decision_id=decision.number),
+        body=body,
+        outcome="",
+        tone="",
+        word="",
+        effect_tone="",
+        effect="",
+        decided_at=decision.decided_at,
+        sub=f"{formats.current().day(decision.decided_at)}, {body}",
+    )
 
 
 def decision_row(decision: Any, body: str, state: DecisionState, effect: Effect) -> DecisionRow:

@@ -1,8 +1,10 @@
 """Who may open the desk's pages. Pure."""
 
+from typing import Protocol
+
 from govern.accounts.rules import holds
 from govern.kernel.actor import Actor, HatKind
-from govern.votes.rules.access import keeps_record
+from govern.votes.rules.access import VoteHead, keeps_record, may_see
 
 
 def may_open_home(_actor: Actor) -> bool:
@@ -13,6 +15,20 @@ def may_open_home(_actor: Actor) -> bool:
 def may_read_register(actor: Actor, *_objects: object) -> bool:
     """Everybody may read the register of decisions, and search in what they may open."""
     return actor.hat is not HatKind.NONE
+
+
+class Decided(Protocol):
+    """A decision."""
+
+    @property
+    def sheet(self) -> VoteHead:
+        """The vote that led to it."""
+
+
+def may_read_dossier(actor: Actor, decision: Decided) -> bool:
+    """Everybody may print a decision and its certificate (one that is closed to others only its body, the secretariat
+    and auditors)."""
+    return may_see(actor, decision.sheet)
 
 
 def may_export(actor: Actor, *_objects: object) -> bool:

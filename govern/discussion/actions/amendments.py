@@ -122,7 +122,7 @@ def put_amendment_to_vote(actor: Actor, forum: Forum, amendment: Amendment) -> V
         mover=amendment.organisation,
         subjects=[],
     )
-    vote = prepare_vote(actor, drafted, profile or own)
+    vote = prepare_vote(actor, drafted, profile or own, follows=forum.vote)
     amendment.state, amendment.vote_id = AmendmentState.VOTING, vote.id
     db.session.flush()
     record(actor, "amendment.put_to_vote", "amendment", amendment.id, after={"vote": vote.id})

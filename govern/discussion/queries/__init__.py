@@ -23,7 +23,7 @@ from govern.kernel.errors import NotFoundError
 from govern.papers.queries import Line, lines_of, with_papers
 from govern.votes.models import Motion, Subject, SubjectShare, Vote
 from govern.votes.queries.lists import in_state
-from govern.votes.queries.papers import find_ground
+from govern.votes.queries.papers import barred_for
 from govern.votes.queries.records import Sheet, get_sheet, get_vote
 from govern.votes.queries.roll import Opening
 from govern.votes.rules import VoteState, state_of
@@ -81,6 +81,11 @@ class Forum:
         return self.sheet.body_kind
 
     @property
+    def confidential(self) -> bool:
+        """Whether its words stay with the body."""
+        return self.sheet.confidential
+
+    @property
     def mover(self) -> str:
         """Who moved the motion."""
         return self.motion.mover
@@ -96,9 +101,9 @@ class Forum:
         return terms_of(self.vote if self.opened else self.sheet.profile)
 
     def hides_from(self, actor: Actor) -> bool:
-        """Whether the papers are hidden from the person (queries.papers). One statement at the first question."""
+        """Whether the papers are hidden from the person (queries.papers). Read at the first question."""
         if actor not in self.kept_from:
-            self.kept_from[actor] = find_ground(actor, self.vote) is not None
+            self.kept_from[actor] = barred_for(actor, self.vote).hides(self.vote.id)
         return self.kept_from[actor]
 
 

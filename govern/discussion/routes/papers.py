@@ -37,4 +37,5 @@ PAPERS = Holder(
     fixed=_why_fixed,
     name=lambda said: str(said.forum.motion.title),
     href=lambda said: url_for("discussion.index", vote_id=said.forum.vote.id, _anchor=f"comment-{said.comment.id}"),
+    readers=lambda said: "body" if said.forum.confidential else "decision",
 )

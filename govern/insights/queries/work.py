@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, and_, distinct, exists, func, select, true
+from sqlalchemy import ColumnElement, Row, and_, case, distinct, exists, func, select, true
 
 from govern.bodies.queries import BODIES
 from govern.bodies.rules import BodyKind
@@ -30,9 +30,13 @@ def in_the_year(column: Any, day: date) -> ColumnElement[bool]:
     return and_(column >= clock.end_of_day(day - YEAR, zone), column < min(clock.now(), clock.end_of_day(day, zone)))
 
 
+def _title() -> ColumnElement[str]:
+    return case((Vote.confidential, str(_("Closed to others"))), else_=Decision.title)
+
+
 def decided(day: date) -> Sequence[Row[int, str, str]]:
     """(vote, number, title) of the decisions of the year that were not annulled."""
-    statement = select(Decision.vote_id, Decision.number, Decision.title).join(Vote, Vote.id == Decision.vote_id)
+    statement = select(Decision.vote_id, Decision.number, _title()).join(Vote, Vote.id == Decision.vote_id)
     counts = in_the_year(Decision.decided_at, day), Vote.annulled_at.is_(None)
     return db.session.execute(statement.where(*counts).order_by(Decision.id.desc())).all()
 
@@ -45,13 +49,13 @@ def decisions(day: date) -> Sequence[Item]:
 def turnout(day: date) -> Sequence[Item]:
     """The votes of all members, without those in a meeting: of those that could vote, who did counts."""
     statement = (
-        select(Decision.number, Decision.title, func.count().filter(TOOK_PART), func.count())
+        select(Decision.number, _title(), func.count().filter(TOOK_PART), func.count())
         .join(Vote, Vote.id == Decision.vote_id)
         .join(BODIES, BODIES.c.id == Vote.body_id)
         .join(Elector, Elector.vote_id == Vote.id)
         .where(BODIES.c.kind == BodyKind.ASSEMBLY, Vote.room.is_(None), Elector.entitled, Elector.recused.is_(False))
         .where(in_the_year(Decision.decided_at, day))
-        .group_by(Decision.id, Decision.number, Decision.title)
+        .group_by(Decision.id, Decision.number, Decision.title, Vote.confidential)
         .order_by(Decision.id.desc())
     )
     rows = db.session.execute(statement)

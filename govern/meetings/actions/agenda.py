@@ -18,6 +18,7 @@ from govern.meetings.queries.voting import is_embedded
 from govern.meetings.rules import ItemKind, MinutesState, Mode, state_of
 from govern.papers.actions import forget_place
 from govern.papers.queries import papers_of
+from govern.votes.actions.opening import follow, set_confidential
 from govern.votes.queries import get_vote
 
 
@@ -79,6 +80,7 @@ def add_item(  # noqa: PLR0913 - the fields of an item
     minutes_planned: int = 10,
     vote_id: int | None = None,
     agreed_by: str | None = None,
+    confidential: bool = False,
 ) -> AgendaItem:
     """An item at the end of the agenda. ``vote_id``: the vote a decision item embeds.
 
@@ -100,10 +102,12 @@ def add_item(  # noqa: PLR0913 - the fields of an item
         minutes_planned=minutes_planned,
         vote_id=vote_id,
         agreed_by=(agreed_by or "").strip(),
+        confidential=confidential,
     )
     item.held = bool(rules.held_words(item))
     db.session.add(item)
     db.session.flush()
+    join_vote(actor, item)
     after = _item_values(item) | {"meeting": meeting.id} | ({"agreed_by": item.agreed_by} if agreed_by else {})
     record(actor, "agenda_item.added", "agenda_item", item.id, after=after)
     return item
@@ -118,8 +122,9 @@ def change_item(  # noqa: PLR0913 - the fields of an item
     purpose: str,
     minutes_planned: int,
     vote_id: int | None,
+    confidential: bool | None = None,
 ) -> AgendaItem:
-    """Other words, time or vote, until the meeting is called."""
+    """Other words, time, vote or readers (None: the same), until the meeting is called."""
     meeting = queries.get_meeting(item.meeting_id)
     lock_prepared(meeting)
     rules.check_subject(title)
@@ -128,8 +133,11 @@ def change_item(  # noqa: PLR0913 - the fields of an item
     item.title, item.purpose, item.kind = title.strip(), purpose.strip(), kind
     if (item.title, item.purpose) != (before["title"], before["purpose"]):
         hold_again(item)
-    item.minutes_planned, item.vote_id = minutes_planned, vote_id
-    db.session.flush()
+    reopened = confidential is False and item.vote_id == vote_id and queries.is_confidential(item)
+    item.minutes_planned = minutes_planned
+    item.confidential = item.confidential if confidential is None else confidential
+    set_vote(item, vote_id)
+    join_vote(actor, item, reopened=reopened)
     record(actor, "agenda_item.changed", "agenda_item", item.id, before=before, after=_item_values(item))
     return item
 
@@ -145,9 +153,27 @@ def attach_vote(actor: Actor, item: AgendaItem, vote_id: int) -> None:
         raise RuleBrokenError(_("This item already has a vote."))
     rules.check_released([item])
     _check_vote(meeting, item.kind, vote_id, item)
-    item.vote_id = vote_id
-    db.session.flush()
+    set_vote(item, vote_id)
+    join_vote(actor, item)
     record(actor, "agenda_item.vote_attached", "agenda_item", item.id, after={"vote": vote_id})
+
+
+def set_vote(item: AgendaItem, vote_id: int | None) -> None:
+    """Put another vote on the item, or none; whoever an opened one kept from the matter stays so."""
+    if item.vote_id is not None and item.vote_id != vote_id and get_vote(item.vote_id).opens_at is not None:
+        item.earlier_vote_id = item.vote_id
+    item.vote_id = vote_id
+
+
+def join_vote(actor: Actor, item: AgendaItem, *, reopened: bool = False) -> None:
+    """Give an item and its vote the same readers: one that is closed closes the other, unless ``reopened``."""
+    if item.vote_id is not None:
+        vote = get_vote(item.vote_id)
+        item.confidential = not reopened and (item.confidential or vote.confidential)
+        set_confidential(actor, vote, confidential=item.confidential)
+        if item.earlier_vote_id is not None:
+            follow(vote, item.earlier_vote_id)
+    db.session.flush()
 
 
 def move_item(actor: Actor, item: AgendaItem, *, up: bool) -> None:
@@ -232,4 +258,5 @@ def _item_values(item: AgendaItem) -> dict[str, object]:
         "kind": item.kind,
         "minutes_planned": item.minutes_planned,
         "vote": item.vote_id,
+        "closed": item.confidential,
     }

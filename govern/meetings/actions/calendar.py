@@ -63,11 +63,11 @@ def event_of(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -> "Eve
     event.add("dtstart", meeting.starts_at.astimezone(UTC))
     event.add("dtend", meeting.ends_at.astimezone(UTC))
     event.add("summary", meeting.title)
-    event.add("location", vText(meeting.place))
+    event.add("location", vText(meeting.shown_place))
     event.add("organizer", organizer)
     event.add("url", link)
     event.add("description", f"{get_body_by_id(meeting.body_id).name}\n{link}")
-    event.add("sequence", meeting.moves + [meeting.called_at is None, meeting.cancelled_at is None].count(False))
+    event.add("sequence", _sequence(meeting, method))
     dropped = meeting.cancelled_at is not None or method == "CANCEL"
     event.add("status", "CANCELLED" if dropped else "CONFIRMED" if meeting.called_at else "TENTATIVE")
     if to:
@@ -75,3 +75,9 @@ def event_of(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -> "Eve
         attendee.params["RSVP"] = vText("FALSE")  # people answer on the page, where the register is
         event.add("attendee", attendee)
     return event
+
+
+def _sequence(meeting: Meeting, method: str) -> int:
+    """Raised by every change (RFC 5546, 2.1.4); a notice after a CANCEL for one person stands above that one."""
+    called, dropped = meeting.called_at is not None, meeting.cancelled_at is not None
+    return meeting.moves + 2 * meeting.late_notices + called + (dropped or method == "CANCEL")

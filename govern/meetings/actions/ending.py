@@ -35,6 +35,7 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
     presided = ending.who_presided(queries.list_attendance(meeting.id))
     if presided is not None and presided.duty is None:
         presided.duty = Duty.CHAIR  # sealed with the rest, also where nobody had pressed it
+    meeting.minuted_place = meeting.place_in_minutes
     meeting.minutes_state, meeting.approved_at = MinutesState.APPROVED, clock.now()
     meeting.approved_by, meeting.approved_in_id = actor.signature, decided_in.id if decided_in else None
     db.session.flush()

@@ -44,6 +44,7 @@ def _follow(meeting: Meeting) -> None:
         put_on_list(meeting, person)
     expect(meeting)
     invitations.not_invited(meeting, [one for one in left if not queries.lines_of(meeting.id, one.user_id)])
+    meeting.late_notices += bool(new)
     invitations.called(meeting, body.name, queries.list_items(meeting.id), new)
     before, after = {"off": [person.name for person in left]}, {"on": [person.name for person in new]}
     record(SYSTEM, "meeting.list_followed", "meeting", meeting.id, before=before, after=after)

@@ -14,10 +14,11 @@ from govern.kernel.actor import Actor
 from govern.meetings import queries
 from govern.meetings.actions.agenda import add_item, change_item, remove_item
 from govern.meetings.models import Meeting
+from govern.meetings.queries.reading import guarded_tasks
 from govern.meetings.rules import ItemKind
 from govern.notifications.actions.words import day_text
 from govern.papers.queries import papers_of
-from govern.tasks.queries import list_missed
+from govern.tasks.queries import Task, list_missed
 
 
 def follow_missed(actor: Actor) -> None:
@@ -36,10 +37,19 @@ def follow_missed(actor: Actor) -> None:
 
 def put_missed(actor: Actor, meeting: Meeting) -> None:
     """One item that says them all, as they are now; none where nothing is left to follow up."""
+    guarded = set(db.session.scalars(select(Task.id).where(guarded_tasks())))
     with translated_for():
         title = str(_("Goals that were missed"))
         lines = [
-            _("%(goal)s (%(owner)s, %(day)s): %(finding)s", goal=task.title, owner=owner, day=day, finding=goal.finding)
+            _("Task %(number)s", number=task.id)
+            if task.id in guarded
+            else _(
+                "%(goal)s (%(owner)s, %(day)s): %(finding)s",
+                goal=task.title,
+                owner=owner,
+                day=day,
+                finding=goal.finding,
+            )
             for task, owner, goal in list_missed()
             for day in [day_text(task.due_on)]
         ]

@@ -140,9 +140,11 @@ def _send(
 
 
 def _agenda_line(item: AgendaItem) -> str:
-    """What an item is for stays on the agenda's page where it is voted on: not everybody invited may read it there."""
+    """What an item is for stays on the agenda's page where it is closed, or where a vote may hide it from somebody."""
     head = f"{item.position}. {item.title}"
-    return head if item.vote_id is not None else f"{head}\n{indent(item.purpose, '   ')}"
+    return (
+        head if item.confidential or item.vote_id or item.earlier_vote_id else f"{head}\n{indent(item.purpose, '   ')}"
+    )
 
 
 def _when(instant: datetime) -> str:

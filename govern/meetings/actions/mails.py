@@ -15,6 +15,8 @@ from govern.meetings.queries import ItemLine, day_of
 from govern.meetings.rules import Participant
 from govern.notifications.actions import Words, queue_mail
 from govern.notifications.actions.words import day_text, link
+from govern.tasks.queries import list_kept
+from govern.votes.queries.papers import seat_holder
 from govern.votes.rules.results import winners_of
 
 Letter = Callable[[str], Words]
@@ -74,10 +76,14 @@ def _tasks_of(reader: Sequence[Participant], meeting: Meeting, lines: Sequence[I
     """What the organisations that somebody represents, or the body it sits on, have to do; "" for nothing."""
     members = {each.member_id for each in reader if each.member_id is not None}
     bodies = {meeting.body_id for each in reader if each.seat_id is not None}
+    tasks = [row.Task for line in lines for row in line.tasks]
+    of_body = {task.id for task in tasks if task.body_id in bodies}
+    if of_body:
+        of_body -= list_kept(seat_holder(reader[0].user_id, meeting.body_id), of_body)
     told = [
         _("%(task)s, until %(day)s", task=task.title, day=day_text(task.due_on))
-        for task in (row.Task for line in lines for row in line.tasks)
-        if task.member_id in members or task.body_id in bodies
+        for task in tasks
+        if task.member_id in members or task.id in of_body
     ]
     return "\n".join([_("Your tasks:"), *told]) if told else ""
 

@@ -4,14 +4,15 @@ from datetime import date
 
 from govern.audit.actions import record
 from govern.bodies.queries import get_body_by_id
-from govern.cluster.queries import today_here
+from govern.cluster.queries import as_stored, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.messages import gettext as _
 from govern.meetings import queries, rules
 from govern.meetings.actions import mails
 from govern.meetings.models import ActionItem, AgendaItem, Meeting
-from govern.meetings.queries.sheets import SOURCE
+from govern.meetings.queries.reading import SOURCE
 from govern.meetings.rules import MinutesState, state_of
 from govern.tasks import actions as tasks
 from govern.tasks.queries import Task, name_of
@@ -36,13 +37,18 @@ def assign_task(
         detail=detail,
         source_kind=SOURCE,
         source_id=item.id,
-        source_label=f"{meeting.title}, {item.position}. {item.title}",
+        source_label=f"{meeting.title}, {item.position}. {_named(actor, item)}",
         **owner,
     )
     name = name_of(owner_of(task))
     db.session.add(ActionItem(item_id=item.id, task_id=task.id, title=task.title, owner=name, due_on=due_on))
     db.session.flush()
     return task
+
+
+def _named(actor: Actor, item: AgendaItem) -> str:
+    """As the owner of a task may know the item, who need not belong to the body."""
+    return as_stored(_("Closed item")) if queries.get_item_line(actor, item).confidential else item.title
 
 
 def circulate(actor: Actor, meeting: Meeting) -> None:

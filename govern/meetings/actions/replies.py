@@ -49,6 +49,7 @@ def send_stand_in(actor: Actor, line: Attendance, user_id: int) -> None:
     _answer(known, Answer.YES)
     expect(meeting)
     items, body = queries.list_items(meeting.id), get_body_by_id(meeting.body_id)
+    meeting.late_notices += 1
     invitations.called(meeting, body.name, items, [queries.participant_of(known, user)])
     after = {"who": line.name, "answer": Answer.ALTERNATE, "instead": user.name}
     record(actor, "meeting.answered", "meeting", meeting.id, after=after)

@@ -11,6 +11,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings import queries, rules
+from govern.meetings.actions.agenda import join_vote, set_vote
 from govern.meetings.actions.outcomes import note_outcome
 from govern.meetings.actions.register import changed
 from govern.meetings.models import AgendaItem
@@ -25,11 +26,12 @@ from govern.votes.rules.course import Room
 
 
 class Proposal(NamedTuple):
-    """What is put to the vote, and by which rule."""
+    """What is put to the vote, and by which rule; ``confidential``: the item is closed with it."""
 
     title: str
     text: str
     profile: RuleProfile
+    confidential: bool = False
 
 
 def put_to_vote(
@@ -53,11 +55,14 @@ def put_to_vote(
         if proposal is None or proposal.profile.body_id != meeting.body_id:
             raise RuleBrokenError(_("Choose a rule of the body that is meeting."))
         motion = draft_motion(actor, title=proposal.title, text=proposal.text, mover="", subjects=())
-        vote = prepare_vote(actor, motion, proposal.profile, at_once=True)
-        item.vote_id = vote.id
-        db.session.flush()
+        earlier = item.vote_id or item.earlier_vote_id
+        vote = prepare_vote(
+            actor, motion, proposal.profile, at_once=True, follows=get_vote(earlier) if earlier else None
+        )
+        item.confidential |= proposal.confidential
         record(actor, "agenda_item.vote_attached", "agenda_item", item.id, after={"vote": vote.id})
-    item.vote_id = vote.id
+    set_vote(item, vote.id)
+    join_vote(actor, item)
     called_at = None if item.agreed_by else meeting.called_at
     open_in_room(actor, vote, room, called_at=called_at, recusals=recusals)
     changed(meeting)

@@ -12,7 +12,7 @@ from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings import queries, rules
-from govern.meetings.actions.agenda import check_removable, free_proposal, lock_prepared
+from govern.meetings.actions.agenda import check_removable, free_proposal, join_vote, lock_prepared, set_vote
 from govern.meetings.actions.goals import follow_missed
 from govern.meetings.actions.guard import hold_again
 from govern.meetings.models import AgendaItem, Meeting
@@ -33,7 +33,9 @@ USUAL = 10
 
 def agenda_mark(items: Sequence[AgendaItem]) -> str:
     """Tells whether the agenda still reads as it did."""
-    told = [[item.position, item.title, item.purpose, item.kind, item.minutes_planned] for item in items]
+    told = [
+        [item.position, item.title, item.purpose, item.kind, item.minutes_planned, item.confidential] for item in items
+    ]
     return digest({"items": told})
 
 
@@ -71,7 +73,9 @@ def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, s
         item or _renamed(text.title, left) or AgendaItem(meeting_id=meeting.id)
         for text, item in zip(items, found, strict=True)
     ]
-    for item in (one for one in before if one not in written):
+    dropped = [one for one in before if one not in written]
+    matters = {item.purpose: item.vote_id or item.earlier_vote_id for item in dropped if item.purpose}
+    for item in dropped:
         check_removable(item)
         free_proposal(item)
         db.session.delete(item)
@@ -79,9 +83,12 @@ def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, s
         item.position += ASIDE
     db.session.flush()
     for position, (item, text) in enumerate(zip(written, items, strict=True), 1):
+        was_closed = item.confidential
         _fill(item, text, position)
+        item.earlier_vote_id = item.earlier_vote_id or matters.get(text.purpose)  # the same words under a new title
         db.session.add(item)
         db.session.flush()
+        join_vote(actor, item, reopened=was_closed and not item.confidential)
     after = {"items": [{"title": item.title, "purpose": item.purpose} for item in written]}
     if agenda_mark(written) != agenda_mark(before):
         record(actor, "agenda.written", "meeting", meeting.id, before={"items": told}, after=after)
@@ -89,8 +96,9 @@ def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, s
 
 
 def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> None:
-    """What text cannot carry: votes and papers of items that were not reached, a line in the minutes for each task."""
-    left = {item.title.casefold(): item for item in queries.list_left(last)}
+    """What text cannot carry: votes, papers and readers of what was left, a line in the minutes for each task."""
+    earlier = queries.list_left(last)
+    left = {item.title.casefold(): item for item in earlier}
     items = queries.list_items(meeting.id)
     same = {item.id: left.pop(item.title.casefold(), None) for item in items}
     for item in items:
@@ -98,8 +106,12 @@ def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> None:
             if item.kind is ItemKind.DECISION and (last.cancelled_at or was.outcome is Outcome.NOT_REACHED):
                 item.vote_id = was.vote_id if was.vote_id and not _has_ended(get_vote(was.vote_id)) else None
             carry_papers(actor, "agenda_item", was.id, item.id)
-        if item.title == queries.tasks_title():
-            item.minute = "\n\n".join(f"{line}:" for line in item.purpose.splitlines())
+        if was := was or next((one for one in earlier if one.purpose and one.purpose == item.purpose), None):
+            item.confidential |= queries.is_confidential(was)
+            item.earlier_vote_id = was.earlier_vote_id if was.vote_id in {None, item.vote_id} else was.vote_id
+            join_vote(actor, item)
+        if queries.is_about_tasks(item):
+            item.minute = "\n\n".join(f"{line}:" for line in queries.task_lines(meeting.body_id))
     db.session.flush()
 
 
@@ -135,7 +147,8 @@ def _fill(item: AgendaItem, text: ItemText, position: int) -> None:
     item.position, item.title, item.purpose = position, text.title, text.purpose
     item.kind = text.kind or item.kind or ItemKind.DISCUSSION
     item.minutes_planned = text.minutes_planned or item.minutes_planned or USUAL
+    item.confidential = text.confidential
     if item.kind is not ItemKind.DECISION:
-        item.vote_id = None
+        set_vote(item, None)
     if not same:
         hold_again(item)

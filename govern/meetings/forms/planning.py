@@ -102,6 +102,7 @@ class ItemForm(FlaskForm):
         validators=[NumberRange(min=1, max=LONGEST_ITEM, message=_l("Enter 1 to 600 minutes."))],
     )
     vote = SelectField(_l("Vote"), coerce=int, default=0)
+    confidential = BooleanField(_l("Closed to others"))
 
     def offer(self, votes: Sequence[tuple[int, str]]) -> None:
         """Fill the list of votes."""
@@ -116,6 +117,7 @@ class ItemForm(FlaskForm):
             "kind": ItemKind(self.kind.data),
             "minutes_planned": self.minutes_planned.data or 0,
             "vote_id": self.vote.data or None,
+            "confidential": self.confidential.data,
         }
 
 

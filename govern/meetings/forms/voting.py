@@ -5,7 +5,7 @@ from typing import Any
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import IntegerField, RadioField, SelectField, StringField, TextAreaField
+from wtforms import BooleanField, IntegerField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange
 
@@ -29,6 +29,7 @@ class MotionForm(RecusingForm):
         _l("What is decided"), validators=[InputRequired(_l("Write what is decided.")), Length(max=LONGEST_TEXT)]
     )
     rule = SelectField(_l("Rule"), coerce=int)
+    confidential = BooleanField(_l("Closed to others"))
 
     def offer(self, rules: Sequence[tuple[int, str]]) -> None:
         """Fill the list of rules."""

@@ -36,7 +36,9 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
 from govern.meetings import rules
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, Proposal
+from govern.meetings.queries.reading import hidden_items
 from govern.meetings.rules import SOON_DAYS, Duty, MinutesState
+from govern.votes.queries.papers import Barred, barred_for
 
 PAGE_SIZE = 50
 
@@ -121,10 +123,10 @@ def find_prepared_meeting(body_id: int) -> Meeting | None:
     return db.session.scalar(statement)
 
 
-def items_of_vote(vote_id: int, actor: Actor | None = None) -> Sequence[Row[Any]]:
+def items_of_vote(vote_id: int, actor: Actor | None = None, barred: Barred | None = None) -> Sequence[Row[Any]]:
     """Agenda items that embed the vote, by meeting: item_id, title, minute, meeting_id, meeting_title, minutes_state.
 
-    With ``actor`` only those of meetings it may read, with the text of minutes it may read; otherwise all of them, with
+    With ``actor`` only those that it may read, with the text of minutes it may read; otherwise all of them, with
     the text of approved minutes.
     """
     readable = Meeting.minutes_state == MinutesState.APPROVED if actor is None else _reads_minutes(actor)
@@ -141,9 +143,11 @@ def items_of_vote(vote_id: int, actor: Actor | None = None) -> Sequence[Row[Any]
         .select_from(AgendaItem)
         .join(Meeting, Meeting.id == AgendaItem.meeting_id)
         .join(BODIES, BODIES.c.id == Meeting.body_id)
-        .where(AgendaItem.vote_id == vote_id, _readable(actor) if actor is not None else true())
+        .where(AgendaItem.vote_id == vote_id)
         .order_by(Meeting.starts_at, Meeting.id, AgendaItem.position)
     )
+    if actor is not None:
+        statement = statement.where(_readable(actor), ~hidden_items(actor, barred or barred_for(actor)))
     return db.session.execute(statement).all()
 
 
@@ -153,10 +157,10 @@ def readable_meetings(actor: Actor, *, minutes: bool = False) -> Select[int]:
     return statement.where(_reads_minutes(actor)) if minutes else statement
 
 
-def readable_items(actor: Actor, hidden_votes: Select[int]) -> Select[int]:
-    """Keys of the agenda items of those meetings, without those on votes whose papers are hidden."""
-    unhindered = or_(AgendaItem.vote_id.is_(None), AgendaItem.vote_id.not_in(hidden_votes))
-    return select(AgendaItem.id).where(AgendaItem.meeting_id.in_(readable_meetings(actor)), unhindered)
+def readable_items(actor: Actor, barred: Barred) -> Select[int]:
+    """Keys of the agenda items of those meetings, without the hidden ones."""
+    in_meetings = AgendaItem.meeting_id.in_(readable_meetings(actor))
+    return select(AgendaItem.id).where(in_meetings, ~hidden_items(actor, barred)).correlate(None)
 
 
 def readable_of(actor: Actor, item_ids: Collection[int]) -> frozenset[int]:
@@ -279,7 +283,7 @@ def _own_body(actor: Actor) -> ColumnElement[bool]:
 
 
 def _of_body(actor: Actor) -> ColumnElement[bool]:
-    """rules.takes_part as a condition."""
+    """votes.rules.belongs_to as a condition."""
     if actor.hat is HatKind.MEMBER:
         return _assembly
     return or_(_assembly, _own_body(actor)) if actor.hat is HatKind.SEAT else false()

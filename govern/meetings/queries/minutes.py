@@ -68,7 +68,7 @@ def _content(
         "meeting": meeting.id,
         "body": meeting.body_id,
         "title": meeting.title,
-        "place": meeting.place,
+        "place": meeting.place_in_minutes,
         "mode": meeting.mode,
         "starts_at": meeting.starts_at,
         "ends_at": meeting.ends_at,

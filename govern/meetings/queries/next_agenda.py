@@ -1,22 +1,25 @@
 """What the next agenda begins with: the last minutes, what was agreed earlier, what was not reached."""
 
 from collections.abc import Sequence
+from typing import Any
 
 from flask_babel import gettext as _
-from sqlalchemy import func, or_, select
+from sqlalchemy import ColumnElement, Row, and_, func, or_, select
 
 from govern.cluster.queries import get_cluster, translated_for
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, Meeting, Proposal
-from govern.meetings.queries.sheets import SOURCE, Sheet
+from govern.meetings.queries.reading import SOURCE, guarded_tasks
+from govern.meetings.queries.sheets import Sheet
 from govern.meetings.rules import ItemKind, MeetingState, MinutesState, Outcome
 from govern.meetings.rules.agenda_text import ItemText
 from govern.notifications.actions.words import day_text
-from govern.tasks.queries import tasks_of
+from govern.tasks.queries import Task, came_from, list_readable, list_told
 from govern.tasks.rules import TaskState
-from govern.votes.queries import votes_to_repeat
+from govern.votes.queries import get_vote, votes_to_repeat
 
 LATEST = 5
 WAITING = (TaskState.OPEN, TaskState.ACCEPTED, TaskState.DECLINED)
@@ -32,9 +35,17 @@ def first_items(last: Sheet) -> list[ItemText]:
         if last.state is MeetingState.HELD and last.minutes_state is not MinutesState.APPROVED:
             asked = _("Do they say what was said and agreed?")
             found.append(ItemText(approval_title(meeting), asked, 5, ItemKind.DECISION))
-        if last.state is not MeetingState.CANCELLED and (tasks := task_lines(last.body_id)):
-            found.append(ItemText(tasks_title(), "\n".join(tasks), 10, ItemKind.INFORMATION))
-    return found + [ItemText(item.title, item.purpose, item.minutes_planned, item.kind) for item in list_left(meeting)]
+        if last.state is not MeetingState.CANCELLED and task_lines(last.body_id):
+            found.append(ItemText(tasks_title(), _tasks_purpose(), 10, ItemKind.INFORMATION))
+    return found + [
+        ItemText(item.title, item.purpose, item.minutes_planned, item.kind, confidential=is_confidential(item))
+        for item in list_left(meeting)
+    ]
+
+
+def is_confidential(item: AgendaItem) -> bool:
+    """Whether the item stays with the body, by itself or by its vote."""
+    return item.confidential or (item.vote_id is not None and get_vote(item.vote_id).confidential)
 
 
 def approval_title(meeting: Meeting) -> str:
@@ -54,16 +65,40 @@ def tasks_title() -> str:
         return str(_("What became of the tasks"))
 
 
+def _tasks_purpose() -> str:
+    with translated_for():
+        return str(_("Go through the open tasks of earlier meetings."))
+
+
+def is_about_tasks(item: AgendaItem) -> bool:
+    """Whether open tasks are followed up under this item: it has kept the title or the purpose that it was given."""
+    return item.title == tasks_title() or item.purpose == _tasks_purpose()
+
+
+def list_followed_up(actor: Actor, meeting: Meeting) -> Sequence[Row[*tuple[Any, ...]]]:
+    """Rows ``(Task, owner)``: what earlier meetings of the body gave and is open, as far as the actor may open it."""
+    return list_readable(actor, _waiting(Meeting.body_id == meeting.body_id, Meeting.starts_at < meeting.starts_at))
+
+
 def task_lines(body_id: int) -> list[str]:
-    """Each open task that a meeting of this body gave, with its owner and day. Two statements."""
-    items = select(AgendaItem.id).join(Meeting, Meeting.id == AgendaItem.meeting_id).where(Meeting.body_id == body_id)
-    keys = db.session.scalars(items).all()
-    rows = tasks_of(SOURCE, *keys) if keys else ()
-    return [
-        _("%(task)s (%(owner)s, %(day)s)", task=task.title, owner=owner or _("Secretariat"), day=day_text(task.due_on))
-        for task, owner in rows
-        if task.state in WAITING
-    ]
+    """The open tasks that meetings of this body gave, as minutes may name them: all their readers read the same."""
+    with translated_for():
+        return [
+            _("Task %(number)s", number=task.id)
+            if guarded
+            else _(
+                "%(task)s (%(owner)s, %(day)s)",
+                task=task.title,
+                owner=owner or _("Secretariat"),
+                day=day_text(task.due_on),
+            )
+            for task, owner, guarded in list_told(_waiting(Meeting.body_id == body_id), guarded_tasks())
+        ]
+
+
+def _waiting(*meetings: ColumnElement[bool]) -> ColumnElement[bool]:
+    items = select(AgendaItem.id).join(Meeting, Meeting.id == AgendaItem.meeting_id).where(*meetings)
+    return and_(came_from({SOURCE: items}), Task.state.in_(WAITING))
 
 
 def list_left(meeting: Meeting) -> Sequence[AgendaItem]:

@@ -5,11 +5,12 @@ from typing import NamedTuple
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.meetings import rules
+from govern.meetings.models import AgendaItem
+from govern.meetings.queries.lists import readable_items
 from govern.meetings.queries.sheets import ItemSheet, get_item_sheet
 from govern.meetings.rules import MeetingState, MinutesState
 from govern.votes.queries import Vote, get_vote, lock_vote
-from govern.votes.queries.papers import find_ground
+from govern.votes.queries.papers import barred_for
 
 
 class ItemPlace(NamedTuple):
@@ -34,8 +35,9 @@ def lock_item(item_id: int) -> ItemPlace:
 
 
 def reads_papers(actor: Actor, item: ItemPlace) -> bool:
-    """Whoever may read the meeting, unless recused from the vote of the item."""
-    return rules.may_read(actor, item.line) and (item.vote is None or find_ground(actor, item.vote) is None)
+    """Whoever may read the item."""
+    found = readable_items(actor, barred_for(actor)).where(AgendaItem.id == item.line.item.id)
+    return db.session.scalar(found) is not None
 
 
 def why_fixed(item: ItemPlace) -> str:

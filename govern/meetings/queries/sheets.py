@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any, NamedTuple
 
+from flask_babel import gettext as _
 from sqlalchemy import ColumnElement, Row, or_, select
 from sqlalchemy.orm import aliased
 
@@ -19,6 +20,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, Movement, Objection
 from govern.meetings.queries.guard import objections_of
+from govern.meetings.queries.reading import SOURCE, closed_items, hidden_items
 from govern.meetings.rules import MeetingState, MinutesState, Presence, state_of
 from govern.papers.queries import Line as PaperLine
 from govern.papers.queries import lines_of, with_papers
@@ -27,11 +29,10 @@ from govern.tasks.rules import TaskState
 from govern.votes.queries import Sheet as VoteSheet
 from govern.votes.queries.embedding import Embedded, list_embedded
 from govern.votes.queries.notes import NO_NOTES, Notes
+from govern.votes.queries.papers import barred_for
 
 Movements = Mapping[int, Sequence[Movement]]
 """Who came and went when, by key of the line on the attendance list."""
-SOURCE = "agenda_item"
-"""How tasks name an agenda item as their source."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,7 +106,7 @@ class ItemSheet:
 
 @dataclass(frozen=True, slots=True)
 class ItemLine:
-    """An item as pages show it. ``hidden``: the reader is recused from its vote and sees no papers.
+    """An item as pages show it. ``hidden``: the reader sees none of its words; ``closed``: not its title either.
 
     ``tasks``: rows ``(Task, owner)`` as they stand today; ``agreed``: the same as they were minuted, of which those in
     ``cancelled`` (keys of tasks) need not be done any more. ``notes``: who was recused from its vote, and who voted by
@@ -120,6 +121,17 @@ class ItemLine:
     notes: Notes = NO_NOTES
     cancelled: frozenset[int] = frozenset()
     papers: Sequence[PaperLine] = ()
+    closed: bool = False
+
+    @property
+    def title(self) -> str:
+        """What the reader may know it by."""
+        return str(_("Closed item")) if self.closed else self.item.title
+
+    @property
+    def confidential(self) -> bool:
+        """Whether it stays with the body, by itself or by its vote."""
+        return self.item.confidential or (self.vote is not None and self.vote.confidential)
 
 
 @dataclass(frozen=True, slots=True)
@@ -222,14 +234,22 @@ def list_items(meeting_id: int) -> Sequence[AgendaItem]:
 
 
 def list_item_lines(actor: Actor, meeting_id: int, *, with_tasks: bool = False) -> list[ItemLine]:
-    """The agenda with its papers, its votes and what was agreed, as ``actor`` may see them.
+    """The agenda with its papers, its votes and what was agreed, as ``actor`` may see them."""
+    return _read_lines(actor, AgendaItem.meeting_id == meeting_id, with_tasks=with_tasks)
 
-    Two statements, one more for tasks, and one more where a vote has not opened.
-    """
-    found = _read_items(AgendaItem.meeting_id == meeting_id)
-    votes = list_embedded({item.vote_id for item in found if item.vote_id is not None}, actor)
+
+def get_item_line(actor: Actor, item: AgendaItem) -> ItemLine:
+    """One item with its vote and what was agreed."""
+    return _read_lines(actor, AgendaItem.id == item.id, with_tasks=False)[0]
+
+
+def _read_lines(actor: Actor, which: ColumnElement[bool], *, with_tasks: bool) -> list[ItemLine]:
+    found = _read_items(actor, which)
+    votes = list_embedded({item.vote_id for item in found if item.vote_id is not None})
     tasks = tasks_by_item([item.id for item in found]) if with_tasks else {}
-    return [_line(item, votes.get(item.vote_id or 0), tasks.get(item.id, ()), read) for item, read in found.items()]
+    return [
+        _line(actor, item, votes.get(item.vote_id or 0), tasks.get(item.id, ()), read) for item, read in found.items()
+    ]
 
 
 class Read(NamedTuple):
@@ -237,12 +257,16 @@ class Read(NamedTuple):
 
     agreed: dict[ActionItem, TaskState]
     papers: Sequence[PaperLine]
+    hidden: bool
+    closed: bool
 
 
-def _read_items(which: ColumnElement[bool]) -> dict[AgendaItem, Read]:
-    """Agenda items by position. One statement, in which each agreed line stands beside each paper."""
+def _read_items(actor: Actor, which: ColumnElement[bool]) -> dict[AgendaItem, Read]:
+    """Agenda items by position, from one statement in which each agreed line stands beside each paper."""
+    barred = barred_for(actor)
     statement = (
-        select(AgendaItem, ActionItem, STATES.c.state)
+        select(AgendaItem, ActionItem, STATES.c.state, hidden_items(actor, barred), closed_items(actor, barred))
+        .select_from(AgendaItem)
         .outerjoin(ActionItem, ActionItem.item_id == AgendaItem.id)
         .outerjoin(STATES, STATES.c.id == ActionItem.task_id)
         .where(which)
@@ -251,27 +275,26 @@ def _read_items(which: ColumnElement[bool]) -> dict[AgendaItem, Read]:
     rows = db.session.execute(with_papers(statement, SOURCE, AgendaItem.id)).all()
     papers = lines_of(dict.fromkeys(paper for *_others, paper in rows))
     found: dict[AgendaItem, Read] = {}
-    for item, agreed, state, _paper in rows:
-        read = found.setdefault(item, Read({}, papers.get(item.id, ())))
+    for item, agreed, state, hidden, closed, _paper in rows:
+        read = found.setdefault(item, Read({}, papers.get(item.id, ()), bool(hidden), bool(closed)))
         if agreed is not None:
             read.agreed[agreed] = state
     return found
 
 
-def get_item_line(actor: Actor, item: AgendaItem) -> ItemLine:
-    """One item with its vote and what was agreed. Two statements."""
-    votes = list_embedded([item.vote_id], actor) if item.vote_id is not None else {}
-    return _line(item, votes.get(item.vote_id or 0), (), _read_items(AgendaItem.id == item.id)[item])
-
-
-def _line(item: AgendaItem, vote: Embedded | None, tasks: Sequence[Row[Any]], read: Read) -> ItemLine:
-    """Nothing of its papers where they are hidden."""
-    agreed, papers = list(read.agreed), read.papers
-    cancelled = frozenset(line.task_id for line, state in read.agreed.items() if state is TaskState.CANCELLED)
-    if vote is None:
-        return ItemLine(item, None, hidden=False, tasks=tasks, agreed=agreed, cancelled=cancelled, papers=papers)
-    shown = () if vote.hidden else papers
-    return ItemLine(item, vote.sheet, vote.hidden, tasks, agreed, vote.notes, cancelled, shown)
+def _line(actor: Actor, item: AgendaItem, vote: Embedded | None, tasks: Sequence[Row[Any]], read: Read) -> ItemLine:
+    """Without its papers and tasks where it is hidden."""
+    return ItemLine(
+        item,
+        vote.sheet if vote else None,
+        hidden=read.hidden,
+        closed=read.closed,
+        tasks=() if read.hidden else tasks,
+        agreed=list(read.agreed),
+        notes=vote.notes.told_to(actor) if vote else NO_NOTES,
+        cancelled=frozenset(line.task_id for line, state in read.agreed.items() if state is TaskState.CANCELLED),
+        papers=() if read.hidden else read.papers,
+    )
 
 
 def tasks_by_item(item_ids: Collection[int]) -> dict[int, list[Row[Any]]]:
@@ -337,7 +360,7 @@ def has_attendance_correction(meeting_id: int) -> bool:
 
 
 def get_minutes(actor: Actor, sheet: Sheet) -> MinutesSheet:
-    """The minutes of a meeting as ``actor`` may see them. Five statements, six where a vote has not opened."""
+    """The minutes of a meeting as ``actor`` may see them."""
     lines = list_item_lines(actor, sheet.id)
     attendance, movements = attendance_of(sheet.id)
     objections = objections_of([line.item.id for line in lines])

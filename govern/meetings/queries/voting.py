@@ -7,18 +7,11 @@ from sqlalchemy import Select, select
 from govern.bylaws.queries import RuleProfile, find_profile_for, list_motion_rules
 from govern.cluster.queries import today_here
 from govern.extensions import db
-from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.register import ORDINARY, list_here, vote_of
-from govern.meetings.queries.sheets import ItemLine, Sheet, list_attendance
+from govern.meetings.queries.sheets import Sheet, list_attendance
 from govern.meetings.rules import CAME
-from govern.votes.queries.embedding import list_embedded, list_votes_of_body
-
-
-def get_voted_line(actor: Actor, item: AgendaItem) -> ItemLine:
-    """An item with its vote alone. One statement, one more where the vote has not opened."""
-    vote = list_embedded([item.vote_id], actor)[item.vote_id] if item.vote_id is not None else None
-    return ItemLine(item, vote.sheet, vote.hidden, notes=vote.notes) if vote else ItemLine(item, None, hidden=False)
+from govern.votes.queries.embedding import list_votes_of_body
 
 
 def _embedded(item_id: int | None) -> Select[int | None]:

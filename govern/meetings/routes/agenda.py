@@ -47,7 +47,8 @@ def edit_item(agenda_item: ItemSheet) -> Response:
     rules.check_prepared(agenda_item.state)
     item = agenda_item.item
     kept = {"title": item.title, "purpose": item.purpose, "kind": item.kind.value, "vote": item.vote_id or 0}
-    form = _with_votes(ItemForm(data=kept | {"minutes_planned": item.minutes_planned}), agenda_item.sheet, item.id)
+    kept |= {"minutes_planned": item.minutes_planned, "confidential": queries.is_confidential(item)}
+    form = _with_votes(ItemForm(data=kept), agenda_item.sheet, item.id)
     return page("meetings/edit_item.html", form=form, meeting=agenda_item.sheet, item=item)
 
 

@@ -18,7 +18,8 @@ from govern.web.pages import page
 @allow(rules.may_ask_correction, meeting=queries.get_sheet)
 def ask_correction(meeting: Sheet) -> Response | Redirect:
     """Ask for a correction to the circulated minutes."""
-    form, items = CorrectionForm(), {item.id: item for item in queries.list_items(meeting.id)}
+    lines = queries.list_item_lines(actor(), meeting.id)
+    form, items = CorrectionForm(), {line.item.id: line.item for line in lines if not line.hidden}
     form.offer([(item.id, item.title) for item in items.values()])
     if form.validate_on_submit():
         item = items.get(form.item.data)

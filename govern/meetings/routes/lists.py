@@ -48,6 +48,7 @@ def show(meeting: Sheet) -> Response:
         "meetings/show.html",
         meeting=meeting,
         lines=lines,
+        followed_up=words.followed_up(meeting, lines),
         ballots={line.item.id: words.ballot_of(line) for line in lines},
         quorums=quorum.stored(meeting.meeting.quorum),
         runs=rules.runs(meeting.meeting, clock.now()),

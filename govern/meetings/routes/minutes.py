@@ -28,7 +28,7 @@ def show_minutes(meeting: Sheet, form: FlaskForm | None = None) -> Response:
     found: MinutesSheet = told["minutes"]
     running = meeting.minutes_state is rules.MinutesState.CIRCULATED and window is not None and not window.over
     asking = form if isinstance(form, CorrectionForm) else CorrectionForm(formdata=None)
-    asking.offer([(line.item.id, f"{line.item.position}. {line.item.title}") for line in found.lines])
+    asking.offer([(line.item.id, f"{line.item.position}. {line.title}") for line in found.lines if not line.hidden])
     return page(
         "meetings/minutes.html",
         form=form,
@@ -48,7 +48,7 @@ def show_minutes(meeting: Sheet, form: FlaskForm | None = None) -> Response:
 def document_of(meeting: Sheet) -> dict[str, Any]:
     """What the minutes say, on their page and on paper."""
     found = queries.get_minutes(actor(), meeting)
-    presided = who_presided(found.attendance)
+    presided, closed = who_presided(found.attendance), {line.item.id for line in found.lines if line.closed}
     waits = meeting.minutes_state is rules.MinutesState.APPROVED and meeting.meeting.signed_at is None
     return {
         "meeting": meeting,
@@ -60,7 +60,7 @@ def document_of(meeting: Sheet) -> dict[str, Any]:
         "signing": waits,
         "altered": queries.is_altered(found),
         "addenda": [row for row in found.corrections if row.addendum],
-        "asked": [row for row in found.corrections if not row.addendum],
+        "asked": [row for row in found.corrections if not row.addendum and row.item_id not in closed],
         "may_read_tasks": task_rules.reads_of_others(actor()),
     }
 

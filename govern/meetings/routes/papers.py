@@ -2,13 +2,19 @@
 
 from flask import url_for
 
+from govern.bodies.rules import BodyKind
 from govern.meetings import rules
+from govern.meetings.queries import is_confidential
 from govern.meetings.queries.papers import ItemPlace, find_item, lock_item, reads_papers, why_fixed
 from govern.papers.rules import Holder
 
 
 def _href(item: ItemPlace) -> str:
     return url_for("meetings.show", meeting_id=item.line.sheet.id, _anchor=f"item-{item.line.item.id}")
+
+
+def _readers(item: ItemPlace) -> str:
+    return "meeting" if item.line.body_kind is BodyKind.ASSEMBLY and not is_confidential(item.line.item) else "body"
 
 
 PAPERS = Holder(
@@ -19,4 +25,5 @@ PAPERS = Holder(
     fixed=why_fixed,
     name=lambda item: f"{item.line.item.position}. {item.line.item.title}",
     href=_href,
+    readers=_readers,
 )

@@ -15,10 +15,10 @@ from govern.cluster.queries import translated_for
 from govern.kernel import clock
 from govern.meetings import actions, queries, rules
 from govern.meetings.forms import KINDS, MeetingForm
-from govern.meetings.queries import Meeting, Sheet
+from govern.meetings.queries import AgendaItem, Meeting, Sheet
 from govern.meetings.routes import bp
 from govern.meetings.rules import ItemKind, MeetingState, Mode
-from govern.meetings.rules.agenda_text import agenda_text, read_agenda
+from govern.meetings.rules.agenda_text import ItemText, agenda_text, read_agenda
 from govern.meetings.rules.next_meeting import next_day, next_title
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, say
@@ -55,7 +55,7 @@ def edit(meeting: Sheet) -> Response:
     if meeting.state is not MeetingState.CALLED:
         rules.check_prepared(meeting.state)
     items = queries.list_items(meeting.id)
-    agenda = {"agenda": agenda_text(items, _kinds()), "seen": actions.agenda_mark(items)}
+    agenda = {"agenda": _as_text(items), "seen": actions.agenda_mark(items)}
     form = _with_bodies(MeetingForm(data=_kept(meeting.meeting) | agenda))
     return page("meetings/edit.html", form=form, meeting=meeting)
 
@@ -101,6 +101,10 @@ def _write(meeting: Meeting, form: MeetingForm) -> None:
         say(_("Left out, because it belongs to no item: %(lines)s", lines=" / ".join(left_out)), kind="info")
 
 
+def _as_text(items: Sequence[AgendaItem | ItemText]) -> str:
+    return agenda_text(items, _kinds(), "reservado" if str(get_locale()).startswith("pt") else "closed")
+
+
 def _kinds() -> dict[str, ItemKind]:
     """Words for the kinds, those of the reader's language first."""
     said = {str(text).casefold(): kind for kind, text in KINDS.items()} | {kind.value: kind for kind in ItemKind}
@@ -119,7 +123,7 @@ def _next(last: Sheet, latest: Sequence[Meeting]) -> dict[str, object]:
         days = [was, was - timedelta(weeks=1)]
     day = next_day(days, clock.today(zone) + notice)
     title = next_title(last.meeting.title, was, day, [months[number] for number in range(1, 13)])
-    agenda = agenda_text(queries.first_items(last), _kinds())
+    agenda = _as_text(queries.first_items(last))
     return kept | {"day": day, "title": title, "agenda": agenda, "after": last.id}
 
 

@@ -10,14 +10,15 @@ from govern.kernel import clock
 from govern.meetings import queries, rules
 from govern.meetings.actions import voting
 from govern.meetings.forms.voting import HandsForm, MotionForm, NumbersForm, hands_form
-from govern.meetings.queries import ItemLine, ItemSheet
-from govern.meetings.queries.voting import get_voted_line, people_here, rules_of
+from govern.meetings.queries import AgendaItem, ItemLine, ItemSheet
+from govern.meetings.queries.voting import people_here, rules_of
 from govern.meetings.routes import bp, words
 from govern.room_votes.queries import Voice, list_voices
 from govern.room_votes.rules import counts_heads
 from govern.votes.forms import RecusingForm
 from govern.votes.queries import Sheet as VoteSheet
 from govern.votes.queries import get_sheet
+from govern.votes.queries.recusals import get_recusals
 from govern.votes.rules import VoteState
 from govern.votes.rules.course import Room
 from govern.web.access import actor, allow
@@ -64,7 +65,9 @@ def close_ballot(agenda_item: ItemSheet) -> Response | Redirect:
 def _open(agenda_item: ItemSheet, form: RecusingForm, room: Room) -> object:
     proposal = None
     if isinstance(form, MotionForm):
-        proposal = voting.Proposal(form.title.data or "", form.text.data or "", get_profile(form.rule.data))
+        proposal = voting.Proposal(
+            form.title.data or "", form.text.data or "", get_profile(form.rule.data), form.confidential.data
+        )
     return voting.put_to_vote(actor(), agenda_item.item, room, proposal, form.recused())
 
 
@@ -87,7 +90,7 @@ def _after(agenda_item: ItemSheet, form: FlaskForm, *, closed: bool = False) -> 
 
 
 def _show(agenda_item: ItemSheet, tried: FlaskForm | None = None, *, closed: bool = False) -> Response:
-    line, meeting = get_voted_line(actor(), agenda_item.item), agenda_item.sheet
+    line, meeting = queries.get_item_line(actor(), agenda_item.item), agenda_item.sheet
     vote = _alive(line)
     running = vote is not None and vote.state in RUNNING and vote.vote.room is not None
     voices = _voices(agenda_item, vote) if running else []
@@ -137,7 +140,7 @@ def _numbers(agenda_item: ItemSheet, vote: VoteSheet | None, tried: FlaskForm | 
 
 def _vote_of(agenda_item: ItemSheet) -> VoteSheet | None:
     """The vote of the item; None where none was prepared, or it was withdrawn."""
-    return _alive(get_voted_line(actor(), agenda_item.item))
+    return _alive(queries.get_item_line(actor(), agenda_item.item))
 
 
 def _alive(line: ItemLine) -> VoteSheet | None:
@@ -158,6 +161,15 @@ def _prefix(agenda_item: ItemSheet) -> str:
 
 def _motion_form(agenda_item: ItemSheet) -> MotionForm:
     item = agenda_item.item
-    form = MotionForm(prefix=_prefix(agenda_item), data={"title": item.title, "text": item.purpose or item.title})
+    given = {"title": item.title, "text": item.purpose or item.title, "recusals": _recused_before(item)}
+    form = MotionForm(prefix=_prefix(agenda_item), data=given)
     form.offer([(rule.id, rule.name) for rule in rules_of(agenda_item.body_id)])
     return form
+
+
+def _recused_before(item: AgendaItem) -> str:
+    """Who was recused from a vote on the item that was withdrawn, as lines of the form: one of them may be why."""
+    earlier = item.vote_id or item.earlier_vote_id
+    if earlier is None or get_sheet(earlier).state is not VoteState.WITHDRAWN:
+        return ""
+    return "\n".join(f"{each.label}: {each.ground}" for each in get_recusals(earlier).proposals)

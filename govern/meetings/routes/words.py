@@ -5,11 +5,13 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from fractions import Fraction
 from json import loads
+from typing import Any
 
 from flask import url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_login import current_user
+from sqlalchemy import Row
 
 from govern.bylaws.rules import BY_WEIGHT
 from govern.counting.motion import CriterionResult
@@ -17,7 +19,18 @@ from govern.counting.numbers import readable
 from govern.counting.parameters import COLLEGE
 from govern.kernel import clock
 from govern.meetings.forms import KINDS, MODES
-from govern.meetings.queries import Attendance, ItemLine, Meeting, MinutesSheet, Movement, Person, Sheet, vote_of
+from govern.meetings.queries import (
+    Attendance,
+    ItemLine,
+    Meeting,
+    MinutesSheet,
+    Movement,
+    Person,
+    Sheet,
+    is_about_tasks,
+    list_followed_up,
+    vote_of,
+)
 from govern.meetings.rules import (
     CAME,
     PRESENCES,
@@ -143,7 +156,7 @@ class Ballot:
 
 def ballot_of(line: ItemLine) -> Ballot | None:
     """The embedded vote, in the words of the votes' own pages; nothing of its figures before it is declared."""
-    if line.vote is None:
+    if line.vote is None or line.closed:
         return None
     vote, decision = line.vote, line.vote.decision
     href = url_for("votes.show", vote_id=vote.vote.id) if vote_rules.may_see(actor(), vote) else None
@@ -171,6 +184,14 @@ def ballot_of(line: ItemLine) -> Ballot | None:
         number=decision.number,
         decision_href=vote_words.decision_href(decision.number),
     )
+
+
+def followed_up(meeting: Sheet, lines: Sequence[ItemLine]) -> dict[int, Sequence[Row[Any]]]:
+    """The reader's own list of open tasks under the item that follows them up, until the minutes are out."""
+    if meeting.minutes_state is not MinutesState.DRAFT:
+        return {}
+    item = next((line.item for line in lines if not line.hidden and is_about_tasks(line.item)), None)
+    return {item.id: list_followed_up(actor(), meeting.meeting)} if item else {}
 
 
 def is_under_way(meeting: Meeting) -> bool:

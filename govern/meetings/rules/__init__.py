@@ -15,7 +15,6 @@ from govern.meetings.rules.access import (
     may_read_minutes,
     may_release,
     proposes_to,
-    takes_part,
 )
 from govern.meetings.rules.course import (
     CAME,
@@ -154,7 +153,6 @@ __all__ = [
     "runs",
     "sensitive_words",
     "state_of",
-    "takes_part",
     "text_mark",
     "took_place",
 ]

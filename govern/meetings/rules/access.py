@@ -5,6 +5,7 @@ from govern.kernel.actor import Actor, HatKind, Role
 from govern.kernel.errors import NotAllowedError
 from govern.kernel.messages import gettext as _
 from govern.meetings.rules.course import Head, MinutesState
+from govern.votes.rules.access import belongs_to
 
 CORRECTING_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.MEMBER_ADMIN, Role.SEAT, Role.CHAIR)
 
@@ -24,16 +25,9 @@ def chairs(actor: Actor, meeting: Head) -> bool:
     return actor.has(Role.CHAIR) and (actor.body_id == meeting.body_id or meeting.body_kind is BodyKind.ASSEMBLY)
 
 
-def takes_part(actor: Actor, body_id: int, kind: BodyKind) -> bool:
-    """People of the body: every representative and seat holder for the assembly, the holders of its seats elsewhere."""
-    if kind is BodyKind.ASSEMBLY:
-        return actor.hat in {HatKind.MEMBER, HatKind.SEAT}
-    return actor.hat is HatKind.SEAT and actor.body_id == body_id
-
-
 def proposes_to(actor: Actor, body_id: int, kind: BodyKind) -> bool:
     """People of the body; the secretariat prepares the agenda of every body."""
-    return actor.is_staff or takes_part(actor, body_id, kind)
+    return actor.is_staff or belongs_to(actor, body_id, kind)
 
 
 def listens(actor: Actor, kind: BodyKind) -> bool:
@@ -48,7 +42,7 @@ def may_read(actor: Actor, meeting: Head) -> bool:
     the chair also before the call)."""
     if actor.is_staff or chairs(actor, meeting):
         return True
-    follows = takes_part(actor, meeting.body_id, meeting.body_kind) or listens(actor, meeting.body_kind)
+    follows = belongs_to(actor, meeting.body_id, meeting.body_kind) or listens(actor, meeting.body_kind)
     return meeting.called and follows
 
 
@@ -61,14 +55,14 @@ def may_read_minutes(actor: Actor, meeting: Head) -> bool:
         return may_read(actor, meeting)
     if meeting.minutes_state is MinutesState.CIRCULATED:
         follows = actor.has(Role.AUDITOR, Role.LIAISON, Role.OBSERVER) and listens(actor, meeting.body_kind)
-        return takes_part(actor, meeting.body_id, meeting.body_kind) or follows
+        return belongs_to(actor, meeting.body_id, meeting.body_kind) or follows
     return False
 
 
 def may_ask_correction(actor: Actor, meeting: Head) -> bool:
     """Delegates, deputies, administrators of members and holders of seats may ask for corrections to circulated
     minutes."""
-    if not actor.has(*CORRECTING_ROLES) or not takes_part(actor, meeting.body_id, meeting.body_kind):
+    if not actor.has(*CORRECTING_ROLES) or not belongs_to(actor, meeting.body_id, meeting.body_kind):
         return False
     return may_read_minutes(actor, meeting)
 
@@ -85,7 +79,7 @@ def may_release(actor: Actor, *_: object) -> bool:
 
 def may_object(actor: Actor, meeting: Head) -> bool:
     """People of the body may object to what is said under an item; the secretariat notes it for whoever says so."""
-    return actor.is_staff or (meeting.called and takes_part(actor, meeting.body_id, meeting.body_kind))
+    return actor.is_staff or (meeting.called and belongs_to(actor, meeting.body_id, meeting.body_kind))
 
 
 def may_approve(actor: Actor, meeting: Head) -> bool:

@@ -28,6 +28,8 @@ QUOTED = re.compile(r"^(?:> ?)+", re.MULTILINE)
 BRACKETS = re.compile(r"\s*[(\[]([^()\[\]]*)[)\]]")
 
 
+CLOSED = ("closed", "closed session", "confidential", "reservado", "confidencial")
+"""Words in brackets that keep an item with the body."""
 LONGEST = 400
 """Nothing is looked for in a line that is longer: it is no title."""
 
@@ -51,6 +53,10 @@ class Written(Protocol):
     def minutes_planned(self) -> int:
         """How long it is to take."""
 
+    @property
+    def confidential(self) -> bool:
+        """Whether it stays with the body."""
+
 
 @dataclass(frozen=True, slots=True)
 class ItemText:
@@ -61,17 +67,19 @@ class ItemText:
     minutes_planned: int | None = None
     kind: ItemKind | None = None
     line: int = 0
+    confidential: bool = False
 
 
-def agenda_text(items: Iterable[Written | ItemText], kinds: Kinds) -> str:
-    """The agenda as text that ``read_agenda`` understands."""
+def agenda_text(items: Iterable[Written | ItemText], kinds: Kinds, closed: str = CLOSED[0]) -> str:
+    """The agenda as text that ``read_agenda`` understands; ``closed``: one of CLOSED."""
     names = {kind: word for word, kind in reversed(list(kinds.items()))}
-    return "\n".join(_text_of(number, item, names) for number, item in enumerate(items, 1))
+    return "\n".join(_text_of(number, item, names, closed) for number, item in enumerate(items, 1))
 
 
-def _text_of(number: int, item: Written | ItemText, names: Mapping[ItemKind, str]) -> str:
+def _text_of(number: int, item: Written | ItemText, names: Mapping[ItemKind, str], closed: str) -> str:
     facts = [f"{item.minutes_planned} min"] if item.minutes_planned else []
     facts += [names[item.kind]] if item.kind else []
+    facts += [closed] if item.confidential else []
     head = f"{number}. {item.title}" + (f" ({', '.join(facts)})" if facts else "")
     return "\n".join([head, *(f"   {line}" for line in item.purpose.splitlines())])
 
@@ -170,15 +178,17 @@ def _minutes(said: str) -> int | None:
 
 
 def _facts(item: ItemText, kinds: Kinds) -> ItemText:
-    """Take minutes and kind out of the title: "(15 min, decision)", or "15 min" at its end."""
+    """Take what is said of the item out of its title: "(15 min, decision, closed)", or "15 min" at its end."""
     for found in BRACKETS.finditer(item.title):
         parts = [part.strip() for part in re.split(r"[,;/]", found[1])]
         lasts = [each for part in parts if (each := _minutes(part)) is not None]
         kind = [kinds[part.casefold()] for part in parts if part.casefold() in kinds]
-        if len(lasts) + len(kind) == len(parts):
+        closed = [part for part in parts if part.casefold() in CLOSED]
+        if len(lasts) + len(kind) + len(closed) == len(parts):
             rest = item.title[: found.start()] + item.title[found.end() :]
             minutes, found_kind = next(iter(lasts), item.minutes_planned), next(iter(kind), item.kind)
-            return replace(item, title=rest.strip(), minutes_planned=minutes, kind=found_kind)
+            item = replace(item, title=rest.strip(), minutes_planned=minutes, kind=found_kind)
+            return _facts(replace(item, confidential=item.confidential or bool(closed)), kinds)
     if found_end := AT_END.search(item.title):
         return replace(item, title=item.title[: found_end.start()], minutes_planned=int(found_end[1]))
     return replace(item, title=item.title.strip())

@@ -16,6 +16,12 @@ from govern.meetings.rules.voting import Running
 FORMAT = "govern-minutes/1"
 ARRIVING = timedelta(hours=1)
 SENTENCE_END = re.compile(r"[.!?؟]\s+|\n+")
+LINK = re.compile(r"(?:\w+://(?P<host>[\w.-]+)|(?P<bare>[\w.-]+\.[a-z]{2,})/)\S*", re.IGNORECASE)
+SECRET = re.compile(
+    r"\b(?:(?:meeting|access|conference)[ -]?)?(?:pass(?:word|code|wort)?|pwd?|pin|(?<!postal )(?<!post )code|id"
+    r"|kenn(?:wort|code)|zugangscode|senha|palavra.passe|c[oó]digo(?! postal)|contraseña|clave|mot de passe)\b.*",
+    re.IGNORECASE | re.DOTALL,
+)
 CORRECTION_DAYS = 10
 """Days for corrections after circulation; silence is consent."""
 
@@ -208,6 +214,20 @@ def check_approving(
         raise RuleBrokenError(
             _("Corrections can be asked for until %(day)s. You can approve the minutes after that day.", day=until)
         )
+
+
+def without_access(place: str) -> str:
+    """The place without the way into a video call: of a link its host, and nothing from a word like "password" on.
+
+    Whatever has a digit and stands behind a link goes too: passwords are pasted there without a word.
+    """
+    link = LINK.search(place)
+    if link is not None:
+        parts = re.split(r"(?<=[,;|])", LINK.sub("", place[link.end() :]))
+        rest = "".join(part for part in parts if not re.search(r"\d", part))
+        place = place[: link.start()] + (link["host"] or link["bare"]) + rest
+    found = SECRET.sub("", place).rstrip(" ,;|:(/-")
+    return found if link or found != place.rstrip(" ,;|:(/-") else place
 
 
 def join_texts(theirs: str, own: str) -> str:

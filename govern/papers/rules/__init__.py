@@ -26,6 +26,7 @@ class Holder:
 
     ``find``: the thing by its key, or NotFoundError; ``lock``: the same, kept from others until we are done. ``fixed``:
     why its papers do not change any more, "" while they may. ``name`` and ``href``: its title, and its page.
+    ``readers``: who reads them, as a circle of the macro ``ui.read_by``; "" where the page says nothing.
     """
 
     find: Callable[[int], Any]
@@ -35,6 +36,7 @@ class Holder:
     fixed: Callable[[Any], str]
     name: Callable[[Any], str]
     href: Callable[[Any], str]
+    readers: Callable[[Any], str] = lambda _thing: ""
 
 
 @dataclass(frozen=True, slots=True)

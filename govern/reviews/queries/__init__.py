@@ -33,7 +33,7 @@ from govern.reviews.models import LateReaction, Review, ReviewPause
 from govern.reviews.queries.deputies import is_kept_out
 from govern.reviews.rules import Answer, Clock, Effect, EffectState, ReviewState
 from govern.votes.queries import DECISIONS, count_subjects
-from govern.votes.queries.papers import reads_everything, recused_votes
+from govern.votes.queries.papers import Barred, barred_for
 
 # The row type is offered here for annotations above; the tables themselves stay private to this area.
 __all__ = ["Review"]
@@ -226,11 +226,12 @@ def list_waiting(actor: Actor) -> list[ReviewLine]:
     return read_lines(lines_statement().where(wanted).order_by(Review.ends_at, Review.id).limit(MOST_WAITING))
 
 
-def reviews_statement(actor: Actor, chosen: ReviewFilter = EVERY_REVIEW) -> Select[*tuple[Any, ...]]:
+def reviews_statement(
+    actor: Actor, chosen: ReviewFilter = EVERY_REVIEW, barred: Barred | None = None
+) -> Select[*tuple[Any, ...]]:
     """The register, newest first; the columns of ReviewLine. Without reviews of what the actor was recused from."""
     statement = lines_statement().where(_shown(chosen.show)).order_by(Review.id.desc())
-    if not reads_everything(actor):
-        statement = statement.where(DECISIONS.c.vote_id.not_in(recused_votes(actor)))
+    statement = statement.where(DECISIONS.c.vote_id.not_in((barred or barred_for(actor)).votes))
     if chosen.department_id is not None:
         statement = statement.where(Review.department_id == chosen.department_id)
     if chosen.year is not None:
@@ -241,9 +242,9 @@ def reviews_statement(actor: Actor, chosen: ReviewFilter = EVERY_REVIEW) -> Sele
     return statement
 
 
-def readable_reviews(actor: Actor) -> Select[int]:
+def readable_reviews(actor: Actor, barred: Barred) -> Select[int]:
     """Keys of the reviews the actor may read."""
-    statement = reviews_statement(actor).with_only_columns(Review.id).order_by(None)
+    statement = reviews_statement(actor, barred=barred).with_only_columns(Review.id).order_by(None)
     return statement if rules.may_read(actor) else statement.where(false())
 
 

@@ -15,7 +15,9 @@ from govern.kernel.actor import Actor, HatKind, Role
 from govern.notifications.actions import MailKind, queue_mail
 from govern.notifications.actions.words import day_text, link
 from govern.tasks.models import Goal, Task, TaskEvent
+from govern.tasks.queries import list_kept
 from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, TO_DO, Deed, Owned, Owner, judge_of, owner_of
+from govern.votes.queries.papers import seat_holder
 
 CANCELLED = _l("Task cancelled: %(title)s")
 CORRECTED = _l("Task corrected: %(title)s")
@@ -42,7 +44,7 @@ Readers = dict[int, tuple[User, str]]
 
 def assigned(actor: Actor, task: Task, event: TaskEvent) -> None:
     """To everybody who answers for the owner, except to whoever assigned it; once per assignment."""
-    for reader, role in owners(task).values():
+    for reader, role in readers_of(task).values():
         if reader.id == actor.user_id:
             continue
         with translated_for(reader):
@@ -61,7 +63,7 @@ def assigned(actor: Actor, task: Task, event: TaskEvent) -> None:
 
 def tell_owner(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
     """What happened to a task, with its reason, to everybody who answers for the owner."""
-    _tell(actor, task, event, subject, owners(task))
+    _tell(actor, task, event, subject, readers_of(task))
 
 
 def tell_givers(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
@@ -71,13 +73,13 @@ def tell_givers(actor: Actor, task: Task, event: TaskEvent, subject: LazyString)
 
 def tell_concerned(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
     """To whoever gave the task; to its owner too when the secretariat acts on the task of somebody else."""
-    theirs = owners(task) if actor.is_staff and owner_of(task) != SECRETARIAT else {}
+    theirs = readers_of(task) if actor.is_staff and owner_of(task) != SECRETARIAT else {}
     _tell(actor, task, event, subject, _giver(task) | theirs)
 
 
 def tell_judged(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
     """What was found, to the owner and to whoever set the goal."""
-    _tell(actor, task, event, subject, _giver(task) | owners(task))
+    _tell(actor, task, event, subject, _giver(task) | readers_of(task))
 
 
 def ask_judge(task: Task, goal: Goal) -> None:
@@ -158,6 +160,14 @@ def _giver(task: Task) -> Readers:
 def _secretariat() -> Readers:
     role = hat_key(HatKind.STAFF, None)
     return {user.id: (user, role) for user in list_holders({Role.SECRETARIAT}, today_here())}
+
+
+def readers_of(task: Task) -> Readers:
+    """Those of ``owners`` who may open it: not the people of a body whom a conflict of interest keeps from it."""
+    found = owners(task)
+    if task.body_id is None or not task.source_kind or not _own(owner_of(task)):
+        return found
+    return {key: found[key] for key in found if not list_kept(seat_holder(key, task.body_id), [task.id])}
 
 
 def owners(task: Owned) -> Readers:

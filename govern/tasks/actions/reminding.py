@@ -29,10 +29,10 @@ def remind_of_tasks(_arguments: object = None) -> None:
     for pressing in tasks.values():
         if not any(reminder_due(task.due_on, task.reminded_on, today) for task in pressing):
             continue
-        for key, (reader, role) in mails.owners(pressing[0]).items():
-            people[key] = reader
-            letters[key].extend((task, role) for task in pressing)
         for task in pressing:
+            for key, (reader, role) in mails.readers_of(task).items():
+                people[key] = reader
+                letters[key].append((task, role))
             task.reminded_on = today
     db.session.flush()
     for key, listed in letters.items():

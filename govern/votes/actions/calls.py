@@ -102,6 +102,8 @@ def plan_next_call(decision: Decision, vote: Vote) -> Vote | None:
         counting=vote.counting,
         kind=vote.kind,
         electorate=vote.electorate,
+        confidential=vote.confidential,
+        follows_id=vote.id,
         room=Room.HANDS if vote.room and terms.second_call.after_minutes else None,
         created_at=clock.now(),
     )

@@ -21,21 +21,25 @@ from govern.papers.queries import tell_papers
 from govern.votes import queries
 from govern.votes.actions.calls import seal_roll
 from govern.votes.actions.recusals import tell_proposed, tell_recused
-from govern.votes.models import Elector, Motion, RollBlock, Vote
+from govern.votes.models import Conflict, Elector, Motion, RollBlock, Vote
 from govern.votes.queries import Opening
 from govern.votes.queries.figures import judge
+from govern.votes.queries.recusals import list_conflicts
 from govern.votes.rules import VoteState, state_of
-from govern.votes.rules.course import Room
+from govern.votes.rules.course import Room, check_confidential
 
 AtOpening = Callable[[Actor, Vote, Opening, str], None]
 openings: dict[str, AtOpening] = {}
 """What areas above do when a vote opens, before anybody can cast a ballot; filled through handlers.on_opened."""
 
 
-def prepare_vote(actor: Actor, motion: Motion, profile: RuleProfile, *, at_once: bool = False) -> Vote:
+def prepare_vote(
+    actor: Actor, motion: Motion, profile: RuleProfile, *, at_once: bool = False, follows: Vote | None = None
+) -> Vote:
     """Put ``motion`` to the body of ``profile``; RuleBrokenError while another vote on it is prepared or open.
 
     ``at_once``: it opens in the same moment, so nobody is told beforehand that it will be recused.
+    ``follows``: a vote on the same matter. The new one keeps its conflicts of interest, and is confidential if it is.
     """
     pending = {VoteState.PREPARED, VoteState.OPEN}
     queries.lock_motion(motion.id)
@@ -50,9 +54,33 @@ def prepare_vote(actor: Actor, motion: Motion, profile: RuleProfile, *, at_once:
     db.session.flush()
     after = {"motion": motion.id, "rule": profile.code, "version": profile.version}
     record(actor, "vote.prepared", "vote", vote.id, after=after)
+    if follows is not None:
+        vote.follows_id = follows.id
+        set_confidential(actor, vote, confidential=follows.confidential)
     if not at_once:
         tell_proposed(vote)
     return vote
+
+
+def set_confidential(actor: Actor, vote: Vote, *, confidential: bool) -> None:
+    """Keep the words and the result of a vote with its body, or no longer; RuleBrokenError where others must read."""
+    if confidential:
+        check_confidential(queries.subjects_of(vote.motion_id))
+    if vote.confidential != confidential:
+        vote.confidential = confidential
+        record(actor, "vote.readers_changed", "vote", vote.id, after={"closed": confidential})
+    db.session.flush()
+
+
+def follow(vote: Vote, earlier_id: int) -> None:
+    """Have an unopened vote keep the conflicts of interest of an earlier one on the same matter."""
+    earlier: Vote | None = queries.get_vote(earlier_id)
+    while earlier is not None and earlier is not vote:  # never in a circle
+        earlier = queries.get_vote(earlier.follows_id) if earlier.follows_id else None
+    if earlier is None and vote.opens_at is None and vote.follows_id is None:
+        vote.follows_id = earlier_id
+        db.session.flush()
+        tell_proposed(vote)
 
 
 def change_profile(actor: Actor, vote: Vote, profile: RuleProfile) -> None:
@@ -88,6 +116,10 @@ def open_vote(
     vote = queries.lock_vote(vote.id)
     queries.lock_motion(vote.motion_id)
     planned = queries.plan_opening(vote, closes_at=closes_at, recusals=recusals or {})
+    if vote.confidential:
+        check_confidential(queries.subjects_of(vote.motion_id))
+    conflicts = list_conflicts(vote, planned.roll, planned.day)
+    db.session.add_all(Conflict(vote_id=vote.id, member_id=key, ground=ground) for key, ground in conflicts.items())
     vote.room = room
     _freeze(vote, planned)
     db.session.flush()

@@ -2,7 +2,7 @@
 
 from govern.bylaws.queries import get_profile, terms_of
 from govern.bylaws.rules.schedule import later
-from govern.cluster.queries import as_stored, get_cluster, today_here
+from govern.cluster.queries import as_stored, get_cluster
 from govern.extensions import db
 from govern.jobs.actions import do_each
 from govern.kernel import clock
@@ -14,8 +14,6 @@ from govern.votes import queries
 from govern.votes.actions.opening import open_vote
 from govern.votes.models import Vote, VoteCall
 from govern.votes.queries.kinds import KINDS
-from govern.votes.queries.recusals import list_contests
-from govern.votes.queries.roll import roll_of_prepared
 
 
 def list_due_calls() -> list[int]:
@@ -42,7 +40,7 @@ def open_call(vote_id: int) -> None:
     days = terms.second_call.opening_days if terms.second_call else get_profile(vote.profile_id).opening_days
     try:
         closes_at = later(clock.now(), days, get_cluster().zone)
-        open_vote(SYSTEM, vote, closes_at=closes_at, recusals=_recusals(call))
+        open_vote(SYSTEM, vote, closes_at=closes_at)
     except (RuleBrokenError, InputError) as refused:
         call.trouble = as_stored(refused)
         db.session.flush()
@@ -56,11 +54,3 @@ def _changed(call: VoteCall, vote: Vote) -> str:
     if kind and not kind.repeats(kind.get(vote), call.earlier_id):
         return _("The options were changed, so this is a new first vote. Open it yourself when it is ready.")
     return ""
-
-
-def _recusals(call: VoteCall) -> dict[str, str]:
-    """Who was recused in the earlier call and still stands on the roll, unless the chair has lifted it since."""
-    vote = queries.get_vote(call.vote_id)
-    codes = {line.code for line in roll_of_prepared(vote, get_profile(vote.profile_id), today_here())}
-    codes -= {code for code, contest in list_contests(call.vote_id).items() if contest.lifted}
-    return {code: ground for code, ground in queries.list_recused(call.earlier_id).items() if code in codes}

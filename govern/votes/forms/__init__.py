@@ -8,6 +8,7 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from wtforms import (
+    BooleanField,
     FieldList,
     Form,
     FormField,
@@ -112,6 +113,7 @@ class MotionForm(FlaskForm):
     )
     mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_TITLE)])
     profile = SelectField(_l("Rule"), validators=[InputRequired(_l("Choose the rule."))])
+    confidential = BooleanField(_l("Closed to others"))
     follows = HiddenField()
     subjects: "FieldList[Any]"
 

@@ -13,7 +13,7 @@ from govern.votes.models.records import (
     SubjectShare,
     Vote,
 )
-from govern.votes.models.standing import RecusalContest
+from govern.votes.models.standing import Conflict, RecusalContest
 from govern.votes.models.texts import BallotReason, TextVersion
 
 __all__ = [
@@ -23,6 +23,7 @@ __all__ = [
     "BallotReason",
     "BallotReceipt",
     "Certificate",
+    "Conflict",
     "Decision",
     "Elector",
     "Motion",

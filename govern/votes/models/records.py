@@ -61,6 +61,8 @@ class Vote(Model):
     ``kind``: a motion, or options (then a Contest stands beside it); ``electorate``: the college that votes, "" = all.
     ``secret``: ballots are sealed, and stand in govern.secret_ballots.
     ``room``: held in a meeting, where the chair closes it; see govern.room_votes.
+    ``confidential``: pages say "closed": its words and its result stay with the body. ``follows_id``: the vote on the
+    same matter whose conflicts of interest it keeps.
     """
 
     __tablename__ = "vote"
@@ -93,6 +95,8 @@ class Vote(Model):
     secret: Mapped[bool] = mapped_column(default=False, server_default=false())
     roll_frozen: Mapped[bool] = mapped_column(default=False, server_default=false())
     room: Mapped[Room | None] = mapped_column(choice_type(Room))
+    confidential: Mapped[bool] = mapped_column(default=False, server_default=false())
+    follows_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"))
 
     @property
     def unnamed(self) -> bool:

@@ -1,4 +1,4 @@
-"""Who contests being left out: objections to recusals."""
+"""Conflicts of interest beside the roll: of members that are not on it, and objections to recusals."""
 
 from datetime import datetime
 
@@ -7,6 +7,16 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from govern.database import Instant
 from govern.extensions import Model
+
+
+class Conflict(Model):
+    """A member without a vote on the roll that had a conflict of interest when the vote opened."""
+
+    __tablename__ = "conflict"
+
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), primary_key=True, autoincrement=False)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), primary_key=True, autoincrement=False)
+    ground: Mapped[str]
 
 
 class RecusalContest(Model):

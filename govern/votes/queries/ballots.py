@@ -34,7 +34,7 @@ from govern.votes.models import (
 from govern.votes.queries.gates import Cast, behind_gates, gate_columns
 from govern.votes.queries.notes import PROXIES
 from govern.votes.queries.own import own
-from govern.votes.queries.papers import acts_for, find_ground, reads_everything
+from govern.votes.queries.papers import find_ground
 from govern.votes.queries.sealed import HELD, OPENED
 from govern.votes.rules import Choice, check_closed, state_of
 from govern.votes.rules.course import VoteKind
@@ -76,28 +76,20 @@ class Turnout:
 
 
 def find_own_line(actor: Actor, vote: Vote) -> OwnLine:
-    """The actor's line on the roll with the ballot already cast. One statement, none for whoever acts for nobody.
-
-    A vote that has not opened has no roll, only recusals that are proposed.
-    """
-    if actor.member_id is None and actor.seat_id is None and reads_everything(actor):
-        return OwnLine(None, None, recused=False, ground="")
-    if vote.opens_at is None:
-        ground = find_ground(actor, vote)
-        return OwnLine(None, None, recused=ground is not None, ground=ground or "")
-    mine, cast = own(actor), ballots_of(vote)
+    """The actor's line on the roll with the ballot already cast. A vote that has not opened has no roll."""
+    ground = find_ground(actor, vote)
+    recused, ground = ground is not None, ground or ""
+    if vote.opens_at is None or (actor.member_id is None and actor.seat_id is None):
+        return OwnLine(None, None, recused, ground)
+    cast = ballots_of(vote)
     statement = (
-        select(Elector, cast, BallotMandate, BallotReason, mine.label("mine"), *gate_columns(cast, actor.user_id))
+        select(Elector, cast, BallotMandate, BallotReason, *gate_columns(cast, actor.user_id))
         .outerjoin(cast, cast.elector_id == Elector.id)
         .outerjoin(BallotMandate, BallotMandate.elector_id == Elector.id)
         .outerjoin(BallotReason, BallotReason.elector_id == Elector.id)
-        .where(Elector.vote_id == vote.id, or_(mine, and_(acts_for(actor, Elector), Elector.recused.is_(True))))
-        .order_by(Elector.id)
+        .where(Elector.vote_id == vote.id, own(actor))
     )
-    rows = db.session.execute(behind_gates(statement, actor.user_id)).all()
-    ground = next((row[0].recusal_ground for row in rows if row[0].recused), "")
-    recused = any(row[0].recused for row in rows)
-    line = next((row for row in rows if row.mine), None)
+    line = db.session.execute(behind_gates(statement, actor.user_id)).first()
     if line is None:
         return OwnLine(None, None, recused, ground)
     ballot, said = line[1], line[3]

@@ -88,7 +88,7 @@ def in_words(sheet: Sheet, told: Sequence[str]) -> list[str]:
 
 def _roll(vote: Vote) -> dict[str, object]:
     columns = (Elector.code, Elector.label, Elector.college, Elector.weight, Elector.entitled, Elector.recused)
-    statement = select(*columns, Elector.recusal_ground).where(Elector.vote_id == vote.id).order_by(Elector.code)
+    statement = select(*columns).where(Elector.vote_id == vote.id).order_by(Elector.code)
     rows = db.session.execute(statement).all()
     voting = [row for row in rows if row.entitled and not row.recused]
     colleges = Counter(row.college or "" for row in voting)
@@ -97,7 +97,6 @@ def _roll(vote: Vote) -> dict[str, object]:
         "votes": sum(row.weight for row in voting),
         "without_a_vote": sum(not row.entitled for row in rows),
         "colleges": dict(sorted(colleges.items())),
-        "recused": [
-            {"code": row.code, "label": row.label, "ground": row.recusal_ground} for row in rows if row.recused
-        ],
+        # A certificate is handed to outsiders. The format has a ground; it is the roll that keeps it.
+        "recused": [{"code": row.code, "label": row.label, "ground": ""} for row in rows if row.recused],
     }

@@ -2,7 +2,7 @@
 
 from typing import Any, NamedTuple
 
-from sqlalchemy import Row, ScalarSelect, Select, select
+from sqlalchemy import Row, ScalarSelect, Select, case, select
 from sqlalchemy.orm import aliased
 
 from govern.votes.models import Decision, Motion, Vote
@@ -21,7 +21,7 @@ def with_chain(statement: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...]]:
     """The statement about motions with two more columns, which ``chain_of`` reads; no further statement."""
     other, vote, decision = aliased(Motion), aliased(Vote), aliased(Decision)
     decided = (
-        select(decision.number.label("label"), decision.title.label("told"))
+        select(decision.number.label("label"), case((vote.confidential, ""), else_=decision.title).label("told"))
         .join(vote, vote.id == decision.vote_id)
         .join(other, other.id == vote.motion_id)
         .where(vote.annulled_at.is_(None))

@@ -76,12 +76,27 @@ def closed_votes() -> Select[int]:
     return select(Vote.id).where(_past())
 
 
+def outside(actor: Actor, body_id: Any) -> ColumnElement[bool]:
+    """Condition: what this body keeps to itself is not for the actor; rules.belongs_to and keeps_record, negated."""
+    if rules.keeps_record(actor):
+        return false()
+    if actor.hat not in {HatKind.MEMBER, HatKind.SEAT}:
+        return true()
+    assembly = select(BODIES.c.id).where(BODIES.c.kind == BodyKind.ASSEMBLY).correlate(None)
+    return and_(body_id.not_in(assembly), body_id != (actor.body_id or 0))
+
+
+def closed_to(actor: Actor) -> ColumnElement[bool]:
+    """rules.is_closed_to as a condition."""
+    return and_(Vote.confidential, outside(actor, Vote.body_id))
+
+
 def visible(actor: Actor) -> ColumnElement[bool]:
     """rules.may_see as a condition."""
     if actor.hat is HatKind.NONE:
         return false()
     if rules.sees_everything(actor):
-        return true()
+        return ~closed_to(actor)
     if actor.hat is HatKind.MEMBER:
         electorate: ColumnElement[bool] = BODIES.c.kind == BodyKind.ASSEMBLY
     elif actor.body_id is not None:
@@ -89,7 +104,7 @@ def visible(actor: Actor) -> ColumnElement[bool]:
     else:
         electorate = false()
     discussing = and_(Vote.opens_at.is_(None), Vote.announced_at.is_not(None), _taking_part(actor))
-    return or_(_past(), and_(electorate, Vote.opens_at.is_not(None)), discussing)
+    return and_(~closed_to(actor), or_(_past(), and_(electorate, Vote.opens_at.is_not(None)), discussing))
 
 
 def _taking_part(actor: Actor) -> ColumnElement[bool]:

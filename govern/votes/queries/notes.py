@@ -12,7 +12,9 @@ from sqlalchemy.orm import aliased
 
 from govern.audit.queries import Filters, list_entries, run
 from govern.extensions import db
+from govern.kernel.actor import Actor
 from govern.votes.models import Ballot, BallotReceipt, Decision, Elector, OptionBallot, Vote, VoteCall
+from govern.votes.rules.access import reads_grounds
 
 PROXIES = table("proxy", column("id", Integer), column("holder_name", String))
 _PART, _LINE = "\t", "\n"
@@ -29,6 +31,10 @@ class Notes(NamedTuple):
     proxies: tuple[tuple[str, str], ...] = ()
     earlier: str = ""
     further: int | None = None
+
+    def told_to(self, actor: Actor) -> "Notes":
+        """Without the grounds of recusals where the reader may not know them."""
+        return self if reads_grounds(actor) else self._replace(recused=tuple((name, "") for name, _why in self.recused))
 
 
 NO_NOTES = Notes()

@@ -2,13 +2,13 @@
 
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, exists, false, func, or_, select
+from sqlalchemy import ColumnElement, FromClause, and_, exists, false, func, or_, select
 
 from govern.accounts.queries import Appointment
 from govern.bodies.queries import SEATS
 from govern.bylaws.rules import ElectorKind
 from govern.kernel.actor import Actor, HatKind
-from govern.votes.models import Ballot, BallotReceipt, Elector, OptionBallot, Vote
+from govern.votes.models import Ballot, BallotReceipt, Conflict, Elector, OptionBallot, Vote
 
 TOOK_PART = or_(
     exists().where(Ballot.elector_id == Elector.id),
@@ -28,12 +28,13 @@ def own(actor: Actor) -> ColumnElement[bool]:
 
 
 def is_bound(user_id: Any, vote_id: Any) -> ColumnElement[bool]:
-    """Condition: the person acts for a recused elector, as queries.papers says it, at some time while the vote runs."""
-    post, line, vote = (
-        Appointment.__table__.alias("post"),
-        Elector.__table__.alias("recused"),
-        Vote.__table__.alias("run"),
-    )
+    """Condition: the person has a conflict of interest, as queries.papers says it, at some time while the vote runs."""
+    line, conflict = Elector.__table__.alias("recused"), Conflict.__table__.alias("off_roll")
+    return or_(_acts_for(user_id, vote_id, line, line.c.recused.is_(True)), _acts_for(user_id, vote_id, conflict))
+
+
+def _acts_for(user_id: Any, vote_id: Any, line: FromClause, *which: ColumnElement[bool]) -> ColumnElement[bool]:
+    post, vote = Appointment.__table__.alias("post"), Vote.__table__.alias("run")
     seats_of_member = select(SEATS.c.id).where(SEATS.c.member_id == line.c.member_id)
     other = Appointment.__table__.alias("other")
     # A seat says for whom somebody acts only where nothing else does.
@@ -48,7 +49,7 @@ def is_bound(user_id: Any, vote_id: Any) -> ColumnElement[bool]:
     return exists().where(
         vote.c.id == vote_id,
         line.c.vote_id == vote.c.id,
-        line.c.recused.is_(True),
+        *which,
         post.c.user_id == user_id,
         post.c.ended_at.is_(None),
         post.c.awaits.is_(None),
@@ -56,7 +57,7 @@ def is_bound(user_id: Any, vote_id: Any) -> ColumnElement[bool]:
         or_(post.c.valid_to.is_(None), post.c.valid_to >= vote.c.record_date),
         or_(
             post.c.member_id == line.c.member_id,
-            post.c.seat_id == line.c.seat_id,
+            post.c.seat_id == line.c.seat_id if "seat_id" in line.c else false(),
             and_(post.c.seat_id.in_(seats_of_member), ~acts_elsewhere),
         ),
     )

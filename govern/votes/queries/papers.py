@@ -1,84 +1,127 @@
-"""Who is kept from the papers of which votes.
+"""Who may not read which matter: ``barred_for`` answers for every page, list, search, mail and export.
 
-The rule: whoever acts for a recused elector sees the title of the vote, the ground and the result, and nothing else of
-the item, whatever hat is worn. These are the representatives of the member, the holders of its seats, and the holders
-of a recused seat. Until the vote opens it goes for recusals that are proposed, unless the chair has lifted them.
+A conflict of interest: whoever acts for the member or the seat sees the title of the vote, the ground and the result,
+and nothing else of the matter, whatever hat is worn, on the roll or not. Until the vote opens it goes for conflicts
+that follow from the interests of today, or from the vote that this one follows, unless the chair has lifted them.
+
+A confidential vote: whoever does not belong to its body sees that a decision with this number exists.
 """
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
+from functools import lru_cache
 from itertools import groupby
 from typing import Any
 
 from sqlalchemy import (
     CTE,
     ColumnElement,
+    CompoundSelect,
     Integer,
     Row,
     Select,
     String,
     Subquery,
     and_,
+    bindparam,
     cast,
-    column,
     exists,
-    false,
     func,
     literal,
     null,
     or_,
     select,
-    table,
     union_all,
 )
 
 from govern.accounts.queries import Appointment, sitting, valid_on
+from govern.accounts.queries.posts import list_posts_of
 from govern.bodies.queries import BODIES, SEATS
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import today_here, translated_for
 from govern.extensions import db
 from govern.interests.queries import INTERESTS, holds_on
 from govern.interests.rules import Counterparty, InterestKind
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, HatKind, Role
+from govern.members.queries import Member
 from govern.members.queries.applications import competitors
 from govern.members.rules.admission import SUBJECT
 from govern.votes import rules
-from govern.votes.models import Elector, RecusalContest, Subject, SubjectShare, Vote, VoteCall
+from govern.votes.models import Conflict, Elector, RecusalContest, Subject, SubjectShare, Vote
+from govern.votes.queries.lists import closed_to
 from govern.votes.rules import SubjectDraft, recusals
 from govern.votes.rules.recusals import Holder, Tie
 
-_MEMBERS = table("member", column("id", Integer), column("code", String), column("name", String))
-# Amendments belong to an area above this one: read by column, so that no import runs upwards.
-AMENDMENTS = table("amendment", column("vote_id", Integer), column("motion_id", Integer))
+MEMBERS, OWN_SEATS = (bindparam(name, type_=Integer, expanding=True) for name in ("members", "seats"))
+"""Whom the reader acts for under any of its hats."""
 
 
-def acts_for(actor: Actor, line: Any) -> ColumnElement[bool]:
-    """Condition: the person acts for the elector of ``line`` (its member_id and seat_id) under one of its hats."""
+@dataclass(frozen=True, slots=True)
+class Barred:
+    """What one reader may not read, by key of the vote: ``grounds`` of its conflicts, and what is ``closed`` to it."""
+
+    grounds: Mapping[int, str]
+    closed: frozenset[int]
+
+    @property
+    def votes(self) -> list[int]:
+        """Keys of all of them, for conditions."""
+        return sorted({*self.grounds, *self.closed})
+
+    def hides(self, vote_id: int) -> bool:
+        """Whether text, papers, discussion, minutes, reviews and tasks of the vote are hidden."""
+        return vote_id in self.grounds or vote_id in self.closed
+
+
+def barred_for(actor: Actor, about: Vote | None = None) -> Barred:
+    """Find the matters that the person may not read. At most three statements, none for whoever keeps the record.
+
+    ``about``: the only vote that is asked about; one statement does where it has opened.
+    """
     if rules.keeps_record(actor):
-        return false()
-    members, seats = _all_of(actor)
-    return or_(line.member_id.in_(members), line.seat_id.in_(seats))
+        return Barred({}, frozenset())
+    mine = {"members": _keys(*actor.members, actor.member_id), "seats": _keys(*actor.seats, actor.seat_id)}
+    own = or_(Elector.member_id.in_(MEMBERS), Elector.seat_id.in_(OWN_SEATS))
+    stored: CompoundSelect[Any] = union_all(
+        select(Elector.vote_id, Elector.recusal_ground).where(Elector.recused.is_(True), own),
+        select(Conflict.vote_id, Conflict.ground).where(Conflict.member_id.in_(MEMBERS)),
+        select(Vote.id, null()).where(closed_to(actor)),
+    )
+    rows = db.session.execute(stored, mine).all()
+    grounds = {key: ground for key, ground in rows if ground is not None}
+    if any(mine.values()) and (about is None or about.opens_at is None):
+        grounds |= _proposed(mine)
+        _hand_on(mine, grounds)
+    return Barred(grounds, frozenset(key for key, ground in rows if ground is None))
 
 
-def _all_of(actor: Actor) -> tuple[list[int], list[int]]:
-    members, seats = {*actor.members, actor.member_id}, {*actor.seats, actor.seat_id}
-    return sorted(key for key in members if key), sorted(key for key in seats if key)
+def find_ground(actor: Actor, vote: Vote) -> str | None:
+    """The person's conflict of interest in the vote, None where there is none."""
+    return barred_for(actor, vote).grounds.get(vote.id)
 
 
-def reads_everything(actor: Actor) -> bool:
-    """Whether no recusal can hide papers from the person: it keeps the record, or acts for no member and no seat."""
-    return rules.keeps_record(actor) or not any(_all_of(actor))
+def guarded_votes() -> Select[int]:
+    """Keys of the votes that are or may yet be barred to somebody: a text for all readers leaves their words out."""
+    recused = select(Elector.vote_id).where(Elector.recused.is_(True))
+    conflicts = or_(Vote.id.in_(recused), Vote.id.in_(select(Conflict.vote_id)))
+    return select(Vote.id).where(or_(Vote.confidential, Vote.opens_at.is_(None), conflicts))
 
 
-def recused_votes(actor: Actor) -> Select[int]:
-    """Keys of the opened votes whose papers are hidden from the person."""
-    return select(Elector.vote_id).where(Elector.recused.is_(True), acts_for(actor, Elector))
+def seat_holder(user_id: int, body_id: int) -> Actor:
+    """Somebody who gets a mail for a seat in this body, with everybody it acts for today, as at signing in."""
+    posts = list_posts_of(user_id, today_here(), tuple(Role))
+    seats = frozenset(post.seat_id for post in posts if post.seat_id)
+    members = [post.member_id for post in posts] if any(post.member_id for post in posts) else _owners_of(seats)
+    return Actor(user_id, "", HatKind.SEAT, body_id=body_id, members=frozenset(filter(None, members)), seats=seats)
 
 
-def hidden_votes(actor: Actor, proposed: Collection[int] | None = None) -> Select[int]:
-    """Keys of all votes whose papers are hidden from the person; ``proposed``: the unopened ones, where known."""
-    unopened = list(proposed_grounds(actor) if proposed is None else proposed)
-    return select(Vote.id).where(or_(Vote.id.in_(recused_votes(actor)), Vote.id.in_(unopened)))
+def _owners_of(seats: Collection[int]) -> Sequence[int | None]:
+    return db.session.scalars(select(SEATS.c.member_id).where(SEATS.c.id.in_(seats))).all()
+
+
+def _keys(*keys: int | None) -> list[int]:
+    return sorted({key for key in keys if key})
 
 
 def _lifted(vote_id: Any, code: Any) -> ColumnElement[bool]:
@@ -88,53 +131,33 @@ def _lifted(vote_id: Any, code: Any) -> ColumnElement[bool]:
     )
 
 
-def find_ground(actor: Actor, vote: Vote) -> str | None:
-    """Why the papers of the vote are hidden from the person, None where they are not.
+def _proposed(mine: Mapping[str, list[int]]) -> dict[int, str]:
+    """Unopened votes that touch an interest of the person's members or seats, with the ground.
 
-    One statement, none for whoever acts for no member and no seat.
+    The same reading as queries.recusals for this person alone; no row for whoever is tied to nothing.
     """
-    if reads_everything(actor):
-        return None
-    if vote.opens_at is None:
-        return proposed_grounds(actor, [vote.id]).get(vote.id)
-    statement = select(Elector.recusal_ground).where(Elector.vote_id == vote.id, Elector.recused.is_(True))
-    return db.session.scalar(statement.where(acts_for(actor, Elector)).order_by(Elector.id).limit(1))
+    rows = db.session.execute(_touching(today_here()), mine).all()
+    found = {vote_id: _ground(list(about)) for vote_id, about in groupby(rows, key=lambda row: row.vote_id)}
+    return {vote_id: ground for vote_id, ground in found.items() if ground}
 
 
-def proposed_grounds(actor: Actor, vote_ids: Collection[int] | None = None) -> dict[int, str]:
-    """Unopened votes whose papers are hidden from the person, with the ground; all of them without ``vote_ids``.
-
-    The same reading as queries.recusals.list_proposals for this person alone; a further call opens with those who were
-    recused from the earlier one. One statement, without a row for whoever is tied to nothing.
-    """
-    if reads_everything(actor):
-        return {}
-    touching = _touching(actor, vote_ids)
-    blank = (null().label(column.name) for column in list(touching.selected_columns)[2:])
-    statement = union_all(touching, _recused_before(actor, vote_ids).add_columns(*blank))
-    found: dict[int, str] = {}
-    rows = db.session.execute(statement.order_by("vote_id", "subject_id", "tie_id", "rival_id")).all()
-    for vote_id, about in groupby(rows, key=lambda row: row.vote_id):
-        lines = list(about)
-        earlier = next((row.earlier for row in lines if row.earlier is not None), "")
-        if ground := _ground([row for row in lines if row.earlier is None]) or earlier:
-            found[vote_id] = ground
-    return found
+def _hand_on(mine: Mapping[str, list[int]], grounds: dict[int, str]) -> None:
+    """Add the unopened votes that follow one in ``grounds``, and those that follow them."""
+    if not grounds:
+        return
+    waiting = dict(db.session.execute(_following(today_here()), mine).all())
+    while found := {key: grounds[waiting[key]] for key in waiting if waiting[key] in grounds and key not in grounds}:
+        grounds.update(found)
 
 
-def _recused_before(actor: Actor, vote_ids: Collection[int] | None) -> Select[int, str]:
-    """(vote_id, earlier): further calls that wait, and on which ground the person was recused from the one before."""
-    statement = (
-        select(VoteCall.vote_id, Elector.recusal_ground.label("earlier"))
-        .join(Vote, Vote.id == VoteCall.vote_id)
-        .join(Elector, Elector.vote_id == VoteCall.earlier_id)
-        .where(Vote.opens_at.is_(None), Elector.recused.is_(True), acts_for(actor, Elector))
-        .where(~_lifted(VoteCall.vote_id, Elector.code))
-    )
-    return statement if vote_ids is None else statement.where(VoteCall.vote_id.in_(vote_ids))
+@lru_cache(maxsize=2)
+def _following(day: date) -> Select[int, int]:
+    line = _lines(day)
+    statement = select(line.c.vote_id, line.c.follows_id).where(line.c.follows_id.is_not(None))
+    return statement.where(~_lifted(line.c.vote_id, line.c.code))
 
 
-def _ground(rows: Iterable[Row[Any]]) -> str:
+def _ground(rows: Sequence[Row[Any]]) -> str:
     """In the words of the proposal; "" where too little of the motion is touched."""
     subjects, ties = {}, {}
     for row in rows:
@@ -162,13 +185,13 @@ def _tie(row: Row[Any], name: str, holder_name: str) -> Tie:
 _PARTS = ("member_id", "user_id", "kind", "counterparty", "with_member_id", "code", "name")
 
 
-def _touching(actor: Actor, vote_ids: Collection[int] | None) -> Select[*tuple[Any, ...]]:
+@lru_cache(maxsize=2)  # composing it takes ten times as long as the answer
+def _touching(day: date) -> Select[*tuple[Any, ...]]:
     """Every tie of the electors the person acts for beside every subject of each unopened vote.
 
     A partner's tie comes with those of its partner: who competes with a subject takes its partners along.
     """
-    day = today_here()
-    line, ties = _lines(actor, vote_ids), _ties(day)
+    line, ties = _lines(day), _ties(day)
     tie, rival = ties.alias("tie"), ties.alias("rival")
     sits = select(Appointment.user_id).where(Appointment.seat_id == line.c.seat_id, valid_on(day)).correlate(line)
     partner = and_(tie.c.kind == InterestKind.PARTNER, rival.c.member_id == tie.c.with_member_id)
@@ -176,19 +199,19 @@ def _touching(actor: Actor, vote_ids: Collection[int] | None) -> Select[*tuple[A
     return (
         select(
             line.c.vote_id,
-            cast(null(), String).label("earlier"),
             Subject.id.label("subject_id"),
             Subject.code.label("subject_code"),
             Subject.title.label("subject_title"),
             (Subject.own_minor + shares.scalar_subquery()).label("worth"),
-            _MEMBERS.c.name.label("rival_member"),
+            Member.name.label("rival_member"),
             *(each.c[part].label(f"{each.name}_{part}") for each in (tie, rival) for part in ("id", *_PARTS)),
         )
         .join(Subject, Subject.motion_id == line.c.motion_id)
         .join(tie, or_(tie.c.member_id == line.c.member_id, tie.c.user_id.in_(sits)))
         .outerjoin(rival, partner)
-        .outerjoin(_MEMBERS, _MEMBERS.c.id == rival.c.member_id)
+        .outerjoin(Member, Member.id == rival.c.member_id)
         .where(~_lifted(line.c.vote_id, line.c.code))
+        .order_by("vote_id", "subject_id", "tie_id", "rival_id")
     )
 
 
@@ -213,35 +236,25 @@ def _ties(day: date) -> CTE:
     return union_all(declared, competing.where(waiting.exists())).cte("ties")
 
 
-def _lines(actor: Actor, vote_ids: Collection[int] | None) -> Subquery:
-    """Where the person's members and seats would stand on the rolls of unopened votes, by body as rolls are drawn up.
+def _lines(day: date) -> Subquery:
+    """The person's members and seats beside each unopened vote, with the code that its roll would give them.
 
-    ``motion_id``: where an amendment is voted on, the motion it changes.
+    A member stands there itself in the assembly, and wherever no seat with a vote stands for it.
     """
-    members, seats = _all_of(actor)
-    assembly, sits = BODIES.c.kind == BodyKind.ASSEMBLY, sitting(today_here()).subquery("sits")
-    own_seat = or_(SEATS.c.id.in_(seats), sits.c.member_id.in_(members))
-    by_member = _unopened(vote_ids, _MEMBERS.c.id, cast(null(), Integer), _MEMBERS.c.code)
-    by_seat = _unopened(vote_ids, sits.c.member_id, SEATS.c.id, literal("S") + cast(SEATS.c.id, String))
+    assembly, sits = BODIES.c.kind == BodyKind.ASSEMBLY, sitting(day).cte("sits")
+    voting = and_(~assembly, SEATS.c.body_id == Vote.body_id, SEATS.c.votes.is_(True))
+    seated = exists().where(voting, sits.c.seat_id == SEATS.c.id, sits.c.member_id == Member.id)
+    by_member = _unopened(Member.id, cast(null(), Integer), Member.code)
+    by_seat = _unopened(sits.c.member_id, SEATS.c.id, literal("S") + cast(SEATS.c.id, String))
     return union_all(
-        by_member.join(_MEMBERS, and_(assembly, _MEMBERS.c.id.in_(members))),
-        by_seat.join(SEATS, and_(~assembly, SEATS.c.body_id == Vote.body_id, SEATS.c.votes.is_(True)))
+        by_member.join(Member, Member.id.in_(MEMBERS)).where(~seated),
+        by_seat.join(SEATS, voting)
         .join(sits, sits.c.seat_id == SEATS.c.id)
-        .where(own_seat),
+        .where(or_(SEATS.c.id.in_(OWN_SEATS), sits.c.member_id.in_(MEMBERS))),
     ).subquery("line")
 
 
-def _unopened(vote_ids: Collection[int] | None, *line: ColumnElement[Any]) -> Select[*tuple[Any, ...]]:
-    names = ("member_id", "seat_id", "code")
-    statement = (
-        select(
-            Vote.id.label("vote_id"),
-            func.coalesce(AMENDMENTS.c.motion_id, Vote.motion_id).label("motion_id"),
-            *(part.label(name) for part, name in zip(line, names, strict=True)),
-        )
-        .select_from(Vote)
-        .join(BODIES, BODIES.c.id == Vote.body_id)
-        .outerjoin(AMENDMENTS, AMENDMENTS.c.vote_id == Vote.id)
-        .where(Vote.opens_at.is_(None))
-    )
-    return statement if vote_ids is None else statement.where(Vote.id.in_(vote_ids))
+def _unopened(*line: Any) -> Select[*tuple[Any, ...]]:
+    named = (part.label(name) for part, name in zip(line, ("member_id", "seat_id", "code"), strict=True))
+    statement = select(Vote.id.label("vote_id"), Vote.motion_id, Vote.follows_id, *named).select_from(Vote)
+    return statement.join(BODIES, BODIES.c.id == Vote.body_id).where(Vote.opens_at.is_(None))

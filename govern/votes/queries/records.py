@@ -71,6 +71,11 @@ class Sheet:
         return self.vote.body_id
 
     @property
+    def confidential(self) -> bool:
+        """Whether its words and its result stay with the body."""
+        return self.vote.confidential
+
+    @property
     def rule(self) -> Rule:
         """The frozen rule; before opening the profile's."""
         return parse_rule(loads(self.vote.rule or self.profile.rule))

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from sqlalchemy import func, select
+from sqlalchemy import select
 
 from govern.accounts.queries import list_seat_holders, sitting
 from govern.bodies.queries import list_seat_lines
@@ -17,8 +17,8 @@ from govern.interests.rules import Counterparty, InterestKind
 from govern.members.queries import list_roll
 from govern.members.queries.applications import competitors
 from govern.members.rules.admission import SUBJECT
-from govern.votes.models import Elector, RecusalContest, Vote
-from govern.votes.queries.papers import AMENDMENTS, read_grounds
+from govern.votes.models import Conflict, Elector, RecusalContest, Vote
+from govern.votes.queries.papers import read_grounds
 from govern.votes.queries.records import Sheet, get_sheet, subjects_of
 from govern.votes.rules import SubjectDraft, VoteState, recusals
 from govern.votes.rules.recusals import Holder, Proposal, Tie
@@ -46,27 +46,58 @@ def list_contests(vote_id: int) -> dict[str, RecusalContest]:
 def list_proposals(
     vote: Vote, roll: Sequence[RollLine], day: date, contests: dict[str, RecusalContest] | None = None
 ) -> list[Proposal]:
-    """Who on this roll is proposed to be recused from a prepared vote on ``day``.
+    """Who on this roll is proposed to be recused from a prepared vote on ``day``."""
+    return _propose(vote, roll, _grounds(vote, day), day, contests)
 
-    A vote on an amendment touches what the motion touches that it changes.
-    """
-    changed = select(AMENDMENTS.c.motion_id).where(AMENDMENTS.c.vote_id == vote.id).scalar_subquery()
-    subjects = subjects_of(func.coalesce(changed, vote.motion_id))
-    if not subjects:
-        return []
-    ties = [*(Tie(*row) for row in list_ties(day)), *_competing(subjects, day)]
-    grounds = read_grounds(subjects, ties)
+
+def list_conflicts(vote: Vote, roll: Sequence[RollLine], day: date) -> dict[int, str]:
+    """Members with a conflict of interest and no vote on the roll that a vote opens with: the ground by key."""
+    grounds = _grounds(vote, day)
+    return recusals.off_the_roll(roll, grounds, _held(roll, day)) if grounds else {}
+
+
+def _propose(
+    vote: Vote,
+    roll: Sequence[RollLine],
+    grounds: dict[Holder, str],
+    day: date,
+    contests: dict[str, RecusalContest] | None = None,
+) -> list[Proposal]:
     if not grounds:
         return []
-    held = _held([line.seat_id for line in roll if line.seat_id is not None], day)
     contests = list_contests(vote.id) if contests is None else contests
-    return [_with(proposal, contests.get(proposal.code)) for proposal in recusals.propose(roll, grounds, held)]
+    return [_with(each, contests.get(each.code)) for each in recusals.propose(roll, grounds, _held(roll, day))]
 
 
-def _held(seats: Sequence[int], day: date) -> dict[int, list[Holder]]:
-    """Who sits in each seat on ``day``, and the members they act for."""
+def _grounds(vote: Vote, day: date) -> dict[Holder, str]:
+    """Who is tied to what an unopened vote touches, or was kept from the vote that it follows."""
+    found = _handed_on(get_sheet(vote.follows_id), day) if vote.follows_id else {}
+    if subjects := subjects_of(vote.motion_id):
+        found |= read_grounds(subjects, [*(Tie(*row) for row in list_ties(day)), *_competing(subjects, day)])
+    return found
+
+
+def _handed_on(sheet: Sheet, day: date) -> dict[Holder, str]:
+    """The conflicts that the next vote on the matter keeps.
+
+    Of a vote that was withdrawn while open not its recusals: withdrawing is how a wrong one is put right.
+    """
+    vote = sheet.vote
+    if sheet.opened:
+        stored = db.session.scalars(select(Conflict).where(Conflict.vote_id == vote.id))
+        off_roll = {conflict.member_id: conflict.ground for conflict in stored}
+        recused = [] if vote.withdrawn_at else _frozen(vote.id, {})
+    else:
+        roll, grounds = _lines(sheet, day), _grounds(vote, day)
+        off_roll = recusals.off_the_roll(roll, grounds, _held(roll, day))
+        recused = [each for each in _propose(vote, roll, grounds, day) if not each.lifted]
+    return {("member", key): ground for key, ground in off_roll.items()} | {one.holder: one.ground for one in recused}
+
+
+def _held(roll: Sequence[RollLine], day: date) -> dict[int, list[Holder]]:
+    """Who sits in each seat of the roll on ``day``, and the members they act for."""
     held: dict[int, list[Holder]] = {}
-    if seats:
+    if seats := [line.seat_id for line in roll if line.seat_id is not None]:
         sits = sitting(day).subquery()
         for seat_id, member_id in db.session.execute(select(sits).where(sits.c.seat_id.in_(seats))):
             held.setdefault(seat_id, []).extend([("member", member_id)] if member_id else [])
@@ -98,12 +129,15 @@ def get_recusals(vote_id: int) -> Recusals:
         day = today_here()
         lines = _lines(sheet, day)
         return Recusals(sheet, list_proposals(sheet.vote, lines, day, contests), contests)
+    return Recusals(sheet, _frozen(vote_id, contests), contests)
+
+
+def _frozen(vote_id: int, contests: dict[str, RecusalContest]) -> list[Proposal]:
     statement = select(Elector).where(Elector.vote_id == vote_id, Elector.recused.is_(True)).order_by(Elector.code)
-    frozen = [
+    return [
         _with(Proposal(e.code, e.label, e.recusal_ground, e.member_id, e.seat_id), contests.get(e.code))
         for e in db.session.scalars(statement)
     ]
-    return Recusals(sheet, frozen, contests)
 
 
 def _lines(sheet: Sheet, day: date) -> list[RollLine]:

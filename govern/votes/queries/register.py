@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, Select, and_, exists, false, or_, select
+from sqlalchemy import ColumnElement, Row, Select, and_, exists, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.bodies.queries import BODIES
@@ -15,8 +15,7 @@ from govern.kernel.actor import Actor
 from govern.votes.models import Decision, Subject, SubjectShare, Vote
 from govern.votes.models.register import RegisterAct
 from govern.votes.queries.decisions import decisions_statement
-from govern.votes.queries.lists import visible
-from govern.votes.queries.papers import recused_votes
+from govern.votes.queries.lists import closed_to, visible
 from govern.votes.rules.register import TAKES_EFFECT, ActKind, standing_act
 
 # The row type is offered here for annotations above; the tables themselves stay private to this area.
@@ -39,13 +38,15 @@ def get_act(act_id: int) -> RegisterAct:
 
 def acts_of(decision_id: int) -> Sequence[ActLine]:
     """What happened to this decision and what it did to others, oldest first. One statement."""
-    return [line for line, _hidden in _read_acts(decision_id, false()) if line is not None]
-
-
-def acts_for(actor: Actor, decision: Decision) -> tuple[Sequence[ActLine], bool]:
-    """``acts_of``, and whether the papers are hidden from the actor. One statement."""
-    found = _read_acts(decision.id, Decision.vote_id.in_(recused_votes(actor)))
-    return [line for line, _hidden in found if line is not None], any(hidden for _line, hidden in found)
+    about, by = aliased(Decision), aliased(Decision)
+    statement = (
+        select(RegisterAct, about.number, by.number)
+        .join(about, about.id == RegisterAct.decision_id)
+        .outerjoin(by, by.id == RegisterAct.by_id)
+        .where(or_(RegisterAct.decision_id == decision_id, RegisterAct.by_id == decision_id))
+        .order_by(RegisterAct.id)
+    )
+    return [ActLine(act, number, other or "") for act, number, other in db.session.execute(statement)]
 
 
 def list_done_by(decision_id: int) -> Sequence[Row[RegisterAct, str]]:
@@ -58,21 +59,6 @@ def list_done_by(decision_id: int) -> Sequence[Row[RegisterAct, str]]:
         .order_by(RegisterAct.id)
     )
     return db.session.execute(statement).all()
-
-
-def _read_acts(decision_id: int, hidden: ColumnElement[bool]) -> list[tuple[ActLine | None, bool]]:
-    about, by = aliased(Decision), aliased(Decision)
-    statement = (
-        select(RegisterAct, about.number, by.number, hidden)
-        .select_from(Decision)
-        .outerjoin(RegisterAct, or_(RegisterAct.decision_id == Decision.id, RegisterAct.by_id == Decision.id))
-        .outerjoin(about, about.id == RegisterAct.decision_id)
-        .outerjoin(by, by.id == RegisterAct.by_id)
-        .where(Decision.id == decision_id)
-        .order_by(RegisterAct.id)
-    )
-    rows = db.session.execute(statement)
-    return [(ActLine(act, number, other or "") if act else None, bool(mark)) for act, number, other, mark in rows]
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,10 +75,16 @@ def marks_of(decision_ids: Collection[int], day: date) -> Mapping[int, Mark]:
     return _marks(statement.where(Decision.id.in_(decision_ids)), day)
 
 
-def list_newest(limit: int, day: date) -> tuple[Sequence[Row[*tuple[Any, ...]]], Mapping[int, Mark]]:
-    """The newest decisions (Decision, body_name) with what the register says of each on ``day``. One statement."""
+def list_newest(actor: Actor, limit: int, day: date) -> tuple[Sequence[Row[*tuple[Any, ...]]], Mapping[int, Mark]]:
+    """The newest decisions (Decision, body_name, closed) with what the register says of each on ``day``."""
     newest = select(Decision.id).order_by(Decision.id.desc()).limit(limit).subquery()
-    columns = (Decision, Vote.annulled_at, RegisterAct, BODIES.c.name.label("body_name"))
+    columns = (
+        Decision,
+        Vote.annulled_at,
+        RegisterAct,
+        BODIES.c.name.label("body_name"),
+        closed_to(actor).label("closed"),
+    )
     statement = select(*columns).join(Vote, Vote.id == Decision.vote_id).join(BODIES, BODIES.c.id == Vote.body_id)
     rows = db.session.execute(_with_acts(statement.where(Decision.id.in_(select(newest.c.id))))).all()
     return list({row.Decision.id: row for row in rows}.values()), _marks_in(rows, day)

@@ -17,6 +17,7 @@ from govern.votes.forms import BallotForm, read_choice
 from govern.votes.queries import OwnLine, Sheet, count_bytes
 from govern.votes.queries.motion_papers import read_motion
 from govern.votes.queries.notes import find_withdrawal
+from govern.votes.queries.recusals import get_recusals
 from govern.votes.queries.texts import list_statements
 from govern.votes.routes import bp, words
 from govern.votes.routes.beside import NOTHING, OWN, Sent, find_marked, shown_beside
@@ -26,6 +27,7 @@ from govern.votes.routes.parts import LINKS, OTHER_KINDS, SECRET, tell_subjects
 from govern.votes.routes.results import own_vote
 from govern.votes.rules import VoteState
 from govern.votes.rules.course import VoteKind
+from govern.votes.rules.recusals import may_see_recusals
 from govern.web.access import actor, allow
 from govern.web.pages import page
 
@@ -211,7 +213,11 @@ def waiting(vote: Sheet) -> dict[str, Any]:
     withdrawn = find_withdrawal(vote.vote.id) if vote.state is VoteState.WITHDRAWN else ""
     sealed = vote.state is VoteState.PREPARED and queries.sheet_terms(vote).secrecy == "secret"
     key = SECRET[0].key if sealed else None
-    return {"planned": queries.find_call(vote.vote.id), "withdrawn": withdrawn, "key": key}
+
+    def may_object() -> bool:
+        return may_see_recusals(actor(), get_recusals(vote.vote.id))
+
+    return {"planned": queries.find_call(vote.vote.id), "withdrawn": withdrawn, "key": key, "may_object": may_object}
 
 
 def declared(vote: Sheet) -> dict[str, Any]:

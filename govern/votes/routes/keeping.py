@@ -7,9 +7,11 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import find_profile_in_force, in_force, list_profiles
+from govern.bylaws.rules.schedule import NO_QUORUM
 from govern.cluster.queries import list_departments, today_here
 from govern.kernel.errors import InputError
 from govern.votes import actions, queries, rules
+from govern.votes.actions.opening import set_confidential
 from govern.votes.forms import MotionForm, ReasonForm, motion_form, subject_data
 from govern.votes.models import Vote
 from govern.votes.queries import Sheet
@@ -109,6 +111,7 @@ def _kept(vote: Sheet, only: str = "") -> dict[str, object]:
         "text": figures.split(motion.text)[0],
         "mover": motion.mover,
         "profile": vote.profile.code,
+        "confidential": vote.confidential,
     }
     return kept | {"subjects": subjects}
 
@@ -134,16 +137,20 @@ def chosen_rule(code: str) -> RuleProfile:
 
 
 def _draft(form: MotionForm) -> Vote:
-    follows = queries.get_sheet(int(form.follows.data)).motion if form.follows.data else None
+    earlier = queries.get_sheet(int(form.follows.data)) if form.follows.data else None
+    undecided = earlier and earlier.decision and earlier.decision.outcome == NO_QUORUM
     motion = actions.draft_motion(
         actor(),
         title=form.title.data or "",
         text=form.text.data or "",
         mover=form.mover.data or "",
         subjects=form.drafts(current_user.cluster.currency),
-        follows=follows,
+        follows=earlier.motion if earlier else None,
     )
-    return actions.prepare_vote(actor(), motion, chosen_rule(form.profile.data))
+    follows = earlier.vote if earlier and undecided else None
+    vote = actions.prepare_vote(actor(), motion, chosen_rule(form.profile.data), follows=follows)
+    set_confidential(actor(), vote, confidential=form.confidential.data)
+    return vote
 
 
 def _revise(form: MotionForm, vote: Sheet) -> Vote:
@@ -156,6 +163,7 @@ def _revise(form: MotionForm, vote: Sheet) -> Vote:
         subjects=form.drafts(current_user.cluster.currency),
     )
     actions.change_profile(actor(), vote.vote, chosen_rule(form.profile.data))
+    set_confidential(actor(), vote.vote, confidential=form.confidential.data)
     return vote.vote
 
 

@@ -19,6 +19,7 @@ from govern.votes.queries.wording import faults_of
 from govern.votes.routes import bp, words
 from govern.votes.routes.closing import remarks
 from govern.votes.routes.parts import OTHER_KINDS
+from govern.votes.rules.access import reads_grounds
 from govern.votes.rules.results import steps_of
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, say
@@ -117,6 +118,7 @@ def certificate(vote: Sheet) -> Response:
         vote=vote,
         found=found,
         document=document,
+        grounds=queries.list_recused(vote.vote.id) if reads_grounds(actor()) else {},
         paper_href=words.certificate_href(document["number"]) if document else None,
         part=other.certificate if other else None,
         **(other.certified(document) if other and document else {}),

@@ -42,6 +42,10 @@ class VoteHead(Protocol):
     def body_kind(self) -> BodyKind:
         """Assembly (members vote) or another body (seats vote)."""
 
+    @property
+    def confidential(self) -> bool:
+        """Whether its words and its result stay with the body."""
+
 
 class Sealable(VoteHead, Protocol):
     """A vote that may be secret."""
@@ -130,7 +134,7 @@ def check_annulling(
 
 def may_propose_annulling(actor: Actor, sheet: VoteHead) -> bool:
     """The secretariat and chairs may annul a declared result where the rule of the vote says so."""
-    return (actor.is_staff or actor.has(Role.CHAIR)) and sheet.state is VoteState.DECLARED
+    return may_propose_declaring(actor) and may_see(actor, sheet) and sheet.state is VoteState.DECLARED
 
 
 def sees_everything(actor: Actor) -> bool:
@@ -143,19 +147,34 @@ def keeps_record(actor: Actor) -> bool:
     return actor.is_staff or actor.has(Role.AUDITOR)
 
 
+def belongs_to(actor: Actor, body_id: int, kind: BodyKind) -> bool:
+    """People of the body: every representative and seat holder for the assembly, the holders of its seats elsewhere."""
+    if kind is BodyKind.ASSEMBLY:
+        return actor.hat in {HatKind.MEMBER, HatKind.SEAT}
+    return actor.hat is HatKind.SEAT and actor.body_id == body_id
+
+
+def is_closed_to(actor: Actor, sheet: VoteHead) -> bool:
+    """Whether the vote stays with a body to which the actor does not belong."""
+    return sheet.confidential and not keeps_record(actor) and not belongs_to(actor, sheet.body_id, sheet.body_kind)
+
+
+def reads_grounds(actor: Actor) -> bool:
+    """Why somebody is recused tells of its business: departments, observers and the treasurer read only that it is."""
+    return actor.hat in {HatKind.MEMBER, HatKind.SEAT} or keeps_record(actor)
+
+
 def takes_part(actor: Actor, sheet: VoteHead) -> bool:
     """In a discussion: members and board on what the assembly decides, a body's seats on its own, liaisons on all."""
-    if sees_everything(actor) or actor.hat is HatKind.LIAISON:
-        return True
-    if sheet.body_kind is BodyKind.ASSEMBLY:
-        return actor.hat in {HatKind.MEMBER, HatKind.SEAT}
-    return actor.hat is HatKind.SEAT and actor.body_id == sheet.body_id
+    if is_closed_to(actor, sheet):
+        return False
+    return sees_everything(actor) or actor.hat is HatKind.LIAISON or belongs_to(actor, sheet.body_id, sheet.body_kind)
 
 
 def may_see(actor: Actor, sheet: VoteHead) -> bool:
-    """Everybody may see closed votes (open ones those who vote, announced ones those who discuss them, all of them the
-    secretariat, chairs and auditors)."""
-    if actor.hat is HatKind.NONE:
+    """Everybody may see votes that have closed (open ones those who vote, announced ones those who discuss them, all of
+    them chairs; one that is closed to others only its body, the secretariat and auditors)."""
+    if actor.hat is HatKind.NONE or is_closed_to(actor, sheet):
         return False
     if sees_everything(actor) or sheet.state in {VoteState.CLOSED, VoteState.DECLARED}:
         return True

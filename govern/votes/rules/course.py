@@ -245,3 +245,11 @@ class Room(StrEnum):
 
 FEW = 5
 """Fewer ballots than this, and guessing how somebody voted is easy; said on the pages."""
+
+
+def check_confidential(subjects: Sequence[SubjectDraft]) -> None:
+    """RuleBrokenError for a motion that cannot stay with its body: what binds members or is reviewed is read."""
+    if any(subject.kind in {"budget_line", "standard"} or subject.shares for subject in subjects):
+        raise RuleBrokenError(
+            _("A vote on budget lines or standards, or one that a department reviews, cannot be closed to others.")
+        )

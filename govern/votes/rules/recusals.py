@@ -16,7 +16,7 @@ from govern.interests.rules import Counterparty, InterestKind
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.votes.rules.access import VoteHead, may_declare, may_see_roll, sees_everything
+from govern.votes.rules.access import VoteHead, is_closed_to, may_declare, may_see_roll, sees_everything
 from govern.votes.rules.course import SubjectDraft, VoteState
 
 LEAST_PART = Fraction(1, 4)
@@ -32,7 +32,7 @@ SAID = {
     InterestKind.OTHER: _("tied to %(what)s"),
 }
 Holder = tuple[str, int]
-"""("member", key) or ("user", key)."""
+"""("member", key), ("seat", key) or ("user", key)."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +65,11 @@ class Proposal:
     seat_id: int | None
     contested: bool = False
     lifted: bool | None = None
+
+    @property
+    def holder(self) -> Holder:
+        """The seat, or in the assembly the member."""
+        return ("seat", self.seat_id) if self.seat_id else ("member", self.member_id or 0)
 
     def is_of(self, actor: Actor) -> bool:
         """Whether the actor acts for this elector."""
@@ -120,6 +125,21 @@ def _ground(tie: Tie, subject: SubjectDraft) -> str:
     return str(_(SAID[tie.kind], what=named))
 
 
+def holders_of(line: RollLine, held_by: Mapping[int, Sequence[Holder]]) -> list[Holder]:
+    """Everybody whose conflict of interest is that of this elector."""
+    member = [("member", line.member_id)] if line.member_id else []
+    return [*member, *([("seat", line.seat_id), *held_by.get(line.seat_id, ())] if line.seat_id else [])]
+
+
+def off_the_roll(
+    roll: Sequence[RollLine], grounds: Mapping[Holder, str], held_by: Mapping[int, Sequence[Holder]]
+) -> dict[int, str]:
+    """The members that ``grounds`` name and for which the roll does not answer, by key."""
+    answered = {("member", line.member_id) for line in roll if line.recused}
+    answered |= {holder for line in roll if line.entitled and not line.recused for holder in holders_of(line, held_by)}
+    return {key: ground for (kind, key), ground in grounds.items() if kind == "member" and (kind, key) not in answered}
+
+
 def propose(
     roll: Sequence[RollLine], grounds: Mapping[Holder, str], held_by: Mapping[int, Sequence[Holder]]
 ) -> list[Proposal]:
@@ -129,11 +149,7 @@ def propose(
     """
     found = []
     for line in roll:
-        holders = [
-            *([("member", line.member_id)] if line.member_id is not None else []),
-            *held_by.get(line.seat_id or 0, ()),
-        ]
-        told = [grounds[holder] for holder in holders if holder in grounds]
+        told = [grounds[holder] for holder in holders_of(line, held_by) if holder in grounds]
         if told and line.entitled:
             found.append(Proposal(line.code, line.label, "; ".join(dict.fromkeys(told)), line.member_id, line.seat_id))
     return found
@@ -190,6 +206,8 @@ def may_see_recusals(actor: Actor, found: Found) -> bool:
     """Representatives of members, holders of seats, the secretariat and auditors may read who is recused and why
     (until the vote opens only those it is about, the secretariat, chairs and auditors)."""
     prepared = found.sheet.state is VoteState.PREPARED
+    if is_closed_to(actor, found.sheet):
+        return False
     if sees_everything(actor) or (prepared and any(each.keeps_out(actor) for each in found.proposals)):
         return True
     return may_see_roll(actor, found.sheet)

@@ -1,4 +1,4 @@
-"""What of each object is told to whom, by every way out: on pages, in the log, in search and in exports.
+"""What of each object is told to whom, by every way out: on pages, in the log, in search, exports and mails.
 
 Each row is a thing on record about one member for which none of the roles acts, with a word or a number that stands
 nowhere else; a number stands alone, because a fingerprint may hold any digits. Whoever is not named reads it nowhere.
@@ -18,6 +18,7 @@ class Told(NamedTuple):
     log: frozenset | set = NOBODY
     search: frozenset | set = NOBODY
     exports: frozenset | set = NOBODY
+    mails: frozenset | set = NOBODY
 
 
 WAYS = Told._fields[1:]
@@ -29,11 +30,16 @@ UNTOUCHED = KEEPS | {"chair"}
 """Those of the assembly who act for no member that is recused."""
 LISTENERS = UNTOUCHED | {"seat", "treasurer", "liaison", "observer"}
 """Those who may follow a meeting of the assembly, and act for no member that is recused."""
+BOARD = KEEPS | {"seat", "chair"}
+MEMBERS = BOARD | {"delegate", "alternate", "dues_contact"}
+INVITED = frozenset({"delegate", "seat", "chair"})
+"""The person of the delegate has a seat in the board too: its Home, calendar and mails are for both roles."""
+
 TOLD = {
     # Its standing.
     "Murkwater": Told("why it is suspended", KEEPS, KEEPS, exports=STAFF),
     "Thornfield": Told("why its vote is restricted", KEEPS, KEEPS),
-    "Wildbriar": Told("why it declined a task that another member has now", KEEPS, KEEPS, exports=STAFF),
+    "Wildbriar": Told("why it declined a task that another member has now", KEEPS, KEEPS, exports=STAFF, mails=STAFF),
     # What it keeps.
     "Elderreason": Told("why it does not keep a clause of a standard", KEEPS, KEEPS),
     "Hazelproof": Told("what proves that it keeps one", KEEPS, KEEPS, exports=KEEPS),
@@ -70,5 +76,28 @@ TOLD = {
     "Reedtask": Told("a task that came from it", UNTOUCHED, KEEPS, UNTOUCHED, UNTOUCHED),
     "Reedpurpose": Told("why it is on an agenda", LISTENERS, search=LISTENERS),
     "Reedminute": Told("what the minutes say about it", LISTENERS, KEEPS, LISTENERS, LISTENERS),
+    # A committee has decided on what the delegate's member supplies; that member has no seat there.
+    "Sedgetext": Told("the text of the decision", LISTENERS, search=LISTENERS, exports=LISTENERS),
+    # A closed item of the board, voted on without quorum and carried to the next agenda.
+    "Mosstitle": Told("what it is called", BOARD, search=BOARD, exports=BOARD | INVITED, mails=INVITED),
+    "Moss(?:purpose|text|paper|minute)": Told("what it says", BOARD, search=BOARD, exports=BOARD),
+    "Mosstask": Told(
+        "a task of the board from it", BOARD | INVITED, search=BOARD, exports=BOARD | INVITED, mails=INVITED
+    ),
+    # A closed item of the assembly, which departments and observers follow.
+    "Ivytitle": Told("what it is called", MEMBERS, search=MEMBERS, exports=MEMBERS, mails=INVITED),
+    "Ivy(?:purpose|paper|minute|task)": Told("what it says", MEMBERS, search=MEMBERS, exports=MEMBERS),
+    # An item of the board from which the seat is recused, without quorum and carried to the next agenda.
+    "Thyme(?:purpose|paper|minute)": Told("what it says", UNTOUCHED, search=UNTOUCHED, exports=UNTOUCHED),
+    "Thymetask": Told(
+        "a task of the board from it",
+        UNTOUCHED | {"delegate"},
+        search=UNTOUCHED,
+        exports=UNTOUCHED | {"delegate"},
+        mails=INVITED - {"seat"},
+    ),
+    "Rushground": Told("why the seat is recused", MEMBERS, exports=MEMBERS, mails={"seat"}),
+    # The assembly met by video, and its minutes are out. The mails stand in the data file of who got them.
+    "Nettlepass": Told("the password of the call", exports=INVITED, mails=INVITED),
 }
 """A pattern -> whose eyes it is for."""

@@ -26,6 +26,7 @@ class Head:
     body_kind: BodyKind = BodyKind.ASSEMBLY
     mover: str = "Board"
     recused: int | None = None
+    confidential: bool = False
 
     def is_moved_by(self, body_id):
         return body_id == 2 and self.mover == "Board"

@@ -1,0 +1,101 @@
+"""Matters that some may not read, as access_table._told names them: conflicts of interest and closed items."""
+
+from datetime import timedelta
+
+from sqlalchemy import select
+
+from govern.bodies.actions import add_body, add_seat
+from govern.bodies.models import Body, Seat
+from govern.bodies.rules import BodyKind
+from govern.bylaws.queries import find_profile_for
+from govern.extensions import db
+from govern.interests.actions import declare as declare_interest
+from govern.interests.rules import Counterparty, InterestDraft, InterestKind
+from govern.kernel import clock
+from govern.meetings import actions as meetings
+from govern.meetings.queries import first_items, get_sheet, list_attendance, list_items
+from govern.meetings.rules import ItemKind, Presence
+from govern.papers.actions import Upload, add_papers
+from govern.papers.queries import find_place
+from govern.tasks.actions import remind_of_tasks
+from govern.votes.actions import declare, draft_motion, open_vote, prepare_vote
+from govern.votes.rules import SubjectDraft
+from tests.factories import seat_holder
+
+DAY = timedelta(days=1)
+
+
+def plant_matters(staff, own_id, seat_id):
+    """Pages about what was made. ``own_id``: the member of the delegate; ``seat_id``: a persona's seat in the board."""
+    now = clock.now()
+    board = db.session.get_one(Body, db.session.get_one(Seat, seat_id).body_id)
+    assembly = db.session.scalars(select(Body).where(Body.kind == BodyKind.ASSEMBLY)).one()
+    with clock.frozen_at(now - 4 * DAY):
+        votes = [_off_the_roll(staff, own_id), _vote(staff, board, "Mosstitle", "Mosstext")]
+        votes.append(_vote(staff, board, "A van", "A van is bought."))
+        held = [_plan(staff, body, now - 3 * DAY) for body in (board, assembly)]
+        items = [
+            _item(staff, held[0], "Mosstitle", "Moss", vote_id=votes[1].id, confidential=True),
+            _item(staff, held[0], "A van", "Thyme", vote_id=votes[2].id),
+            _item(staff, held[1], "Ivytitle", "Ivy", confidential=True),
+        ]
+        for meeting in held:
+            meetings.call_meeting(staff, meeting, short_notice="It cannot wait.")
+        for vote, recused in zip(votes, ({}, {}, {f"S{seat_id}": "Rushground"}), strict=True):
+            open_vote(staff, vote, closes_at=now - 2 * DAY, recusals=recused)
+    decisions = [declare(staff, vote) for vote in votes]  # nobody voted: there is no quorum
+    for item, word in zip(items, ("Moss", "Thyme", "Ivy"), strict=True):
+        meetings.write_minute(staff, item, f"{word}minute was said.")
+        owner = {} if item.meeting_id == held[1].id else {"body_id": board.id}
+        meetings.assign_task(staff, item, title=f"{word}task", due_on=now.date(), **owner)
+    for meeting in held:
+        for item in list_items(meeting.id):
+            meetings.write_minute(staff, item, item.minute or "Noted.")
+        meetings.record_attendance(staff, meeting, {line.id: Presence.PRESENT for line in list_attendance(meeting.id)})
+        meetings.circulate(staff, meeting)
+    held.append(_plan_next(staff, board, held[0]))
+    remind_of_tasks()
+    db.session.commit()
+    return [
+        *(f"/meetings/{one.id}{page}" for one in held for page in ("", "/minutes", "/minutes.pdf")),
+        *(f"/papers/on/agenda_item-{item.id}" for item in (*items, *list_items(held[-1].id)[-2:])),
+        f"/meetings/{held[1].id}/calendar.ics",
+        *(f"/votes/{one.id}{page}" for one in votes for page in ("", "/certificate")),
+        *(f"/decisions/{one.number}{page}" for one in decisions for page in ("", "/dossier.pdf", "/certificate.pdf")),
+        f"/search?q={decisions[1].number}",
+        *(f"/votes/{votes[1].id}/{page}" for page in ("discussion", "recusals", "annulment")),
+    ]
+
+
+def _off_the_roll(staff, member_id):
+    """A committee in which the member has no seat votes on what it supplies."""
+    body = add_body(staff, code="BUY", name="Committee for purchases", kind=BodyKind.COMMITTEE)
+    seat_holder(add_seat(staff, body, position=1, label="Purchases: seat"))
+    supplies = InterestDraft(InterestKind.SUPPLIER, Counterparty.SUBJECT, name="", code="Q7", since=clock.now().date())
+    declare_interest(staff, supplies, member_id=member_id)
+    return _vote(staff, body, "Chairs", "Sedgetext", [SubjectDraft("other", "Q7", "Chairs")])
+
+
+def _vote(staff, body, title, text, subjects=()):
+    motion = draft_motion(staff, title=title, text=text, mover="", subjects=subjects)
+    return prepare_vote(staff, motion, find_profile_for("ordinary", clock.now().date() + 4 * DAY, body_id=body.id))
+
+
+def _plan(staff, body, start):
+    place = "Hall 3 and https://video.example.org/j/81?pwd=Nettlepass, password Nettlepass" if body.code == "GA" else ""
+    return meetings.plan_meeting(staff, body, title="Late hour", starts_at=start, ends_at=start + DAY / 24, place=place)
+
+
+def _item(staff, meeting, title, word, **given):
+    item = meetings.add_item(staff, meeting, title=title, kind=ItemKind.DECISION, purpose=f"{word}purpose", **given)
+    add_papers(staff, find_place("agenda_item", item.id), [Upload(f"{word}paper.txt", b"Two offers")])
+    return item
+
+
+def _plan_next(staff, body, last):
+    """As the form proposes it, with nothing changed."""
+    meeting = _plan(staff, body, clock.now() + 20 * DAY)
+    meetings.write_agenda(staff, meeting, first_items(get_sheet(last.id)))
+    meetings.carry_over(staff, meeting, last)
+    meetings.call_meeting(staff, meeting)
+    return meeting
