@@ -2,14 +2,10 @@
 
 from govern import config
 from govern.app import create_app
-from govern.cli.checking import require_database
 from govern.cli.locks import mark_running
-from govern.cli.running import opened
 from govern.kernel import memory
 
 memory.one_arena()
 app = create_app(config.load_production())
-with opened(app):
-    require_database()
 lock = mark_running(app)
 memory.give_back()

@@ -286,6 +286,7 @@ def _write_services(plan: services.Plan) -> None:
     settings = config.load(mode=mode_of(os.environ))
     services.write_services(settings, plan)
     click.echo(f"The services are written anew; the daily backup goes to {plan.backups}.")
+    click.echo("If this is a trial, leave the next commands out: they would replace the services of the original.")
     services.show_next(settings)
 
 

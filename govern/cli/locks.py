@@ -14,6 +14,8 @@ from flask import Flask
 from sqlalchemy import event
 
 from govern.cli import databases
+from govern.cli.checking import require_database
+from govern.cli.running import opened
 from govern.kernel.errors import RuleBrokenError
 
 RUNNING, WORKING = "running.lock", "worker.round"
@@ -27,7 +29,7 @@ _STOP_FIRST = (
 
 @contextmanager
 def running(app: Flask) -> Iterator[None]:
-    """Inside, a server or a worker runs; it waits while a backup is being restored."""
+    """Inside, a server or a worker runs; it waits for a restore to end. GovernError as ``require_database``."""
     from govern.extensions import db
 
     with mark_running(app):
@@ -39,18 +41,21 @@ def running(app: Flask) -> Iterator[None]:
 
 
 def mark_running(app: Flask) -> IO[bytes]:
-    """Take the locks, which end with the file returned and the application's connections, or with the process."""
+    """Take the locks, then ``require_database``; they end with the file returned and the application's connections."""
     from govern.extensions import db
 
-    with app.app_context():
-        engine, database = db.engine, databases.of_application()
-    file = _lock_file(database, app.config["GOVERN"].instance)
-    fcntl.flock(file, fcntl.LOCK_SH)
-    if isinstance(database, databases.PostgresDatabase):
-        event.listen(engine, "connect", _share)  # each connection: those after a restart of PostgreSQL too
-        engine.dispose()
-        engine.connect().close()
-        os.register_at_fork(after_in_child=lambda: engine.dispose(close=False))
+    with ExitStack() as undo:
+        with opened(app):
+            engine, database = db.engine, databases.of_application()
+            file = undo.enter_context(_lock_file(database, app.config["GOVERN"].instance))
+            fcntl.flock(file, fcntl.LOCK_SH)
+            if shared := isinstance(database, databases.PostgresDatabase):
+                event.listen(engine, "connect", _share)  # each connection: those after a restart of PostgreSQL too
+            require_database()
+        if shared:
+            engine.connect().close()  # it stays in the pool, which a forked child must not use
+            os.register_at_fork(after_in_child=lambda: engine.dispose(close=False))
+        undo.pop_all()
     return file
 
 

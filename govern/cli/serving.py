@@ -8,9 +8,7 @@ import click
 from flask import Flask
 
 from govern import config
-from govern.cli.checking import require_database
 from govern.cli.locks import running
-from govern.cli.running import opened
 from govern.cluster.queries import today_here
 
 THREADS = 8
@@ -32,7 +30,8 @@ def serve_demo(app: Flask, port: int) -> None:
     click.echo("Stop with Ctrl+C.")
     worker = start_worker_thread(app)
     try:
-        _serve(app, "127.0.0.1", port)
+        with running(app):
+            _serve(app, "127.0.0.1", port)
     finally:
         worker.stop()
 
@@ -51,15 +50,14 @@ def _sign_ins() -> list[tuple[str, str, str]]:
 def serve_production(app: Flask, host: str, port: int) -> None:
     """Serve until stopped; SettingsError for an application with a demonstration's secrets and open doors.
 
-    RuleBrokenError while the database is missing or has another version.
+    GovernError while the database is missing, has another version or knows other keys.
     """
     if (mode := app.config["GOVERN"].mode) != config.PRODUCTION:
         raise config.SettingsError(f"The mode is {mode}, and only production is served to others. Use: govern demo")
-    with opened(app):
-        require_database()
-    _check_port(host, port)
-    click.echo(f"Govern listens at http://{host}:{port}, for those who open {app.config['GOVERN'].origin}")
-    _serve(app, host, port)
+    with running(app):
+        _check_port(host, port)
+        click.echo(f"Govern listens at http://{host}:{port}, for those who open {app.config['GOVERN'].origin}")
+        _serve(app, host, port)
 
 
 def _check_port(host: str, port: int) -> None:
@@ -78,5 +76,4 @@ def _serve(app: Flask, host: str, port: int) -> None:
 
     # With proxies in front the application itself reads as many of their headers as there are proxies.
     direct = not app.config["GOVERN"].proxies
-    with running(app):
-        serve(app, host=host, port=port, threads=THREADS, ident="govern", clear_untrusted_proxy_headers=direct)
+    serve(app, host=host, port=port, threads=THREADS, ident="govern", clear_untrusted_proxy_headers=direct)

@@ -14,9 +14,8 @@ import structlog
 from flask import Flask
 
 from govern.cli import refuse
-from govern.cli.checking import require_database
 from govern.cli.locks import WORKING, running
-from govern.cli.running import make_app, opened
+from govern.cli.running import make_app
 from govern.config import Settings
 
 PAUSE_SECONDS = 3
@@ -29,20 +28,17 @@ log = structlog.get_logger()
 def work(once: bool) -> None:  # noqa: FBT001 - click passes options by name
     """Send mails, run jobs, declare votes that closed and reviews that lapsed."""
     app = make_app()
-    with opened(app):
-        require_database()
     if once:
         with running(app):
             failed = run_round(app)
         if failed:
             refuse(*failed)
         return
-    alone = _only_one(app)
     worker = Worker(app)
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda *_: worker.stopping.set())
-    click.echo("Working. Stop with Ctrl+C.")
-    with alone, running(app):
+    with running(app), _only_one(app):
+        click.echo("Working. Stop with Ctrl+C.")
         worker.run()
 
 
