@@ -24,6 +24,8 @@ from govern.cluster.queries import list_departments
 from govern.extensions import db
 from govern.kernel import clock
 from govern.notifications.models import Mail
+from tests.areas import secrecy_material as secret
+from tests.areas import votes_material as story
 from tests.conftest import _postgres_database, running_app
 from tests.journeys.conftest import free_port, wait_until_up
 from tests.pgserver import find_binaries
@@ -149,6 +151,19 @@ def test_a_flaw_blocks_no_upgrade_and_no_earlier_copy_is_given_up_for_a_flawed_o
     with night(1):
         assert "user 4711" in run(old, "backup", "--keep", 1, copies, status=1)
     assert unchecked.exists()
+
+
+@on_sqlite
+@pytest.mark.usefixtures("at_d")
+def test_a_spared_copy_is_said_to_hold_sealed_ballots(app, machine, monkeypatch, tmp_path_factory):
+    secret.quick(monkeypatch)
+    house, copies = story.found(board=True), tmp_path_factory.mktemp("copies")
+    secret.cast(house, secret.opened(house), "M01", "yes")
+    db.session.commit()
+    run(machine, "backup", "--keep", 1, copies, GOVERN_MODE="test")
+    damage(machine / "govern.db", "UPDATE audit_entry SET actor_name = 'Nobody' WHERE id = 2")
+    with night(0):
+        assert "holds sealed ballots" in run(machine, "backup", "--keep", 1, copies, status=1, GOVERN_MODE="test")
 
 
 @on_sqlite
