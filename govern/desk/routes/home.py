@@ -240,6 +240,7 @@ def home() -> Response:
     today, worn = today_here(), actor()
     others = [hat for hat in current_user.hats if not hat.current]
     cards, needs = home_cards(worn, today), list_needs(worn, *map(current_user.actor_as, others))
+    needs = sorted(needs, key=lambda need: need.kind != "alarm")  # it has no deadline, and cannot wait
     return page(
         "desk/home.html",
         greeting=_greeting(),
