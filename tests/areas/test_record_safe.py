@@ -17,13 +17,16 @@ from sqlalchemy import func, make_url, select, text
 
 from govern import config, database
 from govern.accounts.models import User
+from govern.app import create_app
 from govern.audit.models import AuditEntry
 from govern.cli import databases, govern, services
 from govern.cli.archives import find_verdict
+from govern.cli.locks import running
 from govern.cluster.queries import list_departments
 from govern.extensions import db
 from govern.kernel import clock
 from govern.notifications.models import Mail
+from tests import quick
 from tests.areas import secrecy_material as secret
 from tests.areas import votes_material as story
 from tests.conftest import _postgres_database, running_app
@@ -36,6 +39,7 @@ SETUP = (
     *("setup", "--address", "govern.example.org", "--mail", "", "--name", "Lake", "--zone", "Europe/Zurich"),
     *("--currency", "CHF", "--admin-email", "ada@example.org", "--admin-name", "Ada Keller"),
 )
+lender = quick.Lender(create_app)
 on_sqlite = pytest.mark.parametrize("engine_name", ["sqlite"])
 on_postgresql = pytest.mark.parametrize("engine_name", ["postgresql"])
 
@@ -43,7 +47,12 @@ on_postgresql = pytest.mark.parametrize("engine_name", ["postgresql"])
 def run(folder, *words, status=0, **variables):
     """What a command says, typed for the installation in ``folder``."""
     env = {"GOVERN_INSTANCE": str(folder)} | variables
-    result = CliRunner().invoke(govern, list(map(str, words)), env=env)
+    lent = []
+    with pytest.MonkeyPatch.context() as patch:  # building an application is half of what a command costs
+        patch.setattr("govern.app.create_app", lambda settings: lent.append(lender.lend(settings)) or lent[-1])
+        result = CliRunner().invoke(govern, list(map(str, words)), env=env)
+    for app in lent:
+        lender.take_back(app)
     database.set_mode(database.WRITE)
     said = result.output + ("" if isinstance(result.exception, SystemExit | None) else str(result.exception))
     assert result.exit_code == status, said
@@ -157,7 +166,7 @@ def test_a_flaw_blocks_no_upgrade_and_no_earlier_copy_is_given_up_for_a_flawed_o
 @pytest.mark.usefixtures("at_d")
 def test_a_spared_copy_is_said_to_hold_sealed_ballots(app, machine, monkeypatch, tmp_path_factory):
     secret.quick(monkeypatch)
-    house, copies = story.found(board=True), tmp_path_factory.mktemp("copies")
+    house, copies = story.found(weights=False, board=True), tmp_path_factory.mktemp("copies")
     secret.cast(house, secret.opened(house), "M01", "yes")
     db.session.commit()
     run(machine, "backup", "--keep", 1, copies, GOVERN_MODE="test")
@@ -222,33 +231,32 @@ def test_a_restored_copy_works_where_it_was_put_and_never_on_the_old_database(li
 
 
 @on_sqlite
-@pytest.mark.parametrize("where", ["browser", "terminal"])
-def test_a_restored_copy_sends_nothing_until_it_is_confirmed(live, machine, where):
+def test_a_restored_copy_sends_nothing_until_it_is_confirmed(live, machine):
     run(live, "backup", machine / "disk" / "copy.zip", status=1)  # which leaves a mail in the queue
     run(live, "backup", machine / "copy.zip")
     trial, demo = machine / "trial", {"GOVERN_MODE": "demo"}  # its mails are files
     run(trial, "restore", machine / "copy.zip")
     run(trial, "work", "--once", **demo)
     assert not list(trial.glob("mail/*"))
-    if where == "terminal":
-        run(trial, "confirm-restore")
-    else:
-        with opened(trial) as app:
-            ada = as_administrator(app)
-            assert "This restored copy sends no mail" in ada.get("/").text
-            assert "This copy replaces the original" in ada.get("/settings/alarms").text
-            assert ada.post("/settings/alarms/restore").status_code == 303
+    with opened(trial) as app:
+        ada = as_administrator(app)
+        assert "This restored copy sends no mail" in ada.get("/").text
+        assert "This copy replaces the original" in ada.get("/settings/alarms").text
+        assert ada.post("/settings/alarms/restore").status_code == 303
     run(trial, "work", "--once", **demo)
     assert len(list(trial.glob("mail/*"))) == 1
 
 
 @on_sqlite
-def test_a_backup_of_the_first_release_starts_on_a_machine_made_by_setup(live, machine):
+def test_a_backup_of_the_first_release_starts_on_a_machine_made_by_setup_once_its_server_is_stopped(live, machine):
     before = config.read_file(live / config.FILE)
-    run(live, "restore", "--force", SAMPLE.with_name("15ee3b4") / "backup.zip")
+    restoring = ("restore", "--force", SAMPLE.with_name("15ee3b4") / "backup.zip")
+    with opened(live) as app, running(app):
+        assert "Stop them first" in run(live, *restoring, status=1)
+    run(live, *restoring)
     assert config.read_file(live / config.FILE) == before
     assert (live / "services" / "govern-backup.timer").exists()
-    run(live, "department", "sport", "Sport")
+    assert "Mails go out again" in run(live, "confirm-restore")
 
 
 @on_postgresql
@@ -272,6 +280,7 @@ def test_a_backup_is_judged_as_it_was_copied_and_shows_no_password(live, machine
     assert "Entry 2 was altered" in run(live, "check", status=1)
 
 
+@on_postgresql
 def test_a_second_server_needs_the_keys_sees_the_worker_and_stops_a_restore(live, machine):
     second = machine / "second"
     second.mkdir(mode=0o700)
@@ -292,24 +301,26 @@ def test_a_second_server_needs_the_keys_sees_the_worker_and_stops_a_restore(live
             assert "Stop them first" in run(live, "restore", "--force", machine / "copy.zip", status=1)
         finally:
             server.terminate()
-    run(live, "restore", "--force", machine / "copy.zip")
 
 
 @on_sqlite
-@pytest.mark.parametrize("name", ["audit", "signing"])
-def test_with_another_key_nothing_is_written_and_the_database_is_still_copied(live, machine, name):
-    key = live / f"{name}.key"
-    right = key.read_text()
-    key.write_text("07" * 32)
+def test_with_other_keys_nothing_is_written_and_the_database_is_still_copied(live, machine):
+    right = {key.name: key.read_text() for key in live.glob("*.key")}
+    for name in right:
+        (live / name).write_text("07" * 32)
     for command in (["work", "--once"], ["department", "health", "Health"], ["doctor"]):
-        assert f"{key} is not the key of this database" in run(live, *command, status=1)
-    key.unlink()
-    assert f"{key} is missing" in run(live, "backup", machine / "copy.zip", status=1)
+        said = run(live, *command, status=1)
+        assert f"{live}/audit.key is not the key of this database" in said
+        assert f"{live}/signing.key is not the key of this database" in said
+    (live / "signing.key").unlink()
+    assert "signing.key is missing" in run(live, "backup", machine / "copy.zip", status=1)
     restored = machine / "restored"
-    assert f"{restored / key.name} is missing" in run(restored, "restore", "--accept-flaws", machine / "copy.zip")
-    config.private_file(restored / key.name, right)
+    assert f"{restored}/signing.key is missing" in run(restored, "restore", "--accept-flaws", machine / "copy.zip")
+    (restored / "audit.key").unlink()
+    for name, key in right.items():
+        config.private_file(restored / name, key)
     run(restored, "check")
-    assert "is the right one" in run(restored, "replace-key", name, status=1)
+    assert "is the right one" in run(restored, "replace-key", "signing", status=1)
 
 
 def test_lost_keys_are_replaced_on_purpose_and_old_signatures_stay_valid(old, machine):
