@@ -9,6 +9,7 @@ from werkzeug.middleware.proxy_fix import ProxyFix
 
 from govern import areas, config, database
 from govern.accounts.rules import SESSION_LIFETIME
+from govern.audit.handlers import watch_session
 from govern.config import Settings
 from govern.extensions import Migrations, babel, csrf, db, htmx, login_manager
 from govern.features import FEATURES, Feature
@@ -51,6 +52,7 @@ def create_app(settings: Settings | None = None, *, features: Sequence[Feature] 
     babel.init_app(app, locale_selector=_locale, timezone_selector=_zone)
     with app.app_context():
         database.prepare(db.engine)
+    watch_session()
     for part in (transaction, cookies, acting, shell, assets, formats, markdown, texts, headers, errors, pages, papers):
         part.init_app(app)
     areas.init_app(app, features)

@@ -174,6 +174,7 @@ FEATURES = (
         standards,
         join=_join_standards,
         needs=standard_needs,
+        checks=(standard_checks.check_editions,),
         entry=NavEntry(
             label=lambda: _("Standards"),
             icon="badge-check",

@@ -6,11 +6,25 @@ from sqlalchemy import CheckConstraint, ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
 
 from govern.accounts.rules import Awaits
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.kernel.actor import HatKind, Role
 
 
+@certified(
+    without=(
+        "email",
+        "name",
+        "asked_name",
+        "phone",
+        "password_hash",
+        "totp_secret",
+        "totp_last_step",
+        "locale",
+        "theme",
+    )
+)
 class User(Model):
     """A person. Rights never hang here: they come from appointments.
 
@@ -35,6 +49,7 @@ class User(Model):
     created_at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified(without=("document",))
 class Appointment(Model):
     """What a person may act as, from when to when, and on which document.
 
@@ -145,6 +160,7 @@ class ByTwo:
     refused_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
+@certified(without=("reason",))
 class Erasure(ByTwo, Model):
     """Somebody's data is to be erased; ``done_at``: when the second person confirmed, and it was."""
 

@@ -149,7 +149,7 @@ def _be_the_only_sealer() -> None:
 def _sealable(entries: Iterable[Sequence[Any]], unproven: Collection[int]) -> Iterator[tuple[int, bytes]]:
     """(id, leaf hash) of those entries that Govern itself wrote, each once; ``unproven`` ones need no code."""
     secret = mac_key()
-    for chunk in _chunks(entries):
+    for chunk in queries.in_chunks(entries):
         leaves = [leaf_hash(payload) for _, payload, _ in chunk]
         taken = queries.sealed_among(leaves)
         for (entry_id, payload, code), leaf in zip(chunk, leaves, strict=True):
@@ -158,12 +158,6 @@ def _sealable(entries: Iterable[Sequence[Any]], unproven: Collection[int]) -> It
                 continue
             taken.add(leaf)
             yield entry_id, leaf
-
-
-def _chunks(entries: Iterable[Sequence[Any]]) -> Iterator[list[Sequence[Any]]]:
-    rest = iter(entries)
-    while chunk := list(islice(rest, SEALED_AT_ONCE)):
-        yield chunk
 
 
 def _frontier_of(last: AuditHead | None) -> Frontier:

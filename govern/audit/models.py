@@ -1,12 +1,39 @@
 """The audit log: entries, their places in the tree, signed heads. Triggers refuse update and delete on all three."""
 
+from collections.abc import Callable, Collection
 from datetime import datetime
+from typing import Any
 
-from sqlalchemy import Index, LargeBinary
+from sqlalchemy import Column, Index, LargeBinary, Table
 from sqlalchemy.orm import Mapped, mapped_column
 
-from govern.database import Instant
+from govern.database import Instant, Row
 from govern.extensions import Model
+
+
+def certified(*, without: Collection[str] = ()) -> Callable[[type[Row]], type[Row]]:
+    """Declare the columns of a table as facts that ``govern check`` compares with the log, each under its name.
+
+    Leave ``without`` what is secret, what a person can have erased, and what is written past the session.
+    """
+
+    def declare(model: type[Row]) -> type[Row]:
+        table = Model.metadata.tables[model.__tablename__]
+        left_out = {table.c[name] for name in without}
+        table.info["facts"] = tuple(column for column in table.c if column not in left_out and not column.primary_key)
+        return model
+
+    return declare
+
+
+def facts_of(table: Table) -> tuple[Column[Any], ...]:
+    """Return the certified columns of a certified table; of one that has only its key, the rows alone are facts."""
+    return tuple(table.info["facts"])
+
+
+def certified_tables() -> list[Table]:
+    """Return all certified tables, by name."""
+    return [table for _, table in sorted(Model.metadata.tables.items()) if "facts" in table.info]
 
 
 class AuditEntry(Model):

@@ -3,11 +3,13 @@
 from sqlalchemy import ForeignKey, UniqueConstraint, true
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.bodies.rules import BodyKind
 from govern.database import choice_type
 from govern.extensions import Model
 
 
+@certified()
 class Body(Model):
     """An organ: assembly, board, committee, panel.
 
@@ -26,6 +28,7 @@ class Body(Model):
     stays: Mapped[bool] = mapped_column(default=True, server_default=true())
 
 
+@certified()
 class Seat(Model):
     """A seat of a body. ``member_id``: the member whose person sits there, empty for an independent."""
 

@@ -5,11 +5,13 @@ from datetime import date, datetime
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.bylaws.rules import ProfileStatus
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 
 
+@certified()
 class RuleProfile(Model):
     """A by-law rule as data: who votes, how it is counted, what follows. Versions are added, never edited.
 
@@ -39,6 +41,7 @@ class RuleProfile(Model):
     )
 
 
+@certified()
 class RuleDraft(Model):
     """The motion whose adoption brings a drafted version of a rule into force; ``number``: the decision that did."""
 

@@ -103,6 +103,7 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
 
     from govern import database
     from govern.audit.actions import note_keys, replace_keys
+    from govern.audit.handlers import enter_as_found
     from govern.extensions import db
 
     database.set_mode(database.WRITE)  # whatever this process did before
@@ -116,6 +117,7 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
         if lost:
             replace_keys(COMMAND_LINE, lost)
         note_keys()
+        enter_as_found()
         db.session.commit()
 
 

@@ -5,6 +5,7 @@ from datetime import date, datetime
 from sqlalchemy import CheckConstraint, UniqueConstraint, select
 from sqlalchemy.orm import Mapped, column_property, mapped_column
 
+from govern.audit.models import certified
 from govern.cluster.rules import Stage
 from govern.database import Instant, choice_type
 from govern.extensions import Model
@@ -20,6 +21,7 @@ class Logo(Model):
     png: Mapped[bytes]
 
 
+@certified()
 class Cluster(Model):
     """The one cluster this installation serves (row 1).
 
@@ -42,6 +44,7 @@ class Cluster(Model):
     has_logo: Mapped[bool] = column_property(select(Logo.id).exists())
 
 
+@certified()
 class Holiday(Model):
     """A public holiday: every year when ``year`` is empty."""
 
@@ -60,6 +63,7 @@ class Holiday(Model):
         return date(2000, self.month, self.day)
 
 
+@certified()
 class Department(Model):
     """A public body with a liaison: it reviews what touches its money or its licences; no new ones once it ended."""
 
@@ -80,6 +84,7 @@ class SetupSkip(Model):
     at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class StageChange(Model):
     """The stage of the cluster from a day on. Never edited or deleted; the newest that has begun holds."""
 
@@ -102,6 +107,7 @@ class StageChange(Model):
     recorded_at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class NumberSeries(Model):
     """The last number drawn of a series in a year; the row is locked while one is drawn."""
 

@@ -5,11 +5,13 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, text
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.direct_debits.rules import Scheme
 from govern.extensions import Model
 
 
+@certified()
 class Mandate(Model):
     """A member's signed permission to collect from its account, until ``ended_on``."""
 
@@ -29,6 +31,7 @@ class Mandate(Model):
     end_reason: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class DebitBatch(Model):
     """Collections of one scheme and day, handed to the bank as one file. State: prepared -> sent -> booked, derived.
 
@@ -50,6 +53,7 @@ class DebitBatch(Model):
     withdrawn_on: Mapped[date | None]
 
 
+@certified()
 class Debit(Model):
     """One instalment, or what is open of it, in a batch. ``ended_on``: returned by the bank, or the batch withdrawn.
 

@@ -5,11 +5,13 @@ from datetime import datetime
 from sqlalchemy import CheckConstraint, ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.discussion.rules import AmendmentState, Disposition
 from govern.extensions import Model
 
 
+@certified()
 class Discussion(Model):
     """Until when comments on a motion are taken, where that was set by hand. ``grace_days``: more of them for liaisons.
 
@@ -25,6 +27,7 @@ class Discussion(Model):
     grace_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
+@certified()
 class Comment(Model):
     """A remark on a clause of a version of the text, or on the whole ("" as key); or a reply to one (``parent_id``).
 
@@ -53,6 +56,7 @@ class Comment(Model):
     disposed_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
+@certified()
 class CommentWording(Model):
     """How a comment read before its author changed it."""
 
@@ -64,6 +68,7 @@ class CommentWording(Model):
     written_at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class Amendment(Model):
     """Other words for one clause of a version of the text. Empty ``new_text``: the clause is struck.
 

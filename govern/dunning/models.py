@@ -5,10 +5,12 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class DunningTerms(Model):
     """How members are reminded; a change adds a row, the newest holds. ``levels``: JSON of [days late, fee]."""
 
@@ -23,6 +25,7 @@ class DunningTerms(Model):
     recorded_at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class DunningText(Model):
     """The cluster's own text of a level in a language."""
 
@@ -36,6 +39,7 @@ class DunningText(Model):
     body: Mapped[str]
 
 
+@certified()
 class DunningOverride(Model):
     """What holds for one member instead."""
 
@@ -48,6 +52,7 @@ class DunningOverride(Model):
     no_fee: Mapped[bool] = mapped_column(default=False)
 
 
+@certified()
 class DunningHold(Model):
     """No notice to the member up to and including ``until_on``, unless it is lifted before."""
 
@@ -63,6 +68,7 @@ class DunningHold(Model):
     lifted_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
+@certified()
 class DunningRun(Model):
     """One sending, asked for on a page and done by the worker."""
 
@@ -78,6 +84,7 @@ class DunningRun(Model):
     outcome: Mapped[str] = mapped_column(default="")
 
 
+@certified(without=("sent_to",))
 class DunningNotice(Model):
     """A reminder as it was sent. It stays as it is; ``address``: where its letter goes, a line each."""
 
@@ -99,6 +106,7 @@ class DunningNotice(Model):
     fee_invoice_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"))
 
 
+@certified()
 class DunningLetter(Model):
     """A reminder that was printed and posted."""
 
@@ -110,6 +118,7 @@ class DunningLetter(Model):
     posted_by: Mapped[str]
 
 
+@certified()
 class DunningItem(Model):
     """An instalment a notice reminded of at a level; the database lets each level be sent once."""
 
@@ -123,6 +132,7 @@ class DunningItem(Model):
     open_minor: Mapped[int] = mapped_column(BigInteger)
 
 
+@certified()
 class ExclusionProposal(Model):
     """A member late enough for its exclusion to be proposed, once for what is late longest."""
 

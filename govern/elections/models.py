@@ -5,11 +5,13 @@ from datetime import datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.elections.rules.contests import Asked, Method, Order, Standing
 from govern.extensions import Model
 
 
+@certified()
 class Contest(Model):
     """What a vote of kind ``options`` asks, and by which method. From opening on ``frozen`` says it all.
 
@@ -37,6 +39,7 @@ class Contest(Model):
     shown_order: Mapped[str] = mapped_column(default="[]")
 
 
+@certified()
 class ContestOption(Model):
     """A person, proposal or project that can be chosen. ``number`` is given at opening to those that stand.
 
@@ -60,6 +63,7 @@ class ContestOption(Model):
     barred: Mapped[str] = mapped_column(default="", server_default="")
 
 
+@certified()
 class ContestReserve(Model):
     """Seats of a contest that only candidates of one college may fill."""
 

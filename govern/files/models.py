@@ -5,6 +5,7 @@ from datetime import datetime
 from sqlalchemy import CheckConstraint, ForeignKey, LargeBinary, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 from govern.files.rules import MakingState
@@ -21,6 +22,7 @@ class FileContent(Model):
     content: Mapped[bytes] = mapped_column(LargeBinary, deferred=True)
 
 
+@certified()
 class StoredFile(Model):
     """A file with its clean name and the media type its bytes have. ``user_id`` 0: Govern made it."""
 

@@ -5,6 +5,7 @@ from datetime import date
 from sqlalchemy import BigInteger, ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import choice_type
 from govern.extensions import Model
 from govern.insights.rules.actions import Action
@@ -21,6 +22,7 @@ class Figure(Model):
     whole: Mapped[int] = mapped_column(BigInteger)
 
 
+@certified()
 class Threshold(Model):
     """What the cluster asks of a figure at least: pieces, minor units, or a share in hundredths of a percent."""
 
@@ -30,6 +32,7 @@ class Threshold(Model):
     least: Mapped[int] = mapped_column(BigInteger)
 
 
+@certified()
 class LineAction(Model):
     """The action that budget lines of this code serve, where their kind of cost does not name one."""
 

@@ -5,11 +5,13 @@ from datetime import date, datetime
 from sqlalchemy import CheckConstraint, ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.interests.rules import Counterparty, InterestKind
 
 
+@certified()
 class Interest(Model):
     """A tie of a member or of a person to a counterparty. Days are the cluster's; ``until`` is the last one.
 
@@ -42,6 +44,7 @@ class Interest(Model):
     ended_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
+@certified()
 class InterestConfirmation(Model):
     """Until when a person's last confirmation counts; the log keeps the earlier ones."""
 
@@ -52,6 +55,7 @@ class InterestConfirmation(Model):
     valid_until: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class InterestDuty(Model):
     """From when the cluster asks for yearly confirmations: one row, or none while it does not."""
 

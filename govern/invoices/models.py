@@ -5,10 +5,12 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class Invoice(Model):
     """A numbered claim on a member. A cancelled one is answered by a credit note of the opposite amount, never edited.
 
@@ -34,6 +36,7 @@ class Invoice(Model):
     entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"))
 
 
+@certified()
 class Instalment(Model):
     """A part of an invoice with its own due day; every invoice has at least one.
 
@@ -54,6 +57,7 @@ class Instalment(Model):
     amount_minor: Mapped[int] = mapped_column(BigInteger)
 
 
+@certified()
 class EarlyOffer(Model):
     """``minor`` less for an invoice when everything is paid by ``until_on``; as it was issued. It lapses by itself."""
 
@@ -66,6 +70,7 @@ class EarlyOffer(Model):
     minor: Mapped[int] = mapped_column(BigInteger)
 
 
+@certified()
 class Billing(Model):
     """What stands on invoices about the cluster itself, from a day on; a change adds a row.
 
@@ -91,6 +96,7 @@ class Billing(Model):
     recorded_at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class InvoiceParty(Model):
     """To whom an invoice went, as it stood on the day of issue: a member that moves later changes no old invoice.
 
@@ -107,6 +113,7 @@ class InvoiceParty(Model):
     purchase_order: Mapped[str] = mapped_column(default="")
 
 
+@certified(without=("sent_to",))
 class InvoiceSending(Model):
     """An invoice was mailed to these addresses; each time is a row."""
 

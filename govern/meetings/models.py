@@ -5,12 +5,14 @@ from datetime import date, datetime
 from sqlalchemy import CheckConstraint, ForeignKey, Index, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.meetings.rules import Answer, Duty, ItemKind, MinutesState, Mode, Outcome, Presence
 from govern.meetings.rules.minutes import without_access
 
 
+@certified(without=("changes",))
 class Meeting(Model):
     """A meeting of a body. Its agenda is fixed once it is called, its minutes once they are approved.
 
@@ -78,6 +80,7 @@ class Meeting(Model):
         return self.place if self.minutes_state is MinutesState.DRAFT else self.place_in_minutes
 
 
+@certified()
 class AgendaItem(Model):
     """Numbered business. A decision item embeds its vote: the minutes never retype a result.
 
@@ -110,6 +113,7 @@ class AgendaItem(Model):
     earlier_vote_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"))
 
 
+@certified()
 class Proposal(Model):
     """An item that somebody of the body proposes. Waits until ``answered_at``.
 
@@ -130,6 +134,7 @@ class Proposal(Model):
     answered_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
+@certified()
 class Objection(Model):
     """Somebody who attends objected to what was said under an item, as competition law advises. ``by``: as signed."""
 
@@ -142,6 +147,7 @@ class Objection(Model):
     at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class MinuteVersion(Model):
     """What once stood under an item, by whom and until when it was written; nothing that was typed is lost."""
 
@@ -154,6 +160,7 @@ class MinuteVersion(Model):
     at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class Attendance(Model):
     """Who was invited or came, and for which organisation. Filled from the participants when the meeting is called.
 
@@ -182,6 +189,7 @@ class Attendance(Model):
     instead_of: Mapped[int | None] = mapped_column(ForeignKey("attendance.id"))
 
 
+@certified()
 class Movement(Model):
     """Somebody came into the room (``here``) or left it during the meeting."""
 
@@ -193,6 +201,7 @@ class Movement(Model):
     here: Mapped[bool]
 
 
+@certified()
 class ActionItem(Model):
     """What was agreed under an item: the task as it stood when it was minuted, whatever becomes of it later.
 
@@ -209,6 +218,7 @@ class ActionItem(Model):
     due_on: Mapped[date]
 
 
+@certified()
 class Correction(Model):
     """A correction asked for while minutes are circulated. When accepted, it holds the item's text before and after.
 

@@ -5,10 +5,12 @@ from datetime import datetime
 from sqlalchemy import ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class Paper(Model):
     """One version of a paper; it hangs on the row ``on_id`` of the kind ``on_kind``.
 

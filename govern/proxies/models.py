@@ -5,10 +5,12 @@ from datetime import datetime
 from sqlalchemy import CheckConstraint, ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class Proxy(Model):
     """A member's vote put into another person's hands, in writing, for one vote or for the votes of one meeting.
 

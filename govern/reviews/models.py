@@ -5,11 +5,13 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.reviews.rules import Answer, Ground
 
 
+@certified()
 class Review(Model):
     """A department's clock over one subject of a decision. ``days`` calendar days from the day of ``notified_at``.
 
@@ -51,6 +53,7 @@ class Review(Model):
     withdrawn_why: Mapped[str] = mapped_column(default="", server_default="")
 
 
+@certified()
 class ReviewPause(Model):
     """A written request for information stops the clock until it is answered; the secretariat does so by ``due_on``."""
 
@@ -67,6 +70,7 @@ class ReviewPause(Model):
     reply: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class LateReaction(Model):
     """A reaction after the clock ended: kept, without effect."""
 

@@ -3,9 +3,11 @@
 from sqlalchemy import ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.extensions import Model
 
 
+@certified()
 class InRoom(Model):
     """An elector that was in the room when the vote closed, voting or not. ``block`` repeats the elector's."""
 
@@ -16,6 +18,7 @@ class InRoom(Model):
     block: Mapped[int]
 
 
+@certified()
 class HandCount(Model):
     """Hands that were counted by numbers alone, of those in the room who had cast no ballot."""
 

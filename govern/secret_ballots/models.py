@@ -5,10 +5,12 @@ from datetime import datetime
 from sqlalchemy import CheckConstraint, ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class BallotBox(Model):
     """Where the ballots of a secret vote go. ``public_key`` (hex) is there from opening on; ``needed``: of the holders.
 
@@ -31,6 +33,7 @@ class BallotBox(Model):
     destroyed_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
+@certified(without=("share", "given"))
 class KeyHolder(Model):
     """Somebody who holds the key of a box, or a share of it, behind a passphrase that is stored nowhere.
 

@@ -5,11 +5,13 @@ from datetime import date, datetime
 from sqlalchemy import ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.tasks.rules import TaskState
 
 
+@certified()
 class Task(Model):
     """Something to do by a day. Owner: a member, a body, a department, or the secretariat where none is named.
 
@@ -41,6 +43,7 @@ class Task(Model):
     created_at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class TaskEvent(Model):
     """One step in a task's history."""
 
@@ -54,6 +57,7 @@ class TaskEvent(Model):
     note: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class Goal(Model):
     """What makes a task a goal: a measure, and a judge who is not its owner (a member, a body or a department).
 

@@ -3,30 +3,32 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any
+from itertools import islice
+from typing import Any, TypeVar
 
 from sqlalchemy import Row, Select, exists, func, select
 
 from govern.audit.models import AuditEntry, AuditHead, AuditSeal
 from govern.audit.rules.heads import Head
 from govern.audit.rules.merkle import Tree
-from govern.audit.rules.names import SIGN_INS
+from govern.audit.rules.names import ROUTINE
 from govern.database import in_year
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
 
+T = TypeVar("T")
 LONGEST_TRANSACTION = timedelta(hours=1)
 ENTRY_KEY = AuditEntry.id
 HASH_KEY = AuditSeal.position
-_FETCHED_AT_ONCE = 500
+_AT_ONCE = 500
 
 
 @dataclass(frozen=True, slots=True)
 class Filters:
     """What to look for in the log; empty means everything. ``action`` may be only its beginning ("vote").
 
-    ``year``: with the time zone it is meant in. ``sign_ins``: also who signed in and out.
+    ``year``: with the time zone it is meant in. ``sign_ins``: also who signed in and out, and hashes of facts.
     """
 
     action: str = ""
@@ -65,7 +67,7 @@ def list_entries(filters: Filters) -> Select[*tuple[Any, ...]]:
     if filters.action:
         statement = statement.where(AuditEntry.action.startswith(filters.action.lower(), autoescape=True))
     elif not filters.sign_ins:
-        statement = statement.where(AuditEntry.action.not_in(SIGN_INS))
+        statement = statement.where(AuditEntry.action.not_in(ROUTINE))
     if filters.object_kind:
         statement = statement.where(AuditEntry.object_kind == filters.object_kind)
     if filters.object_id:
@@ -162,9 +164,7 @@ def list_entry_ids(objects: Mapping[str, Iterable[int | str]]) -> Sequence[int]:
     """Ids of the entries about these objects (kind -> keys), in order: what an export of a decision contains."""
     found: set[int] = set()
     for kind, keys in objects.items():
-        wanted = sorted({str(key) for key in keys})
-        for at in range(0, len(wanted), _FETCHED_AT_ONCE):
-            chunk = wanted[at : at + _FETCHED_AT_ONCE]
+        for chunk in in_chunks(sorted({str(key) for key in keys})):
             statement = select(AuditEntry.id).where(AuditEntry.object_kind == kind, AuditEntry.object_id.in_(chunk))
             found.update(db.session.scalars(statement))
     return sorted(found)
@@ -181,7 +181,7 @@ def prove(entry_ids: Iterable[int]) -> tuple[Head | None, list[Inclusion]]:
         return head, []
     tree = load_tree(head.size)
     found: list[Inclusion] = []
-    for chunk in _chunked(sorted(wanted)):
+    for chunk in in_chunks(sorted(wanted)):
         rows = db.session.execute(
             select(AuditEntry.id, AuditSeal.position, AuditEntry.payload)
             .join(AuditSeal, AuditSeal.entry_id == AuditEntry.id)
@@ -224,7 +224,7 @@ def list_unsealed(after: int) -> Iterator[Row[int, bytes, bytes]]:
         select(AuditEntry.id, AuditEntry.payload, AuditEntry.mac)
         .where(AuditEntry.id > after, ~sealed)
         .order_by(AuditEntry.id)
-        .execution_options(yield_per=_FETCHED_AT_ONCE)
+        .execution_options(yield_per=_AT_ONCE)
     )
     with db.session.execute(statement) as rows:
         yield from rows
@@ -233,11 +233,13 @@ def list_unsealed(after: int) -> Iterator[Row[int, bytes, bytes]]:
 def sealed_among(leaves: Sequence[bytes]) -> set[bytes]:
     """Those of ``leaves`` that are in the tree already."""
     found: set[bytes] = set()
-    for chunk in _chunked(leaves):
+    for chunk in in_chunks(leaves):
         found.update(db.session.scalars(select(AuditSeal.leaf_hash).where(AuditSeal.leaf_hash.in_(chunk))))
     return found
 
 
-def _chunked(items: Sequence[Any]) -> Iterator[Sequence[Any]]:
-    for at in range(0, len(items), _FETCHED_AT_ONCE):
-        yield items[at : at + _FETCHED_AT_ONCE]
+def in_chunks(items: Iterable[T]) -> Iterator[list[T]]:
+    """Yield as many at a time as one statement, or one entry, should hold."""
+    rest = iter(items)
+    while chunk := list(islice(rest, _AT_ONCE)):
+        yield chunk

@@ -1,6 +1,6 @@
 """What entries say, for areas that compare their tables with the log."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from json import loads
 from typing import Any
 
@@ -16,6 +16,20 @@ def read_afterwards(actions: Collection[str]) -> Iterator[tuple[str, dict[str, A
     """(object's key, values after the deed) of all entries with one of ``actions``, oldest first, read as asked for."""
     for said in read_payloads(actions):
         yield said["object"][1], said["with"]["after"]
+
+
+def compare_with_entries(noun: str, stored: Mapping[int, Mapping[str, object]], *actions: str) -> list[str]:
+    """Name each object of these entries that is gone, or whose ``stored`` values are not those of its last entry.
+
+    This reaches back before the certified facts, which know older rows only as an upgrade found them.
+    """
+    faults = []
+    for key, said in {int(key): after for key, after in read_afterwards(actions)}.items():
+        if key not in stored:
+            faults.append(f"{noun} {key} is in the audit log and no longer in the record.")
+        elif any(said.get(name, value) != value for name, value in stored[key].items()):
+            faults.append(f"{noun} {key} is not what the audit log recorded.")
+    return faults
 
 
 def find_objects(action: str, name: str, values: Collection[object]) -> set[str]:

@@ -135,6 +135,8 @@ ACTIONS = {
     "evidence.ended": _("Evidence ended"),
     "exclusion.proposed": _("Exclusion for unpaid dues proposed"),
     "exclusion.withdrawn": _("Proposal to exclude withdrawn"),
+    "facts.changed": _("Fingerprints of changed data saved"),
+    "facts.found": _("Fingerprints of existing data saved"),
     "file.stored": _("File stored"),
     "fund.added": _("Fund added"),
     "fund.closed": _("Fund closed"),
@@ -327,8 +329,9 @@ ACTIONS = {
     "voucher.written": _("Voucher written"),
     "year.opened": _("Dues year opened"),
 }
-SIGN_INS = ("session.opened", "session.ended", "session.hat_changed")
-"""What happens many times a day and says nothing of the record."""
+FACTS_CHANGED, FACTS_FOUND = "facts.changed", "facts.found"
+ROUTINE = ("session.opened", "session.ended", "session.hat_changed", FACTS_CHANGED, FACTS_FOUND)
+"""What happens many times a day and tells a reader nothing of the record."""
 LABELS = {
     "applicant": _("applicant"),
     "the clock": "",

@@ -5,10 +5,12 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, ForeignKey, Index, LargeBinary, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class BankAccount(Model):
     """An account of the cluster at a bank. ``number``: its IBAN, or what the bank calls it, without blanks."""
 
@@ -22,6 +24,7 @@ class BankAccount(Model):
     closed_on: Mapped[date | None]
 
 
+@certified()
 class BankImport(Model):
     """One bank file: ``content`` waits between preview and confirmation and is dropped then.
 
@@ -45,6 +48,7 @@ class BankImport(Model):
     warnings: Mapped[str] = mapped_column(default="[]")
 
 
+@certified()
 class BankStatement(Model):
     """A statement inside an import. ``chain_ok``: opening + entries = closing, None where it cannot be said."""
 
@@ -60,6 +64,7 @@ class BankStatement(Model):
     chain_ok: Mapped[bool | None]
 
 
+@certified()
 class BankMovement(Model):
     """What the bank booked, once: its three keys tell it from others, ``occurrence`` from its equals in one file."""
 
@@ -83,6 +88,7 @@ class BankMovement(Model):
     occurrence: Mapped[int] = mapped_column(default=0)
 
 
+@certified()
 class BankLine(Model):
     """A payment inside a movement. ``charge``: what the bank took for it."""
 
@@ -98,6 +104,7 @@ class BankLine(Model):
     charge: Mapped[bool] = mapped_column(default=False)
 
 
+@certified()
 class LineBooking(Model):
     """What (a part of) a line was booked as, until ``undone_at``. See ``rules.BookingKind``."""
 
@@ -128,6 +135,7 @@ class AccountMemory(Model):
     learned_at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class PastImport(Model):
     """One import of past payments from a table: ``content`` waits to be checked and is dropped when it is recorded."""
 
@@ -145,6 +153,7 @@ class PastImport(Model):
     undone_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
+@certified()
 class PastPayment(Model):
     """A payment an import of past payments made; ``identity`` and ``occurrence`` keep a second run from doubling it."""
 

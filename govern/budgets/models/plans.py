@@ -3,9 +3,11 @@
 from sqlalchemy import BigInteger, ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.extensions import Model
 
 
+@certified()
 class Budget(Model):
     """A motion whose lines belong to the budget of a year; of a line that several set, the last one adopted counts."""
 
@@ -15,6 +17,7 @@ class Budget(Model):
     year: Mapped[int]
 
 
+@certified()
 class Limit(Model):
     """What an agreement lets a department pay; without a department: all of them together.
 

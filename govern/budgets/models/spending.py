@@ -5,10 +5,12 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class Order(Model):
     """Money of a line that is promised to a supplier. ``ended_on``: billed in full, or not needed any more."""
 
@@ -26,6 +28,7 @@ class Order(Model):
     ended_on: Mapped[date | None]
 
 
+@certified()
 class Booking(Model):
     """The budget line that a leg of the books belongs to, and the order it fulfils. A reversal has its own.
 
@@ -44,6 +47,7 @@ class Booking(Model):
     held: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class Notice(Model):
     """Who is told of a payment on a held line: a department, or the treasurer (0). ``noted_by``: "" while it waits."""
 
@@ -54,6 +58,7 @@ class Notice(Model):
     noted_by: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class Statement(Model):
     """What a department's money was used for in a time. ``content``: all it says as JSON, as it was sent."""
 
@@ -67,6 +72,7 @@ class Statement(Model):
     sent_by: Mapped[str]
 
 
+@certified()
 class StatementBooking(Model):
     """A booking told to a department with its share; each stands in one statement of a department only."""
 

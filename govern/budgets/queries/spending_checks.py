@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from sqlalchemy import select
 
-from govern.audit.queries.payloads import read_afterwards
+from govern.audit.queries.payloads import compare_with_entries, read_afterwards
 from govern.budgets.models import Booking, Order, Statement, StatementBooking
 from govern.extensions import db
 from govern.kernel.canonical import digest
@@ -15,25 +15,24 @@ TOLD = ("year", "line", "order_id", "supplier", "invoice", "held")
 ORDERED = ("year", "line", "what", "supplier", "minor")
 
 
-def _differ(rows: Iterable[tuple[int, object]], action: str, names: Iterable[str], noun: str) -> list[str]:
-    said = {int(key): after for key, after in read_afterwards((action,))}
-    wrong = [key for key, row in rows if any(getattr(row, n) != said.get(key, {}).get(n) for n in names)]
-    return [f"{noun} {key} is not what the audit log recorded." for key in wrong]
+def _values(row: object, names: Iterable[str]) -> dict[str, object]:
+    return {name: getattr(row, name) for name in names}
 
 
 def check_spending() -> Finding:
     """Orders, budget lines of costs and statements are as they were logged; a reversed cost left its line."""
     costs = {row.id: row for row in db.session.execute(select(COSTS))}
     bookings = {one.leg_id: one for one in db.session.scalars(select(Booking).order_by(Booking.leg_id))}
-    faults = _differ(bookings.items(), "cost.assigned", TOLD, "The budget line of cost")
+    assigned = {key: _values(one, TOLD) for key, one in bookings.items()}
+    faults = compare_with_entries("The budget line of cost", assigned, "cost.assigned")
     faults += [f"Cost {key} has a budget line and is not in the books." for key in bookings if key not in costs]
     undone = {row.reverses_id for row in costs.values()}
     answered = {costs[key].reverses_id for key in bookings if key in costs}
     for key in bookings.keys() & costs.keys():
         if costs[key].entry_id in undone - answered:
             faults.append(f"Cost {key} was reversed and still counts on its budget line.")
-    orders = [(order.id, order) for order in db.session.scalars(select(Order).order_by(Order.id))]
-    faults += _differ(orders, "order.recorded", ORDERED, "Order")
+    orders = {order.id: _values(order, ORDERED) for order in db.session.scalars(select(Order))}
+    faults += compare_with_entries("Order", orders, "order.recorded")
     shares: dict[int, list[dict[str, int]]] = {}
     for one in db.session.scalars(select(StatementBooking).order_by(StatementBooking.leg_id)):
         shares.setdefault(one.statement_id, []).append({"leg_id": one.leg_id, "minor": one.minor})

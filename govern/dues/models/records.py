@@ -5,10 +5,12 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class Tariff(Model):
     """A version of the dues scale, adopted by a decision and valid from a fiscal year on.
 
@@ -34,6 +36,7 @@ class Tariff(Model):
     joining_fees: Mapped[int] = mapped_column(default=1)
 
 
+@certified()
 class TariffRule(Model):
     """What members of one category pay: fixed + units x per unit, at most the cap (0 = no cap)."""
 
@@ -52,6 +55,7 @@ class TariffRule(Model):
     cap_minor: Mapped[int] = mapped_column(BigInteger, default=0)
 
 
+@certified()
 class WeightBand(Model):
     """Votes by yearly dues: a member whose dues are below the limit has ``votes``; an empty limit is the top band."""
 
@@ -63,6 +67,7 @@ class WeightBand(Model):
     votes: Mapped[int]
 
 
+@certified()
 class Assessment(Model):
     """What a member owes for a year, with the computation as it was made (canonical JSON).
 
@@ -82,6 +87,7 @@ class Assessment(Model):
     assessed_at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class Payment(Model):
     """Money received from or for a member. Which invoices it settles is derived, oldest due first.
 
@@ -102,6 +108,7 @@ class Payment(Model):
     reversal_entry_id: Mapped[int | None] = mapped_column(ForeignKey("entry.id"))
 
 
+@certified()
 class EarlyDiscount(Model):
     """The credit for paying early: kept as a payment that came from no bank, so that it settles like one."""
 
@@ -111,6 +118,7 @@ class EarlyDiscount(Model):
     offer_id: Mapped[int] = mapped_column(ForeignKey("early_offer.id"), index=True)
 
 
+@certified()
 class Reminder(Model):
     """A reminder sent for an instalment at a level (1, 2, 3)."""
 

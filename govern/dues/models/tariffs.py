@@ -6,11 +6,13 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, false, text
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.dues.rules.declarations import DeclarationState, ReliefKind
 from govern.extensions import Model
 
 
+@certified()
 class TariffDraft(Model):
     """A tariff being written (govern-tariff/1): in force once ``tariff_id`` is set, by the decision it names there."""
 
@@ -26,6 +28,7 @@ class TariffDraft(Model):
     tariff_id: Mapped[int | None] = mapped_column(ForeignKey("tariff.id"), unique=True)
 
 
+@certified()
 class TariffDocument(Model):
     """The whole text of an adopted tariff; what it is computed from. It never changes."""
 
@@ -36,6 +39,7 @@ class TariffDocument(Model):
     valid_to: Mapped[date | None]
 
 
+@certified()
 class AssessmentVotes(Model):
     """The votes an assessment gives, as computed with it."""
 
@@ -46,6 +50,7 @@ class AssessmentVotes(Model):
     votes: Mapped[int]
 
 
+@certified()
 class UnitDeclaration(Model):
     """A figure or fact a member declares for a year (``unit``: its name in the tariff); only approved ones bill.
 
@@ -83,6 +88,7 @@ class UnitDeclaration(Model):
     remark: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class Relief(Model):
     """Less to pay, or more time, for one member until it ends by itself; in force once a second person approved it.
 
@@ -116,6 +122,7 @@ class Relief(Model):
     refused_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
+@certified()
 class InvoicePlan(Model):
     """The instalments of one invoice that a relief of kind plan proposes; once approved they are its own.
 
@@ -134,6 +141,7 @@ class InvoicePlan(Model):
         return [(date.fromisoformat(day), minor) for day, minor in json.loads(self.parts)]
 
 
+@certified()
 class DuesRequest(Model):
     """What a member in arrears asks for: to pay in monthly parts, or not all of it for a time.
 

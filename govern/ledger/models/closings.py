@@ -5,10 +5,12 @@ from datetime import date, datetime
 from sqlalchemy import CheckConstraint, ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class Voucher(Model):
     """What stands behind an entry written by hand: the document it books, and who wrote it. Never changed."""
 
@@ -21,6 +23,7 @@ class Voucher(Model):
     written_by: Mapped[str]
 
 
+@certified()
 class Closing(Model):
     """A period whose books are closed, until two persons reopen it. ``digest``: of its balances when it was closed.
 

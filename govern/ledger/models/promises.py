@@ -5,9 +5,11 @@ from datetime import date
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.extensions import Model
 
 
+@certified()
 class Promise(Model):
     """One instalment of a grant or of help in kind (``amount_minor`` 0), and when it came.
 

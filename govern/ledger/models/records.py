@@ -5,10 +5,12 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class Account(Model):
     """An account of the chart. ``kind``: asset, liability, income, expense, equity; ``cash``: money that can be spent.
 
@@ -24,6 +26,7 @@ class Account(Model):
     closed_on: Mapped[date | None]
 
 
+@certified()
 class Fund(Model):
     """Money kept apart by purpose: dues, a department's grant, a joint campaign. Every fund balances for itself."""
 
@@ -36,6 +39,7 @@ class Fund(Model):
     closed_on: Mapped[date | None]
 
 
+@certified()
 class Entry(Model):
     """A booking: at least two legs whose sum is 0. Never changed; a mistake is reversed by another entry."""
 
@@ -50,6 +54,7 @@ class Entry(Model):
     posted: Mapped[bool] = mapped_column(default=False)
 
 
+@certified()
 class Leg(Model):
     """One side of an entry: debit positive, credit negative, in minor units of ``currency``, in one fund."""
 

@@ -5,6 +5,7 @@ from datetime import datetime
 
 from sqlalchemy import func, select
 
+from govern.audit.queries.payloads import compare_with_entries
 from govern.extensions import db
 from govern.kernel.findings import Finding
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, Movement, Objection
@@ -154,10 +155,12 @@ def check_minutes() -> Finding:
     """Approved minutes say what they said when they were approved."""
     statement = select(Meeting).where(Meeting.minutes_state == MinutesState.APPROVED).order_by(Meeting.id)
     meetings = db.session.scalars(statement).all()
-    faults = tuple(
+    faults = [
         f"The minutes of meeting {meeting.id} ({meeting.title}) no longer match their hash: compare them with the "
         "audit log's entry minutes.approved and restore them."
         for meeting in meetings
         if minutes_hash(content_of(meeting)) != meeting.minutes_hash
-    )
+    ]
+    sealed = {meeting.id: {"minutes_hash": meeting.minutes_hash} for meeting in meetings}
+    faults += compare_with_entries("The approval of the minutes of meeting", sealed, "minutes.approved")
     return Finding("approved minutes", len(meetings), faults)

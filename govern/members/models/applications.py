@@ -5,11 +5,13 @@ from datetime import date
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import choice_type
 from govern.extensions import Model
 from govern.members.rules.admission import Finding
 
 
+@certified()
 class Criterion(Model):
     """One published question an applicant must answer with evidence; ``category_id`` None: every category.
 
@@ -26,6 +28,7 @@ class Criterion(Model):
     retired_on: Mapped[date | None]
 
 
+@certified(without=("contact", "email", "address"))
 class Application(Model):
     """Somebody asks to become a member. Its state follows from the dates and outcomes (rules.admission.state_of).
 
@@ -68,6 +71,7 @@ class Application(Model):
     member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
 
 
+@certified()
 class ApplicationAnswer(Model):
     """What the applicant says to one criterion, and what the secretariat found."""
 

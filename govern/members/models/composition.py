@@ -5,9 +5,11 @@ from datetime import date
 from sqlalchemy import CheckConstraint, ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.extensions import Model
 
 
+@certified()
 class CompositionMinimum(Model):
     """At least so many members of a category, if ``scope`` is given only those with a valid licence of that scope."""
 
@@ -21,6 +23,7 @@ class CompositionMinimum(Model):
     least: Mapped[int]
 
 
+@certified()
 class CompositionAlert(Model):
     """A minimum is not met since a day; told once. ``ended_on``: it is met again."""
 
@@ -35,6 +38,7 @@ class CompositionAlert(Model):
     ended_on: Mapped[date | None]
 
 
+@certified()
 class LicenceRenewal(Model):
     """A licence that takes the place of an earlier one."""
 

@@ -5,11 +5,13 @@ from datetime import date, datetime
 from sqlalchemy import CheckConstraint, ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.members.rules import MemberStatus
 
 
+@certified()
 class MembershipClass(Model):
     """A kind of membership with its rights: full, guest, supporting. ``guest_months`` 0: without end."""
 
@@ -25,6 +27,7 @@ class MembershipClass(Model):
     note: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class ClassAssignment(Model):
     """The class of a member from a day on, until the next one begins; without any, a member has every right.
 
@@ -43,6 +46,7 @@ class ClassAssignment(Model):
     document: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class StatusChange(Model):
     """One step of a member's status, from a day on. Never edited or deleted; the newest that has begun holds."""
 
@@ -61,6 +65,7 @@ class StatusChange(Model):
     recorded_by: Mapped[int]
 
 
+@certified()
 class Restriction(Model):
     """A member keeps its status but not its vote for a while, by a decision; ``lifted_on``: it ended earlier."""
 
@@ -76,6 +81,7 @@ class Restriction(Model):
     lifted_on: Mapped[date | None]
 
 
+@certified()
 class Succession(Model):
     """One member was merged into another on a day; the history of both stays, open dues are the successor's."""
 
@@ -89,6 +95,7 @@ class Succession(Model):
     document: Mapped[str]
 
 
+@certified()
 class MembershipRules(Model):
     """The by-laws' figures about membership (row 1); the defaults of the columns hold before anybody sets them.
 

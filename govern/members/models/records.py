@@ -5,11 +5,13 @@ from datetime import date, datetime
 from sqlalchemy import ForeignKey, Index, LargeBinary, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.members.rules import MemberStatus
 
 
+@certified()
 class College(Model):
     """A voting chamber."""
 
@@ -20,6 +22,7 @@ class College(Model):
     name: Mapped[str]
 
 
+@certified()
 class Category(Model):
     """A kind of member; without a college its members have no vote until somebody assigns one."""
 
@@ -32,6 +35,7 @@ class Category(Model):
     college_id: Mapped[int | None] = mapped_column(ForeignKey("college.id"))
 
 
+@certified()
 class Member(Model):
     """A member organisation (never a person)."""
 
@@ -54,6 +58,7 @@ class Member(Model):
     buyer_reference: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class Site(Model):
     """A place where a member works."""
 
@@ -69,6 +74,7 @@ class Site(Model):
     valid_to: Mapped[date | None]
 
 
+@certified()
 class Licence(Model):
     """A licence or accreditation of a member. ``not_renewed``: why nobody waits for another one after its last day."""
 
@@ -86,6 +92,7 @@ class Licence(Model):
     not_renewed: Mapped[str] = mapped_column(default="", server_default="")
 
 
+@certified()
 class UnitReport(Model):
     """Declared units of a member (beds, rooms, staff) for a year; the tariff reads them."""
 
@@ -100,6 +107,7 @@ class UnitReport(Model):
     reported_on: Mapped[date]
 
 
+@certified(without=("content",))
 class ImportRun(Model):
     """One import of a member file: uploaded to be checked, then applied; an applied one can be undone as a whole.
 

@@ -5,11 +5,13 @@ from datetime import date, datetime
 from sqlalchemy import ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.standards.rules.commitments import Choice
 
 
+@certified()
 class Answer(Model):
     """A member's word on a clause, only added to. The newest counts among those given to the words that stand there."""
 
@@ -28,6 +30,7 @@ class Answer(Model):
     given_by: Mapped[str]
 
 
+@certified()
 class Evidence(Model):
     """What proves that a member keeps clauses: papers that hang on it, a licence, or another member that confirms.
 
@@ -51,6 +54,7 @@ class Evidence(Model):
     added_by: Mapped[str]
 
 
+@certified()
 class EvidenceClause(Model):
     """A clause that a piece of evidence serves; one may serve several, of several standards."""
 

@@ -5,10 +5,12 @@ from datetime import date, datetime
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class Standard(Model):
     """What members keep to. ``body_id``: the committee that drafts it beside the secretariat."""
 
@@ -20,6 +22,7 @@ class Standard(Model):
     body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"))
 
 
+@certified()
 class StandardReviewer(Model):
     """A department whose licences the standard touches: it reviews every edition."""
 
@@ -29,6 +32,7 @@ class StandardReviewer(Model):
     department_id: Mapped[int] = mapped_column(ForeignKey("department.id"), primary_key=True)
 
 
+@certified()
 class Edition(Model):
     """One text of a standard. Once a motion carries it, the motion's text counts and ``text`` is the first draft.
 
@@ -52,6 +56,7 @@ class Edition(Model):
     made_by: Mapped[str]
 
 
+@certified()
 class Instrument(Model):
     """A law, decree or regulation that duties come from. ``level``: national, regional, city."""
 
@@ -64,6 +69,7 @@ class Instrument(Model):
     link: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class SourceChange(Model):
     """An article that says something else from a day on; clauses that come from it are marked until its task is done.
 

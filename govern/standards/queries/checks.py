@@ -1,9 +1,14 @@
-"""What must be put right in a text before notice of it is given."""
+"""What must be put right in a text before notice of it is given, and what ``govern check`` verifies of texts."""
 
 from collections.abc import Collection, Sequence
 
+from govern.audit.queries.payloads import compare_with_entries
 from govern.cluster.queries import today_here
+from govern.extensions import db
+from govern.kernel.canonical import sha256_hex
+from govern.kernel.findings import Finding
 from govern.members.queries import list_categories
+from govern.standards.models import Edition
 from govern.standards.queries.editions import list_courses, list_held
 from govern.standards.queries.sources import list_instruments
 from govern.standards.rules import read_clauses
@@ -28,3 +33,11 @@ def faults_of(text: str, standard_code: str, instruments: Collection[str]) -> Se
     said = {clause.code: clause.hash for each in held for clause in each.clauses if clause.code not in now}
     categories = [each.code for each in list_categories()]
     return faults_in(clauses, instruments=instruments, categories=categories, retired=said)
+
+
+def check_editions() -> Finding:
+    """Every edition has the text that was last saved."""
+    rows = db.session.execute(db.select(Edition.id, Edition.text))
+    stored = {key: {"text_hash": sha256_hex(text.encode())} for key, text in rows}
+    faults = compare_with_entries("Edition", stored, "edition.drafted", "edition.revised")
+    return Finding("standards: texts as in the audit log", len(stored), faults)

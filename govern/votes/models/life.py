@@ -5,10 +5,12 @@ from datetime import datetime
 from sqlalchemy import ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class VoteCall(Model):
     """A further call after a first one without quorum. ``call``: 2 for the second; ``opens_at``: when it opens."""
 
@@ -22,6 +24,7 @@ class VoteCall(Model):
     trouble: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class VoteExtension(Model):
     """A later closing, with its reason; the electors are told."""
 
@@ -36,6 +39,7 @@ class VoteExtension(Model):
     extended_by: Mapped[str]
 
 
+@certified(without=("number",))
 class BallotMandate(Model):
     """An elector whose own organ must resolve first, on a roll whose rule asks for the number of that resolution."""
 
@@ -46,6 +50,7 @@ class BallotMandate(Model):
     number: Mapped[str] = mapped_column(default="")
 
 
+@certified()
 class Certificate(Model):
     """What the declaring officer certified: the canonical document, and the signature of the audit key over it."""
 
@@ -60,6 +65,7 @@ class Certificate(Model):
     signature: Mapped[str]
 
 
+@certified()
 class Annulment(Model):
     """A declared result taken away with a reason; its number stays in the register. ``effects``: lines of text."""
 

@@ -5,6 +5,7 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, false, text, true
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.bylaws.rules import ElectorKind
 from govern.database import Instant, choice_type
 from govern.extensions import Model
@@ -12,6 +13,7 @@ from govern.votes.rules import Choice
 from govern.votes.rules.course import Room, VoteKind
 
 
+@certified()
 class Motion(Model):
     """A proposed decision. The text is fixed once a vote on it has opened."""
 
@@ -25,6 +27,7 @@ class Motion(Model):
     created_at: Mapped[datetime] = mapped_column(Instant)
 
 
+@certified()
 class Subject(Model):
     """What a motion touches: a budget line, a standard, an admission. ``own_minor`` is the cluster's own share.
 
@@ -43,6 +46,7 @@ class Subject(Model):
     cost: Mapped[str] = mapped_column(default="", server_default="")
 
 
+@certified()
 class SubjectShare(Model):
     """A department's part in a subject: its co-funding in minor units (0 for a standard under its licences)."""
 
@@ -53,6 +57,7 @@ class SubjectShare(Model):
     minor: Mapped[int] = mapped_column(BigInteger, default=0)
 
 
+@certified()
 class Vote(Model):
     """A ballot on a motion. From opening on, rule, text, roll and weights are frozen.
 
@@ -139,6 +144,7 @@ class Elector(Model):
     block: Mapped[int | None]
 
 
+@certified()
 class RollBlock(Model):
     """Entitled electors of a vote that are alike in everything a count looks at, with how many they are.
 
@@ -179,6 +185,7 @@ class Ballot(Model):
     receipt: Mapped[str]
 
 
+@certified()
 class Decision(Model):
     """A declared result in the register: gapless number per year, the computed result, the hashes."""
 

@@ -5,10 +5,12 @@ from datetime import datetime
 from sqlalchemy import ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class Recount(Model):
     """A decision of an earlier count, counted again by today's.
 

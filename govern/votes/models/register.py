@@ -5,11 +5,13 @@ from datetime import date, datetime
 from sqlalchemy import CheckConstraint, ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.votes.rules.register import ActKind
 
 
+@certified()
 class RegisterAct(Model):
     """A dated act about a decision; acts are added, never changed.
 

@@ -5,10 +5,12 @@ from datetime import datetime
 from sqlalchemy import ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class Conflict(Model):
     """A member without a vote on the roll that had a conflict of interest when the vote opened."""
 
@@ -19,6 +21,7 @@ class Conflict(Model):
     ground: Mapped[str]
 
 
+@certified()
 class RecusalContest(Model):
     """An elector's objection to the recusal proposed for it, and the chair's ruling; ``lifted`` is None until then."""
 

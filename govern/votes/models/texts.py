@@ -5,10 +5,12 @@ from datetime import datetime
 from sqlalchemy import ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
+from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
 
 
+@certified()
 class TextVersion(Model):
     """The words of a motion at one time. A motion that was never changed has none: its own text is version 1."""
 

@@ -3,17 +3,19 @@
 from collections.abc import Iterator
 from itertools import groupby
 
-from sqlalchemy import func, or_, select
+from sqlalchemy import and_, func, or_, select
 
 from govern.audit.queries.invariants import missing_triggers
 from govern.audit.queries.payloads import read_afterwards
 from govern.extensions import db
 from govern.kernel.canonical import digest, sha256_hex
 from govern.kernel.findings import Finding
-from govern.votes.models import Ballot, Decision, Elector, RollBlock, Vote
+from govern.votes.models import Ballot, BallotMandate, BallotReason, Decision, Elector, RollBlock, Vote
 from govern.votes.queries.evidence import list_frozen_roll
 from govern.votes.queries.recounts import check_results
 from govern.votes.rules import commitment, receipt
+
+CASTING = [f"{kind}.{how}" for kind in ("ballot", "marks", "sealed_ballot") for how in ("cast", "replaced")]
 
 
 def check_ballots() -> Finding:
@@ -63,6 +65,32 @@ def check_commitments() -> Finding:
         for vote_id, code in missing
     ]
     return Finding("ballots: as committed to in the audit log", len(seen), faults)
+
+
+def check_statements() -> Finding:
+    """The reason and the resolution that go with a ballot are those that the audit log holds with it."""
+    told = {
+        (int(vote_id), after["elector"]): (after.get("reason_hash"), after.get("resolution"))
+        for vote_id, after in read_afterwards(CASTING)
+    }
+    counted = and_(BallotReason.elector_id == Elector.id, BallotReason.receipt == Ballot.receipt)
+    statement = (
+        select(Elector.vote_id, Elector.code, BallotReason.text, BallotMandate.number)
+        .outerjoin(Ballot, Ballot.elector_id == Elector.id)
+        .outerjoin(BallotReason, counted)
+        .outerjoin(BallotMandate, BallotMandate.elector_id == Elector.id)
+        .where(or_(BallotReason.text.is_not(None), BallotMandate.number != ""))
+    )
+    kept = {
+        (vote_id, code): (text and sha256_hex(text.encode()), number or None)
+        for vote_id, code, text, number in db.session.execute(statement)
+    }
+    faults = [
+        f"Vote {key[0]}: the reason or the resolution of {key[1]} is not the one that the audit log recorded."
+        for key in sorted(kept.keys() | told.keys())
+        if kept.get(key, (None, None)) != told.get(key, (None, None))
+    ]
+    return Finding("ballots: reasons and resolutions as in the audit log", len(kept), faults)
 
 
 def check_frozen() -> Finding:
@@ -149,6 +177,7 @@ def check_numbers() -> Finding:
 CHECKS = (
     check_ballots,
     check_commitments,
+    check_statements,
     check_frozen,
     check_frozen_triggers,
     check_blocks,

@@ -1,10 +1,11 @@
-"""Self-check that ``govern check`` runs over the texts of motions and the figures in them."""
+"""Self-check that ``govern check`` runs over by-laws, the texts of motions and the figures in them."""
 
 from typing import Any
 
 from sqlalchemy import select
 
-from govern.audit.queries.payloads import read_afterwards
+from govern.audit.queries.payloads import compare_with_entries, read_afterwards
+from govern.bylaws.models import RuleProfile
 from govern.bylaws.rules.schedule import title_of_call
 from govern.extensions import db
 from govern.kernel.canonical import sha256_hex
@@ -59,4 +60,11 @@ def _logged() -> tuple[dict[int, dict[str, Any]], dict[int, set[str]]]:
     return told, known
 
 
-CHECKS = (check_motions,)
+def check_rules() -> Finding:
+    """Every version of a rule says what it said when it was entered."""
+    stored = {one.id: {"rule": one.rule, "terms": one.terms} for one in db.session.scalars(select(RuleProfile))}
+    faults = compare_with_entries("Rule version", stored, "rule.adopted", "rule.drafted")
+    return Finding("by-laws: rules as in the audit log", len(stored), faults)
+
+
+CHECKS = (check_motions, check_rules)
