@@ -8,6 +8,7 @@ from govern import config
 from govern.accounts import actions as account_actions
 from govern.accounts.actions.days import AFTER_JOB, CHANGED_JOB, FIRST_DAY_JOB, tell_after_deputy, tell_first_day
 from govern.accounts.actions.people import sitters
+from govern.accounts.queries.closing import DUTIES
 from govern.accounts.queries.privacy import name_closed_votes
 from govern.accounts.routes import bp as accounts
 from govern.accounts.routes import people_bp as people
@@ -25,6 +26,7 @@ from govern.bodies.actions import check_sitter, founded
 from govern.bodies.routes import bp as bodies
 from govern.bylaws.actions import adopt_ordinary, drafters
 from govern.bylaws.routes import bp as bylaws
+from govern.bylaws.routes import paper_votes
 from govern.cluster import queries as cluster
 from govern.cluster.routes import SIGNS
 from govern.cluster.routes import bp as settings
@@ -49,7 +51,7 @@ from govern.dunning import actions as dunning_actions
 from govern.dunning import queries as dunning_queries
 from govern.dunning.routes import bp as dunning
 from govern.elections.actions.freezing import freeze_contest
-from govern.elections.handlers import Options, empty_seats
+from govern.elections.handlers import Options, check_key_holders, empty_seats
 from govern.elections.queries import Contest
 from govern.elections.queries import checks as contest_checks
 from govern.elections.queries import leaving as candidates
@@ -103,6 +105,7 @@ from govern.search.actions import index_pending
 from govern.secret_ballots.actions.destroying import destroy_remains
 from govern.secret_ballots.handlers import BALLOTS, check_secret, lock_box
 from govern.secret_ballots.queries import checks as secrecy_checks
+from govern.secret_ballots.queries.leaving import list_keys
 from govern.secret_ballots.routes import PAGES as PAGES_OF_SECRETS
 from govern.secret_ballots.routes import bp as secret_ballots
 from govern.tasks.actions import remind_of_tasks
@@ -134,6 +137,8 @@ def _join_elections() -> None:
     OTHER_KINDS[VoteKind.OPTIONS] = marking.PAGES
     ASKED[:] = [Contest]
     on_opened("elections", freeze_contest)
+    before_opening("elections", check_key_holders)
+    DUTIES["elections"] = candidates.list_candidacies
     on_annulled("elections", empty_seats)
     leaving.MORE["elections"] = candidates.held_by
 
@@ -143,6 +148,7 @@ def _join_secret_ballots() -> None:
     SECRET[:] = [PAGES_OF_SECRETS]
     HELD[:] = [room_votes.ROLLS]
     before_opening("secret_ballots", check_secret)
+    DUTIES["secret_ballots"] = list_keys
     on_opened("secret_ballots", lock_box)
 
 
@@ -162,6 +168,7 @@ BLUEPRINTS = (
     bodies,
     interests,
     bylaws,
+    paper_votes.bp,
     votes,
     secret_ballots,
     elections,
@@ -188,6 +195,7 @@ LINKS = {
 """What the frame of every page links to: the layout's name of it -> endpoint."""
 UNDER = {
     "bylaws": "votes",
+    "paper_votes": "votes",
     "secret_ballots": "votes",
     "elections": "votes",
     "invoices": "dues",
@@ -294,7 +302,7 @@ def init_app(app: Flask, features: Sequence[Feature] = FEATURES) -> None:
     enclose(ENCLOSURE, papers.invoice_enclosure)
     enclose(meeting_calendar.INVITED, meeting_calendar.invitation)
     enclose(meeting_calendar.NOT_AWAITED, meeting_calendar.not_awaited)
-    hung.HOLDERS.update(DESK_HOLDERS | {"agenda_item": PAPERS_OF_ITEMS})
+    hung.HOLDERS.update(DESK_HOLDERS | {"agenda_item": PAPERS_OF_ITEMS, "paper_vote": paper_votes.MINUTES})
     SIGNS[:] = [list_signs]
     PROOFS[:] = [proof_href]
     YEARS[:] = [years_of_entries]

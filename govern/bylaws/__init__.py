@@ -4,6 +4,9 @@ Words: a *rule profile* is one by-law; it is adopted in versions and never edite
 (criteria, quorum, colleges), its *terms* everything around that: notice, days, calls, who declares and who annuls. The
 *roll* is the list of those who would vote under it on a day. *Simulating* tries a rule on the roll of today.
 
-A version is adopted on paper, with its source, or *drafted* with a motion and in force once that is adopted. Votes
-already open keep the version they froze. Everybody reads by-laws; the secretariat records and drafts them.
+A version is adopted on paper, with its source, or *drafted* with a motion and in force once that is adopted. What a
+vote adopted, a rule or a tariff, only a vote replaces: here, or as a *paper vote* that two people enter with its
+minutes. Votes already open keep the version they froze.
+
+Everybody reads by-laws; the secretariat records and drafts them.
 """

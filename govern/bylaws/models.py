@@ -2,7 +2,7 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import ForeignKey, UniqueConstraint
+from sqlalchemy import CheckConstraint, ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from govern.audit.models import certified
@@ -51,3 +51,27 @@ class RuleDraft(Model):
     motion_id: Mapped[int] = mapped_column(ForeignKey("motion.id"), unique=True)
     drafted_at: Mapped[datetime] = mapped_column(Instant)
     number: Mapped[str] = mapped_column(default="")
+
+
+@certified()
+class PaperVote(Model):
+    """A vote held outside Govern that replaces a rule or a tariff which a vote adopted; its minutes hang on it.
+
+    ``text``: what comes into force. It does so when a second person has ``confirmed`` it.
+    """
+
+    __tablename__ = "paper_vote"
+    __table_args__ = (CheckConstraint("(profile_id IS NULL) <> (tariff_draft_id IS NULL)", name="one_thing"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    profile_id: Mapped[int | None] = mapped_column(ForeignKey("rule_profile.id"))
+    tariff_draft_id: Mapped[int | None] = mapped_column(ForeignKey("tariff_draft.id"))
+    title: Mapped[str]
+    text: Mapped[str]
+    source: Mapped[str]
+    entered_at: Mapped[datetime] = mapped_column(Instant)
+    entered_by_id: Mapped[int]
+    entered_by: Mapped[str]
+    settled_at: Mapped[datetime | None] = mapped_column(Instant)
+    settled_by: Mapped[str] = mapped_column(default="")
+    confirmed: Mapped[bool] = mapped_column(default=False)

@@ -17,9 +17,12 @@ from govern.elections.rules import contests
 from govern.elections.rules.certificates import contest_told, question_of
 from govern.elections.rules.verdicts import ContestResult
 from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.secret_ballots.queries.box import list_holders
 from govern.votes.models import Decision, Vote
 from govern.votes.queries import get_vote
+from govern.votes.queries.roll import Opening
 from govern.votes.rules.contents import Paper
 from govern.votes.rules.course import VoteKind
 
@@ -88,3 +91,16 @@ def empty_seats(actor: Actor, decision: Decision, _reason: str) -> Sequence[str]
                 else _("%(name)s does not take the seat %(seat)s.", **place)
             )
     return said
+
+
+def check_key_holders(vote: Vote, planned: Opening) -> None:
+    """For votes' before_opening: somebody who is no candidate holds a key to a secret election."""
+    if vote.kind is not VoteKind.OPTIONS or planned.terms.secrecy != "secret":
+        return
+    standing = planned.asked.standing
+    people, names = {each.user_id for each in standing}, {each.label.casefold() for each in standing}
+    holders = list_holders(vote.id)
+    if holders and all(line.holder.user_id in people or line.name.casefold() in names for line in holders):
+        raise RuleBrokenError(
+            _("Only candidates hold the key to this election. Choose a key holder who is no candidate.")
+        )

@@ -1,7 +1,10 @@
 """What secret votes add to votes; govern.areas hands it in."""
 
+from govern.accounts.queries.privacy import still_acts
 from govern.bylaws.rules.roll import check_alike
 from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
 from govern.secret_ballots import rules
 from govern.secret_ballots.actions.sealing import make_key
 from govern.secret_ballots.queries.box import find_box, list_holders, secret_electors, secret_groups
@@ -18,8 +21,10 @@ def check_secret(vote: Vote, planned: Opening) -> None:
     if planned.terms.secrecy != "secret":
         return
     check_alike(planned.roll, planned.rule, between_options=vote.kind is VoteKind.OPTIONS)
-    waiting = [line.name for line in list_holders(vote.id) if line.holder.ready_at is None]
-    rules.check_ready(find_box(vote.id), waiting)
+    holders = list_holders(vote.id)
+    if gone := [line.name for line in holders if not still_acts(line.holder.user_id, planned.day)]:
+        raise RuleBrokenError(_("Choose other key holders. These act for nobody any more: %(names)s.", names=gone))
+    rules.check_ready(find_box(vote.id), [line.name for line in holders if line.holder.ready_at is None])
 
 
 def lock_box(actor: Actor, vote: Vote, _planned: Opening, _roll_hash: str) -> None:

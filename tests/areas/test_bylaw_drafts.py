@@ -5,8 +5,8 @@ from fractions import Fraction
 
 import pytest
 
-from govern.bylaws.actions import ProfileDraft, draft_version
-from govern.bylaws.queries import find_profile_in_force, list_adopted_by, rule_data
+from govern.bylaws.actions import ProfileDraft
+from govern.bylaws.queries import find_profile_in_force, list_adopted_by
 from govern.bylaws.rules import ProfileStatus, SecondCall, Terms
 from govern.counting.rule import Quorum
 from govern.extensions import db
@@ -39,11 +39,10 @@ def three_quarters(house):
     )
 
 
-def amend(house, current):
+def amend(house):
     """(the drafted version, the prepared vote on it)"""
-    motion = actions.draft_motion(house.staff, title="By-laws", text="3/4 from now on.", mover="Board", subjects=[])
-    version = draft_version(house.staff, three_quarters(house), motion.id)
-    return version, actions.prepare_vote(house.staff, motion, current)
+    version = actions.draft_with_motion(house.staff, three_quarters(house), clock.now().date())
+    return version, db.session.scalars(db.select(Vote)).one()
 
 
 def declared(house, vote):
@@ -54,7 +53,7 @@ def declared(house, vote):
 @pytest.mark.parametrize("hour", [15, 24])
 def test_it_comes_into_force_when_the_vote_closes_and_never_backwards(house, hour):
     current = story.adopt(house, story.simple("2/3", "at_least"), code="statutes")
-    version, vote = amend(house, current)
+    version, vote = amend(house)
     assert find_profile_in_force("statutes", clock.today("Europe/Lisbon")).id == current.id
     closes_at = clock.now().replace(hour=0) + timedelta(days=14, hours=hour)
     actions.open_vote(house.staff, vote, closes_at=closes_at)
@@ -68,7 +67,7 @@ def test_it_comes_into_force_when_the_vote_closes_and_never_backwards(house, hou
 
 def test_it_is_dropped_with_a_rejected_motion(app, house):
     current = story.adopt(house, story.simple(), code="statutes")
-    version, vote = amend(house, current)
+    version, vote = amend(house)
     story.cast_all(house, story.open_now(house, vote), NO)
     declared(house, vote)
     assert version.status is ProfileStatus.DROPPED
@@ -77,39 +76,10 @@ def test_it_is_dropped_with_a_rejected_motion(app, house):
     assert fields_of(next_one)["criteria-0-threshold"] == "1/2", "what was rejected is no by-law to begin with"
 
 
-def test_whoever_opens_the_vote_is_told_where_its_text_says_something_else(app, house):
-    story.adopt(house, story.simple(), code="statutes")
-    actions.draft_with_motion(house.staff, three_quarters(house), clock.now().date())
-    vote = db.session.scalars(db.select(Vote)).one()
-    key, words, address = vote.motion_id, queries.get_motion(vote.motion_id).text, f"/votes/{vote.id}/check"
-    clerk, staff = app.test_client().as_user(house.staff_user, "staff"), house.staff
-    closing = {"closes_on": str(clock.now().date() + timedelta(days=9)), "closes_at": "", "recusals": ""}
-    told = []
-    for text in (words, words.replace("three quarters", "two thirds")):
-        actions.revise_motion(staff, queries.get_motion(key), title="By-laws", text=text, mover="", subjects=[])
-        db.session.commit()
-        told.append("the rule says: Majority: at least three quarters" in clerk.post(address, data=closing).text)
-    assert told == [False, True]
-
-
-@pytest.mark.parametrize(("words", "threshold"), [("3/4 from now on.\n\nFor ever.", "3/4"), ("Not yet.", "1/2")])
-def test_it_comes_into_force_when_its_words_are_put_to_the_vote_again(house, words, threshold):
-    current = story.adopt(house, story.simple(), code="statutes")
-    version, vote = amend(house, current)
-    actions.withdraw_vote(house.staff, vote)
-    assert version.status is ProfileStatus.DROPPED
-    again = {"title": "By-laws", "text": words, "follows": queries.get_motion(vote.motion_id)}
-    further = story.open_now(house, story.prepare(house, current, **again))
-    story.cast_all(house, further, YES)
-    declared(house, further)
-    in_force = find_profile_in_force("statutes", date(2100, 1, 1))
-    assert rule_data(in_force)["criteria"][0]["threshold"] == threshold
-
-
 def test_it_waits_for_the_second_call_of_a_motion_without_quorum(house):
     second_call = SecondCall(after_days=14, opening_days=12, quorum=(Quorum(share=Fraction(1, 3)),))
-    current = story.adopt(house, STATUTES, code="statutes", terms=Terms(second_call=second_call))
-    version, vote = amend(house, current)
+    story.adopt(house, STATUTES, code="statutes", terms=Terms(second_call=second_call))
+    version, vote = amend(house)
     story.open_now(house, vote)
     assert declared(house, vote).outcome == "no_quorum"
     assert version.status is ProfileStatus.DRAFT
@@ -124,7 +94,7 @@ def test_it_waits_for_the_second_call_of_a_motion_without_quorum(house):
 
 def test_it_goes_out_of_force_when_the_decision_is_annulled(house):
     current = story.adopt(house, story.simple(), code="statutes", terms=Terms(annulling="secretariat"))
-    version, vote = amend(house, current)
+    version, vote = amend(house)
     story.cast_all(house, story.open_now(house, vote), YES)
     decision = declared(house, vote)
     with story.after_closing(vote):

@@ -7,6 +7,7 @@ from flask_babel import gettext as _
 from govern.accounts.actions.mails import post_text, span, written_for
 from govern.accounts.models import Appointment, User
 from govern.accounts.queries import get_appointment_label, get_user, list_holders, list_representatives
+from govern.accounts.queries.closing import list_duties
 from govern.cluster.queries import today_here
 from govern.kernel.actor import Actor, HatKind, Role
 from govern.notifications.actions import queue_mail
@@ -51,6 +52,22 @@ def tell_others(actor: Actor, *, began: Sequence[Appointment] = (), ended: Seque
     for reader, shown in _readers(posts):
         if reader.id not in informed:
             _tell(actor, reader, [post for post in began if post in shown], [post for post in ended if post in shown])
+
+
+def tell_duties(user: User) -> None:
+    """Tell a person who leaves, and the secretariat, what it still holds beside its appointments."""
+    duties, today = list_duties(user.id), today_here()
+    for reader in {user, *list_holders({Role.SECRETARIAT}, today)} if duties else ():
+        with written_for(reader):
+            lines = "\n".join(f"- {duty.text}" for duty in duties)
+            stays = _("The account stays open for this.") if any(duty.binds for duty in duties) else ""
+            queue_mail(
+                key=f"duties:{user.id}:{today}:{reader.id}",
+                to=reader.email,
+                subject=_("%(name)s leaves, and a vote is affected", name=user.name),
+                text=_("%(name)s leaves", name=user.name) + f":\n\n{lines}\n\n{stays}",
+                user_id=reader.id,
+            )
 
 
 def _readers(posts: Sequence[Appointment]) -> list[tuple[User, list[Appointment]]]:

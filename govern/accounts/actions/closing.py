@@ -3,7 +3,7 @@
 from sqlalchemy import delete
 
 from govern.accounts.actions import mails
-from govern.accounts.actions.changes import tell_ended, tell_others
+from govern.accounts.actions.changes import tell_duties, tell_ended, tell_others
 from govern.accounts.actions.people import end_appointment
 from govern.accounts.actions.sessions import end_links, end_sessions
 from govern.accounts.models import RecoveryCode, User
@@ -26,8 +26,10 @@ def see_off(actor: Actor, person: Person, *, document: str) -> bool:
             end_appointment(actor, post, document=document)
     if ended:
         tell_others(actor, ended=ended)
+    tell_duties(person.user)
     if not closes:
-        tell_ended(actor, ended)
+        if ended:
+            tell_ended(actor, ended)
         return False
     _close(actor, person.user, document=document)
     return True

@@ -7,6 +7,7 @@ from sqlalchemy import delete, select, update
 from govern.accounts import rules
 from govern.accounts.actions import mails
 from govern.accounts.models import Appointment, Erasure, RecoveryCode, Rescue, SignInLink, SignInSession, User
+from govern.accounts.queries.closing import list_duties
 from govern.accounts.queries.mailboxes import shares_mailbox
 from govern.accounts.queries.privacy import SENT_TO, collect, exchanged, still_acts, went_to
 from govern.audit.actions import record
@@ -58,6 +59,8 @@ def confirm_erasure(actor: Actor, request: Erasure) -> None:
     _check_open(request)
     today = today_here()
     rules.check_erasure(request.asked_by, actor.user_id, acts=still_acts(request.user_id, today))
+    if bound := [duty.text for duty in list_duties(request.user_id) if duty.binds]:
+        raise RuleBrokenError(*bound)
     user = db.session.get_one(User, request.user_id)
     shared = shares_mailbox(user)  # then the address stays what it was for the others
     forget_mails(user.id, "" if shared else user.email)

@@ -1,6 +1,6 @@
 """Who leaves: a person with all that it acts as."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from sqlalchemy import exists, func, select
@@ -15,6 +15,23 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 
 MOST_IDLE = 100
+
+
+@dataclass(frozen=True, slots=True)
+class Duty:
+    """What a person has outside its appointments, in a sentence. ``binds``: its account must stay open for it."""
+
+    text: str
+    binds: bool = False
+
+
+DUTIES: dict[str, Callable[[int], Sequence[Duty]]] = {}
+"""What areas above know of a person, by their names; govern.areas fills it."""
+
+
+def list_duties(user_id: int) -> list[Duty]:
+    """Return what would be left undone if the person went."""
+    return [duty for ask in DUTIES.values() for duty in ask(user_id)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +58,8 @@ class Person:
 
     def is_closed_by(self, actor: Actor) -> bool:
         """Whether its account closes with that: nothing else is held, and ``actor`` may end its sessions."""
-        return len(self.ended_by(actor)) == len(self.held) and may_sign_out(actor, self)
+        free = not any(duty.binds for duty in list_duties(self.id))
+        return free and len(self.ended_by(actor)) == len(self.held) and may_sign_out(actor, self)
 
 
 def get_person(user_id: int) -> Person:

@@ -13,7 +13,7 @@ from govern.accounts.actions.mails import ROLE_NAMES
 from govern.accounts.forms import EndForm
 from govern.accounts.models import Appointment
 from govern.accounts.queries import list_representatives
-from govern.accounts.queries.closing import Person, count_devices, get_person
+from govern.accounts.queries.closing import Person, count_devices, get_person, list_duties
 from govern.accounts.routes import people_bp
 from govern.cluster.queries import today_here
 from govern.kernel.actor import HatKind, Role
@@ -36,6 +36,7 @@ def _page(person: Person, form: EndForm) -> Response:
         person=person.user,
         own=person.id == actor().user_id,
         ended=[(post, label, ROLE_NAMES[post.role], _answer(post)) for post, label in person.ended_by(actor())],
+        duties=list_duties(person.id),
         stays=not person.is_closed_by(actor()),
         devices=count_devices(person.id) if rules.may_sign_out(actor(), person) else 0,
     )
@@ -67,14 +68,14 @@ def leave(user: Person) -> Response:
     closed = attempt(form, act) if form.validate_on_submit() else None
     if closed is None:
         return _page(get_person(key), form)
-    if own:
+    if own and closed:
         return redirect(url_for("accounts.sign_in"), code=303)
     say(
         _("It has ended, and the account is closed. Votes already cast stay valid.")
         if closed
         else _("It has ended. The account stays open.")
     )
-    return redirect(url_for("people.index"), code=303)
+    return redirect(url_for("accounts.account" if own else "people.index"), code=303)
 
 
 @people_bp.post("/people/<int:user_id>/sign-out")

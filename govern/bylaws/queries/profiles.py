@@ -16,6 +16,7 @@ from govern.cluster.queries import as_stored
 from govern.counting.rule import parse_rule
 from govern.database import fetch
 from govern.extensions import db
+from govern.kernel.messages import gettext as _
 
 
 class HasTerms(Protocol):
@@ -153,13 +154,11 @@ def find_draft(motion_id: int) -> Row[RuleDraft, RuleProfile] | None:
     return db.session.execute(statement).one_or_none()
 
 
-def list_unsaid(motion_id: int, text: str) -> list[str]:
-    """What the version that the motion carries says, and ``text`` does not: that was changed since it was drafted."""
-    found = find_draft(motion_id)
-    if found is None:
-        return []
-    body = get_body_by_id(found[1].body_id)
-    return [each for each in map(as_stored, sentences(bylaw_of(found[1], body.name, body.kind))) if each not in text]
+def text_of_version(profile: RuleProfile) -> str:
+    """Write what a version says, in the cluster's language: the words on which members vote."""
+    body = get_body_by_id(profile.body_id)
+    begins = _("This rule is in force from %(day)s:", day=profile.in_force_from)
+    return "\n\n".join(map(as_stored, [begins, *sentences(bylaw_of(profile, body.name, body.kind))]))
 
 
 def list_versions(code: str) -> Sequence[Row[*tuple[Any, ...]]]:

@@ -1,6 +1,6 @@
 """Who reads by-laws, and who writes them. Pure."""
 
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, HatKind, Role
 
 
 def may_read(actor: Actor, *_objects: object) -> bool:
@@ -8,6 +8,11 @@ def may_read(actor: Actor, *_objects: object) -> bool:
     return actor.hat is not HatKind.NONE
 
 
-def may_write(actor: Actor) -> bool:
+def may_write(actor: Actor, *_objects: object) -> bool:
     """The secretariat may record by-laws that were adopted, and draft new versions with a motion."""
     return actor.is_staff
+
+
+def may_confirm(actor: Actor, *_objects: object) -> bool:
+    """The secretariat and chairs may confirm a vote on paper that somebody else entered, or drop it."""
+    return actor.is_staff or actor.has(Role.CHAIR)

@@ -12,6 +12,7 @@ from sqlalchemy.sql.visitors import iterate
 from govern.accounts.queries.asked import needs_you as appointment_needs
 from govern.banking.queries.needs import needs_you as bank_needs
 from govern.bodies.queries import needs_you as body_needs
+from govern.bylaws.queries.paper_votes import needs_you as paper_vote_needs
 from govern.cluster.queries import today_here
 from govern.dues.queries import needs_you as dues_needs
 from govern.elections.queries.needs import needs_you as nomination_needs
@@ -35,6 +36,7 @@ Source = Callable[[Actor], Select[Any] | None]
 SOURCES: tuple[Source, ...] = (
     vote_needs,
     key_needs,
+    paper_vote_needs,
     nomination_needs,
     review_needs,
     task_needs,
@@ -150,6 +152,7 @@ BADGES = {
     "consultation": "votes",
     "answered": "votes",
     "key": "votes",
+    "paper_vote": "votes",
     "nomination": "votes",
     "unseal": "votes",
     "recount": "decisions",

@@ -167,6 +167,9 @@ KINDS = {
     "recount": Kind(
         lazy("A new count gives another result: %(title)s"), "desk.recount", "corrected_id", "scale", lazy("Compare")
     ),
+    "paper_vote": Kind(
+        lazy("Confirm a vote on paper: %(title)s"), "paper_votes.show", "paper_vote_id", "scale", lazy("Compare")
+    ),
     "year": Kind(lazy("Send the invoices of %(year)s"), "dues.year", "year_id", "receipt-text", lazy("See them")),
     "joiner": Kind(
         lazy("First invoice for %(name)s"), "dues.joiner", "member_id", "receipt-text", lazy("Create invoice")

@@ -23,6 +23,7 @@ from govern.votes.actions.recusals import tell_proposed
 from govern.votes.actions.versions import adopt_text
 from govern.votes.models import Decision, Motion, Vote
 from govern.votes.queries.figures import judge, read_text, tidy_amounts
+from govern.votes.queries.proposals import check_free_words
 from govern.votes.queries.texts import count_versions
 from govern.votes.rules import SubjectDraft, VoteState, figures, state_of
 
@@ -40,6 +41,7 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     rules.check_comment(forum.state, reason, announced=forum.announced)
     if forum.state is not VoteState.PREPARED:
         raise RuleBrokenError(_("This vote has opened. Its text can no longer change."))
+    check_free_words(motion)
     clause = texts.find_clause(texts.split(motion.text), clause_key, seen)
     if clause is None:
         raise InputError(rules.GONE)

@@ -22,6 +22,7 @@ from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
 from govern.texts import Clause
 from govern.votes import rules
+from govern.votes.queries.proposals import find_proposed
 from govern.votes.queries.texts import count_versions, list_versions_of
 from govern.votes.routes import words
 from govern.votes.rules import VoteState
@@ -234,7 +235,7 @@ def _shown(vote: Forum) -> dict[str, Any]:
         "is_over": may.is_late(me, vote.state, at, clock.now()),
         "version": count_versions(vote.motion),
         "may_comment": may.may_comment(me, vote),
-        "may_amend": may.may_amend(me, vote),
+        "may_amend": may.may_amend(me, vote) and find_proposed(vote.motion) is None,
         "may_settle": may.may_settle(me, vote),
         "prepared": vote.state is VoteState.PREPARED,
         "may_see": rules.may_see(me, vote),

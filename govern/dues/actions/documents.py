@@ -6,10 +6,11 @@ from sqlalchemy import delete, insert, select, update
 
 from govern import tariffs as engine
 from govern.audit.actions import record
-from govern.audit.queries import find_doer
 from govern.cluster.queries import as_stored, get_cluster, today_here
 from govern.dues.models import Assessment, Tariff, TariffDocument, TariffDraft, TariffRule, WeightBand
+from govern.dues.queries.declarations import find_voted_tariff
 from govern.dues.queries.payers import list_assessable, read_document
+from govern.dues.queries.words import terms_in_force
 from govern.dues.rules.running import assess_all, with_least_units
 from govern.extensions import db
 from govern.kernel import clock
@@ -18,7 +19,6 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.ledger.actions import seed_chart
 
-LAST_DUE_DAY = 28
 LONGEST_DOCUMENT = 200_000
 
 
@@ -74,38 +74,19 @@ def adopt_document(  # noqa: PLR0913 - the fields of an adopted tariff
     made = checked(text, from_year)
     if not adopted_by.strip():
         raise RuleBrokenError(_("Name the decision that adopted the tariff."))
-    earlier = db.session.scalar(select(Tariff).where(Tariff.from_year == from_year))
-    if earlier is not None and actor != SYSTEM and find_doer("tariff.adopted", "tariff", earlier.id) == SYSTEM.user_id:
+    if actor != SYSTEM and (voted := find_voted_tariff(from_year)):
         raise RuleBrokenError(
             _(
                 "The tariff from %(year)s on was adopted by a vote: %(decision)s. Only another vote can replace it.",
-                year=from_year,
-                decision=earlier.adopted_by,
+                year=voted.from_year,
+                decision=voted.adopted_by,
             )
         )
-    if earlier is not None and not _withdrawn(actor, earlier):
-        raise RuleBrokenError(
-            _(
-                "Dues were calculated already with the tariff that counts from %(year)s on. Choose a later first year.",
-                year=from_year,
-            )
-        )
+    if earlier := _check_replaceable(from_year):
+        _withdraw(actor, earlier)
     seed_chart(actor)
-    tariff = Tariff(
-        name=made.name,
-        from_year=from_year,
-        currency=made.currency,
-        adopted_by=adopted_by,
-        due_month=made.due.month if made.due else 2,
-        due_day=min(made.due.day, LAST_DUE_DAY) if made.due else LAST_DUE_DAY,
-        start_up_years=0,
-        suspend_after_days=made.suspend_after or suspend_after_days,
-        exclude_after_days=made.exclude_after or exclude_after_days,
-        category_cap=str(made.votes.category_cap) if made.votes and made.votes.category_cap else "",
-        half_after_month=0,
-        half_after_day=0,
-        joining_fees=0,
-    )
+    tariff = terms_in_force(made, suspend_after_days, exclude_after_days)
+    tariff.from_year, tariff.adopted_by = from_year, adopted_by
     db.session.add(tariff)
     db.session.flush()
     db.session.add(TariffDocument(tariff_id=tariff.id, document=text, valid_to=made.valid_to))
@@ -114,6 +95,19 @@ def adopt_document(  # noqa: PLR0913 - the fields of an adopted tariff
     after = {"name": made.name, "from_year": from_year, "adopted_by": adopted_by, "document": text}
     record(actor, "tariff.adopted", "tariff", tariff.id, after=after)
     return tariff
+
+
+def _check_replaceable(from_year: int) -> Tariff | None:
+    """Return the tariff with the same first year, if any; RuleBrokenError when dues rest on it."""
+    earlier = db.session.scalar(select(Tariff).where(Tariff.from_year == from_year))
+    if earlier is not None and _is_assessed(earlier):
+        raise RuleBrokenError(
+            _(
+                "Dues were calculated already with the tariff that counts from %(year)s on. Choose a later first year.",
+                year=from_year,
+            )
+        )
+    return earlier
 
 
 def _keep_bands(tariff: Tariff, made: engine.Tariff) -> None:
@@ -133,10 +127,13 @@ def _keep_bands(tariff: Tariff, made: engine.Tariff) -> None:
 
 
 def save_draft(actor: Actor, text: str, *, from_year: int, draft: TariffDraft | None = None) -> TariffDraft:
-    """Keep a tariff being written, a new one or ``draft`` again; refused as an adoption would be."""
+    """Keep a tariff being written, a new one or ``draft`` again; refused as an adoption would be.
+
+    A draft that was put to a vote stays as it is: the change becomes a new one.
+    """
     made = checked(text, from_year)
     check_independence(made, today_here().year)
-    if draft is None:
+    if draft is None or draft.proposed_at is not None:
         draft = TariffDraft(author_id=actor.user_id or 0, drafted_at=clock.now())
         db.session.add(draft)
     elif draft.tariff_id is not None or draft.discarded_at is not None:
@@ -145,6 +142,18 @@ def save_draft(actor: Actor, text: str, *, from_year: int, draft: TariffDraft | 
     db.session.flush()
     record(actor, "tariff.drafted", "tariff_draft", draft.id, after={"name": made.name, "from_year": from_year})
     return draft
+
+
+def fix_draft(actor: Actor, draft: TariffDraft) -> None:
+    """Keep a draft as it is from now on, for a vote; RuleBrokenError where it could not come into force."""
+    db.session.refresh(draft, with_for_update=True)
+    if draft.tariff_id is not None or draft.discarded_at is not None:
+        raise RuleBrokenError(_("This draft is closed."))
+    check_independence(checked(draft.document, draft.from_year), today_here().year)
+    _check_replaceable(draft.from_year)
+    if draft.proposed_at is None:
+        draft.proposed_at = clock.now()
+        record(actor, "tariff.proposed", "tariff_draft", draft.id, after={"document": draft.document})
 
 
 def discard_draft(actor: Actor, draft: TariffDraft) -> None:
@@ -156,12 +165,17 @@ def discard_draft(actor: Actor, draft: TariffDraft) -> None:
 
 
 def put_in_force(actor: Actor, draft: TariffDraft, *, adopted_by: str) -> Tariff:
-    """The drafted tariff holds from its year on; the guard is asked again with the members of today."""
-    if draft.tariff_id is not None or draft.discarded_at is not None:
+    """The drafted tariff holds from its year on; the guard is asked again with the members of today.
+
+    A vote acts as SYSTEM, and adopts also a draft that was put away meanwhile.
+    """
+    if draft.tariff_id is not None or (draft.discarded_at is not None and actor != SYSTEM):
         raise RuleBrokenError(_("This draft is closed."))
+    if draft.proposed_at is not None and actor != SYSTEM:
+        raise RuleBrokenError(_("This draft was put to a vote. Only a vote can adopt it."))
     check_independence(read_document(draft.document), today_here().year)
     tariff = adopt_document(actor, draft.document, from_year=draft.from_year, adopted_by=adopted_by)
-    draft.tariff_id = tariff.id
+    draft.tariff_id, draft.discarded_at = tariff.id, None
     db.session.flush()
     return tariff
 
@@ -173,7 +187,7 @@ def adopt_decided(draft_id: int, *, number: str) -> Tariff | None:
     year, is withheld and recorded; its draft says why until it is put in force by hand or replaced.
     """
     draft = db.session.get(TariffDraft, draft_id)
-    if draft is None or draft.tariff_id is not None or draft.discarded_at is not None:
+    if draft is None or draft.tariff_id is not None:
         return None
     try:
         with db.session.begin_nested():
@@ -194,7 +208,8 @@ def withdraw_decided(actor: Actor, *, number: str) -> list[str]:
     adopted = select(Tariff).join(TariffDraft, TariffDraft.tariff_id == Tariff.id).where(Tariff.adopted_by == number)
     for tariff in db.session.scalars(adopted).all():
         values = {"name": tariff.name, "from_year": tariff.from_year}
-        if _withdrawn(actor, tariff):
+        if not _is_assessed(tariff):
+            _withdraw(actor, tariff)
             text = _("The tariff %(name)s from %(from_year)s on is no longer in force. It is a draft again.", **values)
         else:
             text = _(
@@ -204,10 +219,11 @@ def withdraw_decided(actor: Actor, *, number: str) -> list[str]:
     return said
 
 
-def _withdrawn(actor: Actor, tariff: Tariff) -> bool:
-    """Take the tariff out of force, unless dues rest on it; whether that was done."""
-    if db.session.scalar(select(Assessment.id).where(Assessment.tariff_id == tariff.id).limit(1)) is not None:
-        return False
+def _is_assessed(tariff: Tariff) -> bool:
+    return db.session.scalar(select(Assessment.id).where(Assessment.tariff_id == tariff.id).limit(1)) is not None
+
+
+def _withdraw(actor: Actor, tariff: Tariff) -> None:
     db.session.execute(update(TariffDraft).where(TariffDraft.tariff_id == tariff.id).values(tariff_id=None))
     for table in (WeightBand, TariffRule, TariffDocument):
         db.session.execute(delete(table).where(table.tariff_id == tariff.id))
@@ -215,4 +231,3 @@ def _withdrawn(actor: Actor, tariff: Tariff) -> bool:
     record(actor, "tariff.withdrawn", "tariff", tariff.id, before=before)
     db.session.delete(tariff)
     db.session.flush()
-    return True

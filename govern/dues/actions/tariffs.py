@@ -11,6 +11,7 @@ from govern.dues.actions.payments import book_alone
 from govern.dues.models import Assessment, AssessmentVotes, Tariff
 from govern.dues.queries.payers import engine_of, find_payer, list_assessable, reliefs_of_year, sharing_with
 from govern.dues.queries.tariffs import find_assessment, list_assessments, tariff_of_year, weights
+from govern.dues.queries.words import LAST_DUE_DAY
 from govern.dues.rules import Band, Scale, Terms, check_bands, check_scale, document_of_scales
 from govern.dues.rules.running import Assessed, assess_all
 from govern.extensions import db
@@ -27,7 +28,6 @@ RuleDraft = tuple[Category, str, int, int, int]
 BandDraft = tuple[int | None, int]
 """(dues below this many minor units, votes); None = the top band."""
 THIRD = Fraction(1, 3)
-LAST_DUE_DAY = 28
 
 
 def adopt_tariff(  # noqa: PLR0913 - the fields of a tariff

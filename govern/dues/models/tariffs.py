@@ -14,7 +14,10 @@ from govern.extensions import Model
 
 @certified()
 class TariffDraft(Model):
-    """A tariff being written (govern-tariff/1): in force once ``tariff_id`` is set, by the decision it names there."""
+    """A tariff being written (govern-tariff/1): in force once ``tariff_id`` is set, by the decision it names there.
+
+    ``proposed_at``: when it was first put to a vote; it never changes after that.
+    """
 
     __tablename__ = "tariff_draft"
 
@@ -26,6 +29,7 @@ class TariffDraft(Model):
     drafted_at: Mapped[datetime] = mapped_column(Instant)
     discarded_at: Mapped[datetime | None] = mapped_column(Instant)
     tariff_id: Mapped[int | None] = mapped_column(ForeignKey("tariff.id"), unique=True)
+    proposed_at: Mapped[datetime | None] = mapped_column(Instant)
 
 
 @certified()

@@ -7,6 +7,7 @@ from sqlalchemy import Row, Select, and_, case, exists, extract, func, or_, sele
 from sqlalchemy.orm import aliased
 
 from govern import tariffs as engine
+from govern.audit.queries import find_doer
 from govern.database import fetch
 from govern.dues.models import (
     Assessment,
@@ -23,7 +24,7 @@ from govern.dues.rules import AT_ASSESSMENT, DeclarationState
 from govern.extensions import db
 from govern.invoices.queries import Invoice, find_live_invoice
 from govern.invoices.rules import DUES
-from govern.kernel.actor import Actor
+from govern.kernel.actor import SYSTEM, Actor
 from govern.members.queries import get_card, list_categories, member_card
 
 SHOWN = 200
@@ -155,3 +156,10 @@ def list_drafts() -> Sequence[TariffDraft]:
     """Drafts that are neither in force nor put away, newest first."""
     open_ones = TariffDraft.tariff_id.is_(None), TariffDraft.discarded_at.is_(None)
     return db.session.scalars(select(TariffDraft).where(*open_ones).order_by(TariffDraft.id.desc())).all()
+
+
+def find_voted_tariff(from_year: int) -> Tariff | None:
+    """Return the tariff that one with this first year would replace, where a vote adopted it."""
+    earlier = select(Tariff).where(Tariff.from_year <= from_year).order_by(Tariff.from_year.desc()).limit(1)
+    found = db.session.scalar(earlier)
+    return found if found and find_doer("tariff.adopted", "tariff", found.id) == SYSTEM.user_id else None

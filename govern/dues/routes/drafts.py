@@ -134,7 +134,10 @@ def _written(draft: TariffDraft | None) -> Response:
 
 
 def _save(form: DraftForm | EditorForm, text: str, draft: TariffDraft | None) -> TariffDraft:
-    return actions.save_draft(actor(), text, from_year=a_number(form.from_year), draft=draft)
+    made = actions.save_draft(actor(), text, from_year=a_number(form.from_year), draft=draft)
+    if draft and made is not draft:
+        say(_("The earlier draft was put to a vote and stays as it is. Your change is saved as this new draft."))
+    return made
 
 
 @bp.get("/tariffs/drafts/<int:draft_id>")
@@ -147,7 +150,15 @@ def draft(draft: TariffDraft) -> Response:
 def _draft_page(found: TariffDraft, form: DecisionForm) -> Response:
     keeps = rules.may_keep_dues(actor()) and found.tariff_id is None and found.discarded_at is None
     trial = try_draft(found)
-    return page("dues/draft.html", draft=found, form=form, trial=trial, keeps=keeps, currency=get_cluster().currency)
+    return page(
+        "dues/draft.html",
+        draft=found,
+        form=form,
+        trial=trial,
+        keeps=keeps,
+        needs_vote=found.proposed_at is not None or queries.find_voted_tariff(found.from_year) is not None,
+        currency=get_cluster().currency,
+    )
 
 
 @bp.get("/tariffs/drafts/<int:draft_id>/edit")

@@ -20,8 +20,8 @@ from govern.dues.models import Assessment
 from govern.dues.queries import FiscalYear
 from govern.dues.queries.declarations import list_drafts
 from govern.dues.queries.invoices import list_unsent
+from govern.dues.queries.words import words_of
 from govern.dues.routes import bp
-from govern.dues.routes.words import words_of
 from govern.files.actions import start_making
 from govern.files.queries import Making
 from govern.invoices.actions.billing import set_billing

@@ -8,6 +8,7 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 
+from govern.bodies.queries import get_body_by_id
 from govern.bylaws.rules.choices import ELECTIONS
 from govern.bylaws.rules.terms import reserved_words
 from govern.elections.queries.contests import ContestSheet
@@ -103,10 +104,20 @@ def vacancies(vacant: Mapping[str, int], outcome: str = "") -> list[str]:
     ]
 
 
+def seats_words(sheet: ContestSheet) -> str:
+    """Say whose seats the election fills, whatever its text says; "" where it fills none."""
+    if sheet.contest.body_id is None:
+        return ""
+    return str(
+        _("Those who are elected get a seat in this body: %(body)s.", body=get_body_by_id(sheet.contest.body_id).name)
+    )
+
+
 def rules_of(sheet: ContestSheet) -> list[str]:
     """The contest in sentences, for the rules card."""
     contest, paper = sheet.contest, sheet.paper
     lines = [f"{ELECTIONS[contest.method]}."]
+    lines += filter(None, [seats_words(sheet)])
     lines += map(str, places_words(contest.asked, contest.seats))
     lines += map(str, reserved_words(list(sheet.reserved.items()), None))
     if sheet.electorate:

@@ -318,6 +318,12 @@ def withdraw(actor: Actor, application: Application) -> None:
     record(actor, "application.withdrawn", "application", application.id)
 
 
+def hand_on_application(vote_id: int, further_id: int) -> None:
+    """Let the application that waited for a vote wait for the one that repeats it."""
+    for column in (Application.vote_id, Application.appeal_vote_id):
+        db.session.execute(db.update(Application).where(column == vote_id).values({column: further_id}))
+
+
 def conclude_by_vote(  # noqa: PLR0913 - the facts of a declared vote
     actor: Actor, number: str, *, vote_id: int, outcome: str, decision: str, on: date
 ) -> None:

@@ -1,12 +1,12 @@
 """What is done to rules, motions and votes."""
 
-from govern.votes.actions.amending import draft_with_motion
 from govern.votes.actions.annulling import annul_decision
 from govern.votes.actions.casting import cast_and_store, cast_ballot, cast_by_key
 from govern.votes.actions.declaring import declare, declare_due
 from govern.votes.actions.lifetime import announce_vote, check_extension, extend_vote, withdraw_vote
 from govern.votes.actions.motions import draft_motion, revise_motion
 from govern.votes.actions.opening import change_profile, open_vote, prepare_vote
+from govern.votes.actions.proposing import draft_with_motion
 from govern.votes.actions.recusals import contest as contest_recusal
 from govern.votes.actions.recusals import rule_on as rule_on_recusal
 from govern.votes.actions.recusals import tell_recused

@@ -16,6 +16,7 @@ from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.members.actions.applications import hand_on_application
 from govern.votes import queries, rules
 from govern.votes.actions.calls import plan_next_call
 from govern.votes.actions.certifying import certify, check_seen, record_tally
@@ -64,10 +65,11 @@ def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
 def _settle_bylaw(decision: Decision, vote: Vote, further: Vote | None) -> None:
     """The version of a by-law that the motion carries: in force, dropped, or waiting for the further call.
 
-    A vote that closes at 24:00 changes the by-law from the next day on.
+    An application waits for it too. A vote that closes at 24:00 changes the by-law from the next day on.
     """
     if further is not None:
         hand_on_draft(vote.motion_id, further.motion_id)
+        hand_on_application(vote.id, further.id)
         return
     closed = clock.local_day(vote.closes_at or decision.decided_at, get_cluster().zone)
     settle_draft(vote.motion_id, decision.number, adopted_on=closed if decision.outcome == ADOPTED else None)

@@ -1,9 +1,8 @@
-"""Adopting rules, drafting motions."""
+"""Drafting and revising motions."""
 
 from collections.abc import Sequence
 
 from govern.audit.actions import record
-from govern.bylaws.actions import renew_draft
 from govern.cluster.queries import as_stored
 from govern.extensions import db
 from govern.kernel import clock
@@ -16,7 +15,8 @@ from govern.votes.actions.recusals import tell_proposed
 from govern.votes.actions.versions import keep_version, store_subjects
 from govern.votes.models import Decision, Motion
 from govern.votes.queries.figures import judge, write_text
-from govern.votes.rules import SubjectDraft, VoteState, check_subjects, state_of
+from govern.votes.queries.proposals import check_free_words
+from govern.votes.rules import SubjectDraft, check_subjects
 from govern.votes.rules.figures import told_subjects
 
 REVISED = _("Revised by the secretariat")
@@ -48,14 +48,7 @@ def draft_motion(  # noqa: PLR0913 - the fields of a motion
     db.session.flush()
     store_subjects(motion, subjects)
     record(actor, "motion.drafted", "motion", motion.id, after=_told(motion, subjects))
-    if earlier and _has_ended(earlier) and {*earlier.text.split("\n\n")} <= {*motion.text.split("\n\n")}:
-        renew_draft(actor, earlier.id, motion.id)
     return motion
-
-
-def _has_ended(motion: Motion) -> bool:
-    ends = {VoteState.WITHDRAWN, VoteState.DECLARED}
-    return all(state_of(vote, clock.now()) in ends for vote in queries.votes_of(motion.id))
 
 
 def revise_motion(  # noqa: PLR0913 - the fields of a motion
@@ -84,6 +77,8 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
         judge(motion, subjects, stored)
     before = _told(motion, stored)
     whole = write_text(_lines(text), subjects, motion)
+    if (whole, " ".join(title.split()), list(subjects)) != (motion.text, motion.title, stored):
+        check_free_words(motion)
     if whole != motion.text:
         keep_version(actor, motion, whole, reason=as_stored(reason))
     motion.title, motion.text, motion.mover = " ".join(title.split()), whole, mover.strip()

@@ -38,6 +38,7 @@ from govern.votes import rules
 from govern.votes.models import Motion, Vote
 from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.life import find_earlier_call
+from govern.votes.queries.proposals import check_proposal
 from govern.votes.queries.records import Sheet, get_motion, votes_of
 from govern.votes.queries.recusals import list_proposals
 from govern.votes.queries.wording import check_wording
@@ -122,6 +123,7 @@ def plan_opening(vote: Vote, *, closes_at: datetime, recusals: Mapping[str, str]
     check_mandates(roll, days=profile.mandate_days, opens=day, last=last, second_call=second_call)
     if call == 1:  # a further one is on words that were put to the vote already
         check_wording(motion)
+        check_proposal(motion, profile, day)
     for check in hindrances.values():
         check(vote, planned)
     return planned

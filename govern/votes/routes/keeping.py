@@ -9,12 +9,16 @@ from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import find_profile_in_force, in_force, list_profiles
 from govern.bylaws.rules.schedule import NO_QUORUM
 from govern.cluster.queries import list_departments, today_here
+from govern.dues.models import TariffDraft
+from govern.dues.queries.declarations import get_draft
 from govern.kernel.errors import InputError
 from govern.votes import actions, queries, rules
+from govern.votes.actions import proposing
 from govern.votes.actions.opening import set_confidential
-from govern.votes.forms import MotionForm, ReasonForm, motion_form, subject_data
+from govern.votes.forms import KINDS, MotionForm, ReasonForm, motion_form, subject_data
 from govern.votes.models import Vote
 from govern.votes.queries import Sheet
+from govern.votes.queries.proposals import FIXED, find_proposed, rule_for_bylaws
 from govern.votes.routes import bp
 from govern.votes.rules import figures
 from govern.web.access import actor, allow
@@ -26,20 +30,33 @@ from govern.web.pages import page
 @allow(rules.may_manage)
 def new() -> Response:
     """A form for a motion, prefilled from the vote that ``?follows=`` names; ``?part=``: from one subject of it."""
-    earlier = request.args.get("follows", type=int)
-    only = request.args.get("part", "")
-    data = _kept(queries.get_sheet(earlier), only) | {"follows": str(earlier)} if earlier else {}
-    return _form_page(_form(data), None)
+    key = request.args.get("follows", type=int)
+    earlier = queries.get_sheet(key) if key else None
+    data = _kept(earlier, request.args.get("part", "")) | {"follows": str(key)} if earlier else {}
+    return _form_page(_form(earlier, data), None, earlier)
 
 
 @bp.post("/new")
 @allow(rules.may_manage)
 def create() -> Response | Redirect:
     """Draft a motion and prepare the vote on it."""
-    form = _form()
-    vote = attempt(form, lambda: _draft(form)) if form.validate_on_submit() else None
+    key = request.form.get("follows", type=int)
+    earlier = queries.get_sheet(key) if key else None
+    form = _form(earlier)
+    vote = attempt(form, lambda: _draft(form, earlier)) if form.validate_on_submit() else None
     if vote is None:
-        return _form_page(form, None)
+        return _form_page(form, None, earlier)
+    return _prepared(vote)
+
+
+@bp.post("/tariffs/<int:draft_id>")
+@allow(rules.may_manage, draft=get_draft)
+def propose_tariff(draft: TariffDraft) -> Redirect:
+    """Put a drafted tariff to the vote."""
+    return _prepared(proposing.propose_tariff(actor(), draft))
+
+
+def _prepared(vote: Vote) -> Redirect:
     say(_("The vote is prepared. Check it, then open it."))
     return redirect(url_for("votes.show", vote_id=vote.id), code=303)
 
@@ -48,16 +65,16 @@ def create() -> Response | Redirect:
 @allow(rules.may_manage_prepared, vote=queries.get_sheet)
 def edit(vote: Sheet) -> Response:
     """The form with what is stored."""
-    return _form_page(_form(_kept(vote)), vote)
+    return _form_page(_form(vote, _kept(vote)), vote, vote)
 
 
 @bp.post("/<int:vote_id>/edit")
 @allow(rules.may_manage_prepared, vote=queries.get_sheet)
 def update(vote: Sheet) -> Response | Redirect:
     """Change the motion or its rule while the vote is only prepared."""
-    form, announced = _form(), vote.announced
+    form, announced = _form(vote), vote.announced
     if not form.validate_on_submit() or attempt(form, lambda: _revise(form, vote)) is None:
-        return _form_page(form, vote)
+        return _form_page(form, vote, vote)
     say_saved(vote, announced=announced)
     return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
 
@@ -100,7 +117,7 @@ def declare(vote: Sheet) -> Redirect:
 
 def _kept(vote: Sheet, only: str = "") -> dict[str, object]:
     """What the form of a vote holds; ``only``: the code of a subject whose words are written anew."""
-    motion, touched = vote.motion, queries.subjects_of(vote.motion.id)
+    motion, touched = vote.motion, [each for each in queries.subjects_of(vote.motion.id) if each.kind in KINDS]
     own = [each for each in touched if each.code == only]
     subjects = subject_data(own or touched, current_user.cluster.currency)
     if own:
@@ -116,9 +133,16 @@ def _kept(vote: Sheet, only: str = "") -> dict[str, object]:
     return kept | {"subjects": subjects}
 
 
-def _form(data: dict[str, object] | None = None) -> MotionForm:
-    """The form with the rules that are in force today."""
-    return motion_form(list_departments(), offered_rules(), data, reviewers=queries.list_reviewers("standard"))
+def _form(source: Sheet | None, data: dict[str, object] | None = None) -> MotionForm:
+    """The form with the rules that are in force today; without words where those of ``source`` are not free."""
+    proposed, offered = find_proposed(source.motion) if source else None, offered_rules()
+    if isinstance(proposed, RuleProfile):
+        needed = rule_for_bylaws(proposed.code, today_here()).code
+        offered = [rule for rule in offered if rule[0] == needed]
+    form = motion_form(list_departments(), offered, data, reviewers=queries.list_reviewers("standard"))
+    if proposed is not None:
+        del form["title"], form["text"], form["subjects"]
+    return form
 
 
 def offered_rules() -> list[tuple[str, str]]:
@@ -136,36 +160,41 @@ def chosen_rule(code: str) -> RuleProfile:
     return found
 
 
-def _draft(form: MotionForm) -> Vote:
-    earlier = queries.get_sheet(int(form.follows.data)) if form.follows.data else None
+def _draft(form: MotionForm, earlier: Sheet | None) -> Vote:
     undecided = earlier and earlier.decision and earlier.decision.outcome == NO_QUORUM
-    motion = actions.draft_motion(
-        actor(),
-        title=form.title.data or "",
-        text=form.text.data or "",
-        mover=form.mover.data or "",
-        subjects=form.drafts(current_user.cluster.currency),
-        follows=earlier.motion if earlier else None,
-    )
     follows = earlier.vote if earlier and undecided else None
-    vote = actions.prepare_vote(actor(), motion, chosen_rule(form.profile.data), follows=follows)
+    rule, mover = chosen_rule(form.profile.data), form.mover.data or ""
+    if earlier and "text" not in form:
+        vote = proposing.repeat_proposal(actor(), earlier, rule, mover=mover, follows=follows)
+    else:
+        motion = actions.draft_motion(
+            actor(),
+            title=form.title.data or "",
+            text=form.text.data or "",
+            mover=mover,
+            subjects=form.drafts(current_user.cluster.currency),
+            follows=earlier.motion if earlier else None,
+        )
+        vote = actions.prepare_vote(actor(), motion, rule, follows=follows)
     set_confidential(actor(), vote, confidential=form.confidential.data)
     return vote
 
 
 def _revise(form: MotionForm, vote: Sheet) -> Vote:
+    motion, free = vote.motion, "text" in form
     actions.revise_motion(
         actor(),
-        vote.motion,
-        title=form.title.data or "",
-        text=form.text.data or "",
+        motion,
+        title=form.title.data or "" if free else motion.title,
+        text=form.text.data or "" if free else motion.text,
         mover=form.mover.data or "",
-        subjects=form.drafts(current_user.cluster.currency),
+        subjects=form.drafts(current_user.cluster.currency) if free else queries.subjects_of(motion.id),
     )
     actions.change_profile(actor(), vote.vote, chosen_rule(form.profile.data))
     set_confidential(actor(), vote.vote, confidential=form.confidential.data)
     return vote.vote
 
 
-def _form_page(form: MotionForm, vote: Sheet | None) -> Response:
-    return page("votes/edit.html", form=form, vote=vote, currency=current_user.cluster.currency)
+def _form_page(form: MotionForm, vote: Sheet | None, source: Sheet | None) -> Response:
+    fixed = source.motion if source and "text" not in form else None
+    return page("votes/edit.html", form=form, vote=vote, fixed=fixed, why=FIXED, currency=current_user.cluster.currency)

@@ -11,18 +11,20 @@ from flask_babel import ngettext
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
-from govern.bylaws.queries.profiles import bylaw_of, find_draft, list_unsaid
+from govern.bylaws.queries.profiles import bylaw_of
 from govern.bylaws.rules import RollLine, sentences
 from govern.cluster.queries import today_here
 from govern.counting.electors import Elector
 from govern.counting.motion import count_motion
 from govern.dues.queries import list_late
 from govern.dunning.queries import bank_known_until
+from govern.members.rules.admission import SUBJECT as ADMISSION
 from govern.votes import actions, queries, rules
 from govern.votes.forms import OpeningForm
 from govern.votes.queries import Opening, Sheet
 from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.motion_papers import read_motion
+from govern.votes.queries.proposals import find_proposed
 from govern.votes.queries.roll import days_proposed
 from govern.votes.routes import bp, words
 from govern.votes.routes.closing import Remark, remarks
@@ -137,17 +139,11 @@ def _shown(planned: Opening, vote: Sheet) -> dict[str, Any]:
 
 
 def _apart(planned: Opening) -> list[Remark]:
-    """Where the text of a motion on a rule was changed, and the rule that it brings into force was not."""
-    motion = planned.motion
-    if find_draft(motion.id) is None and motion.follows_id and find_draft(motion.follows_id):
-        text = _("The earlier vote carried a drafted rule, in other words. To change the rule, draft a new version.")
-        return [Remark(_("This vote changes no rule"), text)]
-    unsaid = list_unsaid(motion.id, motion.text)
-    if not unsaid:
+    """Where a motion speaks of an application that does not wait for it."""
+    named = any(subject.kind == ADMISSION for subject in queries.subjects_of(planned.motion.id))
+    if not named or find_proposed(planned.motion) is not None:
         return []
-    says = _("If it is adopted, the rule says: %(sentences)s", sentences=" ".join(unsaid))
-    remedy = _("Correct the text, or withdraw the vote and draft the rule again.")
-    return [Remark(_("The text and the drafted rule are not the same"), f"{says} {remedy}")]
+    return [Remark(_("This vote admits nobody"), _("To admit an applicant, start the vote from its application."))]
 
 
 def _arrears(planned: Opening) -> list[Remark]:

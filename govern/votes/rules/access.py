@@ -65,7 +65,7 @@ def may_cast(actor: Actor) -> bool:
     return actor.has(*VOTING_ROLES) and (actor.member_id is not None or actor.seat_id is not None)
 
 
-def may_manage(actor: Actor) -> bool:
+def may_manage(actor: Actor, *_objects: object) -> bool:
     """The secretariat may draft motions and prepare votes."""
     return actor.is_staff
 

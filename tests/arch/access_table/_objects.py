@@ -13,10 +13,12 @@ from govern.accounts.models import Appointment, Rescue, User
 from govern.audit.actions import seal
 from govern.banking.actions.past import record_past, upload_past
 from govern.budgets.actions import add_limit
+from govern.bylaws.actions.paper_votes import enter_tariff
 from govern.bylaws.models import RuleProfile
 from govern.discussion.actions.amendments import propose_amendment
 from govern.discussion.actions.comments import write_comment
 from govern.discussion.queries import get_forum
+from govern.dues.models import TariffDraft
 from govern.elections.actions.contests import prepare_contest
 from govern.elections.rules.contests import Asked, ContestDraft, Method, OptionDraft
 from govern.extensions import db
@@ -129,6 +131,7 @@ def make_objects():
         "open_task": tasks[0],
         "done_task": tasks[1],
         "goal": goal,
+        "paper_vote": enter_tariff(staff, db.session.get_one(TariffDraft, 1), source="Assembly of 3 May"),
         "budget_limit": _limit(staff),
         "stay": _stay(staff, day),
         "proposal": _proposal(delegate),

@@ -13,6 +13,7 @@ from govern import database
 from govern.bodies.queries import Body, get_body_by_id, list_bodies
 from govern.bodies.rules import BodyKind
 from govern.bylaws.actions import ProfileDraft, adopt_on_paper, drafters
+from govern.bylaws.actions.paper_votes import enter_rule
 from govern.bylaws.forms.fields import taken
 from govern.bylaws.forms.rule import LONGEST_CODE, BylawForm, bylaw_form, start_data
 from govern.bylaws.models import RuleProfile
@@ -29,6 +30,7 @@ from govern.bylaws.queries import (
     simulate_today,
     terms_of,
 )
+from govern.bylaws.queries.paper_votes import find_voted_rule, list_paper_votes
 from govern.bylaws.rules import PURPOSES, Bylaw, ProfileStatus, check_terms
 from govern.bylaws.rules.access import may_read, may_write
 from govern.bylaws.rules.patterns import PATTERNS
@@ -59,6 +61,7 @@ def index() -> Response:
     return page(
         "bylaws/index.html",
         shown=shown,
+        paper_votes=list_paper_votes(),
         in_force={line.profile.id for line in current.values()},
         newest=newest,
         today=today_here(),
@@ -97,6 +100,8 @@ def new() -> Response:
     newest = next(filter(_is_adopted, versions), next(iter(versions), None))
     bodies = list_bodies()
     begun = _copied(newest) if newest else _begun(like if like in PATTERNS else USUAL, bodies)
+    if newest and find_voted_rule(newest.code, newest.body_id, terms_of(newest).purpose):
+        begun["adoption"] = "motion"
     form = _form(bodies, begun)
     return _page(form, _preview(form, on_roll=False), like=like or USUAL)
 
@@ -106,14 +111,8 @@ def new() -> Response:
 def create() -> Response | Redirect:
     """Record a version adopted on paper, or draft one with its motion."""
     form = _form(list_bodies())
-    profile = attempt(form, lambda: _store(form)) if form.validate_on_submit() else None
-    if profile is None:
-        return _page(form, _preview(form))
-    if form.adoption.data == "motion":
-        say(_("The version and its motion are drafted. It comes into force when the motion is adopted."))
-        return redirect(url_for("votes.index", view="prepared"), code=303)
-    say(_("The rule is adopted. Votes that are already open are not affected."))
-    return redirect(url_for("bylaws.show", profile_id=profile.id), code=303)
+    answer = attempt(form, lambda: _store(form)) if form.validate_on_submit() else None
+    return _page(form, _preview(form)) if answer is None else redirect(answer, code=303)
 
 
 @bp.post("/preview")
@@ -198,7 +197,8 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
     return {"trouble": told or [_("Give the majority that is needed.")], "casting": True}
 
 
-def _store(form: BylawForm) -> RuleProfile:
+def _store(form: BylawForm) -> str:
+    """Keep the version in the way that was chosen, and return where to go on."""
     beside = taken(Bylaw, form) | {"body": get_body_by_id(form.body.data)}
     draft = ProfileDraft(
         code=(form.code.data or "").strip() or _free_code(form.name.data or ""),
@@ -209,9 +209,15 @@ def _store(form: BylawForm) -> RuleProfile:
         terms=form.terms(),
         **beside,
     )
-    if form.adoption.data != "motion":
-        return adopt_on_paper(actor(), draft)
-    return drafters[0](actor(), draft, today_here())
+    if form.adoption.data == "motion":
+        drafters[0](actor(), draft, today_here())
+        say(_("The version and its motion are drafted. It comes into force when the motion is adopted."))
+        return url_for("votes.index", view="prepared")
+    if find_voted_rule(draft.code, draft.body.id, draft.terms.purpose):
+        return url_for("paper_votes.show", paper_vote_id=enter_rule(actor(), draft).id)
+    profile = adopt_on_paper(actor(), draft)
+    say(_("The rule is adopted. Votes that are already open are not affected."))
+    return url_for("bylaws.show", profile_id=profile.id)
 
 
 def _free_code(name: str) -> str:

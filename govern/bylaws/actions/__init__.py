@@ -10,6 +10,7 @@ from govern.bodies.queries import Body, get_body_by_id
 from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleDraft, RuleProfile
 from govern.bylaws.queries import find_draft, find_newest_profile, rule_data, terms_of
+from govern.bylaws.queries.paper_votes import find_voted_rule
 from govern.bylaws.queries.profiles import list_adopted_by
 from govern.bylaws.queries.simulating import check_shares
 from govern.bylaws.rules import BY_HEADS, BY_WEIGHT, ProfileStatus, Terms, check_body, check_terms
@@ -93,8 +94,11 @@ def store_version(actor: Actor, draft: ProfileDraft, status: ProfileStatus = Pro
 def adopt_on_paper(actor: Actor, draft: ProfileDraft) -> RuleProfile:
     """Record a version that was adopted elsewhere; the source says where. Votes already open keep what they froze.
 
-    InputError without a source; RuleBrokenError while a category of the present roll is above its limit.
+    InputError without a source; RuleBrokenError while a category of the present roll is above its limit, and where
+    it would replace what a vote adopted (actions.paper_votes).
     """
+    if voted := find_voted_rule(draft.code, draft.body.id, draft.terms.purpose):
+        raise RuleBrokenError(_("A vote adopted the rule %(name)s. Only another vote can replace it.", name=voted.name))
     if not draft.source.strip():
         raise InputError(_("Enter where this rule was adopted: the document and its article."))
     check_shares(draft.body, draft.rule, draft.counting, draft.terms)
@@ -118,15 +122,16 @@ def adopt_ordinary(actor: Actor, body: Body) -> RuleProfile:
     return store_version(actor, draft)
 
 
-def draft_version(actor: Actor, draft: ProfileDraft, motion_id: int) -> RuleProfile:
-    """A version that comes into force when the motion is adopted; RuleBrokenError when a motion has one already."""
-    if find_draft(motion_id) is not None:
-        raise RuleBrokenError(_("This motion already changes a rule. Draft another motion."))
+def draft_version(actor: Actor, draft: ProfileDraft) -> RuleProfile:
+    """Store a version that is not in force yet; RuleBrokenError as ``adopt_on_paper``."""
     check_shares(draft.body, draft.rule, draft.counting, draft.terms)
-    profile = store_version(actor, draft, ProfileStatus.DRAFT)
+    return store_version(actor, draft, ProfileStatus.DRAFT)
+
+
+def carry_version(profile: RuleProfile, motion_id: int) -> None:
+    """Let a drafted version come into force when the motion is adopted."""
     db.session.add(RuleDraft(profile_id=profile.id, motion_id=motion_id, drafted_at=clock.now()))
     db.session.flush()
-    return profile
 
 
 def settle_draft(motion_id: int, number: str, *, adopted_on: date | None) -> None:
@@ -168,7 +173,8 @@ def renew_draft(actor: Actor, motion_id: int, further_id: int) -> None:
     kept = ("code", "name", "counting", "opening_days", "review_days", "mandate_days", "source", "in_force_from")
     same = {name: getattr(profile, name) for name in kept}
     body = get_body_by_id(profile.body_id)
-    draft_version(actor, ProfileDraft(**same, body=body, rule=rule_data(profile), terms=terms_of(profile)), further_id)
+    again = ProfileDraft(**same, body=body, rule=rule_data(profile), terms=terms_of(profile))
+    carry_version(draft_version(actor, again), further_id)
 
 
 def drop_adopted_by(number: str) -> list[str]:
