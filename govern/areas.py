@@ -14,6 +14,7 @@ from govern.accounts.routes import bp as accounts
 from govern.accounts.routes import people_bp as people
 from govern.audit.actions import seal
 from govern.audit.queries import invariants as audit_invariants
+from govern.audit.queries.facts import check_facts
 from govern.audit.queries.reading import name_open_objects
 from govern.audit.routes import OBJECT_PAGES
 from govern.audit.routes import bp as audit
@@ -245,6 +246,7 @@ PERIODIC: tuple[Callable[[], object], ...] = (
 """What ``govern work`` does in every round, each in a transaction of its own."""
 CHECKS: tuple[Check, ...] = (
     *audit_invariants.CHECKS,
+    check_facts,
     *vote_invariants.CHECKS,
     room_votes.check_present,
     check_register,

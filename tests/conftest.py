@@ -16,7 +16,6 @@ from sqlalchemy import make_url
 
 from govern import config, database
 from govern.app import create_app
-from govern.audit.handlers import enter_as_found
 from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.kernel import clock
@@ -224,7 +223,6 @@ def demo_file(sqlite_template, tmp_path_factory):
     app = make_app(folder, f"sqlite:///{folder / 'govern.db'}")
     database.set_mode(database.WRITE)
     with app.app_context():
-        enter_as_found()
         seed_demo()
         db.session.remove()
         db.engine.dispose()

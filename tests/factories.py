@@ -8,7 +8,7 @@ from itertools import count
 
 from govern.accounts.models import Appointment, User
 from govern.accounts.rules import Awaits, hat_key
-from govern.audit.handlers import enter_table
+from govern.audit.handlers import enter_as_found
 from govern.bodies.models import Body, Seat
 from govern.bodies.rules import BodyKind
 from govern.cluster.models import Cluster, Department
@@ -38,7 +38,7 @@ def cluster(**given):
         "currency": "EUR",
         "help_email": "help@example.org",
     }
-    enter_table(Fund.__table__)  # the migrations bring one fund, which `govern init` would have entered
+    enter_as_found(Fund.__table__)  # the migrations bring one fund, which founding would have entered
     made = add(Cluster(**values | given))
     bills = {"seller": made.name, "address": "Quay 1", "country": "PT", "exemption": "Dues", "registration": "A-1"}
     add(Billing(**bills, iban="PT50000201231234567890154", valid_from=date(2000, 1, 1), recorded_at=clock.now()))

@@ -15,8 +15,9 @@ from sqlalchemy.orm import ORMExecuteState, Session, SessionTransaction
 from govern.audit.actions import SALT_BYTES, record
 from govern.audit.models import certified_tables, facts_of
 from govern.audit.queries import in_chunks
-from govern.audit.queries.facts import OBJECT_KIND, Facts, Key, hash_fact, key_text, read_entries, select_facts, split
-from govern.audit.rules.names import FACTS_CHANGED, FACTS_FOUND
+from govern.audit.queries.facts import OBJECT_KIND, Facts, Key, hash_fact, key_text, select_facts, split
+from govern.audit.queries.payloads import read_afterwards
+from govern.audit.rules.names import FACTS_CHANGED, FACTS_DECLARED, FACTS_FOUND
 from govern.extensions import Model, db
 from govern.kernel.actor import SYSTEM
 
@@ -26,27 +27,25 @@ WRITTEN = "certified rows"
 None for a new row, empty where they are not known."""
 
 
-def enter_as_found() -> None:
+def enter_as_found(*only: Table) -> None:
     """Log, as they stand today, the facts that the log has never known: those of new tables and new columns.
 
-    For the end of every upgrade. It happens once for a name, so a later upgrade vouches for nothing that was altered.
+    For founding and for the end of every upgrade. It happens once for a name, so a later upgrade vouches for nothing
+    that was altered. ``only``: these tables instead of all.
     """
-    for table in certified_tables():
-        enter_table(table)
-
-
-def enter_table(table: Table) -> None:
-    """Do ``enter_as_found`` for one table."""
-    connection = db.session.connection()
-    entries = list(read_entries(connection, table, FACTS_FOUND))
-    known = {name for entry in entries for name in entry["names"]}
-    names = [column.name for column in facts_of(table) if column.name not in known]
-    if entries and not names:
-        return
-    rows = (split(table, row) for row in connection.execute(select_facts(table)).all())
-    found = [(key, {name: facts[name] for name in names}) for key, facts in rows]
-    for chunk in list(in_chunks(found)) or [[]]:
-        record(SYSTEM, FACTS_FOUND, OBJECT_KIND, table.name, after=_hashed(chunk) | {"names": names})
+    known: dict[str, list[str]] = {}
+    for _key, after in read_afterwards((FACTS_DECLARED,)):
+        known |= {name: [*known.get(name, ()), *facts] for name, facts in after.items()}
+    declared = {}
+    for table in only or certified_tables():
+        names = [column.name for column in facts_of(table) if column.name not in known.get(table.name, ())]
+        if names or table.name not in known:
+            declared[table.name] = names
+            rows = (split(table, row) for row in db.session.execute(select_facts(table)).all())
+            for chunk in in_chunks((key, {name: facts[name] for name in names}) for key, facts in rows):
+                record(SYSTEM, FACTS_FOUND, OBJECT_KIND, table.name, after=_hashed(chunk))
+    if declared:
+        record(SYSTEM, FACTS_DECLARED, OBJECT_KIND, "all", after=declared)
 
 
 def watch_session() -> None:

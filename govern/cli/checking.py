@@ -83,7 +83,7 @@ def run_checks(witness: Head | None = None) -> list[Finding]:
     """
     from govern import database
     from govern.areas import CHECKS
-    from govern.audit.queries import invariants
+    from govern.audit.queries import find_last_entry, invariants
     from govern.audit.queries.known_keys import find_wrong_keys
     from govern.cluster.queries import find_cluster
     from govern.extensions import db
@@ -92,7 +92,7 @@ def run_checks(witness: Head | None = None) -> list[Finding]:
     try:
         if wrong := find_wrong_keys():
             return [Finding("keys of the audit log", len(wrong), list(wrong.values()))]
-        chosen = CHECKS if find_cluster() else invariants.CHECKS
+        chosen = CHECKS if find_cluster() or find_last_entry("cluster.founded") else invariants.CHECKS
         return [_run(partial(one, witness) if one is invariants.check_log else one) for one in chosen]
     finally:
         db.session.rollback()

@@ -6,6 +6,7 @@ from typing import Any
 from sqlalchemy import delete, select, update
 
 from govern.audit.actions import record
+from govern.audit.handlers import enter_as_found
 from govern.cluster import queries, rules
 from govern.cluster.models import Cluster, Department, Holiday, Logo, NumberSeries, SetupSkip, StageChange
 from govern.database import start_writing, upsert_into
@@ -30,6 +31,7 @@ def found_cluster(  # noqa: PLR0913 - one keyword per field of the profile
     help_email: str = "",
 ) -> Cluster:
     """Write the one profile row; IntegrityError when the cluster exists already."""
+    enter_as_found()
     cluster = Cluster(
         id=1,
         name=name,

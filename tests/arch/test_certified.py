@@ -194,6 +194,11 @@ def test_rolls_and_ballots_have_proofs_of_their_own(demo_app, table, how):
     assert any(check().faults for check in (check_references, *vote_checks.CHECKS, *secrecy_checks.CHECKS))
 
 
+def test_removing_the_cluster_does_not_switch_the_checks_off(demo_app):
+    tamper("delete from cluster")
+    assert any(fault.startswith("Table cluster: ") for fault in faults())
+
+
 def test_a_resolution_and_a_reason_cannot_be_taken_from_a_ballot(demo_app):
     tamper("update ballot_mandate set number = 'R-0'")
     changed = faults()

@@ -21,6 +21,9 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from tests.pgserver import find_binaries
 
+DONE = AuditEntry.object_kind != "table"
+"""Entries of what somebody did, without the hashes of certified facts."""
+
 
 @pytest.fixture
 def installation(app, monkeypatch):
@@ -85,7 +88,7 @@ def test_everything_comes_back(installation, tmp_path_factory):
     assert (installation / "signing.key").stat().st_mode & 0o777 == 0o600
     assert (installation / "minutes" / "scan.txt").read_text() == "signed"
     assert not list(installation.glob(".restore-*"))
-    actions = db.session.scalars(db.select(AuditEntry.action).order_by(AuditEntry.id)).all()
+    actions = db.session.scalars(db.select(AuditEntry.action).where(DONE).order_by(AuditEntry.id)).all()
     assert actions == ["task.completed"] * 7 + ["backup.restored"]
     db.session.rollback()
     assert verify_log().holds
@@ -116,7 +119,7 @@ def test_an_installation_is_only_replaced_when_told_to(installation, tmp_path_fa
     db.engine.dispose()
     forced = run(restore, file, "--force")
     assert forced.exit_code == 0, said(forced)
-    assert db.session.query(AuditEntry).count() == 8
+    assert db.session.query(AuditEntry).where(DONE).count() == 8
     assert "before" in forced.output
     assert (installation / "minutes" / "scan.txt").exists()
 
@@ -153,7 +156,7 @@ def test_a_damaged_copy_changes_nothing(installation, tmp_path_factory, change, 
     assert told in said(result)
     assert {path: path.read_bytes() for path in installation.rglob("*.txt")} == before
     assert not list(installation.glob(".restore-*"))
-    assert db.session.query(AuditEntry).count() == 8
+    assert db.session.query(AuditEntry).where(DONE).count() == 8
 
 
 @pytest.mark.parametrize("engine_name", ["sqlite"])
@@ -196,7 +199,7 @@ def test_a_copy_of_a_log_that_was_tampered_with_is_not_put_in_place(installation
     result = run(restore, file, "--force")
     assert result.exit_code == 1
     assert "Entry 3 was altered: not as recorded: actor_name" in said(result)
-    assert db.session.query(AuditEntry).count() == 8
+    assert db.session.query(AuditEntry).where(DONE).count() == 8
     assert (installation / "audit.key").exists()
 
 

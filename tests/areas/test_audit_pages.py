@@ -29,7 +29,8 @@ def write(count):
 
 
 @pytest.fixture
-def people(lite_app):
+def people(lite_app, monkeypatch):
+    monkeypatch.setattr("govern.audit.handlers.record", lambda *_given, **_named: None)  # the log begins empty
     factories.cluster()
     board = factories.body("B", "Board")
     found = {

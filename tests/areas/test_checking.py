@@ -21,6 +21,9 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from tests import factories
 
+LOGGED = 7
+"""Three tasks, and four entries with the facts of the cluster."""
+
 
 @pytest.fixture
 def installation(app, monkeypatch):
@@ -28,9 +31,10 @@ def installation(app, monkeypatch):
     monkeypatch.setenv("GOVERN_SECRET_KEY", "t" * 40)
     monkeypatch.setenv("GOVERN_INSTANCE", str(app.config["GOVERN"].instance))
     monkeypatch.setenv("GOVERN_DATABASE_URL", app.config["SQLALCHEMY_DATABASE_URI"])
-    factories.cluster()
     for number in range(3):
         record(SYSTEM, "task.completed", "task", number)
+    factories.cluster()
+    db.session.commit()
     seal()
     db.session.commit()
     db.session.remove()
@@ -63,7 +67,7 @@ def test_a_sound_record_ends_with_0():
     assert result.stderr == ""
     document = json.loads(run(check, "--json").stdout)
     assert document["holds"] is True
-    assert document["head"]["size"] == 3
+    assert document["head"]["size"] == LOGGED
     assert len(document["checks"]) == len(CHECKS)
 
 
@@ -84,14 +88,14 @@ def test_a_witness_is_written_kept_up_to_date_and_compared(installation):
     witness = installation / "witness.json"
     assert run(check, "--witness", witness).exit_code == 0
     first = json.loads(witness.read_text())
-    assert first["size"] == 3
+    assert first["size"] == LOGGED
     record(SYSTEM, "task.completed", "task", 4)
     seal()
     db.session.commit()
     db.session.remove()
     assert run(check, "--witness", witness).exit_code == 0
     newer = witness.read_text()
-    assert json.loads(newer)["size"] == 4
+    assert json.loads(newer)["size"] == LOGGED + 1
     # Somebody puts an older state of the whole database back.
     for table in ("audit_entry", "audit_seal", "audit_head"):
         for what in ("update", "delete", "replace", "truncate"):

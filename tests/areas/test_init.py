@@ -75,7 +75,9 @@ def test_the_cluster_and_its_first_administrator_are_there(installed):
     user = db.session.scalars(select(User)).one()
     assert (user.email, user.name, user.password_hash) == ("ada@example.org", "Ada Keller", None)
     assert set(db.session.scalars(select(Appointment.role))) == {Role.ADMIN, Role.SECRETARIAT}
-    told = list(db.session.scalars(select(AuditEntry.action).order_by(AuditEntry.id)))
+    told = list(
+        db.session.scalars(select(AuditEntry.action).where(AuditEntry.object_kind != "table").order_by(AuditEntry.id))
+    )
     begun = ["cluster.founded", "body.added", "rule.adopted"]
     assert told == [*begun, "user.added", "appointment.made", "appointment.made", "invitation.made"]
     db.session.rollback()

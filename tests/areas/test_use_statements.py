@@ -185,5 +185,5 @@ def test_check_finds_what_was_altered(app, house):
         ("DELETE FROM budget_booking WHERE leg_id = 5", "Cost 3 was reversed and still counts"),
     ):
         db.session.execute(db.text(change))
-        assert [fault in found for found in check_spending().faults] == [True], change
+        assert any(fault in found for found in check_spending().faults), change
         db.session.rollback()

@@ -53,8 +53,9 @@ def hash_fact(salt: str, key: str, name: str, value: object) -> str:
     return b64encode(sha256(f"{salt}\n{key}\n{name}\n".encode() + said).digest()[:HASH_BYTES]).decode()
 
 
-def read_entries(connection: Connection, table: Table, *actions: str) -> Iterator[dict[str, Any]]:
-    """Yield what the entries with these actions say of a table, oldest first."""
+def _read_entries(connection: Connection, table: Table) -> Iterator[dict[str, Any]]:
+    """Yield what the entries say of the rows of a table, oldest first."""
+    actions = FACTS_CHANGED, FACTS_FOUND
     about = AuditEntry.object_kind == OBJECT_KIND, AuditEntry.object_id == table.name, AuditEntry.action.in_(actions)
     statement = select(AuditEntry.payload).where(*about).order_by(AuditEntry.id).execution_options(yield_per=AT_ONCE)
     with connection.scalars(statement) as payloads:
@@ -85,7 +86,7 @@ def _replay(connection: Connection, table: Table) -> tuple[Logged, list[str]]:
     """Return what the log says last of each row, and a fault for each key that was given anew."""
     logged: Logged = {}
     faults = []
-    for entry in read_entries(connection, table, FACTS_CHANGED, FACTS_FOUND):
+    for entry in _read_entries(connection, table):
         again = [key for key in entry.get("added", ()) if key in logged]
         faults += [f"row {key} was removed past the audit log, and a later row has its number." for key in again]
         for key, hashes in entry["rows"].items():

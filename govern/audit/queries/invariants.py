@@ -1,11 +1,10 @@
-"""Self-checks that ``govern check`` runs: the log, the triggers that guard it, references, certified facts."""
+"""Self-checks that ``govern check`` runs: the log, the triggers that guard it, references between tables."""
 
 from collections.abc import Mapping, Sequence
 
 from sqlalchemy import and_, column, exists, func, inspect, select, table, text
 from sqlalchemy.engine.interfaces import ReflectedForeignKeyConstraint
 
-from govern.audit.queries.facts import check_facts
 from govern.audit.queries.verification import LogReport, fault_texts, verify_log
 from govern.audit.rules.heads import Head
 from govern.extensions import db
@@ -83,4 +82,4 @@ def _orphans(name: str, key: ReflectedForeignKeyConstraint) -> list[str]:
     ]
 
 
-CHECKS = (check_log, check_triggers, check_references, check_facts)
+CHECKS = (check_log, check_triggers, check_references)

@@ -136,6 +136,7 @@ ACTIONS = {
     "exclusion.proposed": _("Exclusion for unpaid dues proposed"),
     "exclusion.withdrawn": _("Proposal to exclude withdrawn"),
     "facts.changed": _("Fingerprints of changed data saved"),
+    "facts.declared": _("List of data with fingerprints extended"),
     "facts.found": _("Fingerprints of existing data saved"),
     "file.stored": _("File stored"),
     "fund.added": _("Fund added"),
@@ -333,8 +334,8 @@ ACTIONS = {
     "voucher.written": _("Voucher written"),
     "year.opened": _("Dues year opened"),
 }
-FACTS_CHANGED, FACTS_FOUND = "facts.changed", "facts.found"
-ROUTINE = ("session.opened", "session.ended", "session.hat_changed", FACTS_CHANGED, FACTS_FOUND)
+FACTS_CHANGED, FACTS_DECLARED, FACTS_FOUND = "facts.changed", "facts.declared", "facts.found"
+ROUTINE = ("session.opened", "session.ended", "session.hat_changed", FACTS_CHANGED, FACTS_DECLARED, FACTS_FOUND)
 """What happens many times a day and tells a reader nothing of the record."""
 LABELS = {
     "applicant": _("applicant"),

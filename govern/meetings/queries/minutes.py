@@ -163,4 +163,4 @@ def check_minutes() -> Finding:
     ]
     sealed = {meeting.id: {"minutes_hash": meeting.minutes_hash} for meeting in meetings}
     faults += compare_with_entries("The approval of the minutes of meeting", sealed, "minutes.approved")
-    return Finding("approved minutes", len(meetings), faults)
+    return Finding("approved minutes", len(meetings), tuple(faults))
