@@ -101,9 +101,9 @@ def test_a_witness_is_written_kept_up_to_date_and_compared(installation):
         for what in ("update", "delete", "replace", "truncate"):
             on = "" if db.engine.dialect.name == "sqlite" else f" ON {table}"
             db.session.execute(db.text(f"DROP TRIGGER IF EXISTS {table}_no_{what}{on}"))
-    db.session.execute(db.text("DELETE FROM audit_head WHERE size = 4"))
-    db.session.execute(db.text("DELETE FROM audit_seal WHERE position = 3"))
-    db.session.execute(db.text("DELETE FROM audit_entry WHERE id = 4"))
+    db.session.execute(db.text("DELETE FROM audit_head WHERE size = 8"))
+    db.session.execute(db.text("DELETE FROM audit_seal WHERE position = 7"))
+    db.session.execute(db.text("DELETE FROM audit_entry WHERE id = 8"))
     db.session.commit()
     db.session.remove()
     result = run(check, "--witness", witness)
