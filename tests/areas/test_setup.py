@@ -123,6 +123,11 @@ def test_a_mail_server_is_named_as_people_know_it(folder, server, url):
     assert (stored(folder)["GOVERN_MAIL_URL"], stored(folder)["GOVERN_MAIL_FROM"]) == (url, sender)
 
 
+def test_a_sender_that_no_server_takes_is_refused(folder):
+    result = run(mail="localhost", mail_from="secretaría@example.org")
+    assert "without accents before the @" in str(result.exception)
+
+
 def test_the_password_of_the_mail_server_is_not_shown(folder):
     answers = {name: value for name, value in ANSWERS.items() if name != "--mail"}
     result = run(answers, typed="mail.example.org\nada@example.org\nS3cret/%\n")
