@@ -100,6 +100,7 @@ WHY_OBJECTLESS = {
     "nobody in the story is administrator; test_mail_settings opens these": {
         *("installation.mail", "installation.set_mail", "installation.try_mail"),
     },
+    "nobody in the story is administrator; test_mail_providers opens it": {"installation.microsoft"},
     "the picture is there only while a second step is being set up": {"accounts.second_step_qr"},
     "the category stands in the query": {"members.create_application"},
     "an appeal stays the budget; test_how_we_stand opens this": {"insights.assign"},
