@@ -98,7 +98,10 @@ def _rows(text):
 
 WHY_OBJECTLESS = {
     "nobody in the story is administrator; test_mail_settings opens these": {
-        *("installation.mail", "installation.set_mail", "installation.try_mail"),
+        *("installation.mail", "installation.set_mail", "installation.try_mail", "installation.microsoft"),
+    },
+    "nobody in the story is administrator; test_record_safe opens these": {
+        *("installation.alarms", "installation.confirm_restore"),
     },
     "nobody in the story is administrator; test_mail_providers opens it": {"installation.microsoft"},
     "the picture is there only while a second step is being set up": {"accounts.second_step_qr"},
