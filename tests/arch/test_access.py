@@ -98,7 +98,7 @@ def _rows(text):
 
 WHY_OBJECTLESS = {
     "nobody in the story is administrator; test_mail_settings opens these": {
-        *("installation.mail", "installation.set_mail", "installation.try_mail", "installation.microsoft"),
+        *("installation.mail", "installation.set_mail", "installation.try_mail"),
     },
     "nobody in the story is administrator; test_record_safe opens these": {
         *("installation.alarms", "installation.confirm_restore"),
