@@ -20,7 +20,6 @@ from govern.web import (
     access,
     acting,
     assets,
-    cookies,
     errors,
     formats,
     headers,
@@ -53,7 +52,7 @@ def create_app(settings: Settings | None = None, *, features: Sequence[Feature] 
     with app.app_context():
         database.prepare(db.engine)
     watch_session()
-    for part in (transaction, cookies, acting, shell, assets, formats, markdown, texts, headers, errors, pages, papers):
+    for part in (transaction, acting, shell, assets, formats, markdown, texts, headers, errors, pages, papers):
         part.init_app(app)
     areas.init_app(app, features)
     if behind := chosen.proxies:  # only then: the sender of these headers would choose its own address

@@ -296,19 +296,25 @@ def _prepare_sqlite(engine: Engine) -> None:
             queue.drop(id(driver))
             raise
 
-    def then_drop(act: Any) -> Any:
-        def wrapped(dbapi: Any) -> None:
-            try:
-                act(dbapi)
-            finally:
-                queue.drop(id(getattr(dbapi, "dbapi_connection", dbapi)))
+    class QueuedConnection(sqlite3.Connection):
+        """Lets the next writer in when a transaction has ended; the engine's events come before that."""
 
-        return wrapped
+        def commit(self) -> None:
+            try:
+                super().commit()
+            finally:
+                queue.drop(id(self))
+
+        def rollback(self) -> None:
+            try:
+                super().rollback()
+            finally:
+                queue.drop(id(self))
+
+    def connect(_dialect: Dialect, _record: object, _arguments: object, options: dict[str, object]) -> None:
+        options["factory"] = QueuedConnection
 
     queues[engine] = queue
+    event.listen(engine, "do_connect", connect)
     event.listen(engine, "connect", set_up_sqlite)
     event.listen(engine, "begin", begin)
-    # The engine's commit and rollback events fire before the driver acts; the queue may only move on afterwards.
-    dialect: Any = engine.dialect
-    dialect.do_commit = then_drop(dialect.do_commit)
-    dialect.do_rollback = then_drop(dialect.do_rollback)

@@ -2,11 +2,12 @@
 
 from collections.abc import Iterator
 from functools import cache
-from gettext import c2py
+from io import BytesIO
 from pathlib import Path
 from typing import BinaryIO
 
 from babel import Locale
+from babel.messages.mofile import write_mo
 from babel.messages.pofile import read_po
 from babel.support import NullTranslations, Translations
 
@@ -30,19 +31,10 @@ def catalogue(language: str, folder: Path = FOLDER) -> NullTranslations:
     path = folder / language / FILE
     if not path.is_file():
         return NullTranslations()
+    compiled = BytesIO()
     with path.open("rb") as file:
-        read = read_po(file, locale=language)
-    texts: dict[str | tuple[str, int], str] = {}
-    for message in read:
-        if not message.id or message.fuzzy or not message.string:
-            continue
-        if isinstance(message.string, str):
-            texts[str(message.id)] = message.string
-        elif all(message.string):
-            texts |= {(message.id[0], number): text for number, text in enumerate(message.string)}
-    made = Translations()
-    vars(made).update(_catalog=texts, plural=c2py(read.plural_expr))  # what gettext fills from a compiled file
-    return made
+        write_mo(compiled, read_po(file, locale=language))
+    return Translations(BytesIO(compiled.getvalue()))
 
 
 def titles(page: BinaryIO, *_given: object, **_options: object) -> Iterator[tuple[int, str, str, list[str]]]:

@@ -4,12 +4,12 @@ from types import SimpleNamespace
 from typing import Any
 
 from flask import Flask, Response, make_response, render_template
+from flask_login import current_user
 from flask_wtf import FlaskForm
-from jinja2.runtime import Macro
 from jinja2_fragments.flask import render_block
 
 from govern.extensions import htmx
-from govern.web import templating
+from govern.web import acting, years
 from govern.web.shell import build_shell
 
 
@@ -53,14 +53,19 @@ def form_errors(form: FlaskForm) -> list[tuple[str, str]]:
     return found
 
 
+def _worn_role() -> str:
+    """Return for whom the forms of this page are; "" for a visitor."""
+    return current_user.actor.hat_key if current_user and current_user.is_authenticated else ""
+
+
 def init_app(app: Flask) -> None:
     """Make the macros of templates/ui available everywhere: a fragment cannot see its file's top-level imports."""
-    templating.init_app(app)
+    app.jinja_env.globals.update(kept_role=acting.kept, worn_role=_worn_role, offered_years=years.offered_years)
     app.jinja_env.globals["areas"] = SimpleNamespace()  # what macros ask of areas, which are registered after them
     macros = SimpleNamespace()
     for name in app.jinja_env.list_templates(filter_func=lambda n: n.startswith("ui/") and n.endswith(".html")):
         module = app.jinja_env.get_template(name, globals={"ui": macros}).module
         for key, value in vars(module).items():
             if not key.startswith("_"):
-                setattr(macros, key, templating.remembering(key, value) if isinstance(value, Macro) else value)
+                setattr(macros, key, value)
     app.jinja_env.globals["ui"] = macros

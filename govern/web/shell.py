@@ -18,7 +18,6 @@ from flask_login import current_user
 from govern.kernel.actor import Actor, HatKind
 from govern.kernel.writing import city_of
 from govern.web import acting
-from govern.web.templating import address
 
 RIGHT_TO_LEFT = frozenset({"ar", "fa", "he", "ur"})
 
@@ -95,7 +94,7 @@ def build_shell(errors: Sequence[tuple[str, str]] = (), badges: dict[str, int] |
         dir="rtl" if lang in RIGHT_TO_LEFT else "ltr",
         flashes=_flashes(),
         errors=errors,
-        links={name: address(endpoint) for name, endpoint in frame.links.items()},
+        links={name: url_for(endpoint) for name, endpoint in frame.links.items()},
         demo=current_app.config["GOVERN"].is_demo,
     )
     if not (current_user and current_user.is_authenticated):

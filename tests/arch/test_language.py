@@ -89,7 +89,7 @@ def everything(house, objects, personas):
 
 def test_every_word_can_be_translated(house, objects, personas, everything, monkeypatch):
     marked = Marked()
-    monkeypatch.setattr("govern.web.texts.catalogue", lambda _language: marked)
+    monkeypatch.setattr("govern.extensions.catalogue", lambda _language: marked)
     adapter = house.url_map.bind("localhost")
     forgotten = {}
     for rule in house.url_map.iter_rules():
