@@ -15,7 +15,7 @@ from sqlalchemy.orm import ORMExecuteState, Session, SessionTransaction
 from govern.audit.actions import SALT_BYTES, record
 from govern.audit.models import certified_tables, facts_of
 from govern.audit.queries import in_chunks
-from govern.audit.queries.facts import OBJECT_KIND, Facts, Key, hash_fact, key_text, select_facts, split
+from govern.audit.queries.facts import OBJECT_KIND, UNREADABLE, Facts, Key, hash_fact, key_text, select_facts, split
 from govern.audit.queries.payloads import read_afterwards
 from govern.audit.rules.names import FACTS_CHANGED, FACTS_DECLARED, FACTS_FOUND
 from govern.extensions import Model, db
@@ -39,13 +39,23 @@ def enter_as_found(*only: Table) -> None:
     declared = {}
     for table in only or certified_tables():
         names = [column.name for column in facts_of(table) if column.name not in known.get(table.name, ())]
-        if names or table.name not in known:
+        if (names or table.name not in known) and _enter_rows(table, names):
             declared[table.name] = names
-            rows = (split(table, row) for row in db.session.execute(select_facts(table)).all())
-            for chunk in in_chunks((key, {name: facts[name] for name in names}) for key, facts in rows):
-                record(SYSTEM, FACTS_FOUND, OBJECT_KIND, table.name, after=_hashed(chunk))
     if declared:
         record(SYSTEM, FACTS_DECLARED, OBJECT_KIND, "all", after=declared)
+
+
+def _enter_rows(table: Table, names: Sequence[str]) -> bool:
+    """Return False, and enter nothing, where a value cannot be read: the check names that, and the upgrade goes on."""
+    try:
+        rows = (split(table, row) for row in db.session.execute(select_facts(table)).all())
+        found = ((key, {name: facts[name] for name in names}) for key, facts in rows)
+        entries = [_hashed(chunk) for chunk in in_chunks(found)]
+    except UNREADABLE:
+        return False
+    for after in entries:
+        record(SYSTEM, FACTS_FOUND, OBJECT_KIND, table.name, after=after)
+    return True
 
 
 def watch_session() -> None:

@@ -300,7 +300,10 @@ def test_the_upgrade_does_not_vouch_for_what_older_entries_disprove(tmp_path):
             "update standard_edition set text = replace(text, 'MUST', 'MAY') where id = 1",
             "update rule_profile set rule = replace(rule, '1/2', '1/3') where id = 1",
             "update meeting set minutes_state = 'circulated' where id = 1 and minutes_state = 'approved'",
+            "update interest set kind = 'unheard of' where id = 1",
         )
         migrate_database(app)
         found = " ".join(faults())
-    assert [one for one in ("Edition 1 ", "Rule version 1 ", "minutes of meeting 1 ") if one not in found] == []
+    assert [
+        one for one in ("Edition 1 ", "Rule version 1 ", "minutes of meeting 1 ", "Table interest") if one not in found
+    ] == []

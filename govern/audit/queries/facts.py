@@ -27,6 +27,8 @@ Logged = dict[str, dict[str, tuple[str, str]]]
 OBJECT_KIND = "table"
 HASH_BYTES = 15
 """Nobody finds a second value for 120 bits, and a large import logs a hundred thousand of them."""
+UNREADABLE = (LookupError, TypeError, ValueError)
+"""What the types of columns raise for a value that Govern never writes."""
 ROWS_NAMED = 20
 AT_ONCE = 100
 
@@ -74,7 +76,7 @@ def check_facts() -> Finding:
                 logged, found = _replay(connection, table)
                 count += len(logged)
                 found += _compare(connection, table, logged)
-            except (LookupError, TypeError, ValueError):
+            except UNREADABLE:
                 found = ["it holds a value that Govern never writes, or its entries in the audit log do."]
             faults += [f"Table {table.name}: {fault}" for fault in found[:ROWS_NAMED]]
             if len(found) > ROWS_NAMED:

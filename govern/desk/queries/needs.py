@@ -195,6 +195,8 @@ BADGES = {
 
 def badge_counts(actor: Actor) -> dict[str, int]:
     """What the navigation's badges show."""
+    if actor.body_id is not None:  # some tasks of its body may be kept from it
+        return badges_of(list_needs(actor))
     return _by_badge(count_needs(actor).items())
 
 
