@@ -4,7 +4,7 @@
     python3 run.py                  the demo on http://127.0.0.1:8000 (the same as: python3 run.py demo)
     python3 run.py demo --port 8001
     python3 run.py test [ARGS]      the checks, then every test; ARGS go to pytest
-    python3 run.py check            ruff, mypy, import-linter and djlint alone
+    python3 run.py check            ruff, mypy, import-linter, djlint and missing translations alone
     python3 run.py bench [ARGS]     the benchmarks
     python3 run.py pictures [ARGS]  pictures of every page, as every role
     python3 run.py govern ARGS      any command of Govern, for example: govern count FILE --method irv
@@ -54,6 +54,7 @@ CHECKS = {
     "mypy": ("-m", "mypy"),
     "import-linter": ("-c", "from importlinter.cli import lint_imports_command as command; command()"),
     "djlint": ("-m", "djlint", "govern/templates", "--lint", "--quiet"),
+    "translations": ("-m", "tests.translations"),
 }
 # Signs in what installers and the system say, and what the reader can do about it. The first match wins.
 CAUSES = (

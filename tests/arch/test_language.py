@@ -11,6 +11,7 @@ from govern.extensions import db
 from govern.kernel import catalogues
 from govern.kernel.countries import country_names
 from tests.arch.test_access import TABLE, arguments_of
+from tests.translations import list_untranslated
 
 OPEN, CLOSE = "⟦", "⟧"
 QUIET = {"script", "style", "code", "pre", "textarea"}
@@ -107,3 +108,9 @@ def test_every_word_can_be_translated(house, objects, personas, everything, monk
                 if " ".join(run.split()).casefold() not in everything and run not in CODES:
                     forgotten.setdefault(run, rule.endpoint)
     assert not forgotten, "\n".join(f"{endpoint}: {run}" for run, endpoint in sorted(forgotten.items(), key=str))
+
+
+def test_the_check_names_a_text_without_portuguese(tmp_path):
+    (tmp_path / "govern").mkdir()
+    (tmp_path / "govern" / "new.py").write_text('_("Members")\n_l("Priority of the moon")\n')
+    assert list_untranslated(tmp_path) == ["govern/new.py:2: Priority of the moon"]
