@@ -140,13 +140,11 @@ def require_database() -> None:
     from govern.extensions import db
 
     require_version()
-    before = database.READ if database.is_reading() else database.WRITE
-    database.set_mode(database.READ)
     try:
-        check_keys()
+        with database.in_mode(database.READ):
+            check_keys()
     finally:
         db.session.rollback()
-        database.set_mode(before)
 
 
 @click.command()
