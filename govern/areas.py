@@ -53,7 +53,6 @@ from govern.dunning import queries as dunning_queries
 from govern.dunning.routes import bp as dunning
 from govern.elections.actions.freezing import freeze_contest
 from govern.elections.handlers import Options, check_key_holders, empty_seats
-from govern.elections.queries import Contest
 from govern.elections.queries import checks as contest_checks
 from govern.elections.queries import leaving as candidates
 from govern.elections.routes import bp as elections
@@ -122,7 +121,6 @@ from govern.votes.actions.recounts import compare_counts
 from govern.votes.handlers import before_opening, on_annulled, on_declared, on_opened
 from govern.votes.queries import invariants as vote_invariants
 from govern.votes.queries import text_checks
-from govern.votes.queries.dossiers import ASKED
 from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.lists import closed_votes
 from govern.votes.queries.sealed import HELD, OPENED
@@ -136,7 +134,6 @@ from govern.web.styleguide import bp as styleguide
 def _join_elections() -> None:
     KINDS[VoteKind.OPTIONS] = Options()
     OTHER_KINDS[VoteKind.OPTIONS] = marking.PAGES
-    ASKED[:] = [Contest]
     on_opened("elections", freeze_contest)
     before_opening("elections", check_key_holders)
     DUTIES["elections"] = candidates.list_candidacies

@@ -27,7 +27,6 @@ from govern.discussion import queries as discussion_queries
 from govern.discussion.actions.amendments import left_in_text, settle_by_vote
 from govern.discussion.actions.carrying import follow_text, reopen_amendment
 from govern.discussion.actions.departments import tell_departments
-from govern.discussion.models import Amendment, Comment
 from govern.discussion.queries import check_discussed
 from govern.discussion.queries.checks import check_comments
 from govern.discussion.queries.export import export_discussion
@@ -74,7 +73,6 @@ from govern.votes.handlers import (
     on_withdrawn,
 )
 from govern.votes.queries import Sheet
-from govern.votes.queries.dossiers import DEBATED
 from govern.votes.queries.evidence import Exported
 from govern.votes.routes import beside
 from govern.votes.routes.parts import LINKS as VOTE_LINKS
@@ -116,7 +114,6 @@ def _join_discussion() -> None:
     on_annulled("discussion", left_in_text)
     VOTE_LINKS["discussion"] = Part("discussion/link.html")
     OPENING["discussion"] = Part("discussion/unanswered.html", tell_unanswered)
-    DEBATED[:] = [Comment, Amendment]
     hung.HOLDERS["comment"] = PAPERS_OF_COMMENTS
     BEFORE["discussion"] = Before("discussion/summary.html", "discussion/paper.html", tell_discussion)
 

@@ -8,20 +8,17 @@ from typing import Any
 from sqlalchemy import (
     ColumnElement,
     Date,
-    FromClause,
     Row,
     Select,
     String,
     and_,
     cast,
-    column,
     exists,
     func,
     literal,
     null,
     or_,
     select,
-    table,
 )
 from sqlalchemy.orm import aliased
 
@@ -35,14 +32,9 @@ from govern.cluster.queries import today_here
 from govern.database import Instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.members.models import Member
 
-__all__ = ["BODIES", "SEATS", "Body", "Seat"]
-
-BODIES: FromClause = Body.__table__
-"""For joins of other areas: id, code, name, kind."""
-SEATS: FromClause = Seat.__table__
-"""For joins of other areas: id, body_id, position, label."""
-_MEMBERS = table("member", column("id"), column("name"))
+__all__ = ["Body", "Seat"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +89,7 @@ def get_seat(seat_id: int) -> Seat:
 
 
 def list_seat_lines(body_id: int, day: date) -> list[SeatLine]:
-    """The seats of a body by position with those who hold them on ``day``. Three statements."""
+    """The seats of a body by position with those who hold them on ``day``."""
     seats = list_seats(body_id)
     people: dict[int | None, dict[int, User]] = {}
     for appointment, user in list_seat_holders([seat.id for seat in seats], day):
@@ -119,17 +111,17 @@ def list_seats_of(member_id: int, body_id: int, day: date, *, besides: int | Non
 
 def name_of_member(member_id: int) -> str:
     """How a member is called."""
-    return str(db.session.scalars(select(_MEMBERS.c.name).where(_MEMBERS.c.id == member_id)).one())
+    return str(db.session.scalars(select(Member.name).where(Member.id == member_id)).one())
 
 
 def _organisations(body_id: int, day: date) -> dict[int, tuple[str, int | None]]:
     """Label and organisation of each seat; of somebody who acts for several the one the seat belongs to, if any."""
-    sits, theirs, own = sitting(day).subquery("sits"), _MEMBERS.alias("theirs"), _MEMBERS.alias("own")
+    sits, theirs, own = sitting(day).subquery("sits"), aliased(Member, name="theirs"), aliased(Member, name="own")
     statement = (
-        select(Seat, sits.c.member_id, theirs.c.name, own.c.name.label("belongs"))
+        select(Seat, sits.c.member_id, theirs.name, own.name.label("belongs"))
         .join(sits, sits.c.seat_id == Seat.id)
-        .outerjoin(theirs, theirs.c.id == sits.c.member_id)
-        .outerjoin(own, own.c.id == Seat.member_id)
+        .outerjoin(theirs, theirs.id == sits.c.member_id)
+        .outerjoin(own, own.id == Seat.member_id)
         .where(Seat.body_id == body_id)
         .order_by((sits.c.member_id == Seat.member_id).desc(), sits.c.member_id)
     )

@@ -6,25 +6,17 @@ from datetime import date
 from typing import Any, NamedTuple, Protocol
 
 from flask_babel import force_locale
-from sqlalchemy import Date, FromClause, Row, column, nulls_first, or_, select, table, union_all
+from sqlalchemy import Date, Row, column, nulls_first, or_, select, table, union_all
 from sqlalchemy.orm import make_transient_to_detached
 
 from govern import database
-from govern.cluster.models import Cluster, Department, Holiday, Logo, SetupSkip, StageChange
+from govern.cluster.models import Cluster, Department, Holiday, Logo, StageChange
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import GovernError, NotFoundError
 from govern.kernel.messages import Message
 
-LOGOS: FromClause = Logo.__table__
-"""The cluster's logo, for the letterhead of mails: id, png."""
-DEPARTMENTS: FromClause = Department.__table__
-"""For joins of other areas: id, code, name, ended_on."""
-SETUP_SKIPS: FromClause = SetupSkip.__table__
-"""Steps of the set-up list that are not needed: step, at."""
-CLUSTERS: FromClause = Cluster.__table__
-"""For the join that signs a person in."""
 # Names of things that live in areas above this one: read by column, so that no import runs upwards.
 _ENTRIES, _TARIFFS = table("entry", column("id")), table("tariff", column("id"))
 _USERS = table("user", column("id"), column("name"))
@@ -35,7 +27,7 @@ _POSTS = table(
 )
 _PREFIX = "cluster_"
 CLUSTER_COLUMNS = (
-    *(column.label(_PREFIX + column.name) for column in CLUSTERS.c),
+    *(column.label(_PREFIX + column.name) for column in Cluster.__table__.c),
     select(Logo.id).exists().label(f"{_PREFIX}has_logo"),
 )
 """What ``cluster_of`` needs of a joined row."""
@@ -59,11 +51,7 @@ class ClusterProfile(NamedTuple):
 
 # The row types are offered here for annotations above; the tables themselves stay private to this area.
 __all__ = [
-    "CLUSTERS",
     "CLUSTER_COLUMNS",
-    "DEPARTMENTS",
-    "LOGOS",
-    "SETUP_SKIPS",
     "Cluster",
     "ClusterProfile",
     "Department",

@@ -121,7 +121,7 @@ def _late(on: date) -> Any:
 
 
 def list_cases(on: date) -> list[Case]:
-    """Every member with something late on ``on``, with what was sent and what stops a notice; one statement."""
+    """Every member with something late on ``on``, with what was sent and what stops a notice."""
     cases = []
     for member_id, group in groupby(db.session.execute(_late(on)), key=attrgetter("member_id")):
         rows = list(group)

@@ -7,22 +7,20 @@ from typing import Any
 from sqlalchemy import (
     ColumnElement,
     Date,
-    FromClause,
     Row,
     Select,
     String,
     and_,
     cast,
-    column,
     func,
     literal,
     null,
     or_,
     select,
-    table,
 )
 from sqlalchemy.orm import aliased
 
+from govern.accounts.models import User
 from govern.cluster.queries import today_here
 from govern.database import at_this_instant, fetch
 from govern.extensions import db
@@ -31,17 +29,9 @@ from govern.interests.models import Interest, InterestConfirmation, InterestDuty
 from govern.interests.rules import Counterparty, InterestKind
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.members.models import Member
 
 __all__ = ["Interest"]
-
-CONFIRMATIONS: FromClause = InterestConfirmation.__table__
-"""For joins of other areas: user_id, valid_until."""
-DUTY: FromClause = InterestDuty.__table__
-"""For joins of other areas: id (1), asked_at; no row while nothing is asked."""
-INTERESTS: FromClause = Interest.__table__
-"""For joins of other areas."""
-_MEMBERS = table("member", column("id"), column("code"), column("name"))
-_USERS = table("user", column("id"), column("name"))
 
 
 def get_interest(interest_id: int) -> Interest:
@@ -50,7 +40,7 @@ def get_interest(interest_id: int) -> Interest:
 
 
 def holds_on(day: date, interest: Any = Interest) -> Any:
-    """Condition: the interest holds on ``day`` and was not ended; ``interest``: columns of INTERESTS under a name."""
+    """Condition: the interest holds on ``day`` and was not ended; ``interest``: Interest under another name."""
     in_time = and_(interest.since <= day, or_(interest.until.is_(None), interest.until >= day))
     return and_(in_time, interest.ended_at.is_(None))
 
@@ -63,11 +53,11 @@ def interests_statement(
         select(
             Interest.id.label("key"),
             Interest,
-            func.coalesce(_MEMBERS.c.name, _USERS.c.name).label("holder"),
-            func.coalesce(_MEMBERS.c.code, "").label("holder_code"),
+            func.coalesce(Member.name, User.name).label("holder"),
+            func.coalesce(Member.code, "").label("holder_code"),
         )
-        .outerjoin(_MEMBERS, _MEMBERS.c.id == Interest.member_id)
-        .outerjoin(_USERS, _USERS.c.id == Interest.user_id)
+        .outerjoin(Member, Member.id == Interest.member_id)
+        .outerjoin(User, User.id == Interest.user_id)
         .order_by(Interest.id.desc())
     )
     if not rules.reads_register(actor):
@@ -78,7 +68,7 @@ def interests_statement(
     if kind in set(InterestKind):
         statement = statement.where(Interest.kind == InterestKind(kind))
     for word in words.split():
-        places = (_MEMBERS.c.name, _MEMBERS.c.code, _USERS.c.name, Interest.name, Interest.code)
+        places = (Member.name, Member.code, User.name, Interest.name, Interest.code)
         statement = statement.where(or_(*(place.icontains(word, autoescape=True) for place in places)))
     return statement
 
@@ -94,12 +84,12 @@ def list_own(actor: Actor) -> Sequence[Row[Any]]:
     return db.session.execute(interests_statement(actor).where(own(actor)).limit(200)).all()
 
 
-def list_offices(day: date) -> Sequence[Row[Any]]:
+def list_offices(day: date) -> Sequence[Row[Interest, str]]:
     """(Interest, holder) of the offices held on ``day``, by holder: what the public reads."""
     statement = (
-        select(Interest, func.coalesce(_MEMBERS.c.name, _USERS.c.name).label("holder"))
-        .outerjoin(_MEMBERS, _MEMBERS.c.id == Interest.member_id)
-        .outerjoin(_USERS, _USERS.c.id == Interest.user_id)
+        select(Interest, func.coalesce(Member.name, User.name).label("holder"))
+        .outerjoin(Member, Member.id == Interest.member_id)
+        .outerjoin(User, User.id == Interest.user_id)
         .where(Interest.kind == InterestKind.OFFICE, holds_on(day))
         .order_by("holder", Interest.id)
         .limit(500)
@@ -128,9 +118,9 @@ def list_ties(day: date) -> list[tuple[Any, ...]]:
     """
     parts = (Interest.kind, Interest.counterparty, Interest.with_member_id, Interest.code, Interest.name)
     statement = (
-        select(Interest.member_id, Interest.user_id, func.coalesce(_MEMBERS.c.name, _USERS.c.name), *parts)
-        .outerjoin(_MEMBERS, _MEMBERS.c.id == Interest.member_id)
-        .outerjoin(_USERS, _USERS.c.id == Interest.user_id)
+        select(Interest.member_id, Interest.user_id, func.coalesce(Member.name, User.name), *parts)
+        .outerjoin(Member, Member.id == Interest.member_id)
+        .outerjoin(User, User.id == Interest.user_id)
         .where(holds_on(day))
         .order_by(Interest.id)
     )
@@ -141,13 +131,13 @@ def list_ties(day: date) -> list[tuple[Any, ...]]:
 
 
 def find_confirmation(user_id: int) -> tuple[datetime | None, datetime | None, datetime | None]:
-    """(asked_at, confirmed_at, valid_until) of a person, None where there is none. One statement."""
+    """(asked_at, confirmed_at, valid_until) of a person, None where there is none."""
     one = select(literal(1).label("one")).subquery()
     statement = (
-        select(DUTY.c.asked_at, CONFIRMATIONS.c.confirmed_at, CONFIRMATIONS.c.valid_until)
+        select(InterestDuty.asked_at, InterestConfirmation.confirmed_at, InterestConfirmation.valid_until)
         .select_from(one)
-        .outerjoin(DUTY, DUTY.c.id == one.c.one)
-        .outerjoin(CONFIRMATIONS, CONFIRMATIONS.c.user_id == user_id)
+        .outerjoin(InterestDuty, InterestDuty.id == one.c.one)
+        .outerjoin(InterestConfirmation, InterestConfirmation.user_id == user_id)
     )
     asked_at, confirmed_at, valid_until = db.session.execute(statement).one()
     return asked_at, confirmed_at, valid_until
@@ -165,7 +155,7 @@ def is_due(actor: Actor) -> bool:
     return rules.is_due(asked_at, valid_until, clock.now())
 
 
-def needs_you(actor: Actor) -> Select[Any] | None:
+def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """ "interests": the yearly confirmation is due, or will be within thirty days."""
     if not rules.has_to_confirm(actor):
         return None
@@ -173,15 +163,18 @@ def needs_you(actor: Actor) -> Select[Any] | None:
     return (
         select(
             cast(literal("interests"), String).label("kind"),
-            DUTY.c.id.label("object_id"),
+            InterestDuty.id.label("object_id"),
             cast(literal(""), String).label("title"),
             cast(literal(""), String).label("detail"),
-            CONFIRMATIONS.c.valid_until.label("due_at"),
+            InterestConfirmation.valid_until.label("due_at"),
             cast(null(), Date).label("due_on"),
         )
-        .select_from(DUTY)
-        .outerjoin(CONFIRMATIONS, CONFIRMATIONS.c.user_id == actor.user_id)
-        .where(DUTY.c.asked_at <= now, or_(CONFIRMATIONS.c.valid_until.is_(None), CONFIRMATIONS.c.valid_until <= soon))
+        .select_from(InterestDuty)
+        .outerjoin(InterestConfirmation, InterestConfirmation.user_id == actor.user_id)
+        .where(
+            InterestDuty.asked_at <= now,
+            or_(InterestConfirmation.valid_until.is_(None), InterestConfirmation.valid_until <= soon),
+        )
     )
 
 

@@ -75,7 +75,7 @@ def get_paper(paper_id: int) -> Place:
 
 
 def list_papers(kind: str, keys: Collection[int]) -> Mapping[int, list[Line]]:
-    """The papers of these places, in the order in which they were first added, also those taken away. One statement."""
+    """The papers of these places, in the order in which they were first added, also those taken away."""
     if not keys:
         return {}
     statement = select(Paper).where(Paper.on_kind == kind, Paper.on_id.in_(keys)).order_by(Paper.id)
@@ -112,12 +112,12 @@ def lines_of(papers: Iterable[Paper | None]) -> dict[int, list[Line]]:
 
 
 def get_papers(keys: Collection[int]) -> dict[int, Paper]:
-    """Versions of papers by their keys. One statement."""
+    """Versions of papers by their keys."""
     return {paper.id: paper for paper in db.session.scalars(select(Paper).where(Paper.id.in_(keys)))}
 
 
 def papers_of(kind: str, *keys: int) -> list[Paper]:
-    """The papers as they stand, without those taken away. One statement."""
+    """The papers as they stand, without those taken away."""
     found = list_papers(kind, keys)
     return [line.paper for key in keys for line in found.get(key, ()) if line.shown]
 
@@ -130,7 +130,7 @@ def list_versions(kind: str, key: int) -> Sequence[Paper]:
 
 
 def tell_papers(kind: str, key: int) -> list[dict[str, object]]:
-    """The papers as they stand, as the log and exported decisions name them. One statement."""
+    """The papers as they stand, as the log and exported decisions name them."""
     return [
         {"title": paper.title, "name": paper.name, "size": paper.size, "sha256": paper.sha256}
         for paper in papers_of(kind, key)

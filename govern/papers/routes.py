@@ -127,7 +127,7 @@ def _limits() -> dict[str, Any]:
 
 
 def papers_on(kind: str, key: int) -> list[Line]:
-    """The papers of a place that the page may show. One statement."""
+    """The papers of a place that the page may show."""
     return queries.list_papers(kind, [key]).get(key, [])
 
 

@@ -34,6 +34,7 @@ from govern.cluster.queries import today_here
 from govern.database import at_this_instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor, Role
+from govern.members.models import Member
 from govern.proxies import rules
 from govern.proxies.models import Proxy
 from govern.room_votes.queries import Carrier
@@ -48,7 +49,6 @@ from govern.votes.rules import PROXY
 
 # Agendas belong to an area above this one: read by column, so that no import runs upwards.
 _ITEMS = table("agenda_item", column("vote_id", Integer), column("meeting_id", Integer))
-_MEMBERS = table("member", column("id", Integer), column("code", String), column("name", String))
 MOST_SHOWN = 200
 EXPORTED = "proxies.json"
 
@@ -128,12 +128,12 @@ def find_meeting_of(vote_id: int) -> int | None:
     return db.session.scalar(select(_ITEMS.c.meeting_id).where(_ITEMS.c.vote_id == vote_id).limit(1))
 
 
-def list_carried(user_id: int, vote_id: int) -> Sequence[Row[Any]]:
+def list_carried(user_id: int, vote_id: int) -> Sequence[Row[int, str]]:
     """(member_id, code) of those whose vote a person carries, by key: accepted or not, and revoked with a ballot."""
     stands = Proxy.id.in_(select(cast_under(vote_id).c.proxy_id))
     statement = (
-        select(Proxy.member_id, _MEMBERS.c.code)
-        .join(_MEMBERS, _MEMBERS.c.id == Proxy.member_id)
+        select(Proxy.member_id, Member.code)
+        .join(Member, Member.id == Proxy.member_id)
         .where(Proxy.holder_id == user_id, or_(and_(covers(vote_id), alive()), stands))
         .order_by(Proxy.id)
     )
@@ -189,7 +189,7 @@ class Carried(NamedTuple):
 
 
 def list_ballots_carried(actor: Actor, vote: Vote) -> list[Carried]:
-    """What the person casts under accepted proxies in an open vote, the first accepted first. One statement.
+    """What the person casts under accepted proxies in an open vote, the first accepted first.
 
     What was cast under a proxy taken back since stands among them: it fills a place.
     """
@@ -216,14 +216,14 @@ def find_given(member_id: int, vote_id: int, meeting_id: int | None) -> Proxy | 
     return db.session.scalar(select(Proxy).where(Proxy.member_id == member_id, alive(), same).limit(1))
 
 
-def list_proxies(actor: Actor) -> Sequence[Row[Any]]:
+def list_proxies(actor: Actor) -> Sequence[Row[Proxy, Vote, str, str]]:
     """(Proxy, Vote, name, title) the actor gave, carries or keeps the record of, newest first.
 
     Without vote and title where it is for a meeting.
     """
     statement = (
-        select(Proxy, Vote, _MEMBERS.c.name, Motion.title)
-        .join(_MEMBERS, _MEMBERS.c.id == Proxy.member_id)
+        select(Proxy, Vote, Member.name, Motion.title)
+        .join(Member, Member.id == Proxy.member_id)
         .outerjoin(Vote, Vote.id == Proxy.vote_id)
         .outerjoin(Motion, Motion.id == Vote.motion_id)
         .order_by(Proxy.id.desc())
@@ -234,13 +234,13 @@ def list_proxies(actor: Actor) -> Sequence[Row[Any]]:
     return db.session.execute(statement).all()
 
 
-def list_possible_holders(member_id: int | None) -> Sequence[Row[Any]]:
+def list_possible_holders(member_id: int | None) -> Sequence[Row[int, str, str]]:
     """(user key, person, member) who may carry a proxy of this member: those who vote for another one, by name."""
     day = today_here()
     statement = (
-        select(User.id, User.name, _MEMBERS.c.name)
+        select(User.id, User.name, Member.name)
         .join(Appointment, Appointment.user_id == User.id)
-        .join(_MEMBERS, _MEMBERS.c.id == Appointment.member_id)
+        .join(Member, Member.id == Appointment.member_id)
         .where(Appointment.role.in_((Role.DELEGATE, Role.ALTERNATE)), valid_on(day), User.active.is_(True))
         .order_by(User.name, User.id)
     )
@@ -279,7 +279,7 @@ def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
         return None
     now, covered = at_this_instant(), aliased(Vote)
     waiting = (
-        _need("proxy", Proxy.id, _MEMBERS.c.name, Vote.closes_at)
+        _need("proxy", Proxy.id, Member.name, Vote.closes_at)
         .outerjoin(Vote, Vote.id == Proxy.vote_id)
         .where(Proxy.accepted_at.is_(None), exists().where(_covers_still(covered)))
     )
@@ -291,7 +291,7 @@ def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
         exists().where(cast_ballot.elector_id == Elector.id) for cast_ballot in (Ballot, OptionBallot, BallotReceipt)
     )
     uncast = (
-        _need("carry", Vote.id, Motion.title, Vote.closes_at, _MEMBERS.c.name)
+        _need("carry", Vote.id, Motion.title, Vote.closes_at, Member.name)
         .join(Elector, and_(Elector.member_id == Proxy.member_id, Elector.kind == ElectorKind.MEMBER))
         .join(Vote, and_(Vote.id == Elector.vote_id, covers(Vote.id)))
         .join(Motion, Motion.id == Vote.motion_id)
@@ -312,7 +312,7 @@ def _need(kind: str, object_id: Any, title: Any, due_at: Any, detail: Any = "") 
             cast(null(), Date).label("due_on"),
         )
         .select_from(Proxy)
-        .join(_MEMBERS, _MEMBERS.c.id == Proxy.member_id)
+        .join(Member, Member.id == Proxy.member_id)
     )
 
 

@@ -13,7 +13,7 @@ from govern.bylaws.rules import ElectorKind
 from govern.counting.electors import Elector as CountedElector
 from govern.counting.electors import Group
 from govern.extensions import db
-from govern.interests.queries import CONFIRMATIONS, DUTY
+from govern.interests.models import InterestConfirmation, InterestDuty
 from govern.interests.rules import is_due
 from govern.kernel import clock
 from govern.kernel.findings import Finding
@@ -108,11 +108,15 @@ def _people(vote: Vote, people: Collection[int]) -> dict[int, tuple[str, str]]:
     """Name of each person, and why it may cast no ballot, if so: by the gates that stand before every ballot."""
     statement = (
         select(
-            User.id, User.name, DUTY.c.asked_at, CONFIRMATIONS.c.valid_until, is_bound(User.id, vote.id).label("bound")
+            User.id,
+            User.name,
+            InterestDuty.asked_at,
+            InterestConfirmation.valid_until,
+            is_bound(User.id, vote.id).label("bound"),
         )
         .select_from(User)
-        .outerjoin(DUTY, true())
-        .outerjoin(CONFIRMATIONS, CONFIRMATIONS.c.user_id == User.id)
+        .outerjoin(InterestDuty, true())
+        .outerjoin(InterestConfirmation, InterestConfirmation.user_id == User.id)
         .where(User.id.in_(people))
     )
     now = clock.now()
@@ -197,7 +201,7 @@ class Voter(NamedTuple):
 
 
 def list_voters(vote_ids: Collection[int]) -> Sequence[Voter]:
-    """Who took part in several votes; how they voted is not read. One statement."""
+    """Who took part in several votes; how they voted is not read."""
     statement = (
         select(Elector.vote_id, func.coalesce(Elector.seat_id, Elector.member_id), Elector.label, TOOK_PART)
         .where(Elector.vote_id.in_(vote_ids), Elector.entitled.is_(True), Elector.recused.is_(False))

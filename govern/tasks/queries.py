@@ -25,12 +25,14 @@ from sqlalchemy import (
 )
 
 from govern.accounts.queries.belonging import has_left
-from govern.bodies.queries import BODIES
-from govern.cluster.queries import DEPARTMENTS, get_cluster, today_here
+from govern.bodies.models import Body
+from govern.cluster.models import Department
+from govern.cluster.queries import get_cluster, today_here
 from govern.database import Instant, fetch, in_year
 from govern.extensions import db
 from govern.kernel.actor import Actor, HatKind
 from govern.kernel.errors import NotFoundError
+from govern.members.models import Member
 from govern.members.queries import list_roll, member_card
 from govern.papers.queries import Line, lines_of, with_papers
 from govern.tasks.models import Goal, Task, TaskEvent
@@ -54,7 +56,7 @@ MOST_GOALS = 200
 STATES = select(Task.id, Task.state, Task.source_kind, Task.source_id).subquery("task_states")
 """Key, state and source of every task, for others to join."""
 
-OWNER: ColumnElement[Any] = func.coalesce(member_card.c.name, BODIES.c.name, DEPARTMENTS.c.name)
+OWNER: ColumnElement[Any] = func.coalesce(member_card.c.name, Body.name, Department.name)
 """Whom a task belongs to, None for the secretariat."""
 
 
@@ -166,7 +168,7 @@ def tasks_late(actor: Actor, today: date) -> Select[int, int]:
 
 
 def tasks_from(sources: Mapping[str, Collection[int]]) -> Sequence[Row[Any]]:
-    """Rows ``(Task, owner)`` that came from objects of several kinds (kind -> keys), by due day. One statement."""
+    """Rows ``(Task, owner)`` that came from objects of several kinds (kind -> keys), by due day."""
     came = [and_(Task.source_kind == kind, Task.source_id.in_(keys)) for kind, keys in sources.items() if keys]
     if not came:
         return []
@@ -197,17 +199,15 @@ def list_owners(day: date) -> list[tuple[int, str]]:
 
 def name_of(owner: Owner) -> str:
     """The name of a member, body or department, "" for the secretariat."""
-    tables = (member_card, BODIES, DEPARTMENTS)
-    named = [select(table.c.name).where(table.c.id == key) for table, key in zip(tables, owner, strict=True) if key]
+    models: tuple[type[Member | Body | Department], ...] = (Member, Body, Department)
+    named = [select(model.name).where(model.id == key) for model, key in zip(models, owner, strict=True) if key]
     return str(db.session.scalars(named[0]).one()) if named else ""
 
 
 def list_other_owners() -> list[tuple[str, str]]:
-    """(key of a form, name) of the bodies and departments that can be given a task, by name. One statement."""
-    bodies = select(literal("body:").label("kind"), BODIES.c.id, BODIES.c.name)
-    offices = select(literal("department:"), DEPARTMENTS.c.id, DEPARTMENTS.c.name).where(
-        DEPARTMENTS.c.ended_on.is_(None)
-    )
+    """(key of a form, name) of the bodies and departments that can be given a task, by name."""
+    bodies = select(literal("body:").label("kind"), Body.id, Body.name)
+    offices = select(literal("department:"), Department.id, Department.name).where(Department.ended_on.is_(None))
     return [
         (f"{kind}{key}", name) for kind, key, name in db.session.execute(bodies.union_all(offices).order_by("name"))
     ]
@@ -230,7 +230,7 @@ def _sources_of(actor: Actor) -> Sources:
 
 
 def read_task(task: Task) -> tuple[list[TaskEvent], Sequence[Line]]:
-    """What happened to the task, oldest first, and the papers that hang on it. One statement."""
+    """What happened to the task, oldest first, and the papers that hang on it."""
     events = select(TaskEvent).where(TaskEvent.task_id == task.id).order_by(TaskEvent.id)
     rows = db.session.execute(with_papers(events, "task", TaskEvent.task_id)).all()
     papers = lines_of(dict.fromkeys(paper for _event, paper in rows))
@@ -392,8 +392,8 @@ def _with_owner() -> Select[*tuple[Any, ...]]:
     return (
         select(Task, OWNER.label("owner"))
         .outerjoin(member_card, member_card.c.id == Task.member_id)
-        .outerjoin(BODIES, BODIES.c.id == Task.body_id)
-        .outerjoin(DEPARTMENTS, DEPARTMENTS.c.id == Task.department_id)
+        .outerjoin(Body, Body.id == Task.body_id)
+        .outerjoin(Department, Department.id == Task.department_id)
     )
 
 

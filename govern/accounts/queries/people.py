@@ -10,7 +10,8 @@ from sqlalchemy import ColumnElement, Row, Select, and_, case, func, literal, or
 from govern.accounts.models import Appointment, User
 from govern.accounts.queries.belonging import has_left
 from govern.accounts.queries.signed_in import MEMBER, SEAT, stands_on, valid_on
-from govern.cluster.queries import DEPARTMENTS, get_cluster
+from govern.cluster.models import Department
+from govern.cluster.queries import get_cluster
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor, HatKind, Role
@@ -114,14 +115,14 @@ def get_appointment(appointment_id: int) -> Appointment:
 
 def _label() -> ColumnElement[str]:
     """What an appointment is for, in words."""
-    return func.coalesce(MEMBER.c.name, SEAT.c.label, DEPARTMENTS.c.name, Appointment.title)
+    return func.coalesce(MEMBER.c.name, SEAT.c.label, Department.name, Appointment.title)
 
 
 def _with_targets(statement: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...]]:
     return (
         statement.outerjoin(MEMBER, MEMBER.c.id == Appointment.member_id)
         .outerjoin(SEAT, SEAT.c.id == Appointment.seat_id)
-        .outerjoin(DEPARTMENTS, DEPARTMENTS.c.id == Appointment.department_id)
+        .outerjoin(Department, Department.id == Appointment.department_id)
     )
 
 
@@ -169,8 +170,8 @@ def list_targets(actor: Actor) -> Sequence[tuple[HatKind, int, str]]:
         found = db.session.execute(members.where(MEMBER.c.id == actor.member_id))
     else:
         seats = select(literal(HatKind.SEAT.value), SEAT.c.id, SEAT.c.label, literal(2))
-        departments = select(literal(HatKind.LIAISON.value), DEPARTMENTS.c.id, DEPARTMENTS.c.name, literal(3)).where(
-            DEPARTMENTS.c.ended_on.is_(None)
+        departments = select(literal(HatKind.LIAISON.value), Department.id, Department.name, literal(3)).where(
+            Department.ended_on.is_(None)
         )
         found = db.session.execute(members.union_all(seats, departments).order_by("place", "name"))
     return [(HatKind(row[0]), row[1], row[2]) for row in found]

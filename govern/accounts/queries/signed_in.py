@@ -13,7 +13,8 @@ from govern.accounts.keys import token_hash
 from govern.accounts.models import Appointment, SignInSession, User
 from govern.accounts.queries.belonging import has_left
 from govern.accounts.rules import hat_key
-from govern.cluster.queries import CLUSTER_COLUMNS, CLUSTERS, DEPARTMENTS, ClusterProfile, cluster_of
+from govern.cluster.models import Cluster, Department
+from govern.cluster.queries import CLUSTER_COLUMNS, ClusterProfile, cluster_of
 from govern.compiled import Compiled
 from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
@@ -134,7 +135,7 @@ def _fell_vacant(day: Any, post: Any) -> ColumnElement[bool]:
 
 
 def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
-    """The person whose session token this is, or None when it is unknown, expired or revoked. One statement.
+    """The person whose session token this is, or None when it is unknown, expired or revoked.
 
     ``wanted``: the hat to wear now, where the person has it; else the one that the session wears.
     """
@@ -217,15 +218,15 @@ def _statement() -> Select[*tuple[Any, ...]]:
             SEAT.c.member_id.label("seat_member_id"),
             has_left(post.member_id, day).label("member_left"),
             and_(post.seat_id.is_not(None), _fell_vacant(day, post)).label("vacated"),
-            DEPARTMENTS.c.name.label("department_name"),
+            Department.name.label("department_name"),
             *CLUSTER_COLUMNS,
         )
         .join(User.__table__, user.id == session.user_id)
-        .join(CLUSTERS, CLUSTERS.c.id == 1)
+        .join(Cluster, Cluster.id == 1)
         .outerjoin(Appointment.__table__, and_(post.user_id == user.id, post.ended_at.is_(None), post.awaits.is_(None)))
         .outerjoin(MEMBER, MEMBER.c.id == post.member_id)
         .outerjoin(SEAT, SEAT.c.id == post.seat_id)
-        .outerjoin(DEPARTMENTS, DEPARTMENTS.c.id == post.department_id)
+        .outerjoin(Department, Department.id == post.department_id)
         .where(
             session.token_hash == bindparam("token_hash"),
             session.revoked_at.is_(None),

@@ -12,7 +12,8 @@ from govern.accounts.models import Appointment, User
 from govern.accounts.queries.belonging import CHANGES, GONE, has_left
 from govern.accounts.queries.signed_in import MEMBER, SEAT
 from govern.accounts.rules.seats import seat_label
-from govern.cluster.queries import DEPARTMENTS, get_cluster
+from govern.cluster.models import Department
+from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
@@ -54,7 +55,7 @@ def list_terms(
     department_id: int | None = None,
     role: Role | None = None,
 ) -> list[Term]:
-    """All that was, is and will be held, narrowed by what is given; the newest first. One statement.
+    """All that was, is and will be held, narrowed by what is given; the newest first.
 
     Who presides over a body has its seat in two roles: that is one term.
     """
@@ -68,7 +69,7 @@ def list_terms(
         select(
             Appointment,
             User,
-            func.coalesce(MEMBER.c.name, SEAT.c.label, DEPARTMENTS.c.name, Appointment.title),
+            func.coalesce(MEMBER.c.name, SEAT.c.label, Department.name, Appointment.title),
             _BODY.c.name,
             owner.c.name,
             case((for_owner.exists(), owner.c.name), else_=acted_for.limit(1).correlate(Appointment).scalar_subquery()),
@@ -79,7 +80,7 @@ def list_terms(
         .outerjoin(SEAT, SEAT.c.id == Appointment.seat_id)
         .outerjoin(owner, owner.c.id == SEAT.c.member_id)
         .outerjoin(_BODY, _BODY.c.id == SEAT.c.body_id)
-        .outerjoin(DEPARTMENTS, DEPARTMENTS.c.id == Appointment.department_id)
+        .outerjoin(Department, Department.id == Appointment.department_id)
         .where(Appointment.awaits.is_(None), *(key == value for key, value in wanted.items() if value is not None))
         .order_by(Appointment.valid_from.desc(), (Appointment.role != Role.CHAIR), Appointment.id.desc())
     )

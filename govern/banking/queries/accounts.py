@@ -44,7 +44,7 @@ def list_account_rows() -> list[AccountRow]:
 
 
 def read_statements() -> Sequence[Any]:
-    """(account, last day, closing balance) of every statement by day; an account without any once. One statement."""
+    """(account, last day, closing balance) of every statement by day; an account without any once."""
     there = and_(
         BankStatement.account_id == BankAccount.id,
         BankStatement.last_day.is_not(None),

@@ -10,7 +10,8 @@ from govern.budgets.models import Limit as Stored
 from govern.budgets.queries.lines import BUDGET_LINE, Line, list_planned
 from govern.budgets.queries.years import year_of
 from govern.budgets.rules.limits import Costed, Limit, Use, find_breaches, measure
-from govern.cluster.queries import DEPARTMENTS, get_cluster, today_here
+from govern.cluster.models import Department
+from govern.cluster.queries import get_cluster, today_here
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.errors import RuleBrokenError
@@ -30,8 +31,8 @@ def get_limit(limit_id: int) -> Stored:
 
 
 def list_limits(year: int) -> list[Limit]:
-    """What holds in ``year``, that of single lines first. One statement."""
-    statement = select(Stored, DEPARTMENTS.c.name).outerjoin(DEPARTMENTS, DEPARTMENTS.c.id == Stored.department_id)
+    """What holds in ``year``, that of single lines first."""
+    statement = select(Stored, Department.name).outerjoin(Department, Department.id == Stored.department_id)
     rows = db.session.execute(statement.where(Stored.from_year <= year).order_by(Stored.from_year, Stored.id))
     return _latest((row, name) for row, name in rows)
 
@@ -61,14 +62,14 @@ def find_public_limit(motion: Motion) -> tuple[Fraction, str] | None:
 
 
 def measure_reviewed(line: ReviewLine) -> list[Use]:
-    """The closest limit of the line under review, and those of all lines where several were decided. One statement."""
+    """The closest limit of the line under review, and those of all lines where several were decided."""
     motion = select(Vote.motion_id).where(Vote.id == line.vote_id).scalar_subquery()
     year = select(Budget.year).where(Budget.motion_id == motion).scalar_subquery()
     statement = (
-        select(Subject, SubjectShare.department_id, SubjectShare.minor, Stored, DEPARTMENTS.c.name)
+        select(Subject, SubjectShare.department_id, SubjectShare.minor, Stored, Department.name)
         .outerjoin(SubjectShare, SubjectShare.subject_id == Subject.id)
         .join(Stored, Stored.from_year <= year)
-        .outerjoin(DEPARTMENTS, DEPARTMENTS.c.id == Stored.department_id)
+        .outerjoin(Department, Department.id == Stored.department_id)
         .where(Subject.motion_id == motion, Subject.kind == BUDGET_LINE)
         .order_by(Subject.id, SubjectShare.department_id, Stored.from_year, Stored.id)
     )

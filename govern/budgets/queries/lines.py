@@ -44,12 +44,12 @@ class Line:
 
 
 def list_lines(year: int, day: date) -> list[Line]:
-    """The lines adopted for ``year`` by ``day``; of a line decided twice the later. Two statements."""
+    """The lines adopted for ``year`` by ``day``; of a line decided twice the later."""
     return read_years({year}, day)[year]
 
 
 def list_planned(year: int, day: date) -> list[Line]:
-    """The same lines whatever reviews say of them. One statement."""
+    """The same lines whatever reviews say of them."""
     return read_years({year}, day, reviewed=False)[year]
 
 

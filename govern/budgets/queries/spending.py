@@ -44,7 +44,7 @@ class Place(NamedTuple):
 
 
 def get_place(line_id: str) -> Place:
-    """The line that an address names, such as ``2026-L2``, or NotFoundError. Two statements."""
+    """The line that an address names, such as ``2026-L2``, or NotFoundError."""
     year, _dash, code = line_id.partition("-")
     if year.isascii() and year.isdecimal() and len(year) == len("2026"):
         for line in list_lines(int(year), today_here()):
@@ -68,7 +68,7 @@ def list_orders(year: int, code: str = "") -> list[Ordered]:
 
 
 def list_usage(year: int, lines: Sequence[Line]) -> Mapping[str, Usage]:
-    """Planned, ordered and spent of each line by its code. Two statements."""
+    """Planned, ordered and spent of each line by its code."""
     ordered: Counter[str] = Counter()
     for one in list_orders(year):
         ordered[one.order.line] += one.open_minor
@@ -106,7 +106,7 @@ def get_order(order_id: int) -> Order:
 
 
 def offer_lines() -> list[tuple[str, str]]:
-    """What a cost can be for: lines of three years and of open orders, each with its own. Three statements."""
+    """What a cost can be for: lines of three years and of open orders, each with its own."""
     today = today_here()
     years = set(range(today.year - 1, today.year + 2))
     orders: dict[tuple[int, str], list[Order]] = {}

@@ -60,7 +60,7 @@ class Claim:
 
 
 def get_account(department_id: int) -> Account:
-    """The account of a department, or NotFoundError. Three statements."""
+    """The account of a department, or NotFoundError."""
     department, today = get_department_by_id(department_id), date.max
     promises = [one.promise for one in list_promises(SYSTEM, today) if one.promise.department_id == department_id]
     minor = select(func.coalesce(func.sum(StatementBooking.minor), 0))
@@ -81,7 +81,7 @@ def get_statement(statement_id: int) -> Statement:
 
 
 def list_claims(department: int, until: date, chosen: Collection[int] | None = None) -> list[Claim]:
-    """What the department is told next: every cost on its lines up to a day, or the ``chosen`` ones. Six statements.
+    """What the department is told next: every cost on its lines up to a day, or the ``chosen`` ones.
 
     Shares follow what it was told before, so that they sum up to its share of the line to the minor unit.
     """

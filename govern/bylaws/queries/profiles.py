@@ -8,7 +8,8 @@ from typing import Any, Protocol
 
 from sqlalchemy import Row, select
 
-from govern.bodies.queries import BODIES, get_body_by_id
+from govern.bodies.models import Body
+from govern.bodies.queries import get_body_by_id
 from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleDraft, RuleProfile
 from govern.bylaws.rules import Bylaw, ProfileStatus, Terms, parse_terms, sentences
@@ -97,8 +98,8 @@ class ProfileLine:
 def list_profiles() -> list[ProfileLine]:
     """Every version of every rule: by name, newest version first."""
     statement = (
-        select(RuleProfile, BODIES.c.name, BODIES.c.kind)
-        .join(BODIES, BODIES.c.id == RuleProfile.body_id)
+        select(RuleProfile, Body.name, Body.kind)
+        .join(Body, Body.id == RuleProfile.body_id)
         .order_by(RuleProfile.name, RuleProfile.code, RuleProfile.version.desc())
     )
     return [ProfileLine(*row) for row in db.session.execute(statement)]
@@ -164,8 +165,8 @@ def text_of_version(profile: RuleProfile) -> str:
 def list_versions(code: str) -> Sequence[Row[*tuple[Any, ...]]]:
     """Every version of a rule, newest first: RuleProfile, name and kind of its body, its RuleDraft or None."""
     statement = (
-        select(RuleProfile, BODIES.c.name, BODIES.c.kind, RuleDraft)
-        .join(BODIES, BODIES.c.id == RuleProfile.body_id)
+        select(RuleProfile, Body.name, Body.kind, RuleDraft)
+        .join(Body, Body.id == RuleProfile.body_id)
         .outerjoin(RuleDraft, RuleDraft.profile_id == RuleProfile.id)
         .where(RuleProfile.code == code)
         .order_by(RuleProfile.version.desc())

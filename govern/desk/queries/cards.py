@@ -46,7 +46,7 @@ class Cards:
 
 
 def find_figures(actor: Actor, today: date) -> Figures | None:
-    """For those who may read totals. Two statements."""
+    """For those who may read totals."""
     if not may_read_totals(actor):
         return None
     tasks, turnout = tasks_late(actor, today).subquery("tasks"), turnout_lately(VOTES).subquery("turnout")

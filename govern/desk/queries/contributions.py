@@ -34,7 +34,7 @@ class Contribution:
 
 
 def get_contribution(member: Member, year: int) -> Contribution:
-    """The year until today, or the whole of a past one. Five statements."""
+    """The year until today, or the whole of a past one."""
     cluster = get_cluster()
     first, last = date(year, 1, 1), date(year, 12, 31)
     since, until = clock.start_of_day(first, cluster.zone), clock.end_of_day(last, cluster.zone)

@@ -14,9 +14,9 @@ from govern.reviews.queries import ReviewLine, lines_of
 from govern.reviews.rules import Effect, SubjectEffect, effect_of, worst
 from govern.tasks.queries import Task, list_readable, tasks_from
 from govern.votes.queries import Decision, Sheet
-from govern.votes.queries.chains import Step, chain_of, with_chain
+from govern.votes.queries.chains import Step, list_chain
 from govern.votes.queries.dossiers import Papers, read_papers
-from govern.votes.queries.notes import Notes, notes_of, with_notes
+from govern.votes.queries.notes import Notes, list_notes
 from govern.votes.queries.papers import barred_for
 from govern.votes.queries.records import sheet_statement
 from govern.votes.queries.recounts import Corrected, corrected_of, with_corrections
@@ -62,16 +62,17 @@ class Declared:
 
 
 def get_declared(number: str) -> Declared:
-    """The vote that led to decision ``number`` with what stands at its head, or NotFoundError. One statement."""
-    statement = with_corrections(with_chain(with_notes(sheet_statement()))).where(Decision.number == number)
+    """The vote that led to decision ``number`` with what stands at its head, or NotFoundError."""
+    statement = with_corrections(sheet_statement()).where(Decision.number == number)
     found = db.session.execute(statement).one_or_none()
     if found is None:
         raise NotFoundError
-    return Declared(Sheet.of(found), notes_of(found), chain_of(found), corrected_of(found))
+    sheet = Sheet.of(found)
+    return Declared(sheet, list_notes([sheet.vote.id])[sheet.vote.id], list_chain(sheet.motion), corrected_of(found))
 
 
 def get_declared_sheet(number: str) -> Sheet:
-    """The vote that led to decision ``number`` with what stands at its head, or NotFoundError. One statement."""
+    """The vote that led to decision ``number`` with what stands at its head, or NotFoundError."""
     return get_declared(number).sheet
 
 
@@ -116,7 +117,7 @@ def load_dossier(
 
 
 def _without_papers(dossier: Dossier) -> Dossier:
-    papers = replace(dossier.papers, subjects=(), versions=(), debate={}, annulment=None)
+    papers = replace(dossier.papers, subjects=(), versions=(), motion_id=None, annulment=None)
     return replace(dossier, papers=papers, reviews=(), items=(), tasks=(), acts=())
 
 

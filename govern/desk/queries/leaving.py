@@ -21,7 +21,7 @@ MORE: dict[str, Callable[[int, date], Select[Any]]] = {}
 def list_held(member_id: int, day: date) -> dict[str, Sequence[Any]]:
     """Kind to what the member holds on ``day``: rows as of a need (kind, object_id, title, detail, due_at, due_on).
 
-    Every one of ``KINDS`` stands there. One statement.
+    Every one of ``KINDS`` stands there.
     """
     parts = [
         votes_held_by(member_id),

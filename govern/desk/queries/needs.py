@@ -92,7 +92,7 @@ def list_needs(*roles: Actor) -> Sequence[Need]:
 
 
 def count_needs(actor: Actor) -> dict[str, int]:
-    """How many of each kind; ``{"vote": 2, "task": 1}``. One statement."""
+    """How many of each kind; ``{"vote": 2, "task": 1}``."""
     return {str(kind): int(count) for kind, count in _ask([actor], counting=True)}
 
 

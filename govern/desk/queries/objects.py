@@ -4,7 +4,7 @@ from collections.abc import Mapping
 
 from sqlalchemy import Select, select
 
-from govern.bodies.queries import BODIES, SEATS
+from govern.bodies.models import Body, Seat
 from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.lists import readable_items, readable_meetings
@@ -31,8 +31,8 @@ def open_objects(actor: Actor, barred: Barred | None = None) -> Sources:
             "review": readable_reviews(actor, barred),
             "meeting": readable_meetings(actor),
             "agenda_item": readable_items(actor, barred),
-            "body": select(BODIES.c.id),
-            "seat": select(SEATS.c.id),
+            "body": select(Body.id),
+            "seat": select(Seat.id),
         },
         conflicts={
             "vote": select(Vote.id).where(Vote.id.in_(conflicts)),

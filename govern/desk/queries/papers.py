@@ -5,7 +5,7 @@ from govern.votes.queries.register import acts_of
 
 
 def register_told(decision: Decision) -> dict[str, object]:
-    """What became of the decision since: its annulment, and the entries of the register about it. Two statements."""
+    """What became of the decision since: its annulment, and the entries of the register about it."""
     annulment = find_annulment(decision.id)
     acts = [
         {

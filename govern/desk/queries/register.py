@@ -14,7 +14,7 @@ from govern.reviews.queries import effect_is, states_of
 from govern.reviews.rules import Effect
 from govern.search.queries import DOCUMENT, hits
 from govern.search.rules import words_of
-from govern.votes.queries import DECISION_KEY, DECISIONS, Decision
+from govern.votes.queries import DECISION_KEY, Decision
 from govern.votes.queries.papers import Barred, barred_for
 from govern.votes.queries.recounts import with_corrections
 from govern.votes.queries.register import (
@@ -40,12 +40,12 @@ def register(
     ``text`` is looked for in numbers, titles, decided texts and minutes that the actor may read.
     """
     barred = barred_for(actor)
-    statement = register_statement(chosen).add_columns(DECISIONS.c.vote_id.in_(barred.closed).label("closed"))
+    statement = register_statement(chosen).add_columns(Decision.vote_id.in_(barred.closed).label("closed"))
     if chosen.outcome or state is not None:
-        statement = statement.where(DECISIONS.c.vote_id.not_in(barred.closed))
+        statement = statement.where(Decision.vote_id.not_in(barred.closed))
     if chosen.subject or chosen.department_id is not None:
         # What a decision touches is a paper of it: a search must not tell what its page hides.
-        statement = statement.where(DECISIONS.c.vote_id.not_in(barred.votes))
+        statement = statement.where(Decision.vote_id.not_in(barred.votes))
     if text:
         statement = statement.where(or_(numbered_like(text), _about(actor, barred, text)))
     if may_keep_register(actor):
@@ -59,7 +59,7 @@ def _about(actor: Actor, barred: Barred, text: str) -> ColumnElement[bool]:
         return numbered_like(text)
     hit = hits(words)
     found = select(DOCUMENT.vote_id).join(hit, hit.c.document_id == DOCUMENT.id).where(or_(*readable(actor, barred)))
-    return DECISIONS.c.vote_id.in_(found)
+    return Decision.vote_id.in_(found)
 
 
 def _in_state(state: DecisionState, day: date) -> ColumnElement[bool]:
@@ -72,7 +72,7 @@ def _in_state(state: DecisionState, day: date) -> ColumnElement[bool]:
         if found is state:
             return stands(kind, day)
     effect = next(effect for effect, found in BY_REVIEW.items() if found is state)
-    return untouched(day) & effect_is(effect, DECISIONS.c.id)
+    return untouched(day) & effect_is(effect, Decision.id)
 
 
 def list_register(statement: Select[Any]) -> Sequence[Row[Any]]:
@@ -81,14 +81,14 @@ def list_register(statement: Select[Any]) -> Sequence[Row[Any]]:
 
 
 def states_on(decisions: Sequence[Decision], day: date) -> Mapping[int, tuple[DecisionState, Effect]]:
-    """The state of each decision on ``day``, and what reviews leave of it. Two statements."""
+    """The state of each decision on ``day``, and what reviews leave of it."""
     return _states(decisions, marks_of([decision.id for decision in decisions], day))
 
 
 def newest(
     actor: Actor, limit: int, day: date
 ) -> tuple[Sequence[Row[Any]], Mapping[int, tuple[DecisionState, Effect]]]:
-    """The newest decisions (Decision, body_name, closed) with their states. Two statements."""
+    """The newest decisions (Decision, body_name, closed) with their states."""
     rows, marks = list_newest(actor, limit, day)
     return rows, _states([row.Decision for row in rows], marks)
 

@@ -16,23 +16,22 @@ from sqlalchemy import (
     and_,
     case,
     cast,
-    column,
     func,
     literal,
     null,
     nulls_last,
     or_,
     select,
-    table,
     union_all,
 )
 
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.cluster.queries import get_cluster
 from govern.database import Instant, in_year
 from govern.desk.queries.objects import open_objects
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.meetings.models import Meeting
 from govern.meetings.queries.lists import readable_items, readable_meetings
 from govern.members.queries import member_card
 from govern.papers.queries import Paper
@@ -40,15 +39,13 @@ from govern.search.queries import DOCUMENT, hits
 from govern.search.rules import excerpt, words_of
 from govern.tasks.queries import found_tasks
 from govern.texts import plain
-from govern.votes.queries import DECISIONS
+from govern.votes.models import Decision, Vote
 from govern.votes.queries.papers import Barred, barred_for
 from govern.votes.queries.register import readable_votes
 
 SHORTEST = 2
 EACH, MOST = 10, 200
 """How many hits of each kind are shown, and how many of one kind alone."""
-_VOTES = table("vote", column("id"), column("body_id"), column("closes_at", Instant))
-_MEETINGS = table("meeting", *map(column, ("id", "title", "body_id")), column("starts_at", Instant))
 
 
 @dataclass(frozen=True, slots=True)
@@ -152,34 +149,34 @@ def _hit(kind: Any, key: Any, title: Any, place: Any, **more: Any) -> Select[*tu
 def _texts(words: list[str], open_to: Sequence[ColumnElement[bool]]) -> Select[*tuple[Any, ...]]:
     """Texts of votes lead to the decision once there is one, the others to their meeting."""
     hit, of_vote = hits(words), DOCUMENT.kind.in_(["vote", "papers"])
-    kind = case((and_(of_vote, DECISIONS.c.id.is_not(None)), "decision"), (of_vote, "vote"), else_=DOCUMENT.kind)
+    kind = case((and_(of_vote, Decision.id.is_not(None)), "decision"), (of_vote, "vote"), else_=DOCUMENT.kind)
     key = case(
-        (and_(of_vote, DECISIONS.c.id.is_not(None)), DECISIONS.c.number),
+        (and_(of_vote, Decision.id.is_not(None)), Decision.number),
         (of_vote, cast(DOCUMENT.vote_id, String)),
         else_=cast(DOCUMENT.source_id, String),
     )
-    title = case((of_vote, func.coalesce(DECISIONS.c.title, DOCUMENT.title)), else_=DOCUMENT.title)
-    at = case((of_vote, func.coalesce(DECISIONS.c.decided_at, _VOTES.c.closes_at)), else_=_MEETINGS.c.starts_at)
-    place = case((of_vote, BODIES.c.name), else_=_MEETINGS.c.title)
+    title = case((of_vote, func.coalesce(Decision.title, DOCUMENT.title)), else_=DOCUMENT.title)
+    at = case((of_vote, func.coalesce(Decision.decided_at, Vote.closes_at)), else_=Meeting.starts_at)
+    place = case((of_vote, Body.name), else_=Meeting.title)
     return (
         _hit(kind, key, title, place, at=at, document=DOCUMENT.id, worse=hit.c.worse)
         .select_from(DOCUMENT.id.table)
         .join(hit, hit.c.document_id == DOCUMENT.id)
-        .outerjoin(_VOTES, _VOTES.c.id == DOCUMENT.vote_id)
-        .outerjoin(BODIES, BODIES.c.id == _VOTES.c.body_id)
-        .outerjoin(DECISIONS, DECISIONS.c.vote_id == DOCUMENT.vote_id)
-        .outerjoin(_MEETINGS, _MEETINGS.c.id == DOCUMENT.meeting_id)
+        .outerjoin(Vote, Vote.id == DOCUMENT.vote_id)
+        .outerjoin(Body, Body.id == Vote.body_id)
+        .outerjoin(Decision, Decision.vote_id == DOCUMENT.vote_id)
+        .outerjoin(Meeting, Meeting.id == DOCUMENT.meeting_id)
         .where(or_(*open_to))
     )
 
 
 def _numbers(words: str, barred: Barred) -> Select[*tuple[Any, ...]]:
-    title = case((DECISIONS.c.vote_id.in_(barred.closed), str(_("Closed to others"))), else_=DECISIONS.c.title)
-    found = _hit(literal("decision"), DECISIONS.c.number, title, BODIES.c.name, at=DECISIONS.c.decided_at)
+    title = case((Decision.vote_id.in_(barred.closed), str(_("Closed to others"))), else_=Decision.title)
+    found = _hit(literal("decision"), Decision.number, title, Body.name, at=Decision.decided_at)
     return (
-        found.join_from(DECISIONS, _VOTES, _VOTES.c.id == DECISIONS.c.vote_id)
-        .join(BODIES, BODIES.c.id == _VOTES.c.body_id)
-        .where(DECISIONS.c.number.contains(words, autoescape=True))
+        found.join_from(Decision, Vote, Vote.id == Decision.vote_id)
+        .join(Body, Body.id == Vote.body_id)
+        .where(Decision.number.contains(words, autoescape=True))
     )
 
 
@@ -190,12 +187,11 @@ def _members(words: str) -> Select[*tuple[Any, ...]]:
 
 
 def _meetings(actor: Actor, words: str) -> Select[*tuple[Any, ...]]:
-    meeting = _MEETINGS.c
-    named = or_(meeting.title.icontains(words, autoescape=True), BODIES.c.name.icontains(words, autoescape=True))
+    named = or_(Meeting.title.icontains(words, autoescape=True), Body.name.icontains(words, autoescape=True))
     return (
-        _hit(literal("meeting"), meeting.id, meeting.title, BODIES.c.name, at=meeting.starts_at)
-        .join_from(_MEETINGS, BODIES, BODIES.c.id == meeting.body_id)
-        .where(named, meeting.id.in_(readable_meetings(actor)))
+        _hit(literal("meeting"), Meeting.id, Meeting.title, Body.name, at=Meeting.starts_at)
+        .join_from(Meeting, Body, Body.id == Meeting.body_id)
+        .where(named, Meeting.id.in_(readable_meetings(actor)))
     )
 
 

@@ -3,27 +3,21 @@
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Date, ScalarSelect, and_, column, exists, func, or_, select, table
+from sqlalchemy import ScalarSelect, and_, exists, func, or_, select
 
-from govern.cluster.queries import CLUSTERS, DEPARTMENTS, SETUP_SKIPS
+from govern.accounts.models import Appointment
+from govern.bodies.models import Body
+from govern.bylaws.models import RuleProfile
+from govern.cluster.models import Cluster, Department, Holiday, SetupSkip
 from govern.desk.rules.setup import Counts, StepState, steps_of
+from govern.dues.models import Tariff
 from govern.extensions import db
-
-# Read by column: one statement over many areas, which only counts.
-_MEMBER = table("member", column("id"), column("status"))
-_CATEGORY = table("category", column("id"), column("college_id"))
-_POST = table(
-    "appointment",
-    *(column(name) for name in ("member_id", "role", "ended_at")),
-    *(column(name, Date) for name in ("valid_from", "valid_to")),
-)
-_COLLEGE, _HOLIDAY, _TARIFF, _BODY, _PROFILE, _SENDER = (
-    table(name, column("id")) for name in ("college", "holiday", "tariff", "body", "rule_profile", "billing")
-)
+from govern.invoices.models import Billing
+from govern.members.models import Category, College, Member
 
 
 def list_steps(day: date) -> list[StepState]:
-    """Every step of the set-up list with its state on ``day``. One statement."""
+    """Every step of the set-up list with its state on ``day``."""
     row = db.session.execute(_statement(day)).one()
     skipped = frozenset(name for name in str(row.skipped or "").split(",") if name)
     fields = row._asdict()
@@ -37,24 +31,24 @@ def _count(source: Any, *where: Any) -> ScalarSelect[Any]:
 
 def _statement(day: date) -> Any:
     has_delegate = exists().where(
-        _POST.c.member_id == _MEMBER.c.id,
-        _POST.c.role == "delegate",
-        _POST.c.valid_from <= day,
-        or_(_POST.c.valid_to.is_(None), _POST.c.valid_to >= day),
-        _POST.c.ended_at.is_(None),
+        Appointment.member_id == Member.id,
+        Appointment.role == "delegate",
+        Appointment.valid_from <= day,
+        or_(Appointment.valid_to.is_(None), Appointment.valid_to >= day),
+        Appointment.ended_at.is_(None),
     )
-    described = and_(CLUSTERS.c.legal_form != "", CLUSTERS.c.territory != "")
+    described = and_(Cluster.legal_form != "", Cluster.territory != "")
     return select(
-        _count(CLUSTERS, described).label("described"),
-        _count(_HOLIDAY).label("holidays"),
-        _count(_CATEGORY).label("categories"),
-        _count(_CATEGORY, _CATEGORY.c.college_id.is_(None), exists(select(_COLLEGE.c.id))).label("loose"),
-        _count(_MEMBER).label("members"),
-        _count(_MEMBER, _MEMBER.c.status == "active", ~has_delegate).label("vacant"),
-        _count(_TARIFF).label("tariffs"),
-        _count(_SENDER).label("senders"),
-        _count(_BODY).label("bodies"),
-        _count(_PROFILE).label("profiles"),
-        _count(DEPARTMENTS).label("departments"),
-        select(func.aggregate_strings(SETUP_SKIPS.c.step, ",")).scalar_subquery().label("skipped"),
+        _count(Cluster, described).label("described"),
+        _count(Holiday).label("holidays"),
+        _count(Category).label("categories"),
+        _count(Category, Category.college_id.is_(None), exists(select(College.id))).label("loose"),
+        _count(Member).label("members"),
+        _count(Member, Member.status == "active", ~has_delegate).label("vacant"),
+        _count(Tariff).label("tariffs"),
+        _count(Billing).label("senders"),
+        _count(Body).label("bodies"),
+        _count(RuleProfile).label("profiles"),
+        _count(Department).label("departments"),
+        select(func.aggregate_strings(SetupSkip.step, ",")).scalar_subquery().label("skipped"),
     )

@@ -22,6 +22,7 @@ from govern.elections.queries.contests import lot_of
 from govern.elections.routes import words as contest_words
 from govern.elections.rules.certificates import contest_told, question_of
 from govern.elections.rules.verdicts import labels_of
+from govern.extensions import db
 from govern.files.routes import send_pdf, why_no_pdf
 from govern.invoices.queries.billing import sender_on
 from govern.kernel import clock
@@ -158,7 +159,7 @@ def _told(dossier: Dossier, reader: Actor) -> dict[str, Any]:
     """What the page and the paper show, without any address: paper has none."""
     sheet, decision, papers = dossier.sheet, dossier.decision, dossier.papers
     result = loads(decision.result)
-    noun, asked = noun_of(sheet.body_kind), papers.asked.get(Contest)
+    noun, asked = noun_of(sheet.body_kind), db.session.get(Contest, sheet.vote.id)
     frozen = loads(asked.frozen) if asked else {}
     return {
         "decision": decision,

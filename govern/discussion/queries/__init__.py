@@ -11,7 +11,8 @@ from govern.bodies.queries import get_body_by_id
 from govern.bodies.rules import BodyKind
 from govern.bylaws.queries import terms_of
 from govern.bylaws.rules import Terms, schedule
-from govern.cluster.queries import DEPARTMENTS, get_cluster
+from govern.cluster.models import Department
+from govern.cluster.queries import get_cluster
 from govern.database import Instant, at_this_instant
 from govern.discussion import rules
 from govern.discussion.models import Amendment, Comment, CommentWording, Discussion
@@ -108,7 +109,7 @@ class Forum:
 
 
 def get_forum(vote_id: int) -> Forum:
-    """The vote with its discussion, or NotFoundError. One statement."""
+    """The vote with its discussion, or NotFoundError."""
     return Forum(get_sheet(vote_id))
 
 
@@ -119,7 +120,7 @@ def list_comments(motion_id: int, *, limit: int | None = MOST_SHOWN) -> Sequence
 
 
 def list_comments_with_papers(motion_id: int) -> tuple[list[Comment], Mapping[int, list[Line]]]:
-    """The same beside the papers of each, by its key. One statement."""
+    """The same beside the papers of each, by its key."""
     comments = select(Comment).where(Comment.motion_id == motion_id).order_by(Comment.id).limit(MOST_SHOWN)
     rows = db.session.execute(with_papers(comments, "comment", Comment.id)).all()
     return list(dict.fromkeys(comment for comment, _paper in rows)), lines_of(paper for _comment, paper in rows)
@@ -220,11 +221,11 @@ def check_discussed(vote: Vote, planned: Opening) -> None:
 def list_concerned(motion_id: int) -> list[tuple[int, str, list[str]]]:
     """(key, name, codes of the subjects) of each department that reviews something of the motion, by name."""
     statement = (
-        select(DEPARTMENTS.c.id, DEPARTMENTS.c.name, Subject.code)
-        .join(SubjectShare, SubjectShare.department_id == DEPARTMENTS.c.id)
+        select(Department.id, Department.name, Subject.code)
+        .join(SubjectShare, SubjectShare.department_id == Department.id)
         .join(Subject, Subject.id == SubjectShare.subject_id)
         .where(Subject.motion_id == motion_id)
-        .order_by(DEPARTMENTS.c.name, Subject.id)
+        .order_by(Department.name, Subject.id)
     )
     found: dict[tuple[int, str], list[str]] = {}
     for department_id, name, code in db.session.execute(statement):
@@ -258,8 +259,8 @@ def _consultations(actor: Actor) -> Select[*tuple[Any, ...]]:
     )
     spoke = (
         select(Comment.id)
-        .join(DEPARTMENTS, DEPARTMENTS.c.name == Comment.organisation)
-        .where(Comment.motion_id == Vote.motion_id, DEPARTMENTS.c.id == actor.department_id)
+        .join(Department, Department.name == Comment.organisation)
+        .where(Comment.motion_id == Vote.motion_id, Department.id == actor.department_id)
     )
     return (
         _need("consultation", Discussion.grace_at)

@@ -12,7 +12,7 @@ COMMENTS, AMENDMENTS = "comments.json", "amendments.json"
 
 
 def export_discussion(sheet: Sheet) -> Exported:
-    """Comments with their answers, versions of the text, amendments. Three statements."""
+    """Comments with their answers, versions of the text, amendments."""
     comments, amendments = list_comments(sheet.motion.id, limit=None), list_amendments(sheet.motion.id, limit=None)
     versions = _versions(sheet.motion, list_versions_of(sheet.motion))
     files = {

@@ -2,25 +2,28 @@
 
 from typing import Any
 
+from sqlalchemy import select
+
 from govern import texts
 from govern.discussion.models import Amendment, Comment
 from govern.discussion.queries import list_unanswered
 from govern.discussion.routes.words import ANSWERS, STATES
+from govern.extensions import db
 from govern.votes.queries import Sheet
 from govern.votes.queries.dossiers import Papers
 
 
 def tell_discussion(papers: Papers) -> dict[str, Any]:
     """Comments with their replies, and amendments word by word."""
-    comments, replies = papers.debate.get(Comment, ()), dict[int, list[Comment]]()
+    comments = db.session.scalars(select(Comment).filter_by(motion_id=papers.motion_id).order_by(Comment.id)).all()
+    amendments = db.session.scalars(select(Amendment).filter_by(motion_id=papers.motion_id).order_by(Amendment.id))
+    replies = dict[int, list[Comment]]()
     for comment in comments:
         if comment.parent_id is not None:
             replies.setdefault(comment.parent_id, []).append(comment)
     return {
         "remarks": [(each, replies.get(each.id, [])) for each in comments if each.parent_id is None],
-        "amendments": [
-            (each, texts.diff_words(each.old_text, each.new_text)) for each in papers.debate.get(Amendment, ())
-        ],
+        "amendments": [(each, texts.diff_words(each.old_text, each.new_text)) for each in amendments],
         "answers": ANSWERS,
         "settled": STATES,
     }

@@ -27,7 +27,7 @@ class Earned:
 
 
 def terms_of(invoice: Invoice) -> tuple[list[tuple[date, int]], bool, InvoiceSending | None]:
-    """The invoice's offers, whether other instalments wait for a second person, its last sending. One statement."""
+    """The invoice's offers, whether other instalments wait for a second person, its last sending."""
     last = select(func.max(InvoiceSending.id)).where(InvoiceSending.invoice_id == invoice.id).scalar_subquery()
     rows = db.session.execute(
         select(EarlyOffer.until_on, EarlyOffer.minor, waiting_plan().exists().label("proposed"), InvoiceSending)

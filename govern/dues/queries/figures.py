@@ -37,7 +37,7 @@ def list_missing(
 
 
 def _last_figures(year: int) -> dict[tuple[int, str], tuple[str, int]]:
-    """(member id, name) -> the newest approved figure from before ``year``, and its year. One statement."""
+    """(member id, name) -> the newest approved figure from before ``year``, and its year."""
     declared = select(
         UnitDeclaration.member_id, UnitDeclaration.unit, UnitDeclaration.value, UnitDeclaration.year
     ).where(UnitDeclaration.state == DeclarationState.APPROVED, UnitDeclaration.year < year)

@@ -304,7 +304,7 @@ def list_invoices(  # noqa: PLR0913 - a list, its filter and its page
     backwards: bool = False,
     limit: int | None = None,
 ) -> list[InvoiceRow]:
-    """Invoices as they stand on ``on`` (today), only those ``actor`` may see. One statement.
+    """Invoices as they stand on ``on`` (today), only those ``actor`` may see.
 
     What is open comes first, the oldest due day before the others; then what is settled, the newest first. ``cursor``:
     start after this (settled, due day, id), or before it when ``backwards``; backwards rows come nearest first.

@@ -76,7 +76,7 @@ def _sum(condition: ColumnElement[bool], what: Any = 1) -> Any:
 
 
 def year_figures(year: int, on: date) -> YearFigures:
-    """What was asked for ``year`` and how much of it came in by ``on``. One statement."""
+    """What was asked for ``year`` and how much of it came in by ``on``."""
     live, sums = live_on(on), totals_on(on)
     lowered = select(func.coalesce(func.sum(Assessment.relieved_minor), 0)).where(Assessment.year == year)
     credited = discounted_on(on).subquery("credited")

@@ -55,7 +55,7 @@ def engine_of(tariff: Tariff, text: str | None = None) -> engine.Tariff:
 
 
 def list_assessable(year: int) -> list[engine.Payer]:
-    """Members to be assessed for ``year`` with their approved figures, by code. Two statements."""
+    """Members to be assessed for ``year`` with their approved figures, by code."""
     declared = _declared(year)
     return [_payer(row, declared.get(row.id, {})) for row in list_payers(year)]
 

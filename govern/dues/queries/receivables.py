@@ -27,7 +27,7 @@ class Aged:
 
 
 def list_receivables(on: date) -> list[Aged]:
-    """Every member that owed something on ``on``, by code; one statement."""
+    """Every member that owed something on ``on``, by code."""
     sums: dict[tuple[str, str, str], list[int]] = defaultdict(lambda: [0] * (len(STEPS) + 1))
     for row in list_open_items(on):
         days = (on - row.due_on).days

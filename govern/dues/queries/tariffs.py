@@ -19,7 +19,7 @@ def find_tariff(year: int) -> Tariff | None:
 
 
 def find_running(year: int) -> tuple[Tariff | None, str | None]:
-    """The tariff by which ``year`` is billed and its kept document; none after the last day it names. One statement."""
+    """The tariff by which ``year`` is billed and its kept document; none after the last day it names."""
     row = db.session.execute(
         select(Tariff, TariffDocument.document, TariffDocument.valid_to)
         .outerjoin(TariffDocument, TariffDocument.tariff_id == Tariff.id)
@@ -62,7 +62,7 @@ class Share:
 
 
 def find_share(member_id: int, year: int) -> Share | None:
-    """The member's assessment for ``year`` with its votes, or None. One statement."""
+    """The member's assessment for ``year`` with its votes, or None."""
     band = (
         select(WeightBand.votes)
         .where(
@@ -80,7 +80,7 @@ def find_share(member_id: int, year: int) -> Share | None:
 
 
 def weights(year: int) -> dict[int, int]:
-    """Votes of each member assessed for ``year``: as kept with it, else by the bands of its tariff. Two statements."""
+    """Votes of each member assessed for ``year``: as kept with it, else by the bands of its tariff."""
     rows = db.session.execute(
         select(Assessment.member_id, Assessment.amount_minor, Assessment.tariff_id, AssessmentVotes.votes)
         .outerjoin(AssessmentVotes, AssessmentVotes.assessment_id == Assessment.id)

@@ -37,7 +37,7 @@ class YearTotals:
 
 
 def list_year_totals(on: date, fewest: int = FEWEST) -> Sequence[YearTotals]:
-    """Every fiscal year with at least ``fewest`` invoiced members as of ``on``, newest first. Three statements."""
+    """Every fiscal year with at least ``fewest`` invoiced members as of ``on``, newest first."""
     found: dict[int, list[Any]] = defaultdict(list)
     for row in db.session.execute(_by_parts(on)):
         found[row.fiscal_year].append(row)

@@ -34,7 +34,7 @@ class Waived:
 
 
 def list_waived(on: date) -> list[Waived]:
-    """Open instalments of members with a waiver on ``on``; a waiver covers the oldest first. One statement."""
+    """Open instalments of members with a waiver on ``on``; a waiver covers the oldest first."""
     part, granted = open_on(on), granted_on(on)
     statement = (
         select(part.c.member_id, Invoice.fiscal_year, part.c.due_on, part.c.open_minor, granted)
@@ -73,7 +73,7 @@ def count_late(waived: Sequence[Waived], on: date, limit: int) -> LateOnes:
 
 
 def relieved_by_year(on: date) -> dict[int, dict[int, int]]:
-    """Year -> member -> what reliefs took off its dues, and what is not asked for on ``on``. Two statements."""
+    """Year -> member -> what reliefs took off its dues, and what is not asked for on ``on``."""
     found: dict[int, dict[int, int]] = defaultdict(lambda: defaultdict(int))
     lowered = select(Assessment.year, Assessment.member_id, Assessment.relieved_minor)
     for year, member_id, minor in db.session.execute(lowered.where(Assessment.relieved_minor > 0)):

@@ -105,7 +105,7 @@ class ContestSheet:
 
 
 def get_contest(vote_id: int) -> ContestSheet:
-    """The contest of a vote with its options as they were entered, or NotFoundError. One statement."""
+    """The contest of a vote with its options as they were entered, or NotFoundError."""
     reserve = (ContestReserve.college, ContestReserve.seats)
     statement = (
         select(Contest, Vote.electorate, Vote.counting, *reserve, ContestOption)

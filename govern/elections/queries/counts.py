@@ -96,7 +96,7 @@ def _by_number(item: tuple[str, object]) -> int:
 
 
 def tally_of(vote: Vote, sheet: ContestSheet | None = None, count: int = NOW) -> Tally:
-    """The count by the frozen method, from the ballots now; RuleBrokenError before closing. Two statements."""
+    """The count by the frozen method, from the ballots now; RuleBrokenError before closing."""
     sheet = sheet or get_contest(vote.id)
     ballots, sizes, marks, blank = _paperless(vote, sheet), Counter[str](), dict[str, Counter[int]](), 0
     for content, weight, college, number in piles_of(vote):

@@ -43,7 +43,7 @@ def elected_of(decision: Decision, sheet: ContestSheet) -> list[str]:
 def plan_seats(decision: Decision, sheet: ContestSheet, on: date) -> list[Place]:
     """A place for each elected person, in order of election: its own seat, else a vacant one that fits, else any.
 
-    Seats of a college or of a member are given to nobody of another one. Four statements.
+    Seats of a college or of a member are given to nobody of another one.
     """
     if sheet.contest.body_id is None:
         return []

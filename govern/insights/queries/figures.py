@@ -31,7 +31,7 @@ class Kept:
 
 
 def newest() -> Kept:
-    """The figures counted last. Two statements."""
+    """The figures counted last."""
     rows = db.session.scalars(select(Figure).where(Figure.on == select(func.max(Figure.on)).scalar_subquery())).all()
     amounts = {row.name: Amount(row.part, row.whole) for row in rows}
     return Kept(rows[0].on if rows else None, amounts, find_thresholds())

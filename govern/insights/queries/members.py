@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, exists, func, select, true
 
 from govern.accounts.queries import Appointment, User, valid_on
-from govern.bodies.queries import BODIES, SEATS
+from govern.bodies.models import Body, Seat
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import list_departments
 from govern.extensions import db
@@ -67,12 +67,12 @@ def public_side(day: date) -> Sequence[Item]:
 
 def board(day: date) -> Sequence[Item]:
     """The seats of the board; those that somebody holds count."""
-    held = exists().where(Appointment.seat_id == SEATS.c.id, valid_on(day))
+    held = exists().where(Appointment.seat_id == Seat.id, valid_on(day))
     statement = (
-        select(SEATS.c.label, BODIES.c.id, held)
-        .join(BODIES, BODIES.c.id == SEATS.c.body_id)
-        .where(BODIES.c.kind == BodyKind.BOARD)
-        .order_by(BODIES.c.id, SEATS.c.position)
+        select(Seat.label, Body.id, held)
+        .join(Body, Body.id == Seat.body_id)
+        .where(Body.kind == BodyKind.BOARD)
+        .order_by(Body.id, Seat.position)
     )
     return [Item(label, int(part), 1, "body", body) for label, body, part in db.session.execute(statement)]
 

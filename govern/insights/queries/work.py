@@ -6,7 +6,7 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, Row, and_, case, distinct, exists, func, select, true
 
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import get_cluster
 from govern.extensions import db
@@ -51,9 +51,9 @@ def turnout(day: date) -> Sequence[Item]:
     statement = (
         select(Decision.number, _title(), func.count().filter(TOOK_PART), func.count())
         .join(Vote, Vote.id == Decision.vote_id)
-        .join(BODIES, BODIES.c.id == Vote.body_id)
+        .join(Body, Body.id == Vote.body_id)
         .join(Elector, Elector.vote_id == Vote.id)
-        .where(BODIES.c.kind == BodyKind.ASSEMBLY, Vote.room.is_(None), Elector.entitled, Elector.recused.is_(False))
+        .where(Body.kind == BodyKind.ASSEMBLY, Vote.room.is_(None), Elector.entitled, Elector.recused.is_(False))
         .where(in_the_year(Decision.decided_at, day))
         .group_by(Decision.id, Decision.number, Decision.title, Vote.confidential)
         .order_by(Decision.id.desc())
@@ -74,7 +74,7 @@ def meetings(day: date) -> Sequence[Item]:
 
 def attendance(day: date) -> Sequence[Item]:
     """The assemblies: of the members that were invited, who came counts."""
-    assembly = [BODIES.c.kind == BodyKind.ASSEMBLY]
+    assembly = [Body.kind == BodyKind.ASSEMBLY]
     return _meetings(day, assembly, lambda row: (row.came, row.invited))
 
 
@@ -88,15 +88,15 @@ def _meetings(day: date, which: Sequence[ColumnElement[bool]], count: Any) -> Se
     statement = (
         select(
             Meeting.id,
-            BODIES.c.name,
+            Body.name,
             Meeting.starts_at,
             came.label("came"),
             func.count(distinct(Attendance.member_id)).label("invited"),
         )
-        .join(BODIES, BODIES.c.id == Meeting.body_id)
+        .join(Body, Body.id == Meeting.body_id)
         .outerjoin(Attendance, and_(Attendance.meeting_id == Meeting.id, Attendance.presence != Presence.INVITED))
         .where(held(day), *which)
-        .group_by(Meeting.id, BODIES.c.name, Meeting.starts_at)
+        .group_by(Meeting.id, Body.name, Meeting.starts_at)
         .order_by(Meeting.starts_at.desc())
     )
     zone = get_cluster().zone
@@ -110,9 +110,9 @@ def _meeting(row: Any, zone: str, part: int, whole: int) -> Item:
 
 def groups(day: date) -> Sequence[Item]:
     """Committees; those that met count."""
-    met = exists().where(Meeting.body_id == BODIES.c.id, held(day))
-    statement = select(BODIES.c.id, BODIES.c.name, met).where(BODIES.c.kind == BodyKind.COMMITTEE)
-    rows = db.session.execute(statement.order_by(BODIES.c.name))
+    met = exists().where(Meeting.body_id == Body.id, held(day))
+    statement = select(Body.id, Body.name, met).where(Body.kind == BodyKind.COMMITTEE)
+    rows = db.session.execute(statement.order_by(Body.name))
     return [Item(name, int(part), 1, "body", key) for key, name, part in rows]
 
 

@@ -79,7 +79,7 @@ def count() -> Redirect:
 
 
 def list_indicators(kept: Kept) -> list[Line]:
-    """The 31 of the label, each with its figure or its files. One statement."""
+    """The 31 of the label, each with its figure or its files."""
     papers = list_papers(PROOF, [key for key, one in INDICATORS.items() if not one.source])
     return [_line(one, kept, papers.get(key, ())) for key, one in INDICATORS.items()]
 

@@ -24,7 +24,7 @@ def list_funds(*, usable: bool = False) -> Sequence[Fund]:
 
 
 def list_choices() -> tuple[Sequence[Row[Any]], Sequence[Row[Any]]]:
-    """(code, name) of the accounts and of the funds that take entries by hand. One statement."""
+    """(code, name) of the accounts and of the funds that take entries by hand."""
     accounts = select(Account.code, Account.name, literal(0).label("place")).where(
         Account.closed_on.is_(None), Account.code.not_in(KEPT_BY_DUES)
     )

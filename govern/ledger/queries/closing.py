@@ -73,7 +73,7 @@ def digest_of(last_on: date) -> tuple[int, str]:
 
 
 def own_points(last_on: date) -> list[ClosingPoint]:
-    """What the books themselves say before a period is closed. One statement."""
+    """What the books themselves say before a period is closed."""
     begins = (Leg.account_code == OPENING_BALANCES) & Leg.member_id.is_(None)
     unposted, closed, total, openings = db.session.execute(
         select(

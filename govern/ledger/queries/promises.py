@@ -6,7 +6,7 @@ from datetime import date
 
 from sqlalchemy import select
 
-from govern.cluster.queries import DEPARTMENTS
+from govern.cluster.models import Department
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor, Role
@@ -32,10 +32,10 @@ def get_promise(promise_id: int) -> Promise:
 def list_promises(actor: Actor, on: date) -> Sequence[Promised]:
     """Instalments by department and day; a liaison sees those of its own department."""
     statement = (
-        select(Promise, DEPARTMENTS.c.name, Fund.name)
-        .join(DEPARTMENTS, DEPARTMENTS.c.id == Promise.department_id)
+        select(Promise, Department.name, Fund.name)
+        .join(Department, Department.id == Promise.department_id)
         .join(Fund, Fund.code == Promise.fund_code)
-        .order_by(DEPARTMENTS.c.name, Promise.promised_on, Promise.id)
+        .order_by(Department.name, Promise.promised_on, Promise.id)
     )
     if actor.has(Role.LIAISON):
         statement = statement.where(Promise.department_id == actor.department_id)

@@ -5,7 +5,7 @@ from typing import Any
 from flask_babel import gettext as _
 from sqlalchemy import select
 
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import translated_for
 from govern.extensions import db
@@ -25,8 +25,8 @@ def follow_missed(actor: Actor) -> None:
     """Write them on the next assembly that is planned and not called yet; later ones get them when they are planned."""
     statement = (
         select(Meeting)
-        .join(BODIES, BODIES.c.id == Meeting.body_id)
-        .where(BODIES.c.kind == BodyKind.ASSEMBLY, Meeting.starts_at > clock.now())
+        .join(Body, Body.id == Meeting.body_id)
+        .where(Body.kind == BodyKind.ASSEMBLY, Meeting.starts_at > clock.now())
         .where(Meeting.called_at.is_(None), Meeting.cancelled_at.is_(None))
         .order_by(Meeting.starts_at, Meeting.id)
     )

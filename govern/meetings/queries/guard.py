@@ -17,7 +17,7 @@ def get_objection(objection_id: int) -> Objection:
 
 
 def objections_of(item_ids: Collection[int]) -> dict[int, list[Objection]]:
-    """Who objected under these items, in the order of time. One statement."""
+    """Who objected under these items, in the order of time."""
     found: dict[int, list[Objection]] = {}
     if item_ids:
         statement = select(Objection).where(Objection.item_id.in_(item_ids)).order_by(Objection.id)

@@ -9,7 +9,7 @@ from sqlalchemy import case, select
 from govern.accounts.queries import User
 from govern.accounts.queries.posts import list_voting_posts
 from govern.accounts.rules import hat_key
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import get_cluster
 from govern.extensions import db
@@ -22,7 +22,7 @@ from govern.meetings.rules import Answer, Participant
 
 
 def list_invited(meeting_id: int) -> list[Participant]:
-    """Everybody on the list who has an account, as mails need them. One statement."""
+    """Everybody on the list who has an account, as mails need them."""
     statement = select(Attendance, User).join(User, User.id == Attendance.user_id)
     rows = db.session.execute(statement.where(Attendance.meeting_id == meeting_id).order_by(Attendance.id))
     return [participant_of(line, user) for line, user in rows]
@@ -50,7 +50,7 @@ def lines_of(meeting_id: int, user_id: int) -> Sequence[Attendance]:
 
 
 def list_stand_ins(lines: Collection[Attendance], day: date) -> dict[int, dict[int, User]]:
-    """By line: who else votes for its member on ``day``, by key. One statement.
+    """By line: who else votes for its member on ``day``, by key.
 
     Nobody for a seat: it is held in person, and its agenda is for whoever was appointed to it.
     """
@@ -65,7 +65,7 @@ def list_stand_ins(lines: Collection[Attendance], day: date) -> dict[int, dict[i
 
 
 def list_alternates(sheet: Sheet) -> list[Participant]:
-    """Who is not on the list and may come instead of somebody, by organisation. Two statements."""
+    """Who is not on the list and may come instead of somebody, by organisation."""
     lines = [line for line in list_attendance(sheet.id) if vote_of(sheet.body_kind, line) is not None]
     day, listed = clock.local_day(sheet.meeting.starts_at, get_cluster().zone), {line.user_id for line in lines}
     instead = list_stand_ins(lines, day)
@@ -88,7 +88,7 @@ def list_coming_meetings() -> Sequence[Meeting]:
 
 def votes_expected(meeting: Meeting) -> frozenset[int]:
     """Whose votes will be there if everybody keeps their word: keys of seats, in the assembly of members."""
-    members = select(BODIES.c.id).where(BODIES.c.id == meeting.body_id, BODIES.c.kind == BodyKind.ASSEMBLY)
+    members = select(Body.id).where(Body.id == meeting.body_id, Body.kind == BodyKind.ASSEMBLY)
     key = case((members.exists(), Attendance.member_id), else_=Attendance.seat_id)
     statement = select(key).where(
         Attendance.meeting_id == meeting.id, Attendance.answer.in_((Answer.YES, Answer.ONLINE))

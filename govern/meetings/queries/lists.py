@@ -27,7 +27,7 @@ from sqlalchemy import (
     union_all,
 )
 
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import get_cluster, today_here
 from govern.database import Instant, at_this_instant, in_year
@@ -75,7 +75,7 @@ def list_meetings(
     words = q or chosen.q
     if words:
         statement = statement.where(
-            or_(Meeting.title.icontains(words, autoescape=True), BODIES.c.name.icontains(words, autoescape=True))
+            or_(Meeting.title.icontains(words, autoescape=True), Body.name.icontains(words, autoescape=True))
         )
     if chosen.year is not None:
         statement = statement.where(in_year(Meeting.starts_at, chosen.year, get_cluster().zone))
@@ -90,16 +90,16 @@ def list_meetings(
 def count_views(actor: Actor) -> tuple[int, int]:
     """How many meetings the actor may read: (coming, past)."""
     coming = func.coalesce(func.sum(case((and_(*_shown(View.COMING)), 1), else_=0)), 0)
-    statement = select(coming, func.count(Meeting.id)).join(BODIES, BODIES.c.id == Meeting.body_id)
+    statement = select(coming, func.count(Meeting.id)).join(Body, Body.id == Meeting.body_id)
     found = db.session.execute(statement.where(_readable(actor))).one()
     return int(found[0]), int(found[1]) - int(found[0])
 
 
 def find_next_meeting(actor: Actor) -> Meeting | None:
-    """The next called meeting this hat may attend, also while it runs; None when there is none. One statement."""
+    """The next called meeting this hat may attend, also while it runs; None when there is none."""
     statement = (
         select(Meeting)
-        .join(BODIES, BODIES.c.id == Meeting.body_id)
+        .join(Body, Body.id == Meeting.body_id)
         .where(_attends(actor), *_called(), _ends > clock.now())
         .order_by(Meeting.starts_at, Meeting.id)
         .limit(1)
@@ -142,7 +142,7 @@ def items_of_vote(vote_id: int, actor: Actor | None = None, barred: Barred | Non
         select(*columns)
         .select_from(AgendaItem)
         .join(Meeting, Meeting.id == AgendaItem.meeting_id)
-        .join(BODIES, BODIES.c.id == Meeting.body_id)
+        .join(Body, Body.id == Meeting.body_id)
         .where(AgendaItem.vote_id == vote_id)
         .order_by(Meeting.starts_at, Meeting.id, AgendaItem.position)
     )
@@ -153,7 +153,7 @@ def items_of_vote(vote_id: int, actor: Actor | None = None, barred: Barred | Non
 
 def readable_meetings(actor: Actor, *, minutes: bool = False) -> Select[int]:
     """Keys of the meetings the actor may read; with ``minutes`` of those whose minutes it may read."""
-    statement = select(Meeting.id).join(BODIES, BODIES.c.id == Meeting.body_id).where(_readable(actor))
+    statement = select(Meeting.id).join(Body, Body.id == Meeting.body_id).where(_readable(actor))
     return statement.where(_reads_minutes(actor)) if minutes else statement
 
 
@@ -164,7 +164,7 @@ def readable_items(actor: Actor, barred: Barred) -> Select[int]:
 
 
 def readable_of(actor: Actor, item_ids: Collection[int]) -> frozenset[int]:
-    """Which of these agenda items stand in a meeting that the actor may read. One statement."""
+    """Which of these agenda items stand in a meeting that the actor may read."""
     statement = select(AgendaItem.id).where(AgendaItem.id.in_(item_ids))
     return frozenset(db.session.scalars(statement.where(AgendaItem.meeting_id.in_(readable_meetings(actor)))))
 
@@ -227,11 +227,11 @@ def _need(kind: str, *, due_at: Any = None, due_on: Any = None) -> Select[Any]:
         cast(literal(kind), String).label("kind"),
         Meeting.id.label("object_id"),
         Meeting.title.label("title"),
-        cast(BODIES.c.name, String).label("detail"),
+        cast(Body.name, String).label("detail"),
         (cast(null(), Instant) if due_at is None else due_at).label("due_at"),
         (cast(null(), Date) if due_on is None else due_on).label("due_on"),
     ]
-    return select(*columns).select_from(Meeting).join(BODIES, BODIES.c.id == Meeting.body_id)
+    return select(*columns).select_from(Meeting).join(Body, Body.id == Meeting.body_id)
 
 
 def _held_items() -> Select[Any]:
@@ -258,8 +258,8 @@ def _proposed_items() -> Select[Any]:
     return select(*columns)
 
 
-def _with_body() -> Select[Any]:
-    return select(Meeting, BODIES.c.name.label("body_name")).join(BODIES, BODIES.c.id == Meeting.body_id)
+def _with_body() -> Select[Meeting, str]:
+    return select(Meeting, Body.name.label("body_name")).join(Body, Body.id == Meeting.body_id)
 
 
 def _called() -> Sequence[ColumnElement[bool]]:
@@ -275,7 +275,7 @@ def _shown(view: View) -> Sequence[ColumnElement[bool]]:
 
 
 _ends = func.coalesce(Meeting.ended_at, Meeting.ends_at)
-_assembly: ColumnElement[bool] = BODIES.c.kind == BodyKind.ASSEMBLY
+_assembly: ColumnElement[bool] = Body.kind == BodyKind.ASSEMBLY
 
 
 def _own_body(actor: Actor) -> ColumnElement[bool]:

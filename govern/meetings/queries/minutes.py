@@ -29,7 +29,7 @@ IN_CORRECTION = ("item_id", "by", "text", "at", "accepted", "answer", "answered_
 
 
 def content_of(meeting: Meeting) -> dict[str, object]:
-    """The canonical content of the minutes: what the hash of approved minutes is taken of. Six statements."""
+    """The canonical content of the minutes: what the hash of approved minutes is taken of."""
     items = list_items(meeting.id)
     keys = [item.id for item in items]
     agreed, objections = agreed_by_item(keys), objections_of(keys)
@@ -137,7 +137,7 @@ def _item(item: AgendaItem, decision: dict[str, str] | None, agreed: Sequence[Ac
 
 
 def list_undeclared_items(meeting_id: int) -> Sequence[int]:
-    """Positions of the items whose vote was not withdrawn and has led to no decision yet. Two statements."""
+    """Positions of the items whose vote was not withdrawn and has led to no decision yet."""
     items = list_items(meeting_id)
     votes = list_embedded({item.vote_id for item in items if item.vote_id is not None})
     ended = {VoteState.DECLARED, VoteState.WITHDRAWN}

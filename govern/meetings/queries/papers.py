@@ -21,7 +21,7 @@ class ItemPlace(NamedTuple):
 
 
 def find_item(item_id: int) -> ItemPlace:
-    """The item, or NotFoundError. Two statements."""
+    """The item, or NotFoundError."""
     found = get_item_sheet(item_id)
     return ItemPlace(found, get_vote(found.item.vote_id) if found.item.vote_id is not None else None)
 

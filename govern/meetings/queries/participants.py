@@ -17,7 +17,7 @@ def list_participants(actor: Actor, body: Body, day: date) -> Sequence[Participa
     """Delegates of the members on the roll of ``day``, by member code, behind the chair who presides over them.
 
     Elsewhere the holders of the seats, by seat. Everybody once. ``actor`` is the secretariat, which looks after
-    everybody's appointments. At most three statements.
+    everybody's appointments.
     """
     found = _delegates(actor, day) if body.kind is BodyKind.ASSEMBLY else _holders(body, day)
     once: dict[tuple[int, str], Participant] = {}

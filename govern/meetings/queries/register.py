@@ -51,13 +51,13 @@ def vote_of(kind: BodyKind, line: Attendance) -> int | None:
 
 
 def list_people(meeting_id: int) -> list[Person]:
-    """Everybody on the attendance list in its order. One statement."""
+    """Everybody on the attendance list in its order."""
     lines, movements = attendance_of(meeting_id)
     return [Person(line, movements.get(line.id, ())) for line in lines]
 
 
 def list_here(meeting_id: int) -> Sequence[Attendance]:
-    """Everybody who is in the room or online now: who came and has not left since. One statement."""
+    """Everybody who is in the room or online now: who came and has not left since."""
     statement = select(Attendance).where(Attendance.meeting_id == meeting_id, _stays())
     return db.session.scalars(statement.order_by(Attendance.id)).all()
 

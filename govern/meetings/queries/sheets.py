@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, Row, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.accounts.queries.belonging import has_left
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import get_cluster
 from govern.database import fetch
@@ -180,7 +180,7 @@ def get_meeting(meeting_id: int) -> Meeting:
 
 
 def get_sheet(meeting_id: int) -> Sheet:
-    """The meeting with its body, or NotFoundError. One statement."""
+    """The meeting with its body, or NotFoundError."""
     found = db.session.execute(_sheets().where(Meeting.id == meeting_id)).one_or_none()
     if found is None:
         raise NotFoundError
@@ -188,7 +188,7 @@ def get_sheet(meeting_id: int) -> Sheet:
 
 
 def get_item_sheet(item_id: int) -> ItemSheet:
-    """The agenda item with its meeting, or NotFoundError. One statement."""
+    """The agenda item with its meeting, or NotFoundError."""
     statement = (_sheets().add_columns(AgendaItem).join(AgendaItem, AgendaItem.meeting_id == Meeting.id)).where(
         AgendaItem.id == item_id
     )
@@ -200,7 +200,7 @@ def get_item_sheet(item_id: int) -> ItemSheet:
 
 
 def get_correction_case(correction_id: int) -> CorrectionCase:
-    """The correction with its item and meeting, or NotFoundError. One statement."""
+    """The correction with its item and meeting, or NotFoundError."""
     statement = (
         _sheets()
         .add_columns(Correction, AgendaItem)
@@ -298,7 +298,7 @@ def _line(actor: Actor, item: AgendaItem, vote: Embedded | None, tasks: Sequence
 
 
 def tasks_by_item(item_ids: Collection[int]) -> dict[int, list[Row[Any]]]:
-    """Rows ``(Task, owner)`` that came out of these items. One statement."""
+    """Rows ``(Task, owner)`` that came out of these items."""
     found: dict[int, list[Row[Any]]] = {}
     for row in tasks_of(SOURCE, *item_ids) if item_ids else ():
         found.setdefault(row.Task.source_id, []).append(row)
@@ -306,7 +306,7 @@ def tasks_by_item(item_ids: Collection[int]) -> dict[int, list[Row[Any]]]:
 
 
 def agreed_by_item(item_ids: Collection[int]) -> dict[int, list[ActionItem]]:
-    """What was agreed under these items, in the order of minuting. One statement."""
+    """What was agreed under these items, in the order of minuting."""
     found: dict[int, list[ActionItem]] = {}
     if item_ids:
         for row in db.session.scalars(
@@ -325,7 +325,7 @@ def list_attendance(meeting_id: int) -> Sequence[Attendance]:
 
 
 def attendance_of(meeting_id: int) -> tuple[list[Attendance], Movements]:
-    """The same list, with who came and went when. One statement."""
+    """The same list, with who came and went when."""
     statement = select(Attendance, Movement).outerjoin(Movement, Movement.attendance_id == Attendance.id)
     lines: list[Attendance] = []
     movements: dict[int, list[Movement]] = {}
@@ -371,5 +371,5 @@ def get_minutes(actor: Actor, sheet: Sheet) -> MinutesSheet:
 def _sheets() -> Any:
     later = aliased(Meeting)
     decided_at = select(later.starts_at).where(later.id == Meeting.approved_in_id).scalar_subquery()
-    statement = select(Meeting, BODIES.c.code, BODIES.c.name, BODIES.c.kind, decided_at)
-    return statement.join(BODIES, BODIES.c.id == Meeting.body_id)
+    statement = select(Meeting, Body.code, Body.name, Body.kind, decided_at)
+    return statement.join(Body, Body.id == Meeting.body_id)

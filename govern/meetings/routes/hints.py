@@ -16,7 +16,7 @@ BEFORE = timedelta(hours=1)
 
 
 def hints_of(sheet: Sheet, lines: Sequence[ItemLine], people: Sequence[Attendance]) -> list[str]:
-    """What does not fit together, each with what to look at. One statement."""
+    """What does not fit together, each with what to look at."""
     presided = who_presided(people)
     listed = [Listed(one.name, vote_of(sheet.body_kind, one), one.presence in CAME, one is presided) for one in people]
     voters = list_voters([line.vote.vote.id for line in lines if line.vote is not None and _held_there(sheet, line)])

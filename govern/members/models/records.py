@@ -3,11 +3,12 @@
 from datetime import date, datetime
 
 from sqlalchemy import ForeignKey, Index, LargeBinary, UniqueConstraint
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
+from govern.members.models.contacts import Contact
 from govern.members.rules import MemberStatus
 
 
@@ -56,6 +57,11 @@ class Member(Model):
     address: Mapped[str] = mapped_column(default="")
     country: Mapped[str] = mapped_column(default="")
     buyer_reference: Mapped[str] = mapped_column(default="")
+
+    licences: Mapped[list["Licence"]] = relationship(order_by="Licence.number, Licence.id", viewonly=True)
+    sites: Mapped[list["Site"]] = relationship(order_by="Site.name, Site.id", viewonly=True)
+    unit_reports: Mapped[list["UnitReport"]] = relationship(order_by="UnitReport.year.desc()", viewonly=True)
+    contacts: Mapped[list[Contact]] = relationship(order_by=(Contact.name, Contact.id), viewonly=True)
 
 
 @certified()

@@ -40,7 +40,7 @@ def get_minimum(minimum_id: int) -> CompositionMinimum:
 
 
 def list_minima(day: date) -> list[tuple[CompositionMinimum, str, int, Shortfall | None]]:
-    """Each minimum with the name of its category, how many count on ``day``, and the shortfall. Four statements."""
+    """Each minimum with the name of its category, how many count on ``day``, and the shortfall."""
     minima = db.session.execute(
         select(CompositionMinimum, Category.name)
         .join(Category, Category.id == CompositionMinimum.category_id)
@@ -115,7 +115,7 @@ def _spans(
 
 
 def list_counting(minimum: CompositionMinimum, day: date) -> Sequence[Row[int, str]]:
-    """(key, name) of the members that count for a minimum on ``day``, by name. Four statements."""
+    """(key, name) of the members that count for a minimum on ``day``, by name."""
     spans = _counting(minimum, _membership().get(minimum.category_id, []), _licences())
     found = {span.who for span in spans if span.first <= day <= span.last}
     return db.session.execute(select(Member.id, Member.name).where(Member.id.in_(found)).order_by(Member.name)).all()

@@ -42,7 +42,7 @@ def list_contacts(member_id: int) -> Sequence[Contact]:
 
 
 def known_people() -> Mapping[int, Sequence[Person]]:
-    """Member -> who acts or ever acted for it, and whom lists named. One statement."""
+    """Member -> who acts or ever acted for it, and whom lists named."""
     found: dict[int, list[Person]] = defaultdict(list)
     posts = select(Appointment.member_id, User.name, User.email, User.phone, Appointment.role)
     posts = posts.join(User, User.id == Appointment.user_id).where(Appointment.member_id.is_not(None))
@@ -54,7 +54,7 @@ def known_people() -> Mapping[int, Sequence[Person]]:
 
 
 def list_invitees(on: date) -> list[Invitee]:
-    """Everybody whom lists named for a role and nobody appointed to it, by code of the member. Two statements.
+    """Everybody whom lists named for a role and nobody appointed to it, by code of the member.
 
     The first contact person is the delegate of a member for which nobody else votes.
     """

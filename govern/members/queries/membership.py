@@ -151,7 +151,7 @@ def list_successions(member_id: int) -> Sequence[Row[Any]]:
 
 
 def list_heirs(day: date) -> dict[int, int]:
-    """Member absorbed by ``day`` -> the one its open dues stay with (the last one of a chain). One statement."""
+    """Member absorbed by ``day`` -> the one its open dues stay with (the last one of a chain)."""
     done = select(Succession.from_id, Succession.to_id).where(Succession.on <= day)
     steps = {row[0]: row[1] for row in db.session.execute(done)}
     heirs = {}

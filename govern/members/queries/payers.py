@@ -14,7 +14,7 @@ from govern.members.rules import GONE, ON_THE_ROLL
 
 
 def list_payers(year: int) -> Sequence[Row[Any]]:
-    """Members that belong to the cluster in ``year`` with what dues are computed from, by code. One statement.
+    """Members that belong to the cluster in ``year`` with what dues are computed from, by code.
 
     Columns: id, code, name, category_id, category, joined_on, start_up, units (None when none were declared),
     category_code, unit, left_on, public_body, country, kind (its class at the end of the year, None without one).

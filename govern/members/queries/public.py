@@ -22,7 +22,7 @@ class PublicMember(NamedTuple):
 
 
 def list_public(day: date) -> list[PublicMember]:
-    """Members that belong to the cluster on ``day``, by name. Two statements."""
+    """Members that belong to the cluster on ``day``, by name."""
     rows = db.session.execute(
         select(Member.id, Member.name, Category.name, MembershipClass.name, Member.joined_on)
         .join(Category, Category.id == Member.category_id)

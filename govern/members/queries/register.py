@@ -180,7 +180,7 @@ def get_card(member_id: int) -> Card:
 
 
 def list_roll(on: date) -> Sequence[RollMember]:
-    """Members that belong to the cluster on ``on`` with their status and rights of that day, by code. One statement."""
+    """Members that belong to the cluster on ``on`` with their status and rights of that day, by code."""
     rows = db.session.execute(
         select(
             Member.id,

@@ -138,7 +138,6 @@ def show(member: Card) -> Response:
         sees_reasons=rules.may_see_reasons(who, key),
         currency=get_cluster().currency,
         people=sorted(list_representatives(key, today, awaited=own or rules.may_keep(who)), key=_place),
-        details=queries.list_details(key),
         role_names=ROLE_NAMES,
         status_names=STATUS_NAMES,
         keeps=rules.may_keep(who),

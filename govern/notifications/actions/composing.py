@@ -14,7 +14,7 @@ from typing import cast
 from sqlalchemy import select
 
 from govern import database
-from govern.cluster.queries import CLUSTERS, LOGOS
+from govern.cluster.models import Cluster, Logo
 from govern.config import SettingsError
 from govern.notifications.actions.queue import Due
 
@@ -67,9 +67,9 @@ def show_mails(write: Callable[[Due, Letterhead], str]) -> None:
 
 def read_letterhead() -> Letterhead:
     """That of the cluster, as it is now; leaves no transaction open."""
-    columns = CLUSTERS.c.name, CLUSTERS.c.help_email, LOGOS.c.png
+    columns = Cluster.name, Cluster.help_email, Logo.png
     with database.short_read() as connection:
-        row = connection.execute(select(*columns).outerjoin_from(CLUSTERS, LOGOS, CLUSTERS.c.id == LOGOS.c.id)).first()
+        row = connection.execute(select(*columns).outerjoin_from(Cluster, Logo, Cluster.id == Logo.id)).first()
     return Letterhead(*row) if row else Letterhead()
 
 

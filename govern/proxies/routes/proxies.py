@@ -115,9 +115,7 @@ def _offered(form: ProxyForm, vote: Sheet) -> ProxyForm:
     if not me.is_staff:
         members = [row for row in members if row[0] == me.member_id]
     holders = list_possible_holders(None if me.is_staff else me.member_id)
-    return form.offer(
-        members, [(key, f"{person}, {member}") for row in holders for key, person, member in [tuple(row)]]
-    )
+    return form.offer(members, [(key, f"{person}, {member}") for key, person, member in holders])
 
 
 def _grant(form: ProxyForm, vote: Sheet) -> Proxy:

@@ -9,6 +9,7 @@ from typing import Any
 from sqlalchemy import (
     ColumnElement,
     Select,
+    SQLColumnExpression,
     and_,
     exists,
     false,
@@ -19,7 +20,8 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute, aliased
 
-from govern.cluster.queries import DEPARTMENTS, get_cluster
+from govern.cluster.models import Department
+from govern.cluster.queries import get_cluster
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
@@ -32,7 +34,8 @@ from govern.reviews import rules
 from govern.reviews.models import LateReaction, Review, ReviewPause
 from govern.reviews.queries.deputies import is_kept_out
 from govern.reviews.rules import Answer, Clock, Effect, EffectState, ReviewState
-from govern.votes.queries import DECISIONS, count_subjects
+from govern.votes.models import Decision
+from govern.votes.queries import count_subjects
 from govern.votes.queries.papers import Barred, barred_for
 
 # The row type is offered here for annotations above; the tables themselves stay private to this area.
@@ -137,7 +140,7 @@ def lock_review(review_id: int) -> Review:
 
 
 def get_line(review_id: int) -> ReviewLine:
-    """The review with the names around it and its questions, or NotFoundError. One statement."""
+    """The review with the names around it and its questions, or NotFoundError."""
     pause = aliased(ReviewPause)
     statement = lines_statement().add_columns(count_on("review", Review.id), pause).where(Review.id == review_id)
     rows = db.session.execute(statement.outerjoin(pause, pause.review_id == Review.id).order_by(pause.id)).all()
@@ -148,7 +151,7 @@ def get_line(review_id: int) -> ReviewLine:
 
 
 def get_certificate(line: ReviewLine, zone: str) -> Certificate:
-    """The certificate of a review that ended for good without objection; NotFoundError for any other. One statement."""
+    """The certificate of a review that ended for good without objection; NotFoundError for any other."""
     if line.standing not in rules.CERTIFIED:
         raise NotFoundError
     reading = rules.clock_of(line.review, line.pauses, clock.now(), zone)
@@ -185,12 +188,12 @@ def reviews_of(decision_id: int) -> Sequence[Review]:
 
 
 def lines_of(decision_id: int) -> list[ReviewLine]:
-    """The reviews of a decision with the names around them, in the order of its subjects. One statement."""
+    """The reviews of a decision with the names around them, in the order of its subjects."""
     return read_lines(lines_statement().where(Review.decision_id == decision_id).order_by(Review.id))
 
 
 def states_of(decision_ids: Collection[int]) -> Mapping[int, Effect]:
-    """What each of these decisions may be used for now; one without reviews is effective. One statement."""
+    """What each of these decisions may be used for now; one without reviews is effective."""
     now = clock.now()
     found: dict[int, dict[str, list[rules.SubjectEffect]]] = {decision_id: {} for decision_id in decision_ids}
     totals: dict[int, int] = {}
@@ -206,7 +209,7 @@ def states_of(decision_ids: Collection[int]) -> Mapping[int, Effect]:
     }
 
 
-def effect_is(state: EffectState, decision_id: ColumnElement[int]) -> ColumnElement[bool]:
+def effect_is(state: EffectState, decision_id: SQLColumnExpression[int]) -> ColumnElement[bool]:
     """Condition: what reviews say of the decision as a whole (rules.worst) is ``state``."""
     objected = exists().where(Review.decision_id == decision_id, _shown(Show.OBJECTED))
     running = exists().where(Review.decision_id == decision_id, _shown(Show.RUNNING))
@@ -231,13 +234,13 @@ def reviews_statement(
 ) -> Select[*tuple[Any, ...]]:
     """The register, newest first; the columns of ReviewLine. Without reviews of what the actor was recused from."""
     statement = lines_statement().where(_shown(chosen.show)).order_by(Review.id.desc())
-    statement = statement.where(DECISIONS.c.vote_id.not_in((barred or barred_for(actor)).votes))
+    statement = statement.where(Decision.vote_id.not_in((barred or barred_for(actor)).votes))
     if chosen.department_id is not None:
         statement = statement.where(Review.department_id == chosen.department_id)
     if chosen.year is not None:
-        statement = statement.where(DECISIONS.c.year == chosen.year)
+        statement = statement.where(Decision.year == chosen.year)
     if chosen.q:
-        told = (Review.subject_title, Review.subject_code, DECISIONS.c.title, DECISIONS.c.number)
+        told = (Review.subject_title, Review.subject_code, Decision.title, Decision.number)
         statement = statement.where(or_(*(column.icontains(chosen.q, autoescape=True) for column in told)))
     return statement
 
@@ -313,17 +316,17 @@ def lines_statement() -> Select[*tuple[Any, ...]]:
     """Selects the columns of ReviewLine, for ``read_lines``."""
     columns: list[Any] = [
         Review,
-        DECISIONS.c.number,
-        DECISIONS.c.title,
-        DECISIONS.c.vote_id,
-        DEPARTMENTS.c.name,
+        Decision.number,
+        Decision.title,
+        Decision.vote_id,
+        Department.name,
         IS_PAUSED,
         _reply_by,
     ]
     return (
         select(*columns)
-        .join(DECISIONS, DECISIONS.c.id == Review.decision_id)
-        .join(DEPARTMENTS, DEPARTMENTS.c.id == Review.department_id)
+        .join(Decision, Decision.id == Review.decision_id)
+        .join(Department, Department.id == Review.department_id)
     )
 
 

@@ -22,7 +22,7 @@ class Liaison(NamedTuple):
 
 
 def list_liaisons(review: Review) -> Sequence[Liaison]:
-    """Everybody who holds the post today, the first one first. One statement."""
+    """Everybody who holds the post today, the first one first."""
     day = today_here()
     posts = liaisons(day).subquery()
     statement = (

@@ -4,14 +4,14 @@ from typing import Any
 
 from sqlalchemy import Date, Select, String, cast, literal, null, select, union_all
 
-from govern.cluster.queries import DEPARTMENTS
+from govern.cluster.models import Department
 from govern.database import Instant, at_this_instant
 from govern.kernel.actor import Actor
 from govern.reviews import rules
 from govern.reviews.models import Review, ReviewPause
 from govern.reviews.queries import IS_OPEN, IS_PAUSED
 from govern.reviews.queries.deputies import is_kept_out, nobody_answers
-from govern.votes.queries import DECISIONS
+from govern.votes.models import Decision
 
 
 def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
@@ -38,13 +38,13 @@ def _need(kind: str, due_at: Any = None, due_on: Any = None) -> Select[*tuple[An
         cast(literal(kind), String).label("kind"),
         Review.id.label("object_id"),
         Review.subject_title.label("title"),
-        (DECISIONS.c.number + " · " + DEPARTMENTS.c.name).label("detail"),
+        (Decision.number + " · " + Department.name).label("detail"),
         (cast(null(), Instant) if due_at is None else due_at).label("due_at"),
         (cast(null(), Date) if due_on is None else due_on).label("due_on"),
     ]
     return (
         select(*columns)
         .select_from(Review)
-        .join(DECISIONS, DECISIONS.c.id == Review.decision_id)
-        .join(DEPARTMENTS, DEPARTMENTS.c.id == Review.department_id)
+        .join(Decision, Decision.id == Review.decision_id)
+        .join(Department, Department.id == Review.department_id)
     )

@@ -35,7 +35,7 @@ LATE = ("at", "by", "answer", "ground", "remark")
 
 
 def tell(lines: Sequence[ReviewLine]) -> list[dict[str, Any]]:
-    """All that was said and done in these reviews, in their order. Two statements."""
+    """All that was said and done in these reviews, in their order."""
     keys = [line.id for line in lines]
     pauses, late = _by_review(ReviewPause, keys), _by_review(LateReaction, keys)
     return [

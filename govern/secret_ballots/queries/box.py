@@ -66,7 +66,7 @@ class KeyRing:
 
 
 def get_key_ring(vote_id: int) -> KeyRing:
-    """The vote with everything about its key, or NotFoundError. Three statements."""
+    """The vote with everything about its key, or NotFoundError."""
     return key_ring_of(get_sheet(vote_id))
 
 

@@ -117,7 +117,7 @@ class Exposure:
 
 
 def list_exposures() -> list[Exposure]:
-    """Secret votes with backups that still show, with the passphrases, who voted how; two statements.
+    """Secret votes with backups that still show, with the passphrases, who voted how.
 
     A vote is named until `secrecy.REMINDED` after the day on which they must be gone: nobody can see whether they are.
     """

@@ -17,7 +17,6 @@ from govern.votes.queries.ballots import (
 from govern.votes.queries.chains import text_of, votes_taken_up
 from govern.votes.queries.decisions import (
     DECISION_KEY,
-    DECISIONS,
     find_decision_of,
     get_decision,
     get_decision_by_number,
@@ -65,7 +64,6 @@ from govern.votes.queries.verdicts import count_bytes, verdict_of
 
 # The row types are offered here for annotations above; the tables themselves stay private to this area.
 __all__ = [
-    "DECISIONS",
     "DECISION_KEY",
     "MOST_SHOWN",
     "VIEWS",

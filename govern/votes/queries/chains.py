@@ -2,11 +2,10 @@
 
 from typing import Any, NamedTuple
 
-from sqlalchemy import Row, ScalarSelect, Select, case, select
-from sqlalchemy.orm import aliased
+from sqlalchemy import ScalarSelect, Select, case, or_, select, true
 
+from govern.extensions import db
 from govern.votes.models import Decision, Motion, Vote
-from govern.votes.queries.notes import joined, pairs
 
 
 class Step(NamedTuple):
@@ -17,24 +16,17 @@ class Step(NamedTuple):
     title: str
 
 
-def with_chain(statement: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...]]:
-    """The statement about motions with two more columns, which ``chain_of`` reads; no further statement."""
-    other, vote, decision = aliased(Motion), aliased(Vote), aliased(Decision)
-    decided = (
-        select(decision.number.label("label"), case((vote.confidential, ""), else_=decision.title).label("told"))
-        .join(vote, vote.id == decision.vote_id)
-        .join(other, other.id == vote.motion_id)
-        .where(vote.annulled_at.is_(None))
+def list_chain(motion: Motion) -> list[Step]:
+    """Return the decisions that the motion takes up again, and those that took it up, by number."""
+    later = Motion.id != motion.follows_id if motion.follows_id else true()
+    statement = (
+        select(later.label("later"), Decision.number, case((Vote.confidential, ""), else_=Decision.title))
+        .select_from(Decision)
+        .join(Vote, Vote.id == Decision.vote_id)
+        .join(Motion, Motion.id == Vote.motion_id)
+        .where(Vote.annulled_at.is_(None), or_(Motion.id == motion.follows_id, Motion.follows_id == motion.id))
     )
-    return statement.add_columns(
-        joined(decided.where(other.id == Motion.follows_id), Motion).label("before"),
-        joined(decided.where(other.follows_id == Motion.id), Motion).label("after"),
-    )
-
-
-def chain_of(row: Row[*tuple[Any, ...]]) -> list[Step]:
-    """What the motion of this row takes up again, and what took it up, by number."""
-    return [Step(later, *pair) for later, told in ((False, row.before), (True, row.after)) for pair in pairs(told)]
+    return sorted(Step(*row) for row in db.session.execute(statement))
 
 
 def text_of(vote_id: Any) -> ScalarSelect[str]:

@@ -3,10 +3,10 @@
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import FromClause, Row, Select, select
+from sqlalchemy import Row, Select, select
 from sqlalchemy.orm import InstrumentedAttribute
 
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
@@ -14,8 +14,6 @@ from govern.votes.models import Decision, Motion, Vote
 
 DECISION_KEY: InstrumentedAttribute[int] = Decision.id
 """What pages of the register are cut by."""
-DECISIONS: FromClause = Decision.__table__
-"""For joins of other areas: id, number, title, outcome, vote_id."""
 
 
 def get_decision(decision_id: int) -> Decision:
@@ -39,10 +37,10 @@ def find_decision_of(vote_id: int) -> Decision | None:
 def decisions_statement() -> Select[*tuple[Any, ...]]:
     """The register, newest first: Decision, and body_name, motion_id, mover of each."""
     return (
-        select(Decision, BODIES.c.name.label("body_name"), Motion.id.label("motion_id"), Motion.mover.label("mover"))
+        select(Decision, Body.name.label("body_name"), Motion.id.label("motion_id"), Motion.mover.label("mover"))
         .join(Vote, Vote.id == Decision.vote_id)
         .join(Motion, Motion.id == Vote.motion_id)
-        .join(BODIES, BODIES.c.id == Vote.body_id)
+        .join(Body, Body.id == Vote.body_id)
         .order_by(Decision.id.desc())
     )
 

@@ -8,7 +8,7 @@ from sqlalchemy import Row, Select, select
 from govern.extensions import db
 from govern.votes.models import Motion, Vote
 from govern.votes.queries.lists import in_state
-from govern.votes.queries.notes import Notes, notes_of, with_notes
+from govern.votes.queries.notes import Notes, list_notes
 from govern.votes.queries.records import Sheet, sheet_statement
 from govern.votes.rules import VoteState
 
@@ -24,11 +24,12 @@ class Embedded:
 
 
 def list_embedded(vote_ids: Collection[int]) -> dict[int, Embedded]:
-    """The votes with what stands at their head, by key. One statement."""
+    """The votes with what stands at their head, by key."""
     if not vote_ids:
         return {}
-    rows = db.session.execute(with_notes(sheet_statement()).where(Vote.id.in_(vote_ids)).order_by(Vote.id))
-    return {row[0].id: Embedded(Sheet.of(row), notes_of(row)) for row in rows}
+    rows = db.session.execute(sheet_statement().where(Vote.id.in_(vote_ids)).order_by(Vote.id)).all()
+    notes = list_notes(vote_ids)
+    return {row[0].id: Embedded(Sheet.of(row), notes[row[0].id]) for row in rows}
 
 
 def list_votes_of_body(body_id: int, taken: Select[int | None]) -> Sequence[Row[int, str]]:

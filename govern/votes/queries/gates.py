@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, Select
 
-from govern.interests.queries import CONFIRMATIONS, DUTY
+from govern.interests.models import InterestConfirmation, InterestDuty
 from govern.votes.models import Ballot, BallotReceipt, Elector, OptionBallot
 from govern.votes.queries.own import is_bound
 
@@ -18,8 +18,8 @@ Cast = type[Ballot] | type[OptionBallot] | type[BallotReceipt]
 def gate_columns(cast: Cast, user_id: Any) -> list[ColumnElement[Any]]:
     """The columns that rules.precedence.Gates names."""
     return [
-        DUTY.c.asked_at.label("asked_at"),
-        CONFIRMATIONS.c.valid_until.label("confirmed_until"),
+        InterestDuty.asked_at.label("asked_at"),
+        InterestConfirmation.valid_until.label("confirmed_until"),
         cast.rank.label("standing_rank"),
         cast.user_id.label("standing_user"),
         is_bound(user_id, Elector.vote_id).label("bound"),
@@ -28,4 +28,6 @@ def gate_columns(cast: Cast, user_id: Any) -> list[ColumnElement[Any]]:
 
 def behind_gates(statement: Select[*tuple[Any, ...]], user_id: Any) -> Select[*tuple[Any, ...]]:
     """The statement joined with what ``gate_columns`` names."""
-    return statement.outerjoin(DUTY, DUTY.c.id == 1).outerjoin(CONFIRMATIONS, CONFIRMATIONS.c.user_id == user_id)
+    return statement.outerjoin(InterestDuty, InterestDuty.id == 1).outerjoin(
+        InterestConfirmation, InterestConfirmation.user_id == user_id
+    )

@@ -4,7 +4,7 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, Date, Select, String, cast, exists, literal, null, or_, select
 
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.votes.models import Elector, Motion, Vote
 from govern.votes.queries.lists import in_state
 from govern.votes.rules import VoteState
@@ -23,11 +23,11 @@ def running_votes(kind: str, told: ColumnElement[bool]) -> Select[*tuple[Any, ..
             cast(literal(kind), String).label("kind"),
             Vote.id.label("object_id"),
             Motion.title.label("title"),
-            cast(BODIES.c.name, String).label("detail"),
+            cast(Body.name, String).label("detail"),
             Vote.closes_at.label("due_at"),
             cast(null(), Date).label("due_on"),
         )
         .join(Motion, Motion.id == Vote.motion_id)
-        .join(BODIES, BODIES.c.id == Vote.body_id)
+        .join(Body, Body.id == Vote.body_id)
         .where(or_(in_state(VoteState.PREPARED), in_state(VoteState.OPEN)), told)
     )

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from sqlalchemy import Row, Select, or_, select
 
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import bylaw_of, terms_of
@@ -143,4 +143,4 @@ def find_annulment(decision_id: int) -> Annulment | None:
 
 def list_appeal_bodies() -> set[int]:
     """Keys of the bodies that hear appeals."""
-    return set(db.session.scalars(select(BODIES.c.id).where(BODIES.c.kind == BodyKind.APPEAL)))
+    return set(db.session.scalars(select(Body.id).where(Body.kind == BodyKind.APPEAL)))

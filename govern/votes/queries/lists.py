@@ -26,7 +26,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute
 
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleProfile
 from govern.database import at_this_instant
@@ -82,7 +82,7 @@ def outside(actor: Actor, body_id: Any) -> ColumnElement[bool]:
         return false()
     if actor.hat not in {HatKind.MEMBER, HatKind.SEAT}:
         return true()
-    assembly = select(BODIES.c.id).where(BODIES.c.kind == BodyKind.ASSEMBLY).correlate(None)
+    assembly = select(Body.id).where(Body.kind == BodyKind.ASSEMBLY).correlate(None)
     return and_(body_id.not_in(assembly), body_id != (actor.body_id or 0))
 
 
@@ -98,7 +98,7 @@ def visible(actor: Actor) -> ColumnElement[bool]:
     if rules.sees_everything(actor):
         return ~closed_to(actor)
     if actor.hat is HatKind.MEMBER:
-        electorate: ColumnElement[bool] = BODIES.c.kind == BodyKind.ASSEMBLY
+        electorate: ColumnElement[bool] = Body.kind == BodyKind.ASSEMBLY
     elif actor.body_id is not None:
         electorate = Vote.body_id == actor.body_id
     else:
@@ -112,9 +112,9 @@ def _taking_part(actor: Actor) -> ColumnElement[bool]:
     if actor.hat is HatKind.LIAISON:
         return true()
     if actor.hat is HatKind.MEMBER:
-        return BODIES.c.kind == BodyKind.ASSEMBLY
+        return Body.kind == BodyKind.ASSEMBLY
     if actor.hat is HatKind.SEAT:
-        return or_(Vote.body_id == actor.body_id, BODIES.c.kind == BodyKind.ASSEMBLY)
+        return or_(Vote.body_id == actor.body_id, Body.kind == BodyKind.ASSEMBLY)
     return false()
 
 
@@ -125,14 +125,14 @@ def votes_statement(actor: Actor, chosen: VoteFilter) -> Select[*tuple[Any, ...]
             Vote,
             Vote.id.label("key"),
             Motion.title.label("title"),
-            BODIES.c.name.label("body_name"),
+            Body.name.label("body_name"),
             Decision.outcome.label("outcome"),
             Decision.number.label("number"),
             Elector,
             func.coalesce(Ballot.cast_at, OptionBallot.cast_at, BallotReceipt.cast_at).label("ballot_at"),
         )
         .join(Motion, Motion.id == Vote.motion_id)
-        .join(BODIES, BODIES.c.id == Vote.body_id)
+        .join(Body, Body.id == Vote.body_id)
         .outerjoin(Decision, Decision.vote_id == Vote.id)
         .outerjoin(Elector, and_(Elector.vote_id == Vote.id, own(actor)))
         .outerjoin(Ballot, Ballot.elector_id == Elector.id)
@@ -206,7 +206,7 @@ def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
         waiting.append(
             need("declare", RuleProfile.name)
             .join(RuleProfile, RuleProfile.id == Vote.profile_id)
-            .join(BODIES, BODIES.c.id == Vote.body_id)
+            .join(Body, Body.id == Vote.body_id)
             .where(in_state(VoteState.CLOSED), readable(), *_own_body(actor))
         )
     if rules.may_manage(actor):
@@ -222,4 +222,4 @@ def _own_body(actor: Actor) -> list[ColumnElement[bool]]:
     """A chair declares for its own body and for the assembly, the secretariat for all."""
     if actor.is_staff:
         return []
-    return [or_(Vote.body_id == actor.body_id, BODIES.c.kind == BodyKind.ASSEMBLY)]
+    return [or_(Vote.body_id == actor.body_id, Body.kind == BodyKind.ASSEMBLY)]

@@ -2,14 +2,9 @@
 
 from typing import NamedTuple
 
-from sqlalchemy import select
-
-from govern.cluster.queries import DEPARTMENTS
-from govern.extensions import db
-from govern.papers.queries import Line, lines_of, with_papers
-from govern.votes.models import Motion, Subject, SubjectShare
-from govern.votes.queries.chains import Step, chain_of, with_chain
-from govern.votes.queries.records import SubjectLine, subject_lines
+from govern.papers.queries import Line, list_papers
+from govern.votes.queries.chains import Step, list_chain
+from govern.votes.queries.records import SubjectLine, get_motion, list_subject_lines
 
 
 class Beside(NamedTuple):
@@ -21,18 +16,6 @@ class Beside(NamedTuple):
 
 
 def read_motion(motion_id: int) -> Beside:
-    """What the motion touches, its papers, and the decisions it takes up again or that took it up. One statement."""
-    statement = (
-        select(Subject, DEPARTMENTS.c.name, SubjectShare.minor)
-        .select_from(Motion)
-        .outerjoin(Subject, Subject.motion_id == Motion.id)
-        .outerjoin(SubjectShare, SubjectShare.subject_id == Subject.id)
-        .outerjoin(DEPARTMENTS, DEPARTMENTS.c.id == SubjectShare.department_id)
-        .where(Motion.id == motion_id)
-        .order_by(Subject.id, SubjectShare.department_id)
-    )
-    rows = db.session.execute(with_chain(with_papers(statement, "motion", Motion.id))).all()
-    # Each share stands beside each paper.
-    touched = dict.fromkeys(row[:3] for row in rows if row[0] is not None)
-    papers = lines_of(dict.fromkeys(row[3] for row in rows)).get(motion_id, [])
-    return Beside(subject_lines(touched), papers, chain_of(rows[0]))
+    """What the motion touches, its papers, and the decisions it takes up again or that took it up."""
+    attached = list_papers("motion", [motion_id]).get(motion_id, [])
+    return Beside(list_subject_lines(motion_id), attached, list_chain(get_motion(motion_id)))

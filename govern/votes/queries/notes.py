@@ -3,12 +3,12 @@
 A ballot names the proxy it was cast under (models.Ballot); proxies belong to an area above and are read by column.
 """
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Collection, Sequence
 from json import loads
 from typing import Any, NamedTuple
 
-from sqlalchemy import Integer, Row, ScalarSelect, Select, String, Subquery, column, func, select, table, union_all
-from sqlalchemy.orm import aliased
+from sqlalchemy import Integer, Row, Select, String, Subquery, column, select, table, union_all
 
 from govern.audit.queries import Filters, list_entries, run
 from govern.extensions import db
@@ -17,7 +17,6 @@ from govern.votes.models import Ballot, BallotReceipt, Decision, Elector, Option
 from govern.votes.rules.access import reads_grounds
 
 PROXIES = table("proxy", column("id", Integer), column("holder_name", String))
-_PART, _LINE = "\t", "\n"
 
 
 class Notes(NamedTuple):
@@ -40,14 +39,14 @@ class Notes(NamedTuple):
 NO_NOTES = Notes()
 
 
-def cast_under(vote_id: Any) -> Subquery:
-    """(elector_id, proxy_id) of every ballot of a vote that stands and was cast under a proxy, whatever its kind.
+def cast_under(*vote_ids: Any) -> Subquery:
+    """(elector_id, proxy_id) of every ballot of these votes that stands and was cast under a proxy, whatever its kind.
 
-    ``vote_id``: a key, or the column of a statement around it.
+    ``vote_ids``: keys, or the column of a statement around it.
     """
     parts = (
         select(cast_ballot.elector_id, (-cast_ballot.user_id).label("proxy_id"))
-        .where(cast_ballot.vote_id == vote_id, cast_ballot.user_id < 0)
+        .where(cast_ballot.vote_id.in_(vote_ids), cast_ballot.user_id < 0)
         .correlate(Vote)
         for cast_ballot in (Ballot, OptionBallot, BallotReceipt)
     )
@@ -71,45 +70,29 @@ def name_of_carrier(proxy_id: int) -> str:
     return str(db.session.scalars(select(PROXIES.c.holder_name).where(PROXIES.c.id == proxy_id)).one())
 
 
-def with_notes(statement: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...]]:
-    """The statement about votes with four more columns, which ``notes_of`` reads; no further statement."""
-    recused = select(Elector.label, Elector.recusal_ground.label("told")).where(
-        Elector.vote_id == Vote.id, Elector.recused.is_(True)
-    )
-    under = cast_under(Vote.id)
+def list_notes(vote_ids: Collection[int]) -> dict[int, Notes]:
+    """Return the notes of each of these votes."""
+    recused = select(Elector.vote_id, Elector.label, Elector.recusal_ground).where(Elector.recused.is_(True))
+    under = cast_under(*vote_ids)
     proxied = (
-        select(Elector.label, PROXIES.c.holder_name.label("told"))
+        select(Elector.vote_id, Elector.label, PROXIES.c.holder_name)
         .join(under, under.c.elector_id == Elector.id)
         .join(PROXIES, PROXIES.c.id == under.c.proxy_id)
     )
-    call, waiting = aliased(VoteCall), aliased(Vote)
-    earlier = select(Decision.number).join(call, call.earlier_id == Decision.vote_id).where(call.vote_id == Vote.id)
-    further = select(waiting.id).join(VoteCall, VoteCall.vote_id == waiting.id).where(VoteCall.earlier_id == Vote.id)
-    further = further.where(waiting.room.is_not(None), waiting.opens_at.is_(None), waiting.withdrawn_at.is_(None))
-    return statement.add_columns(
-        joined(recused).label("recused"),
-        joined(proxied).label("proxied"),
-        earlier.correlate(Vote).scalar_subquery().label("earlier"),
-        further.correlate(Vote).scalar_subquery().label("further"),
-    )
+    earlier = select(VoteCall.vote_id, Decision.number).join(Decision, Decision.vote_id == VoteCall.earlier_id)
+    further = select(VoteCall.earlier_id, Vote.id).join(Vote, Vote.id == VoteCall.vote_id)
+    further = further.where(Vote.room.is_not(None), Vote.opens_at.is_(None), Vote.withdrawn_at.is_(None))
+    grounds, holders = _by_vote(recused.where(Elector.vote_id.in_(vote_ids))), _by_vote(proxied)
+    numbers = dict(db.session.execute(earlier.where(VoteCall.vote_id.in_(vote_ids))).all())
+    waiting = dict(db.session.execute(further.where(VoteCall.earlier_id.in_(vote_ids))).all())
+    return {key: Notes(grounds[key], holders[key], numbers.get(key, ""), waiting.get(key)) for key in vote_ids}
 
 
-def joined(told: Select[str, str], about: Any = Vote) -> ScalarSelect[str]:
-    """Pairs (label, told) as one column, which ``pairs`` reads; ``about``: the table of the statement around it."""
-    found = told.correlate(about).subquery()
-    line = found.c.label + _PART + found.c.told
-    return select(func.aggregate_strings(line, _LINE)).select_from(found).correlate(about).scalar_subquery()
-
-
-def notes_of(row: Row[*tuple[Any, ...]]) -> Notes:
-    """The notes out of a row of ``with_notes``."""
-    return Notes(pairs(row.recused), pairs(row.proxied), row.earlier or "", row.further)
-
-
-def pairs(text: str | None) -> tuple[tuple[str, str], ...]:
-    """The pairs of such a column, sorted."""
-    lines = sorted(text.split(_LINE)) if text else []
-    return tuple((name, told) for name, _part, told in (line.partition(_PART) for line in lines))
+def _by_vote(statement: Select[int, str, str]) -> defaultdict[int, tuple[tuple[str, str], ...]]:
+    found = defaultdict[int, tuple[tuple[str, str], ...]](tuple)
+    for vote_id, name, told in sorted(db.session.execute(statement)):
+        found[vote_id] += ((name, told),)
+    return found
 
 
 def find_withdrawal(vote_id: int) -> str:

@@ -5,7 +5,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, FromClause, and_, exists, false, func, or_, select
 
 from govern.accounts.queries import Appointment
-from govern.bodies.queries import SEATS
+from govern.bodies.models import Seat
 from govern.bylaws.rules import ElectorKind
 from govern.kernel.actor import Actor, HatKind
 from govern.votes.models import Ballot, BallotReceipt, Conflict, Elector, OptionBallot, Vote
@@ -35,7 +35,7 @@ def is_bound(user_id: Any, vote_id: Any) -> ColumnElement[bool]:
 
 def _acts_for(user_id: Any, vote_id: Any, line: FromClause, *which: ColumnElement[bool]) -> ColumnElement[bool]:
     post, vote = Appointment.__table__.alias("post"), Vote.__table__.alias("run")
-    seats_of_member = select(SEATS.c.id).where(SEATS.c.member_id == line.c.member_id)
+    seats_of_member = select(Seat.id).where(Seat.member_id == line.c.member_id)
     other = Appointment.__table__.alias("other")
     # A seat says for whom somebody acts only where nothing else does.
     acts_elsewhere = exists().where(

@@ -37,11 +37,12 @@ from sqlalchemy import (
 
 from govern.accounts.queries import Appointment, sitting, valid_on
 from govern.accounts.queries.posts import list_posts_of
-from govern.bodies.queries import BODIES, SEATS
+from govern.bodies.models import Body, Seat
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import today_here, translated_for
 from govern.extensions import db
-from govern.interests.queries import INTERESTS, holds_on
+from govern.interests.models import Interest
+from govern.interests.queries import holds_on
 from govern.interests.rules import Counterparty, InterestKind
 from govern.kernel.actor import Actor, HatKind, Role
 from govern.members.queries import Member
@@ -117,7 +118,7 @@ def seat_holder(user_id: int, body_id: int) -> Actor:
 
 
 def _owners_of(seats: Collection[int]) -> Sequence[int | None]:
-    return db.session.scalars(select(SEATS.c.member_id).where(SEATS.c.id.in_(seats))).all()
+    return db.session.scalars(select(Seat.member_id).where(Seat.id.in_(seats))).all()
 
 
 def _keys(*keys: int | None) -> list[int]:
@@ -220,14 +221,14 @@ def _ties(day: date) -> CTE:
 
     The columns of a Tie behind ``id``, which competitors have below zero.
     """
-    declared = select(INTERESTS.c.id, *(INTERESTS.c[part] for part in _PARTS)).where(holds_on(day, INTERESTS.c))
+    declared = select(Interest.id, *(getattr(Interest, part) for part in _PARTS)).where(holds_on(day))
     found = competitors(day).subquery()
     waiting = select(Vote.id).where(Vote.motion_id == Subject.motion_id, Vote.opens_at.is_(None))
     of_applicant = {
         "id": -found.c.member_id,
         "member_id": found.c.member_id,
-        "kind": literal(InterestKind.COMPETITOR, INTERESTS.c.kind.type),
-        "counterparty": literal(Counterparty.OTHER, INTERESTS.c.counterparty.type),
+        "kind": literal(InterestKind.COMPETITOR, Interest.kind.type),
+        "counterparty": literal(Counterparty.OTHER, Interest.counterparty.type),
         "code": literal(""),
         "name": Subject.title,
     }
@@ -241,20 +242,20 @@ def _lines(day: date) -> Subquery:
 
     A member stands there itself in the assembly, and wherever no seat with a vote stands for it.
     """
-    assembly, sits = BODIES.c.kind == BodyKind.ASSEMBLY, sitting(day).cte("sits")
-    voting = and_(~assembly, SEATS.c.body_id == Vote.body_id, SEATS.c.votes.is_(True))
-    seated = exists().where(voting, sits.c.seat_id == SEATS.c.id, sits.c.member_id == Member.id)
+    assembly, sits = Body.kind == BodyKind.ASSEMBLY, sitting(day).cte("sits")
+    voting = and_(~assembly, Seat.body_id == Vote.body_id, Seat.votes.is_(True))
+    seated = exists().where(voting, sits.c.seat_id == Seat.id, sits.c.member_id == Member.id)
     by_member = _unopened(Member.id, cast(null(), Integer), Member.code)
-    by_seat = _unopened(sits.c.member_id, SEATS.c.id, literal("S") + cast(SEATS.c.id, String))
+    by_seat = _unopened(sits.c.member_id, Seat.id, literal("S") + cast(Seat.id, String))
     return union_all(
         by_member.join(Member, Member.id.in_(MEMBERS)).where(~seated),
-        by_seat.join(SEATS, voting)
-        .join(sits, sits.c.seat_id == SEATS.c.id)
-        .where(or_(SEATS.c.id.in_(OWN_SEATS), sits.c.member_id.in_(MEMBERS))),
+        by_seat.join(Seat, voting)
+        .join(sits, sits.c.seat_id == Seat.id)
+        .where(or_(Seat.id.in_(OWN_SEATS), sits.c.member_id.in_(MEMBERS))),
     ).subquery("line")
 
 
 def _unopened(*line: Any) -> Select[*tuple[Any, ...]]:
     named = (part.label(name) for part, name in zip(line, ("member_id", "seat_id", "code"), strict=True))
     statement = select(Vote.id.label("vote_id"), Vote.motion_id, Vote.follows_id, *named).select_from(Vote)
-    return statement.join(BODIES, BODIES.c.id == Vote.body_id).where(Vote.opens_at.is_(None))
+    return statement.join(Body, Body.id == Vote.body_id).where(Vote.opens_at.is_(None))

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from sqlalchemy import Select, func, select
 
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.kernel import clock
 from govern.votes.models import Elector, Vote
@@ -21,8 +21,8 @@ def turnout_lately(votes: int) -> Select[int, int, int]:
     """
     last = (
         select(Vote.id)
-        .join(BODIES, BODIES.c.id == Vote.body_id)
-        .where(BODIES.c.kind == BodyKind.ASSEMBLY, in_state(VoteState.DECLARED), Vote.room.is_(None))
+        .join(Body, Body.id == Vote.body_id)
+        .where(Body.kind == BodyKind.ASSEMBLY, in_state(VoteState.DECLARED), Vote.room.is_(None))
         .order_by(Vote.closes_at.desc())
         .limit(votes)
         .subquery()

@@ -7,9 +7,10 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, Row, Select, func, select
 
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleProfile
+from govern.cluster.models import Department
 from govern.counting.rule import Rule, parse_rule
 from govern.counting.versions import NOW
 from govern.database import fetch
@@ -114,16 +115,16 @@ def lock_motion(motion_id: int) -> Motion:
 def sheet_statement() -> Select[*tuple[Any, ...]]:
     """A vote and everything that stands at its head, one row each."""
     return (
-        select(Vote, Motion, RuleProfile, BODIES.c.code, BODIES.c.name, BODIES.c.kind, Decision)
+        select(Vote, Motion, RuleProfile, Body.code, Body.name, Body.kind, Decision)
         .join(Motion, Motion.id == Vote.motion_id)
         .join(RuleProfile, RuleProfile.id == Vote.profile_id)
-        .join(BODIES, BODIES.c.id == Vote.body_id)
+        .join(Body, Body.id == Vote.body_id)
         .outerjoin(Decision, Decision.vote_id == Vote.id)
     )
 
 
 def get_sheet(vote_id: int) -> Sheet:
-    """The vote with what stands at its head, or NotFoundError. One statement."""
+    """The vote with what stands at its head, or NotFoundError."""
     found = db.session.execute(sheet_statement().where(Vote.id == vote_id)).one_or_none()
     if found is None:
         raise NotFoundError
@@ -141,7 +142,7 @@ def votes_of(motion_id: int) -> Sequence[Vote]:
 
 
 def subjects_of(motion_id: int | ColumnElement[int]) -> list[SubjectDraft]:
-    """What the motion touches, in the order in which it was written, with the departments' shares. One statement."""
+    """What the motion touches, in the order in which it was written, with the departments' shares."""
     statement = (
         select(Subject, SubjectShare.department_id, SubjectShare.minor)
         .outerjoin(SubjectShare, SubjectShare.subject_id == Subject.id)
@@ -190,10 +191,17 @@ class SubjectLine:
         return self.own_minor + sum(minor for _name, minor in self.shares)
 
 
-def subject_lines(rows: Iterable[tuple[Subject, str | None, int | None]]) -> list[SubjectLine]:
-    """Lines out of rows of (subject, department, its share in minor units)."""
+def list_subject_lines(motion_id: int) -> list[SubjectLine]:
+    """Return what the motion touches, each with the shares of departments by their names."""
+    statement = (
+        select(Subject, Department.name, SubjectShare.minor)
+        .outerjoin(SubjectShare, SubjectShare.subject_id == Subject.id)
+        .outerjoin(Department, Department.id == SubjectShare.department_id)
+        .where(Subject.motion_id == motion_id)
+        .order_by(Subject.id, SubjectShare.department_id)
+    )
     lines: dict[int, SubjectLine] = {}
-    for subject, department, minor in rows:
+    for subject, department, minor in db.session.execute(statement):
         fresh = SubjectLine(subject.kind, subject.code, subject.title, subject.own_minor, [], subject.cost)
         line = lines.setdefault(subject.id, fresh)
         if department is not None and minor is not None:

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Row, Select, and_, exists, or_, select
 from sqlalchemy.orm import aliased
 
-from govern.bodies.queries import BODIES
+from govern.bodies.models import Body
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
@@ -37,7 +37,7 @@ def get_act(act_id: int) -> RegisterAct:
 
 
 def acts_of(decision_id: int) -> Sequence[ActLine]:
-    """What happened to this decision and what it did to others, oldest first. One statement."""
+    """What happened to this decision and what it did to others, oldest first."""
     about, by = aliased(Decision), aliased(Decision)
     statement = (
         select(RegisterAct, about.number, by.number)
@@ -70,7 +70,7 @@ class Mark:
 
 
 def marks_of(decision_ids: Collection[int], day: date) -> Mapping[int, Mark]:
-    """Annulment and standing act of each of these decisions on ``day``. One statement."""
+    """Annulment and standing act of each of these decisions on ``day``."""
     statement = select(Decision, Vote.annulled_at, RegisterAct).join(Vote, Vote.id == Decision.vote_id)
     return _marks(statement.where(Decision.id.in_(decision_ids)), day)
 
@@ -82,10 +82,10 @@ def list_newest(actor: Actor, limit: int, day: date) -> tuple[Sequence[Row[*tupl
         Decision,
         Vote.annulled_at,
         RegisterAct,
-        BODIES.c.name.label("body_name"),
+        Body.name.label("body_name"),
         closed_to(actor).label("closed"),
     )
-    statement = select(*columns).join(Vote, Vote.id == Decision.vote_id).join(BODIES, BODIES.c.id == Vote.body_id)
+    statement = select(*columns).join(Vote, Vote.id == Decision.vote_id).join(Body, Body.id == Vote.body_id)
     rows = db.session.execute(_with_acts(statement.where(Decision.id.in_(select(newest.c.id))))).all()
     return list({row.Decision.id: row for row in rows}.values()), _marks_in(rows, day)
 
@@ -191,4 +191,4 @@ def numbered_like(words: str) -> ColumnElement[bool]:
 
 def readable_votes(actor: Actor) -> Select[int]:
     """Keys of the votes the actor may see."""
-    return select(Vote.id).join(BODIES, BODIES.c.id == Vote.body_id).where(visible(actor))
+    return select(Vote.id).join(Body, Body.id == Vote.body_id).where(visible(actor))

@@ -25,7 +25,7 @@ class Version:
 
 
 def list_versions_of(motion: Motion) -> list[Version]:
-    """Every version of the text, oldest first; a motion never changed has its own words as version 1. One statement."""
+    """Every version of the text, oldest first; a motion never changed has its own words as version 1."""
     statement = select(TextVersion).where(TextVersion.motion_id == motion.id).order_by(TextVersion.number)
     found = [version_of(row) for row in db.session.scalars(statement)]
     return found or [first_version(motion)]
@@ -58,7 +58,7 @@ class Statement:
 
 
 def list_statements(vote: Vote) -> list[Statement]:
-    """The reasons given with named ballots, by code; RuleBrokenError before closing. One statement.
+    """The reasons given with named ballots, by code; RuleBrokenError before closing.
 
     A reason stands only beside the ballot it was given with.
     """
