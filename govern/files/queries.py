@@ -13,7 +13,9 @@ from govern.files.models import FileContent, Making, StoredFile
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.findings import Finding
+from govern.kernel.messages import gettext as _
 
 # The row types are offered here for annotations above; the tables themselves stay private to this area.
 __all__ = [
@@ -37,8 +39,16 @@ def get_file(file_id: int) -> StoredFile:
 
 
 def content_of(file: StoredFile) -> bytes:
-    """The bytes of a file."""
-    return db.session.scalars(select(FileContent.content).where(FileContent.sha256 == file.sha256)).one()
+    """Return the bytes of a file; RuleBrokenError where they are no longer those that were stored."""
+    content = db.session.scalars(select(FileContent.content).where(FileContent.sha256 == file.sha256)).one()
+    if sha256_hex(content) != file.sha256:
+        raise RuleBrokenError(
+            _(
+                "This file was altered after it was saved, so it is not shown. Tell the secretariat: it can bring it "
+                "back from a backup."
+            )
+        )
+    return content
 
 
 def get_making(making_id: int) -> Making:
@@ -69,7 +79,8 @@ def check_contents() -> Finding:
     for key in keys:  # one at a time: all of them may be more than there is memory
         content = db.session.scalars(select(FileContent.content).where(FileContent.sha256 == key)).one()
         if sha256_hex(content) != key:
-            faults.append(f"The content of file {key} was altered: its SHA-256 is {sha256_hex(content)}.")
+            names = ", ".join(db.session.scalars(select(StoredFile.name).where(StoredFile.sha256 == key).distinct()))
+            faults.append(f"The content of file {key} was altered: its SHA-256 is {sha256_hex(content)}. Name: {names}")
     return Finding("files: contents as their hashes say", len(keys), tuple(faults))
 
 

@@ -215,7 +215,9 @@ def _ceremony_page(ring: KeyRing, form: CeremonyForm) -> Response:
         raise NotFoundError
     turnout, own = queries.turnout_of(ring.vote), find_holder(actor(), ring.vote.id)
     shown: dict[str, Any] = {"vote": ring.sheet, "ring": ring, "own": own, "turnout": turnout, "few": FEW}
-    return page("secret_ballots/ceremony.html", form=form, me=actor().user_id, **shown)
+    return page(
+        "secret_ballots/ceremony.html", form=form, me=actor().user_id, sees=rules.may_see(actor(), ring.sheet), **shown
+    )
 
 
 @bp.get("/<int:vote_id>/receipt")

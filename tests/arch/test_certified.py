@@ -23,6 +23,7 @@ from govern.kernel import clock
 from govern.secret_ballots.queries import checks as secrecy_checks
 from govern.votes.queries import invariants as vote_checks
 from tests import factories
+from tests.arch.conftest import appointment_of
 from tests.conftest import running_app
 
 OWN_PROOF = {
@@ -192,6 +193,13 @@ def test_rolls_and_ballots_have_proofs_of_their_own(demo_app, table, how):
         }[how]
     )
     assert any(check().faults for check in (check_references, *vote_checks.CHECKS, *secrecy_checks.CHECKS))
+
+
+def test_an_altered_paper_is_not_handed_out(demo_app):
+    reader = demo_app.test_client().as_user(appointment_of("secretariat").user_id, "staff")
+    assert reader.get("/papers/30").status_code == 200
+    tamper("update file_content set content = x'00'")
+    assert reader.get("/papers/30").status_code == 409
 
 
 def test_removing_the_cluster_does_not_switch_the_checks_off(demo_app):

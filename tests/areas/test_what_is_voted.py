@@ -182,6 +182,30 @@ def test_a_second_rule_for_the_same_purpose_is_no_way_round(clerk):
     assert find_profile_in_force("ordinary-2", LATER) is None
 
 
+@pytest.mark.usefixtures("voted_rule")
+def test_nor_is_an_easy_rule_for_changing_the_statutes(clerk):
+    send_rule(clerk, "1/10", "paper", code="statutes", purpose="statutes")
+    assert majority("statutes") == "3/4"
+
+
+@pytest.mark.usefixtures("voted_rule")
+def test_a_vote_on_paper_is_not_entered_behind_the_version_that_it_replaces(clerk):
+    typed = fields_of(clerk.get("/votes/rules/new?code=ordinary")) | {"adoption": "paper", "source": "3 May"}
+    assert clerk.post("/votes/rules/new", data=typed | {"in_force_from": "2026-11-20"}).status_code == 422
+
+
+@pytest.mark.usefixtures("voted_rule")
+def test_the_second_person_confirms_the_minutes_that_it_has_seen(clerk, second):
+    page = send_rule(clerk, "3/4", "paper").location
+    add_minutes(clerk, newest(PaperVote).id)
+    for changed, expected in ((True, "2/3"), (False, "3/4")):
+        (seen,) = lxml.html.fromstring(second.get(page).text).xpath("//input[@name='seen']/@value")
+        if changed:
+            clerk.post(f"/papers/{newest(Paper).id}/edit", data={"file": (BytesIO(b"Other words."), "minutes.txt")})
+        second.post(f"{page}/confirm", data={"seen": seen})
+        assert majority() == expected
+
+
 def test_what_no_vote_adopted_one_person_records(clerk):
     send_rule(clerk, "2/3", "paper")
     assert (majority(), newest(PaperVote)) == ("2/3", None)
@@ -226,6 +250,23 @@ def test_only_a_vote_replaces_a_voted_tariff_also_from_a_later_year(house, clerk
     assert dues_in_force() == [1200]
     second.post(f"{page}/confirm")
     assert (sorted(dues_in_force()), len(told())) == ([9000] if year == 2027 else [1200, 9000], len(MEMBERS))
+
+
+def test_the_board_does_not_replace_the_tariff_that_the_assembly_adopted(house, clerk, tariff_vote):
+    adopted(house, queries.get_vote(tariff_vote))
+    story.seat_board(house)
+    story.adopt(house, story.simple(), code="ordinary-board", body=house.board)
+    clerk.post(f"/votes/tariffs/{save_draft(house.staff, tariff(5000), from_year=2027).id}")
+    reread(house)
+    actions.change_profile(house.staff, newest(Vote), find_profile_in_force("ordinary-board", LATER))
+    with pytest.raises(RuleBrokenError, match="Only the same body"):
+        story.open_now(house, newest(Vote))
+
+
+def test_the_first_draft_of_a_tariff_can_be_found_again(house, clerk):
+    reread(house)
+    key = save_draft(house.staff, tariff(1200), from_year=2027).id
+    assert f'href="/dues/tariffs/drafts/{key}' in clerk.get("/dues/tariffs").text
 
 
 @pytest.fixture
@@ -319,3 +360,16 @@ def test_a_vote_does_not_open_with_a_key_holder_who_has_left(house, election, cl
     reread(house)
     with pytest.raises(RuleBrokenError, match="Delegate M01"):
         story.open_now(house, queries.get_vote(key))
+
+
+def test_why_a_vote_was_withdrawn_is_not_told_to_the_recused(app, house):
+    vote = story.prepare(house, find_profile_in_force("ordinary", LATER))
+    story.open_now(house, vote, recusals={"M01": "supplier"})
+    actions.withdraw_vote(house.staff, vote, reason="The offer of 9,000 is too high")
+    address, people = f"/votes/{vote.id}", [(house.delegates[one].id, house.members[one].id) for one in ("M01", "M02")]
+    mails = [
+        db.session.scalar(db.select(Mail.text).where(Mail.key == f"vote-{vote.id}-withdrawn-{key}"))
+        for key, _ in people
+    ]
+    pages = [app.test_client().as_user(key, f"member:{member}").get(address).text for key, member in people]
+    assert ["9,000" in text for text in (*mails, *pages)] == [False, True, False, True]

@@ -195,3 +195,18 @@ def test_minutes_are_sealed_without_the_password_and_older_ones_keep_theirs(hous
 )
 def test_the_place_of_the_minutes(typed, minuted):
     assert without_access(typed) == minuted
+
+
+def test_an_item_with_a_conflict_is_not_carried_on_in_words_that_lose_it(app, house):
+    room = Room(app, house)
+    room.mark("Owen", Mark.OUT)
+    room.post("/close", room.post("", room.get().text, room="hands", **RECUSED).text, "hands")
+    staff = app.test_client().as_user(house.people["petra"], "staff")
+    with room.at():
+        page = html.fromstring(staff.get("/meetings/new?after=1").text)
+        form = next(one for one in page.forms if "agenda" in one.fields)
+        sent = dict(form.form_values())
+        other = sent["agenda"].replace("Room for the secretariat", "Our future home").replace(PURPOSE, "Two offers.")
+        refused = staff.post(form.action, data=sent | {"agenda": other})
+        assert (refused.status_code, "Room for the secretariat" in refused.text) == (422, True)
+        assert staff.post(form.action, data=sent).status_code == 303

@@ -1,11 +1,13 @@
 """Enter a vote that was held on paper: one person with its minutes, a second one who compares them, then a mail."""
 
+from datetime import date
+
 from govern.accounts.queries.posts import list_voting_posts
 from govern.audit.actions import record
 from govern.bylaws.actions import ProfileDraft, draft_version
 from govern.bylaws.models import PaperVote, RuleProfile
 from govern.bylaws.queries.paper_votes import lock_paper_vote
-from govern.bylaws.queries.profiles import text_of_version
+from govern.bylaws.queries.profiles import find_profile_in_force, text_of_version
 from govern.bylaws.rules import ProfileStatus
 from govern.cluster.queries import as_stored, today_here, translated_for
 from govern.dues.actions.documents import fix_draft, put_in_force
@@ -14,6 +16,7 @@ from govern.dues.queries.words import text_of_draft
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
+from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.members.models import Member
@@ -29,8 +32,23 @@ MINUTES = "paper_vote"
 def enter_rule(actor: Actor, draft: ProfileDraft) -> PaperVote:
     """Draft a version of a rule that waits for the second person."""
     profile = draft_version(actor, draft)
+    _check_latest(profile)
     title = as_stored(_("By-laws: %(name)s", name=profile.name))
     return _enter(actor, PaperVote(profile_id=profile.id, title=title, text=text_of_version(profile)), draft.source)
+
+
+def _check_latest(profile: RuleProfile) -> None:
+    """Raise RuleBrokenError where a version that is adopted already would replace this one."""
+    last = find_profile_in_force(profile.code, date.max)
+    if last and (last.in_force_from, last.version) > (profile.in_force_from, profile.version):
+        raise RuleBrokenError(
+            _(
+                "Version %(number)s counts from %(day)s, and would take the place of this one. Enter the rule with "
+                "that day or a later one.",
+                number=last.version,
+                day=last.in_force_from,
+            )
+        )
 
 
 def enter_tariff(actor: Actor, draft: TariffDraft, *, source: str) -> PaperVote:
@@ -53,17 +71,26 @@ def _enter(actor: Actor, vote: PaperVote, source: str) -> PaperVote:
     return vote
 
 
-def confirm(actor: Actor, vote: PaperVote) -> None:
-    """Bring what was entered into force, as the second person, and tell the members."""
+def minutes_mark(vote: PaperVote) -> str:
+    """Return what tells whether the minutes are still those that somebody has seen."""
+    return digest(tell_papers(MINUTES, vote.id))
+
+
+def confirm(actor: Actor, vote: PaperVote, *, seen: str = "") -> None:
+    """Bring what was entered into force, as the second person, and tell the members. ``seen``: a ``minutes_mark``."""
     if actor.user_id == vote.entered_by_id:
         raise RuleBrokenError(_("You entered this vote. Another person must confirm it."))
     vote = _settle(actor, vote)
     minutes = tell_papers(MINUTES, vote.id)
     if not minutes:
         raise RuleBrokenError(_("Add the minutes of the vote first."))
+    if seen and seen != minutes_mark(vote):
+        raise RuleBrokenError(_("The minutes have changed since you opened this page. Compare them again."))
     vote.confirmed = True
     if vote.profile_id is not None:
-        db.session.get_one(RuleProfile, vote.profile_id).status = ProfileStatus.ADOPTED
+        profile = db.session.get_one(RuleProfile, vote.profile_id)
+        _check_latest(profile)
+        profile.status = ProfileStatus.ADOPTED
     else:
         put_in_force(SYSTEM, db.session.get_one(TariffDraft, vote.tariff_draft_id), adopted_by=vote.source)
     record(actor, "paper_vote.confirmed", "paper_vote", vote.id, after={"title": vote.title, "papers": minutes})

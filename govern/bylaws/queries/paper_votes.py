@@ -34,12 +34,12 @@ def find_voted_rule(code: str, body_id: int, purpose: str) -> RuleProfile | None
     """Return a version that a vote adopted and that this rule would replace, or None.
 
     Another rule of the same body for the same purpose replaces it too: votes would be prepared under the newer one.
-    The rule for statutes is one for all bodies.
+    A rule for statutes says how all others are changed, so it touches each of them.
     """
     voted = select(RuleProfile).join(RuleDraft, RuleDraft.profile_id == RuleProfile.id)
     for profile in db.session.scalars(voted.where(RuleProfile.status == ProfileStatus.ADOPTED)):
-        same_use = terms_of(profile).purpose == purpose and (profile.body_id == body_id or purpose == "statutes")
-        if profile.code == code or same_use:
+        same_use = (terms_of(profile).purpose, profile.body_id) == (purpose, body_id)
+        if profile.code == code or same_use or purpose == "statutes":
             return profile
     return None
 

@@ -1,6 +1,6 @@
 """Votes that were held on paper: their page, with the minutes and the buttons of the second person."""
 
-from flask import Blueprint, redirect, url_for
+from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -53,6 +53,7 @@ def show(paper_vote: PaperVote) -> Response:
         vote=paper_vote,
         reads_minutes=MINUTES.reads(actor(), paper_vote),
         has_minutes=bool(papers_of(actions.MINUTES, paper_vote.id)),
+        seen=actions.minutes_mark(paper_vote),
         adds=waits and may_write(actor()),
         settles=waits and may_confirm(actor()),
         own=paper_vote.entered_by_id == actor().user_id,
@@ -64,7 +65,10 @@ def show(paper_vote: PaperVote) -> Response:
 def confirm(paper_vote: PaperVote) -> Response:
     """Bring it into force."""
     back = url_for(".show", paper_vote_id=paper_vote.id)
-    press(lambda: actions.confirm(actor(), paper_vote), _("It is adopted. The members get an e-mail."))
+    press(
+        lambda: actions.confirm(actor(), paper_vote, seen=request.form.get("seen", "")),
+        _("It is adopted. The members get an e-mail."),
+    )
     return redirect(back, code=303)
 
 

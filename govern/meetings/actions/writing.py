@@ -20,6 +20,7 @@ from govern.meetings.rules import ItemKind, Outcome
 from govern.meetings.rules.agenda_text import ItemText
 from govern.papers.actions import carry_papers
 from govern.votes.queries import Vote, get_vote
+from govern.votes.queries.papers import guarded_votes
 from govern.votes.rules import VoteState, state_of
 
 ASIDE = 10_000
@@ -75,6 +76,8 @@ def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, s
     ]
     dropped = [one for one in before if one not in written]
     matters = {item.purpose: item.vote_id or item.earlier_vote_id for item in dropped if item.purpose}
+    purposes, added = {text.purpose for text in items} - {""}, any(one not in before for one in written)
+    _check_recognised([one for one in dropped if added and one.purpose not in purposes])
     for item in dropped:
         check_removable(item)
         free_proposal(item)
@@ -101,6 +104,7 @@ def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> None:
     left = {item.title.casefold(): item for item in earlier}
     items = queries.list_items(meeting.id)
     same = {item.id: left.pop(item.title.casefold(), None) for item in items}
+    unknown = set(earlier)
     for item in items:
         if (was := same[item.id] or _renamed(item.title, left)) is not None:
             if item.kind is ItemKind.DECISION and (last.cancelled_at or was.outcome is Outcome.NOT_REACHED):
@@ -110,9 +114,27 @@ def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> None:
             item.confidential |= queries.is_confidential(was)
             item.earlier_vote_id = was.earlier_vote_id if was.vote_id in {None, item.vote_id} else was.vote_id
             join_vote(actor, item)
+            unknown.discard(was)
         if queries.is_about_tasks(item):
             item.minute = "\n\n".join(f"{line}:" for line in queries.task_lines(meeting.body_id))
+    _check_recognised([one for one in earlier if one in unknown])
     db.session.flush()
+
+
+def _check_recognised(lost: Sequence[AgendaItem]) -> None:
+    """Raise InputError for an item that somebody may not read: in quite other words it would be open to everybody."""
+    conflicts = set(db.session.scalars(guarded_votes().where(Vote.opens_at.is_not(None)))) if lost else set()
+    faults = [
+        _(
+            'The item "%(title)s" is closed or has a conflict of interest, and is not in your text. Keep its title '
+            "here. You can reword or remove it afterwards on the page of the meeting.",
+            title=item.title,
+        )
+        for item in lost
+        if item.confidential or conflicts & {item.vote_id, item.earlier_vote_id}
+    ]
+    if faults:
+        raise InputError(faults)
 
 
 def _has_ended(vote: Vote) -> bool:

@@ -56,7 +56,7 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
     def write() -> mails.Letter:
         what = _("Decision %(number)s is annulled.", number=decision.number)
         why = _("Reason: %(reason)s", reason=reason)
-        return mails.Letter(_("Annulled"), "\n\n".join(map(str, [what, why, *said])))
+        return mails.Letter(_("Annulled"), str(what), inside="\n\n".join(map(str, [why, *said])))
 
     mails.tell_roll(vote, "annulled", write)
     return annulment

@@ -82,7 +82,7 @@ def withdraw_vote(actor: Actor, vote: Vote, *, reason: str = "") -> None:
     def write() -> mails.Letter:
         said = _("This vote is withdrawn. No ballot is counted.")
         given = _("Reason: %(reason)s", reason=why)
-        return mails.Letter(_("Vote withdrawn"), f"{said}\n\n{given}" if why else said)
+        return mails.Letter(_("Vote withdrawn"), said, inside=given if why else "")
 
     if vote.opens_at is not None:
         mails.tell_roll(vote, "withdrawn", write)

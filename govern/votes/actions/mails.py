@@ -20,18 +20,23 @@ from govern.notifications.actions.words import closing_text, link, zone_text
 from govern.votes import queries
 from govern.votes.models import Elector, Vote
 from govern.votes.queries.notes import name_of_carrier
+from govern.votes.queries.papers import find_ground, seat_holder
 from govern.votes.queries.roll import roll_of_prepared
 from govern.votes.rules import VoteState, state_of
 
 
 @dataclass(frozen=True, slots=True)
 class Letter:
-    """What a mail says. ``go``: what can be done at ``path``, by default the page of the vote."""
+    """What a mail says. ``go``: what can be done at ``path``, by default the page of the vote.
+
+    ``inside``: what follows ``said`` for those who have no conflict of interest in the matter.
+    """
 
     subject: str
     said: str
     go: str = ""
     path: str = ""
+    inside: str = ""
 
 
 Writer = Callable[[], Letter]
@@ -53,11 +58,15 @@ def tell(vote: Vote, readers: Iterable[Reader], key: str, write: Writer) -> None
                 key=f"{key}-{user.id}",
                 to=user.email,
                 subject=f"{letter.subject}: {title}",
-                text=letter.said,
+                text=f"{letter.said}\n\n{letter.inside}" if letter.inside and _reads(user, vote) else letter.said,
                 button=(go, link(letter.path or f"/votes/{vote.id}", role)) if seen else None,
                 more="\n".join([_("Vote: %(title)s", title=title), *_course(vote, cluster)]),
                 user_id=user.id,
             )
+
+
+def _reads(user: User, vote: Vote) -> bool:
+    return find_ground(seat_holder(user.id, vote.body_id), vote) is None
 
 
 def _course(vote: Vote, cluster: Cluster) -> list[str]:

@@ -7,17 +7,21 @@ from datetime import date
 
 from sqlalchemy import or_, select
 
+from govern.bodies.models import Body
+from govern.bodies.queries import get_body_by_id
+from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import find_draft, find_profile_for, find_profile_in_force
 from govern.bylaws.queries.profiles import text_of_version
 from govern.bylaws.rules import ProfileStatus
 from govern.dues.handlers.adoption import TARIFF
 from govern.dues.models import TariffDraft
+from govern.dues.queries.declarations import find_voted_tariff
 from govern.extensions import db
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.members.models import Application
-from govern.votes.models import Motion, Vote
+from govern.votes.models import Decision, Motion, Vote
 from govern.votes.queries.records import subjects_of
 from govern.votes.queries.texts import count_versions
 
@@ -69,7 +73,25 @@ def check_proposal(motion: Motion, rule: RuleProfile, day: date) -> None:
         raise RuleBrokenError(
             _("The text is not what would come into force. Withdraw this vote and put the matter to the vote again.")
         )
+    if isinstance(proposed, TariffDraft):
+        _check_body(proposed, get_body_by_id(rule.body_id))
     if isinstance(proposed, RuleProfile) and (needed := rule_for_bylaws(proposed.code, day)).code != rule.code:
         raise RuleBrokenError(
             _("A rule is changed under the rule %(name)s. Choose it for this vote.", name=needed.name)
+        )
+
+
+def _check_body(draft: TariffDraft, body: Body) -> None:
+    voted = find_voted_tariff(draft.from_year)
+    if voted is None or body.kind is BodyKind.ASSEMBLY:
+        return
+    adopted = (
+        select(Vote.body_id).join(Decision, Decision.vote_id == Vote.id).where(Decision.number == voted.adopted_by)
+    )
+    if db.session.scalar(adopted) != body.id:
+        raise RuleBrokenError(
+            _(
+                "A vote adopted the tariff in force. Only the same body or the assembly can replace it: choose one of "
+                "their rules."
+            )
         )

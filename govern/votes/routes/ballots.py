@@ -17,6 +17,7 @@ from govern.votes.forms import BallotForm, read_choice
 from govern.votes.queries import OwnLine, Sheet, count_bytes
 from govern.votes.queries.motion_papers import read_motion
 from govern.votes.queries.notes import find_withdrawal
+from govern.votes.queries.papers import find_ground
 from govern.votes.queries.recusals import get_recusals
 from govern.votes.queries.texts import list_statements
 from govern.votes.routes import bp, words
@@ -210,7 +211,8 @@ def opened_beside(vote: Sheet) -> dict[str, Any]:
 
 def waiting(vote: Sheet) -> dict[str, Any]:
     """What a vote that is not open waits for, or why it was withdrawn."""
-    withdrawn = find_withdrawal(vote.vote.id) if vote.state is VoteState.WITHDRAWN else ""
+    told = vote.state is VoteState.WITHDRAWN and find_ground(actor(), vote.vote) is None
+    withdrawn = find_withdrawal(vote.vote.id) if told else ""
     sealed = vote.state is VoteState.PREPARED and queries.sheet_terms(vote).secrecy == "secret"
     key = SECRET[0].key if sealed else None
 
