@@ -263,6 +263,17 @@ def test_the_board_does_not_replace_the_tariff_that_the_assembly_adopted(house, 
         story.open_now(house, newest(Vote))
 
 
+def test_a_new_vote_on_an_adopted_tariff_does_not_pass_for_one_that_changes_it(house, clerk, tariff_vote):
+    adopted(house, queries.get_vote(tariff_vote))
+    assert ["1,200" in clerk.get(f"{at}{tariff_vote}").text for at in ("/votes/", "/votes/new?follows=")] == [
+        True,
+        False,
+    ]
+    clerk.post("/votes/new", data={"follows": tariff_vote, "profile": "ordinary", "title": "Dues", "text": "700."})
+    checked = clerk.post(f"/votes/{newest(Vote).id}/check", data={"closes_on": "2026-12-20", "recusals": ""})
+    assert "changes no rule and no tariff" in checked.text
+
+
 def test_the_first_draft_of_a_tariff_can_be_found_again(house, clerk):
     reread(house)
     key = save_draft(house.staff, tariff(1200), from_year=2027).id
@@ -373,3 +384,16 @@ def test_why_a_vote_was_withdrawn_is_not_told_to_the_recused(app, house):
     ]
     pages = [app.test_client().as_user(key, f"member:{member}").get(address).text for key, member in people]
     assert ["9,000" in text for text in (*mails, *pages)] == [False, True, False, True]
+
+
+def test_the_copy_of_a_withdrawn_vote_keeps_who_was_recused_by_hand(house, clerk):
+    reread(house)
+    vote = story.prepare(house, find_profile_in_force("ordinary", LATER))
+    actions.withdraw_vote(house.staff, story.open_now(house, vote, recusals={"M01": "supplier"}))
+    clerk.post("/votes/new", data={"follows": vote.id, "profile": "ordinary", "title": "Again", "text": "The same."})
+    key = newest(Vote).id
+    form = next(
+        one for one in lxml.html.fromstring(clerk.get(f"/votes/{key}/opening").text).forms if "recusals" in one.fields
+    )
+    clerk.post(f"/votes/{key}/open", data=dict(form.form_values()))
+    assert queries.list_recused(key) == {"M01": "supplier"}

@@ -180,7 +180,8 @@ def test_minutes_are_sealed_without_the_password_and_older_ones_keep_theirs(hous
         old = reads("owen", f"/meetings/{key}/minutes")
     assert "sesame" in old
     assert "sesame" not in new
-    assert queries.check_minutes().faults == ()
+    meeting = queries.get_meeting(key)
+    assert minutes_hash(queries.content_of(meeting)) == meeting.minutes_hash
 
 
 @pytest.mark.parametrize(

@@ -46,6 +46,12 @@ def find_proposed(motion: Motion) -> Proposed | None:
     return db.session.scalar(select(Application).where(or_(first, appeal)))
 
 
+def has_brought_into_force(motion: Motion) -> bool:
+    """Return whether the motion proposed a rule or a tariff that no longer waits for it."""
+    proposed = find_draft(motion.id) is not None or any(each.kind == TARIFF for each in subjects_of(motion.id))
+    return proposed and find_proposed(motion) is None
+
+
 def check_free_words(motion: Motion) -> None:
     """Raise RuleBrokenError where the words of the motion come from what it proposes."""
     if find_proposed(motion) is not None:

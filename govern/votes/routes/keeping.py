@@ -18,7 +18,7 @@ from govern.votes.actions.opening import set_confidential
 from govern.votes.forms import KINDS, MotionForm, ReasonForm, motion_form, subject_data
 from govern.votes.models import Vote
 from govern.votes.queries import Sheet
-from govern.votes.queries.proposals import FIXED, find_proposed, rule_for_bylaws
+from govern.votes.queries.proposals import FIXED, find_proposed, has_brought_into_force, rule_for_bylaws
 from govern.votes.routes import bp
 from govern.votes.rules import figures
 from govern.web.access import actor, allow
@@ -33,6 +33,8 @@ def new() -> Response:
     key = request.args.get("follows", type=int)
     earlier = queries.get_sheet(key) if key else None
     data = _kept(earlier, request.args.get("part", "")) | {"follows": str(key)} if earlier else {}
+    if earlier and has_brought_into_force(earlier.motion):  # the same words typed anew would bring nothing
+        data = {name: data[name] for name in ("follows", "profile")}
     return _form_page(_form(earlier, data), None, earlier)
 
 
@@ -161,7 +163,7 @@ def chosen_rule(code: str) -> RuleProfile:
 
 
 def _draft(form: MotionForm, earlier: Sheet | None) -> Vote:
-    undecided = earlier and earlier.decision and earlier.decision.outcome == NO_QUORUM
+    undecided = earlier and (not earlier.decision or earlier.vote.annulled_at or earlier.decision.outcome == NO_QUORUM)
     follows = earlier.vote if earlier and undecided else None
     rule, mover = chosen_rule(form.profile.data), form.mover.data or ""
     if earlier and "text" not in form:

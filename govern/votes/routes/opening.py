@@ -24,7 +24,7 @@ from govern.votes.forms import OpeningForm
 from govern.votes.queries import Opening, Sheet
 from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.motion_papers import read_motion
-from govern.votes.queries.proposals import find_proposed
+from govern.votes.queries.proposals import find_proposed, has_brought_into_force
 from govern.votes.queries.roll import days_proposed
 from govern.votes.routes import bp, words
 from govern.votes.routes.closing import Remark, remarks
@@ -38,9 +38,12 @@ from govern.web.pages import page
 @bp.get("/<int:vote_id>/opening")
 @allow(rules.may_manage_prepared, vote=queries.get_sheet)
 def opening(vote: Sheet) -> Response:
-    """The form, with the closing the rule proposes."""
-    today = today_here()
-    return _form_page(OpeningForm(data={"closes_on": today + timedelta(days=days_proposed(vote))}), vote)
+    """The form, with the closing the rule proposes, and who could not vote before the vote was withdrawn."""
+    earlier = queries.get_vote(vote.vote.follows_id) if vote.vote.follows_id else None
+    recused = queries.list_recused(earlier.id) if earlier and earlier.withdrawn_at else {}
+    recusals = "\n".join(f"{code}: {ground}" for code, ground in recused.items())
+    closes_on = today_here() + timedelta(days=days_proposed(vote))
+    return _form_page(OpeningForm(data={"closes_on": closes_on, "recusals": recusals}), vote)
 
 
 @bp.post("/<int:vote_id>/check")
@@ -139,7 +142,10 @@ def _shown(planned: Opening, vote: Sheet) -> dict[str, Any]:
 
 
 def _apart(planned: Opening) -> list[Remark]:
-    """Where a motion speaks of an application that does not wait for it."""
+    """Where a motion takes up a rule, a tariff or an application, and would not change it."""
+    earlier = planned.motion.follows_id
+    if earlier and has_brought_into_force(queries.get_motion(earlier)) and find_proposed(planned.motion) is None:
+        return [Remark(_("This vote changes no rule and no tariff"), _("To change one, start from its own page."))]
     named = any(subject.kind == ADMISSION for subject in queries.subjects_of(planned.motion.id))
     if not named or find_proposed(planned.motion) is not None:
         return []
