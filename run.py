@@ -3,7 +3,8 @@
 
     python3 run.py                  the demo on http://127.0.0.1:8000 (the same as: python3 run.py demo)
     python3 run.py demo --port 8001
-    python3 run.py test [ARGS]      the checks, then every test; ARGS go to pytest
+    python3 run.py test [ARGS]      the checks, then each test once, on SQLite; ARGS go to pytest
+    python3 run.py test --all       also PostgreSQL, and the sweeps over every page and role
     python3 run.py check            ruff, mypy, import-linter, djlint and missing translations alone
     python3 run.py bench [ARGS]     the benchmarks
     python3 run.py pictures [ARGS]  pictures of every page, as every role
@@ -141,7 +142,7 @@ def test(arguments: list[str]) -> int:
     """Check, then run the tests; one fault in either and the status is not 0."""
     checked = check([])
     # Asked for a part, one process is quicker than starting several.
-    spread = [] if arguments or cores() == 1 else ["-n", str(min(cores(), 4)), "--dist", "worksteal"]
+    spread = [] if set(arguments) - {"--all"} or cores() == 1 else ["-n", str(min(cores(), 4)), "--dist", "worksteal"]
     tested = subprocess.run([PYTHON, "-m", "pytest", *spread, *arguments], cwd=HERE, check=False).returncode
     if checked:
         print("The checks above failed.", file=sys.stderr)

@@ -1,6 +1,7 @@
 """Every test runs against a real database made by the real migrations: an SQLite file, and a PostgreSQL server."""
 
 import os
+import re
 import shutil
 import time
 import uuid
@@ -36,9 +37,32 @@ true_now = clock.now
 clock.now = lambda: clock._frozen.get() or D + (true_now() - BEGAN)
 
 
-def pytest_collection_modifyitems(items):
-    """What takes longest begins first, so that no process works on alone at the end."""
-    items.sort(key=lambda item: item.path.parent.name not in {"journeys", "faults"})
+ON_POSTGRESQL = re.compile(
+    r"faults/|arch/|at_once|_twice|_checks|audit_|allocation|banking\.py|books\.py|casting|checking|contests\.py|counts"
+    r"|engines|group_commit|import|init|jobs|ledger|record_safe|refused|search|secrecy\.py|settings|uploads|who_reads"
+)
+"""Files whose tests lock, count or migrate, or ask what the two engines answer in different ways."""
+
+
+def pytest_addoption(parser):
+    parser.addoption("--all", action="store_true", help="add PostgreSQL, and the sweeps over every page and role")
+
+
+def pytest_collection_modifyitems(config, items):
+    """Leave out what was not asked for. What takes longest begins first, so that no process works on alone."""
+    kept = [item for item in items if _is_wanted(item, everything=config.getoption("--all"))]
+    config.hook.pytest_deselected(items=list(set(items) - set(kept)))
+    items[:] = sorted(kept, key=lambda item: item.path.parent.name not in {"journeys", "faults"})
+
+
+def _is_wanted(item, *, everything):
+    if item.get_closest_marker("sweep"):
+        return everything
+    engine = item.callspec.params.get("engine_name") if hasattr(item, "callspec") else None
+    if engine != "postgresql" or "GOVERN_TEST_ENGINES" in os.environ:
+        return True
+    named = any("engine_name" in mark.args[0] for mark in item.iter_markers("parametrize"))
+    return everything and (named or bool(ON_POSTGRESQL.search(item.nodeid.partition("::")[0])))
 
 
 @pytest.hookimpl(wrapper=True)

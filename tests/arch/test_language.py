@@ -88,6 +88,7 @@ def everything(house, objects, personas):
     return " ".join(" ".join(found).split()).casefold()
 
 
+@pytest.mark.sweep
 def test_every_word_can_be_translated(house, objects, personas, everything, monkeypatch):
     marked = Marked()
     monkeypatch.setattr("govern.extensions.catalogue", lambda _language: marked)

@@ -75,6 +75,7 @@ PARTS = {"secretariat": 6, "delegate": 2}
 """Some open so many pages that one test would still run when all others have ended."""
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("persona", "part"),
     [(persona, part) for persona in (*BUTTONS, "nobody") for part in range(PARTS.get(persona, 1))],
