@@ -73,7 +73,7 @@ def _keep(witness: Path, head: Head | None, *, quiet: bool) -> None:
         os.fsync(file.fileno())
     Path(file.name).replace(witness)
     if not quiet:
-        click.echo(f"{witness} now keeps the head of {head.size} entries, signed with {head.key_id[:16]}.")
+        click.echo(f"{witness} now keeps the head of {head.size} entries, signed with {head.key_id}.")
 
 
 def run_checks(witness: Head | None = None) -> list[Finding]:

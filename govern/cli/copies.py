@@ -12,7 +12,7 @@ from tempfile import mkdtemp
 
 import click
 from flask import Flask
-from sqlalchemy import event, text
+from sqlalchemy import event
 
 from govern import config
 from govern.audit.keys import VARIABLES
@@ -139,20 +139,7 @@ def _judge(settings: config.Settings, view: databases.View) -> Verdict:
 
 def _list_flaws() -> list[str]:
     """The one check of a copy, when it is made and when it is restored."""
-    from sqlalchemy.exc import DatabaseError
-
-    from govern.extensions import db
-
-    flaws = [str(fault) for finding in run_checks() for fault in finding.faults]
-    if db.engine.dialect.name == "sqlite":
-        try:
-            said = db.session.scalar(text("PRAGMA integrity_check"))
-        except DatabaseError as error:
-            said = error.orig
-        db.session.rollback()
-        if said != "ok":
-            flaws.append(f"The file of the database is damaged: {said}")
-    return flaws
+    return [str(fault) for finding in run_checks() for fault in finding.faults]
 
 
 def _rotate(newest: Path, keep: int) -> None:

@@ -38,7 +38,7 @@ def opened(app: Flask) -> Iterator[Flask]:
 
     GovernError in one sentence when the database cannot be reached.
     """
-    from sqlalchemy.exc import OperationalError
+    from sqlalchemy.exc import DatabaseError, OperationalError
 
     from govern.extensions import db
 
@@ -48,6 +48,10 @@ def opened(app: Flask) -> Iterator[Flask]:
         except OperationalError as error:
             told, kind = str(error.orig).partition("\n")[0], type(error.orig).__name__
             raise GovernError(f"The database does not answer: {told} ({kind})") from error
+        except DatabaseError as error:
+            if str(error.orig) not in {"SQLITE_NOTADB", "SQLITE_CORRUPT", "file is not a database"}:
+                raise
+            raise GovernError("The file of the database is damaged. Bring a backup back: govern restore") from error
         finally:
             db.session.remove()
             db.engine.dispose()

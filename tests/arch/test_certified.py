@@ -16,10 +16,11 @@ from govern.audit.models import AuditEntry, certified_tables, facts_of
 from govern.audit.queries.facts import check_facts
 from govern.audit.queries.invariants import check_references
 from govern.cli.checking import run_checks
-from govern.cli.running import migrate_database
+from govern.cli.running import migrate_database, opened
 from govern.cluster.models import Holiday
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.errors import GovernError
 from govern.secret_ballots.queries import checks as secrecy_checks
 from govern.votes.queries import invariants as vote_checks
 from tests import factories
@@ -200,6 +201,22 @@ def test_an_altered_paper_is_not_handed_out(demo_app):
     assert reader.get("/papers/30").status_code == 200
     tamper("update file_content set content = x'00'")
     assert reader.get("/papers/30").status_code == 409
+
+
+def test_a_damaged_index_is_a_fault_and_a_destroyed_file_one_sentence(demo_app):
+    file = Path(db.engine.url.database)
+    root = db.session.scalar(text("select rootpage from sqlite_master where name = 'ix_user_email'"))
+    size = db.session.scalar(text("pragma page_size"))
+    db.session.remove()
+    db.engine.dispose()
+    content = bytearray(file.read_bytes())
+    content[content.index(b"@", (root - 1) * size + 200)] = ord("#")
+    file.write_bytes(content)
+    assert any("file of the database is damaged" in fault for fault in faults())
+    db.engine.dispose()
+    file.write_bytes(bytes(size) + content[size:])
+    with pytest.raises(GovernError, match="govern restore"), opened(demo_app):
+        run_checks()
 
 
 def test_removing_the_cluster_does_not_switch_the_checks_off(demo_app):

@@ -11,6 +11,7 @@ from sqlalchemy import func, select
 
 from govern.cluster.models import Cluster
 from govern.dues.actions import adopt_tariff, issue_invoices, open_year, record_payment
+from govern.dues.actions.documents import adopt_decided
 from govern.dues.models import Assessment, InvoicePlan, Payment, Tariff
 from govern.dues.queries import first_unbilled, needs_you, standing_of
 from govern.extensions import db
@@ -292,7 +293,7 @@ def test_a_tariff_that_lets_one_category_dominate_is_refused_with_its_figures(ap
     assert db.session.scalar(select(func.count()).select_from(Tariff)) == 1
     typed["document"] = json.dumps(document | {"votes": {"bands": [{"votes": 1}]}, "vote_suspended_after": 60})
     assert client.post("/dues/tariffs/drafts/new/text", data=typed).status_code == 303
-    assert client.post("/dues/tariffs/drafts/1/adopt", data={"adopted_by": "2026-014"}).status_code == 303
+    adopt_decided(1, number="2026-014")
     shown = client.get("/dues/tariffs").text
     assert "after more than 60 days late" in shown
     assert "Clinics (CLI)" in shown

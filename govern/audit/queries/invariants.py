@@ -82,4 +82,14 @@ def _orphans(name: str, key: ReflectedForeignKeyConstraint) -> list[str]:
     ]
 
 
-CHECKS = (check_log, check_triggers, check_references)
+def check_file() -> Finding:
+    """The file of an SQLite database is whole, with its indexes."""
+    said = db.session.scalars(text("PRAGMA integrity_check(1)")).all() if db.engine.dialect.name == "sqlite" else []
+    return Finding(
+        "the file of the database",
+        len(said),
+        [f"The file of the database is damaged: {one}" for one in said if one != "ok"],
+    )
+
+
+CHECKS = (check_log, check_triggers, check_references, check_file)
