@@ -3,9 +3,9 @@
 from collections.abc import Callable, Mapping
 from datetime import date
 from json import dumps
-from typing import TypeVar
+from typing import Any, TypeVar
 
-from flask import flash
+from flask import flash, request
 from flask_babel import get_locale
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
@@ -19,6 +19,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.web.transaction import release
 
 T = TypeVar("T")
+F = TypeVar("F", bound=FlaskForm)
 
 
 class PlainForm(FlaskForm):
@@ -73,6 +74,15 @@ def a_number(field: Field) -> int:
     return number
 
 
+def prefilled(form_class: type[F], **values: Any) -> F:
+    """Return the form as it was sent, or else with ``values`` (``obj=`` or by field) in it.
+
+    WTForms alone would also put them in the place of fields that a POST leaves out.
+    """
+    form: F = form_class() if request.method == "POST" else form_class(**values)
+    return form
+
+
 def attempt(form: FlaskForm, act: Callable[[], T]) -> T | None:
     """Run ``act``; when a by-law or the input refuses, roll back, keep what was typed and show why on the form.
 
@@ -93,6 +103,14 @@ def attempt(form: FlaskForm, act: Callable[[], T]) -> T | None:
 def accepted(form: FlaskForm, act: Callable[[], object]) -> bool:
     """Whether ``act`` was done; otherwise ``form`` says why not, as after ``attempt``."""
     return attempt(form, lambda: (act(), True)) is not None
+
+
+def submitted(form: FlaskForm, act: Callable[[], object], done: str) -> bool:
+    """Whether the form was sent, is valid and ``act`` went through; then the next page says ``done``."""
+    if form.validate_on_submit() and accepted(form, act):
+        say(done)
+        return True
+    return False
 
 
 def press(act: Callable[[], object], done: str, *, kind: str = "ok") -> None:
