@@ -34,7 +34,7 @@ from govern.members.routes import bp
 from govern.members.routes.links import status_address
 from govern.members.rules.admission import appeal_by, state_of
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, accepted, attempt, say, typed
+from govern.web.forms import PlainForm, accepted, attempt, say, submitted, typed
 from govern.web.pages import page
 
 
@@ -172,84 +172,53 @@ def withdraw_application(application: Application) -> Response:
     return _step(application, deeds.withdraw, _("The application is withdrawn."))
 
 
-@bp.get("/applications/<int:application_id>/answer")
+@bp.route("/applications/<int:application_id>/answer", methods=["GET", "POST"])
 @allow(rules.may_keep, application=load)
 def answer_application(application: Application) -> Response:
-    """Write the answer the applicant gets."""
-    form = AnswerForm(formdata=None)
-    form.reasons.data = "\n".join(
-        f"{criterion.question}: {answer.reason}"
-        for answer, criterion in list_answers(application.id)
-        if answer.finding.value == "not_met"
-    )
+    """Write the answer that the applicant gets, and send it."""
+    form = AnswerForm()
+    if not form.is_submitted():
+        form.reasons.data = "\n".join(
+            f"{criterion.question}: {answer.reason}"
+            for answer, criterion in list_answers(application.id)
+            if answer.finding.value == "not_met"
+        )
+
+    def act() -> None:
+        deeds.tell_applicant(actor(), application, reasons=typed(form.reasons), link=status_address(application.number))
+
+    if submitted(form, act, _("The answer is sent.")):
+        return _at(application.id)
     return page("members/answer_application.html", form=form, application=application)
 
 
-@bp.post("/applications/<int:application_id>/answer")
-@allow(rules.may_keep, application=load)
-def answer_create(application: Application) -> Response:
-    """Send it."""
-    form, key = AnswerForm(), application.id
-    link = status_address(application.number)
-    if form.validate_on_submit() and accepted(
-        form, lambda: deeds.tell_applicant(actor(), load(key), reasons=typed(form.reasons), link=link)
-    ):
-        say(_("The answer is sent."))
-        return _at(key)
-    return page("members/answer_application.html", form=form, application=load(key))
-
-
-@bp.get("/applications/<int:application_id>/appeal")
+@bp.route("/applications/<int:application_id>/appeal", methods=["GET", "POST"])
 @allow(rules.may_keep, application=load)
 def appeal_application(application: Application) -> Response:
     """Enter an appeal that came on paper."""
-    return page("members/appeal_application.html", form=AppealForm(formdata=None), application=application)
-
-
-@bp.post("/applications/<int:application_id>/appeal")
-@allow(rules.may_keep, application=load)
-def appeal_create(application: Application) -> Response:
-    """Receive it."""
-    form, key = AppealForm(), application.id
-    if form.validate_on_submit() and accepted(
-        form, lambda: deeds.appeal(actor(), load(key), grounds=typed(form.grounds))
+    form = AppealForm()
+    if submitted(
+        form, lambda: deeds.appeal(actor(), application, grounds=typed(form.grounds)), _("The appeal is received.")
     ):
-        say(_("The appeal is received."))
-        return _at(key)
-    return page("members/appeal_application.html", form=form, application=load(key))
+        return _at(application.id)
+    return page("members/appeal_application.html", form=form, application=application)
 
 
-@bp.get("/criteria")
+@bp.route("/criteria", methods=["GET", "POST"])
 @allow(rules.may_keep)
 def criteria() -> Response:
-    """The published questions, and a form for one more."""
-    return _criteria(CriterionForm(formdata=None))
-
-
-def _criteria(form: CriterionForm) -> Response:
+    """List the published questions, and add one."""
     categories = queries.list_categories()
-    return page(
-        "members/criteria.html",
-        form=form.offer(categories),
-        criteria=list_criteria(),
-        names={category.id: category.name for category in categories},
-    )
+    form = CriterionForm().offer(categories)
+    names = {category.id: category.name for category in categories}
 
+    def act() -> None:
+        category = queries.get_category(typed(form.category)) if typed(form.category) else None
+        deeds.add_criterion(actor(), question=typed(form.question), evidence=typed(form.evidence), category=category)
 
-@bp.post("/criteria")
-@allow(rules.may_keep)
-def create_criterion() -> Response:
-    """Ask one more question."""
-    form = CriterionForm().offer(queries.list_categories())
-    if form.validate_on_submit() and attempt(form, lambda: _criterion(form)):
-        say(_("The criterion is added."))
+    if submitted(form, act, _("The criterion is added.")):
         return redirect(url_for("members.criteria"), code=303)
-    return _criteria(form)
-
-
-def _criterion(form: CriterionForm) -> Criterion:
-    category = queries.get_category(typed(form.category)) if typed(form.category) else None
-    return deeds.add_criterion(actor(), question=typed(form.question), evidence=typed(form.evidence), category=category)
+    return page("members/criteria.html", form=form, criteria=list_criteria(), names=names)
 
 
 @bp.post("/criteria/<int:criterion_id>/retire")

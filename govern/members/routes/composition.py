@@ -13,7 +13,7 @@ from govern.members.queries.membership import get_by_laws
 from govern.members.routes import bp
 from govern.members.rules.rights import warning_due
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, a_number, attempt, say, typed
+from govern.web.forms import PlainForm, a_number, say, submitted, typed
 from govern.web.pages import page
 
 
@@ -32,41 +32,28 @@ def composition() -> Response:
     )
 
 
-def _minimum_page(form: MinimumForm) -> Response:
+@bp.route("/composition/new", methods=["GET", "POST"])
+@allow(rules.may_keep)
+def new_minimum() -> Response:
+    """Add a minimum that holds from now on."""
+    form = MinimumForm().offer(queries.list_categories())
+
+    def act() -> None:
+        category = queries.get_category(typed(form.category))
+        label, scope, least = typed(form.label), typed(form.scope), a_number(form.least)
+        actions.add_minimum(actor(), label=label, category=category, least=least, scope=scope)
+
+    if submitted(form, act, _("The minimum is added.")):
+        return redirect(url_for("members.composition"), code=303)
     return page(
         "members/deed.html",
-        form=form.offer(queries.list_categories()),
+        form=form,
         crumbs=[(_("Members"), url_for("members.index")), (_("Composition"), url_for("members.composition"))],
         back=url_for("members.composition"),
         title=_("New minimum"),
         lead=_("With a licence named, only members count that hold a valid one with this word in its scope or number."),
-        action=url_for("members.create_minimum"),
         submit=_("Add the minimum"),
     )
-
-
-@bp.get("/composition/new")
-@allow(rules.may_keep)
-def new_minimum() -> Response:
-    """A form for a minimum."""
-    return _minimum_page(MinimumForm(formdata=None))
-
-
-@bp.post("/composition/new")
-@allow(rules.may_keep)
-def create_minimum() -> Response:
-    """Ask for it from now on."""
-    form = MinimumForm().offer(queries.list_categories())
-    if form.validate_on_submit() and attempt(form, lambda: _minimum(form)):
-        say(_("The minimum is added."))
-        return redirect(url_for("members.composition"), code=303)
-    return _minimum_page(form)
-
-
-def _minimum(form: MinimumForm) -> CompositionMinimum:
-    category = queries.get_category(typed(form.category))
-    label, scope, least = typed(form.label), typed(form.scope), a_number(form.least)
-    return actions.add_minimum(actor(), label=label, category=category, least=least, scope=scope)
 
 
 @bp.post("/composition/<int:minimum_id>/remove")

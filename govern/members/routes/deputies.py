@@ -17,17 +17,27 @@ from govern.members.models import Member
 from govern.members.routes import bp
 from govern.members.routes.people import person_of
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, attempt, say, typed
+from govern.web.forms import a_day, attempt, prefilled, say, typed
 from govern.web.pages import page
 
 
-@bp.get("/<int:member_id>/deputy")
+@bp.route("/<int:member_id>/deputy", methods=["GET", "POST"])
 @allow(may_name_deputy, member=queries.get_member)
 def deputy(member: Member) -> Response:
-    """Who stands in, and a form for the next absence."""
-    form = DeputyForm(formdata=None).offer(_colleagues(member))
-    form.valid_from.data = today_here()
-    return _page(member, form)
+    """Show who stands in, and name somebody for the days of the next absence."""
+    today = today_here()
+    form = prefilled(DeputyForm, valid_from=today).offer(_colleagues(member))
+
+    def act() -> Appointment:
+        chosen = get_user(form.deputy.data) if form.deputy.data else person_of(typed(form.email), typed(form.name))
+        return deeds.name_deputy(actor(), member, chosen, first=a_day(form.valid_from), last=a_day(form.valid_to))
+
+    known = form.validate_on_submit() and (form.deputy.data or knows_whose(form, actor(), member.id))
+    if known and (made := attempt(form, act)):
+        done = _("%(name)s can vote for you on these days and gets an e-mail.", name=get_user(made.user_id).name)
+        say(told_after(made, done))
+        return redirect(url_for("members.deputy", member_id=member.id), code=303)
+    return page("members/deputy.html", form=form, member=member, deputies=list_deputies(member.id, today), today=today)
 
 
 def _colleagues(member: Member) -> dict[int, str]:
@@ -35,29 +45,6 @@ def _colleagues(member: Member) -> dict[int, str]:
     today = today_here()
     people = {user.id: user.name for _held, user in list_representatives(member.id, today) if user.active}
     return {key: name for key, name in people.items() if key != actor().user_id}
-
-
-def _page(member: Member, form: DeputyForm) -> Response:
-    today = today_here()
-    return page("members/deputy.html", form=form, member=member, deputies=list_deputies(member.id, today), today=today)
-
-
-@bp.post("/<int:member_id>/deputy")
-@allow(may_name_deputy, member=queries.get_member)
-def name_the_deputy(member: Member) -> Response:
-    """Name somebody for the days of the absence."""
-    form = DeputyForm().offer(_colleagues(member))
-    known = form.validate_on_submit() and (form.deputy.data or knows_whose(form, actor(), member.id))
-    if known and (made := attempt(form, lambda: _name(member, form))):
-        done = _("%(name)s can vote for you on these days and gets an e-mail.", name=get_user(made.user_id).name)
-        say(told_after(made, done))
-        return redirect(url_for("members.deputy", member_id=member.id), code=303)
-    return _page(queries.get_member(member.id), form)
-
-
-def _name(member: Member, form: DeputyForm) -> Appointment:
-    chosen = get_user(form.deputy.data) if form.deputy.data else person_of(typed(form.email), typed(form.name))
-    return deeds.name_deputy(actor(), member, chosen, first=a_day(form.valid_from), last=a_day(form.valid_to))
 
 
 @bp.post("/<int:member_id>/deputy/<int:appointment_id>/end")

@@ -29,7 +29,7 @@ from govern.members.rules.cells import columns_of
 from govern.members.rules.intake import Plan
 from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page
-from govern.web.forms import PlainForm, accepted, attempt, say
+from govern.web.forms import PlainForm, accepted, attempt, say, submitted
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -182,19 +182,11 @@ def discard(run: ImportRun) -> Response:
     return redirect(url_for("members.imports"), code=303)
 
 
-@bp.get("/imports/<int:run_id>/undo")
+@bp.route("/imports/<int:run_id>/undo", methods=["GET", "POST"])
 @allow(rules.may_keep, run=queries.get_run)
 def undo(run: ImportRun) -> Response:
-    """What undoing means."""
-    return page("members/undo.html", form=PlainForm(formdata=None), run=run)
-
-
-@bp.post("/imports/<int:run_id>/undo")
-@allow(rules.may_keep, run=queries.get_run)
-def undo_create(run: ImportRun) -> Response:
     """Take the import back as a whole."""
     form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: undo_import(actor(), run)):
-        say(_("The import is undone."))
+    if submitted(form, lambda: undo_import(actor(), run), _("The import is undone.")):
         return _at(run)
-    return page("members/undo.html", form=form, run=queries.get_run(run.id))
+    return page("members/undo.html", form=form, run=run)

@@ -1,6 +1,5 @@
 """Who acts for a member: appointing, replacing, ending."""
 
-from collections.abc import Iterable
 from datetime import date
 
 from flask import request
@@ -25,7 +24,7 @@ from govern.members.routes import bp
 from govern.members.routes.details import to_member
 from govern.members.rules.rights import late_notice
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, accepted, attempt, say, typed
+from govern.web.forms import a_day, attempt, prefilled, say, submitted, typed
 from govern.web.pages import page
 
 
@@ -37,76 +36,64 @@ def person_of(email: str, name: str) -> User:
     return found or add_user(actor(), email=email, name=name)
 
 
-@bp.get("/<int:member_id>/representatives/new")
+@bp.route("/<int:member_id>/representatives/new", methods=["GET", "POST"])
 @allow(rules.may_keep, member=queries.get_member)
 def new_representative(member: Member) -> Response:
-    """A form for an appointment."""
-    form = RepresentativeForm(formdata=None).offer()
-    form.valid_from.data = today_here()
-    form.role.data = request.args.get("role", Role.DELEGATE.value)
-    named = next((one for one in list_contacts(member.id) if str(one.id) == request.args.get("contact")), None)
-    if named is not None:
-        form.name.data, form.email.data = named.name, named.email
-        form.role.data = (named.role or Role.DELEGATE).value
-    return _new_page(member, form)
+    """Appoint a person; ``?role=`` and ``?contact=`` fill in the form."""
+    form = prefilled(RepresentativeForm, valid_from=today_here()).offer()
+    if not form.is_submitted():
+        form.role.data = request.args.get("role", Role.DELEGATE.value)
+        named = next((one for one in list_contacts(member.id) if str(one.id) == request.args.get("contact")), None)
+        if named is not None:
+            form.name.data, form.email.data = named.name, named.email
+            form.role.data = (named.role or Role.DELEGATE).value
 
+    def act() -> Appointment:
+        role = Role(form.role.data)
+        return actions.appoint_representative(
+            actor(),
+            member,
+            person_of(typed(form.email), typed(form.name)),
+            role=role,
+            valid_from=a_day(form.valid_from),
+            valid_to=form.valid_to.data,
+            document=typed(form.document),
+            rank=(form.rank.data or (0 if form.valid_to.data else 1)) if role is Role.ALTERNATE else 0,
+        )
 
-def _new_page(member: Member, form: RepresentativeForm) -> Response:
+    asked = form.validate_on_submit() and knows_whose(form, actor(), member.id)
+    if asked and (made := attempt(form, act)):
+        say(told_after(made, _("The appointment is recorded; the person can sign in with this e-mail address.")))
+        return to_member(member.id, "people")
     return page("members/new_representative.html", form=form, member=member, meanings=ROLE_MEANINGS)
 
 
-@bp.post("/<int:member_id>/representatives/new")
-@allow(rules.may_keep, member=queries.get_member)
-def create_representative(member: Member) -> Response:
-    """Appoint the person."""
-    form = RepresentativeForm().offer()
-    asked = form.validate_on_submit() and knows_whose(form, actor(), member.id)
-    if asked and (made := attempt(form, lambda: _appoint(member, form))):
-        say(told_after(made, _("The appointment is recorded; the person can sign in with this e-mail address.")))
-        return to_member(member.id, "people")
-    return _new_page(queries.get_member(member.id), form)
-
-
-def _appoint(member: Member, form: RepresentativeForm) -> Appointment:
-    role = Role(form.role.data)
-    return actions.appoint_representative(
-        actor(),
-        member,
-        person_of(typed(form.email), typed(form.name)),
-        role=role,
-        valid_from=a_day(form.valid_from),
-        valid_to=form.valid_to.data,
-        document=typed(form.document),
-        rank=(form.rank.data or (0 if form.valid_to.data else 1)) if role is Role.ALTERNATE else 0,
-    )
-
-
-@bp.get("/<int:member_id>/representatives/<int:appointment_id>/replace")
+@bp.route("/<int:member_id>/representatives/<int:appointment_id>/replace", methods=["GET", "POST"])
 @allow(rules.may_keep, member=queries.get_member, appointment=get_appointment)
 def replace_representative(member: Member, appointment: Appointment) -> Response:
-    """What replacing means, and who takes over."""
-    form = ReplaceForm(formdata=None)
-    form.valid_from.data = today_here()
-    form.ends.data = [held.id for held in _others(appointment) if held.member_id == member.id]
-    return _replace_page(member, appointment, form)
-
-
-def _others(replaced: Appointment) -> dict[Appointment, str]:
-    """What else the person holds, and for whom or what."""
-    held = list_held(replaced.user_id, today_here())
-    return {other: label for other, label in held if other.id != replaced.id}
-
-
-def _offer_ends(form: ReplaceForm, others: Iterable[Appointment]) -> None:
+    """End the old appointment and begin the new one, in one act."""
+    others = _others(appointment)
+    places = {other.id: label for other, label in others.items()}
+    form = prefilled(
+        ReplaceForm, valid_from=today_here(), ends=[other.id for other in others if other.member_id == member.id]
+    )
     form.ends.choices = [(other.id, str(POSTS[other.role]).capitalize()) for other in others]
 
+    def act() -> Appointment:
+        person = person_of(typed(form.email), typed(form.name))
+        day, document = a_day(form.valid_from), typed(form.document)
+        return actions.replace_representative(
+            actor(), member, appointment, person, document=document, valid_from=day, also_end=form.ends.data or ()
+        )
 
-def _replace_page(member: Member, appointment: Appointment, form: ReplaceForm) -> Response:
-    others = _others(appointment)
-    _offer_ends(form, others)
+    asked = form.validate_on_submit() and knows_whose(form, actor(), member.id)
+    if asked and (made := attempt(form, act)):
+        say(told_after(made, _("The change is recorded. Votes already cast stay valid.")))
+        _warn_when_late(a_day(form.valid_from))
+        return to_member(member.id, "people")
     return page(
         "members/replace_representative.html",
-        places={other.id: label for other, label in others.items()},
+        places=places,
         form=form,
         member=member,
         appointment=appointment,
@@ -115,18 +102,10 @@ def _replace_page(member: Member, appointment: Appointment, form: ReplaceForm) -
     )
 
 
-@bp.post("/<int:member_id>/representatives/<int:appointment_id>/replace")
-@allow(rules.may_keep, member=queries.get_member, appointment=get_appointment)
-def replace_create(member: Member, appointment: Appointment) -> Response:
-    """End the old appointment and begin the new one, in one act."""
-    form = ReplaceForm()
-    _offer_ends(form, _others(appointment))
-    asked = form.validate_on_submit() and knows_whose(form, actor(), member.id)
-    if asked and (made := attempt(form, lambda: _replace(member, appointment, form))):
-        say(told_after(made, _("The change is recorded. Votes already cast stay valid.")))
-        _warn_when_late(a_day(form.valid_from))
-        return to_member(member.id, "people")
-    return _replace_page(queries.get_member(member.id), get_appointment(appointment.id), form)
+def _others(replaced: Appointment) -> dict[Appointment, str]:
+    """What else the person holds, and for whom or what."""
+    held = list_held(replaced.user_id, today_here())
+    return {other: label for other, label in held if other.id != replaced.id}
 
 
 def _warn_when_late(changed_on: date) -> None:
@@ -138,22 +117,17 @@ def _warn_when_late(changed_on: date) -> None:
         say(text + _("the rules ask for %(days)s days after the change.", days=allowed), kind="warn")
 
 
-def _replace(member: Member, appointment: Appointment, form: ReplaceForm) -> Appointment:
-    person = person_of(typed(form.email), typed(form.name))
-    day, document = a_day(form.valid_from), typed(form.document)
-    return actions.replace_representative(
-        actor(), member, appointment, person, document=document, valid_from=day, also_end=form.ends.data or ()
-    )
-
-
-@bp.get("/<int:member_id>/representatives/<int:appointment_id>/end")
+@bp.route("/<int:member_id>/representatives/<int:appointment_id>/end", methods=["GET", "POST"])
 @allow(rules.may_keep, member=queries.get_member, appointment=get_appointment)
 def end_representative(member: Member, appointment: Appointment) -> Response:
-    """What ending means, and by which document."""
-    return _end_page(member, appointment, EndForm(formdata=None))
-
-
-def _end_page(member: Member, appointment: Appointment, form: EndForm) -> Response:
+    """End an appointment now, by a document."""
+    form = EndForm()
+    if submitted(
+        form,
+        lambda: actions.end_representative(actor(), member, appointment, document=typed(form.document)),
+        _("The appointment has ended. Votes already cast stay valid."),
+    ):
+        return to_member(member.id, "people")
     return page(
         "members/end_representative.html",
         form=form,
@@ -162,16 +136,3 @@ def _end_page(member: Member, appointment: Appointment, form: EndForm) -> Respon
         person=get_user(appointment.user_id),
         role_name=ROLE_NAMES.get(appointment.role, appointment.role),
     )
-
-
-@bp.post("/<int:member_id>/representatives/<int:appointment_id>/end")
-@allow(rules.may_keep, member=queries.get_member, appointment=get_appointment)
-def end_create(member: Member, appointment: Appointment) -> Response:
-    """End it now."""
-    form = EndForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.end_representative(actor(), member, appointment, document=typed(form.document))
-    ):
-        say(_("The appointment has ended. Votes already cast stay valid."))
-        return to_member(member.id, "people")
-    return _end_page(queries.get_member(member.id), get_appointment(appointment.id), form)

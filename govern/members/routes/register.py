@@ -27,7 +27,7 @@ from govern.members.routes.details import to_member
 from govern.members.rules import MemberStatus
 from govern.members.rules.rights import warning_due
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, say, typed
+from govern.web.forms import attempt, prefilled, say, submitted, typed
 from govern.web.pages import page
 
 PAGE_SIZE = 50
@@ -179,61 +179,37 @@ def _place(row: Any) -> tuple[int, int]:
     return MEMBER_ROLES.index(row.Appointment.role), row.Appointment.rank
 
 
-@bp.get("/new")
+@bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_keep)
 def new() -> Response:
-    """A form for a new member."""
-    return page("members/new.html", form=_new_form(blank=True))
+    """Add a member."""
+    form = NewMemberForm()
+    form.offer(queries.list_categories())
+    begins = (MemberStatus.ACTIVE, MemberStatus.APPLICANT, MemberStatus.ADMITTED)
+    form.status.choices = {status.value: str(STATUS_NAMES[status]) for status in begins}
 
+    def act() -> Member:
+        category = queries.get_category(typed(form.category))
+        return actions.add_member(actor(), category=category, status=MemberStatus(form.status.data), **form.values())
 
-@bp.post("/new")
-@allow(rules.may_keep)
-def create() -> Response:
-    """Add the member."""
-    form = _new_form()
-    if form.validate_on_submit() and (member := attempt(form, lambda: _add(form))):
+    if form.validate_on_submit() and (member := attempt(form, act)):
         say(_("%(name)s is in the register.", name=member.name))
         return to_member(member.id)
     return page("members/new.html", form=form)
 
 
-def _new_form(*, blank: bool = False) -> NewMemberForm:
-    form = NewMemberForm(formdata=None) if blank else NewMemberForm()
-    form.offer(queries.list_categories())
-    begins = (MemberStatus.ACTIVE, MemberStatus.APPLICANT, MemberStatus.ADMITTED)
-    form.status.choices = {status.value: str(STATUS_NAMES[status]) for status in begins}
-    return form
-
-
-def _add(form: NewMemberForm) -> Member:
-    category = queries.get_category(typed(form.category))
-    return actions.add_member(actor(), category=category, status=MemberStatus(form.status.data), **form.values())
-
-
-@bp.get("/<int:member_id>/edit")
+@bp.route("/<int:member_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_keep, member=queries.get_card)
 def edit(member: Card) -> Response:
-    """The member's fields."""
-    form = MemberForm(formdata=None, obj=member.member)
-    form.category.data = member.category.code
-    return _edit_page(member, form)
-
-
-def _edit_page(card: Card, form: MemberForm) -> Response:
-    return page("members/edit.html", form=form.offer(queries.list_categories(), card.member.country), card=card)
-
-
-@bp.post("/<int:member_id>/edit")
-@allow(rules.may_keep, member=queries.get_card)
-def update(member: Card) -> Response:
     """Change the member's fields."""
-    form = MemberForm().offer(queries.list_categories(), member.member.country)
-    if form.validate_on_submit() and accepted(form, lambda: _change(member, form)):
-        say(_("The change is recorded."))
+    form = prefilled(MemberForm, obj=member.member).offer(queries.list_categories(), member.member.country)
+    if not form.is_submitted():
+        form.category.data = member.category.code
+
+    def act() -> None:
+        category = queries.get_category(typed(form.category))
+        actions.change_member(actor(), member.member, category_id=category.id, **form.values())
+
+    if submitted(form, act, _("The change is recorded.")):
         return to_member(member.member.id)
-    return _edit_page(queries.get_card(member.member.id), form)
-
-
-def _change(card: Card, form: MemberForm) -> None:
-    category = queries.get_category(typed(form.category))
-    actions.change_member(actor(), card.member, category_id=category.id, **form.values())
+    return page("members/edit.html", form=form, card=member)
