@@ -80,14 +80,16 @@ def switch_hat() -> Response:
     return onward(request.form.get("next"))
 
 
-@bp.get("/account/password")
+@bp.route("/account/password", methods=["GET", "POST"])
 @allow(rules.is_signed_in)
 def password() -> Response:
-    """Change the password, or choose the first one."""
-    return _password_page(PasswordForm(formdata=None))
-
-
-def _password_page(form: PasswordForm) -> Response:
+    """Change the password, or choose the first one; compare and hash while no lock is held."""
+    form, me = PasswordForm(), actor()
+    if form.validate_on_submit() and (hashed := _new_hash(form)):
+        user = queries.get_user(me.user_id)
+        ended = actions.change_password(me, user, hashed, keep=current_user.session_id)
+        say(_("Your password is changed. Other devices signed out: %(count)d.", count=ended))
+        return redirect(url_for("accounts.account"), code=303)
     return page(
         "accounts/password.html",
         form=form,
@@ -96,19 +98,6 @@ def _password_page(form: PasswordForm) -> Response:
         asks_present=rules.asks_present_password(*_came()),
         shortest=rules.SHORTEST_PASSWORD,
     )
-
-
-@bp.post("/account/password")
-@allow(rules.is_signed_in)
-def password_update() -> Response:
-    """Compare and hash while no lock is held, then store."""
-    form, me = PasswordForm(), actor()
-    if form.validate_on_submit() and (hashed := _new_hash(form)):
-        user = queries.get_user(me.user_id)
-        ended = actions.change_password(me, user, hashed, keep=current_user.session_id)
-        say(_("Your password is changed. Other devices signed out: %(count)d.", count=ended))
-        return redirect(url_for("accounts.account"), code=303)
-    return _password_page(form)
 
 
 def _came() -> tuple[str, datetime, datetime]:

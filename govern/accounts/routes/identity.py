@@ -14,33 +14,17 @@ from govern.web.forms import PlainForm, accepted, say, typed
 from govern.web.pages import page
 
 
-@bp.get("/account/address")
+@bp.route("/account/address", methods=["GET", "POST"])
 @allow(rules.is_signed_in)
 def address() -> Response:
-    """Ask for the new address."""
-    return _page(AddressForm(formdata=None))
-
-
-def _page(form: AddressForm) -> Response:
-    return page("accounts/address.html", form=form, user=queries.get_user(actor().user_id))
-
-
-@bp.post("/account/address")
-@allow(rules.is_signed_in)
-def address_update() -> Response:
-    """Write to the new address."""
-    form = AddressForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: deeds.ask_address(queries.get_user(actor().user_id), typed(form.email))
-    ):
+    """Ask for the new address, and write to it."""
+    form, user = AddressForm(), queries.get_user(actor().user_id)
+    if form.validate_on_submit() and accepted(form, lambda: deeds.ask_address(user, typed(form.email))):
         say(
-            _(
-                "We have sent a link to %(email)s. Open it, then confirm from your old address.",
-                email=typed(form.email),
-            )
+            _("We have sent a link to %(email)s. Open it, then confirm from your old address.", email=typed(form.email))
         )
         return redirect(url_for("accounts.account"), code=303)
-    return _page(form)
+    return page("accounts/address.html", form=form, user=user)
 
 
 @bp.get("/address/<token>")

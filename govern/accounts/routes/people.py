@@ -19,7 +19,7 @@ from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.notifications.queries import list_undelivered
 from govern.web.access import actor, allow, public
-from govern.web.forms import accepted, attempt, say, typed
+from govern.web.forms import attempt, say, submitted, typed
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
 from govern.web.transaction import release
@@ -48,9 +48,9 @@ def index() -> Response:
     )
 
 
-def _invitation(*, typed: bool) -> InvitationForm:
+def _invitation() -> InvitationForm:
     """The form with the roles and targets this actor may choose; a target is written ``member:3``."""
-    form = InvitationForm() if typed else InvitationForm(formdata=None)
+    form = InvitationForm()
     roles = {role.value: str(ROLE_NAMES[role]) for role in rules.roles_to_give(actor())}
     form.role.choices = {"": _("Choose a role")} | roles
     nobody = {"": _("The cluster (secretariat, treasurer, auditor, observer)")} if actor().is_staff else {}
@@ -62,22 +62,15 @@ def _targets() -> dict[str, str]:
     return {rules.hat_key(kind, key): name for kind, key, name in queries.list_targets(actor())}
 
 
-@people_bp.get("/people/invite")
+@people_bp.route("/people/invite", methods=["GET", "POST"])
 @allow(rules.may_invite)
 def new() -> Response:
-    """Invite somebody; ``?role=`` and ``?target=`` choose what a link means."""
-    form = _invitation(typed=False)
-    for field, name in ((form.role, "role"), (form.target, "target")):
-        if (chosen := request.args.get(name, "")) in (field.choices or ()):
-            field.data = chosen
-    return page("accounts/new.html", form=form)
-
-
-@people_bp.post("/people/invite")
-@allow(rules.may_invite)
-def create() -> Response:
-    """Appoint and write to the person."""
-    form = _invitation(typed=True)
+    """Appoint somebody and write to the person; ``?role=`` and ``?target=`` choose what a link means."""
+    form = _invitation()
+    if not form.is_submitted():
+        for field, name in ((form.role, "role"), (form.target, "target")):
+            if (chosen := request.args.get(name, "")) in (field.choices or ()):
+                field.data = chosen
     asked = form.validate_on_submit() and knows_whose(form, actor(), _member_of(form))
     if asked and (made := attempt(form, lambda: _invite(form))):
         say(told_after(made, _("%(name)s is appointed and gets an e-mail.", name=typed(form.name))))
@@ -108,14 +101,17 @@ def _invite(form: InvitationForm) -> Appointment:
     )
 
 
-@people_bp.get("/appointments/<int:appointment_id>/end")
+@people_bp.route("/appointments/<int:appointment_id>/end", methods=["GET", "POST"])
 @allow(rules.may_end_appointment, appointment=queries.get_appointment)
 def end(appointment: Appointment) -> Response:
-    """Say what ending means, and ask for the document."""
-    return _end_page(appointment, EndForm(formdata=None))
-
-
-def _end_page(appointment: Appointment, form: EndForm) -> Response:
+    """End an appointment now: the rights go at once."""
+    form = EndForm()
+    if submitted(
+        form,
+        lambda: actions.dismiss(actor(), appointment, document=typed(form.document)),
+        _("The appointment has ended. Votes already cast stay valid."),
+    ):
+        return redirect(url_for("people.index"), code=303)
     return page(
         "accounts/end.html",
         form=form,
@@ -124,19 +120,6 @@ def _end_page(appointment: Appointment, form: EndForm) -> Response:
         label=queries.get_appointment_label(appointment),
         role_name=ROLE_NAMES[appointment.role],
     )
-
-
-@people_bp.post("/appointments/<int:appointment_id>/end")
-@allow(rules.may_end_appointment, appointment=queries.get_appointment)
-def end_create(appointment: Appointment) -> Response:
-    """End it now: the rights go at once."""
-    form, key = EndForm(), appointment.id
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.dismiss(actor(), appointment, document=typed(form.document))
-    ):
-        say(_("The appointment has ended. Votes already cast stay valid."))
-        return redirect(url_for("people.index"), code=303)
-    return _end_page(queries.get_appointment(key), form)
 
 
 @bp.get("/invitations/", defaults={"token": ""})

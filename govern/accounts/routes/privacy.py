@@ -16,7 +16,7 @@ from govern.accounts.queries.mailboxes import shares_mailbox
 from govern.accounts.queries.privacy import Erasure, collect, get_erasure, list_erasures
 from govern.accounts.routes import bp, people_bp
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, accepted, attempt, say, typed
+from govern.web.forms import PlainForm, accepted, say, submitted, typed
 from govern.web.pages import page
 
 
@@ -48,11 +48,18 @@ def fetch_data(user: User) -> Answer:
     return _file(user.id, deeds.fetch_data(actor(), user))
 
 
-@people_bp.get("/people/<int:user_id>/privacy")
+@people_bp.route("/people/<int:user_id>/privacy", methods=["GET", "POST"])
 @allow(rules.may_erase, user=queries.get_user)
 def privacy(user: User) -> Response:
-    """What can be given out and erased about one person."""
-    return _page(user, ErasureForm(formdata=None))
+    """Show what can be given out about one person, and ask for the erasure; a second person confirms."""
+    form = ErasureForm()
+    if submitted(
+        form,
+        lambda: deeds.request_erasure(actor(), user, reason=typed(form.reason)),
+        _("Requested. A second person of the secretariat must confirm."),
+    ):
+        return redirect(url_for("people.privacy", user_id=user.id), code=303)
+    return _page(user, form)
 
 
 def _page(user: User, form: ErasureForm) -> Response:
@@ -67,19 +74,6 @@ def _page(user: User, form: ErasureForm) -> Response:
         shared=shared,
         erased=user.email == rules.pseudonym(user.id)[1],
     )
-
-
-@people_bp.post("/people/<int:user_id>/privacy")
-@allow(rules.may_erase, user=queries.get_user)
-def request_erasure(user: User) -> Response:
-    """Ask for the erasure; a second person confirms."""
-    form, key = ErasureForm(), user.id
-    if form.validate_on_submit() and attempt(
-        form, lambda: deeds.request_erasure(actor(), queries.get_user(key), reason=typed(form.reason))
-    ):
-        say(_("Requested. A second person of the secretariat must confirm."))
-        return redirect(url_for("people.privacy", user_id=key), code=303)
-    return _page(queries.get_user(key), form)
 
 
 @people_bp.post("/people/erasures/<int:erasure_id>/confirm")

@@ -16,7 +16,7 @@ from govern.accounts.routes import bp, people_bp
 from govern.accounts.routes.door import HALF_WAY, half_way
 from govern.kernel.actor import Actor
 from govern.web.access import actor, allow, public
-from govern.web.forms import PlainForm, accepted, attempt, say, typed
+from govern.web.forms import PlainForm, accepted, say, submitted, typed
 from govern.web.pages import page
 
 
@@ -37,11 +37,18 @@ def second_step_lost() -> Response:
     return redirect(url_for("accounts.sign_in"), code=303)
 
 
-@people_bp.get("/people/<int:user_id>/second-step")
+@people_bp.route("/people/<int:user_id>/second-step", methods=["GET", "POST"])
 @allow(rules.may_erase, user=queries.get_user)
 def second_step(user: User) -> Response:
-    """Ask that it be taken away, or confirm it."""
-    return _page(user, RescueForm(formdata=None))
+    """Ask that the second step be taken away; a second person confirms."""
+    form = RescueForm()
+    if submitted(
+        form,
+        lambda: deeds.ask_rescue(actor(), user, reason=typed(form.reason)),
+        _("Requested. A second person of the secretariat must confirm. Everybody concerned gets an e-mail."),
+    ):
+        return redirect(url_for("people.second_step", user_id=user.id), code=303)
+    return _page(user, form)
 
 
 def _page(user: User, form: RescueForm) -> Response:
@@ -55,19 +62,6 @@ def _page(user: User, form: RescueForm) -> Response:
         enough=has_two_rescuers(user.id),
         me=actor().user_id,
     )
-
-
-@people_bp.post("/people/<int:user_id>/second-step")
-@allow(rules.may_erase, user=queries.get_user)
-def ask_rescue(user: User) -> Response:
-    """Ask for it; a second person confirms."""
-    form, key = RescueForm(), user.id
-    if form.validate_on_submit() and attempt(
-        form, lambda: deeds.ask_rescue(actor(), queries.get_user(key), reason=typed(form.reason))
-    ):
-        say(_("Requested. A second person of the secretariat must confirm. Everybody concerned gets an e-mail."))
-        return redirect(url_for("people.second_step", user_id=key), code=303)
-    return _page(queries.get_user(key), form)
 
 
 @people_bp.post("/people/second-step/<int:rescue_id>/confirm")
