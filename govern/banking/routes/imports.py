@@ -25,7 +25,7 @@ from govern.kernel.stored_messages import unpacked
 from govern.tables.sheet import Sheet
 from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page
-from govern.web.forms import PlainForm, accepted, attempt, say, typed
+from govern.web.forms import PlainForm, accepted, attempt, say, submitted, typed
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -178,61 +178,39 @@ def discard(run: BankImport) -> Response:
     return _import_page(queries.get_import(run.id), form)
 
 
-@bp.get("/imports/<int:run_id>/undo")
+@bp.route("/imports/<int:run_id>/undo", methods=["GET", "POST"])
 @allow(rules.may_keep_bank, run=queries.get_import)
 def undo(run: BankImport) -> Response:
-    """What undoing means."""
-    return page("banking/undo.html", form=PlainForm(formdata=None), run=run)
-
-
-@bp.post("/imports/<int:run_id>/undo")
-@allow(rules.may_keep_bank, run=queries.get_import)
-def undo_create(run: BankImport) -> Response:
     """Take the import back as a whole."""
     form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: actions.undo_import(actor(), run)):
-        say(_("The import is undone."))
+    if submitted(form, lambda: actions.undo_import(actor(), run), _("The import is undone.")):
         return _at(run)
-    return page("banking/undo.html", form=form, run=queries.get_import(run.id))
+    return page("banking/undo.html", form=form, run=run)
 
 
-@bp.get("/accounts/new")
+@bp.route("/accounts/new", methods=["GET", "POST"])
 @allow(rules.may_keep_bank)
 def new_account() -> Response:
-    """A form for one of the cluster's accounts."""
-    return page("banking/new_account.html", form=AccountForm(formdata=None))
-
-
-@bp.post("/accounts/new")
-@allow(rules.may_keep_bank)
-def create_account() -> Response:
-    """Add it, in the cluster's currency."""
+    """Add one of the cluster's accounts, in its currency."""
     form = AccountForm()
-    if form.validate_on_submit() and attempt(form, lambda: _add(form)):
-        say(_("The account is added."))
+
+    def act() -> None:
+        actions.add_account(actor(), name=typed(form.name), number=typed(form.number), currency=get_cluster().currency)
+
+    if submitted(form, act, _("The account is added.")):
         return redirect(url_for("banking.index"), code=303)
     return page("banking/new_account.html", form=form)
 
 
-def _add(form: AccountForm) -> BankAccount:
-    return actions.add_account(
-        actor(), name=typed(form.name), number=typed(form.number), currency=get_cluster().currency
-    )
-
-
-@bp.get("/accounts/<int:account_id>/close")
+@bp.route("/accounts/<int:account_id>/close", methods=["GET", "POST"])
 @allow(rules.may_keep_bank, account=queries.get_account)
 def close_account(account: BankAccount) -> Response:
-    """What closing an account means."""
-    return page("banking/close_account.html", form=PlainForm(formdata=None), account=account)
-
-
-@bp.post("/accounts/<int:account_id>/close")
-@allow(rules.may_keep_bank, account=queries.get_account)
-def close_account_create(account: BankAccount) -> Response:
-    """Close it as of today."""
+    """Close an account as of today."""
     form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: actions.close_account(actor(), account, on=today_here())):
-        say(_("The account is closed. Its transactions stay."))
+    if submitted(
+        form,
+        lambda: actions.close_account(actor(), account, on=today_here()),
+        _("The account is closed. Its transactions stay."),
+    ):
         return redirect(url_for("banking.index"), code=303)
-    return page("banking/close_account.html", form=form, account=queries.get_account(account.id))
+    return page("banking/close_account.html", form=form, account=account)

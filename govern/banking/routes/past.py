@@ -22,7 +22,7 @@ from govern.tables.headings import columns_by
 from govern.tables.sheet import read_sheet, written_in
 from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page
-from govern.web.forms import PlainForm, accepted, attempt, say
+from govern.web.forms import PlainForm, accepted, attempt, say, submitted
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -151,19 +151,11 @@ def discard_past(run: PastImport) -> Response:
     return _past_page(queries.get_past_import(key), form)
 
 
-@bp.get("/past-payments/<int:run_id>/undo")
+@bp.route("/past-payments/<int:run_id>/undo", methods=["GET", "POST"])
 @allow(rules.may_keep_bank, run=queries.get_past_import)
 def undo_past(run: PastImport) -> Response:
-    """What undoing means."""
-    return page("banking/past_undo.html", form=PlainForm(formdata=None), run=run)
-
-
-@bp.post("/past-payments/<int:run_id>/undo")
-@allow(rules.may_keep_bank, run=queries.get_past_import)
-def undo_past_create(run: PastImport) -> Response:
-    """Take its payments back."""
-    form, key = PlainForm(), run.id
-    if form.validate_on_submit() and accepted(form, lambda: actions.undo_past(actor(), run)):
-        say(_("The import is undone."))
+    """Take the payments of an import back."""
+    form = PlainForm()
+    if submitted(form, lambda: actions.undo_past(actor(), run), _("The import is undone.")):
         return _at(run)
-    return page("banking/past_undo.html", form=form, run=queries.get_past_import(key))
+    return page("banking/past_undo.html", form=form, run=run)

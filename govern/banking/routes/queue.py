@@ -20,7 +20,7 @@ from govern.ledger.queries.uses import offer_uses
 from govern.ledger.rules import DUES_FUND, Use
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
-from govern.web.forms import PlainForm, accepted, say, typed
+from govern.web.forms import PlainForm, accepted, say, submitted, typed
 from govern.web.pages import page
 
 
@@ -160,33 +160,21 @@ def aside(line: queries.LineRow) -> Response:
     return _line_page(queries.load_row(line.line.id), form)
 
 
-@bp.get("/lines/<int:line_id>/other")
+@bp.route("/lines/<int:line_id>/other", methods=["GET", "POST"])
 @allow(rules.may_keep_bank, line=queries.load_row)
 def other(line: queries.LineRow) -> Response:
-    """It is a grant, a sale or a bill: on which account."""
-    return _other_page(line, OtherForm(formdata=None))
-
-
-def _other_page(row: queries.LineRow, form: OtherForm) -> Response:
-    uses = offer_uses() if row.line.amount_minor < 0 else []
-    return page("banking/other.html", form=form.offer(*list_choices(), uses), row=row)
-
-
-@bp.post("/lines/<int:line_id>/other")
-@allow(rules.may_keep_bank, line=queries.load_row)
-def book_other(line: queries.LineRow) -> Response:
-    """Book it there."""
+    """Book a grant, a sale or a bill on an account."""
     form = OtherForm()
-    if form.validate_on_submit() and accepted(form, lambda: _other(line, form)):
-        say(_("The transaction is booked."))
-        return _onward(queries.load_row(line.line.id))
-    return _other_page(queries.load_row(line.line.id), form)
 
+    def act() -> None:
+        account, fund = typed(form.account), typed(form.fund) or DUES_FUND
+        use = Use(typed(form.use), line.line.counterparty, typed(form.invoice)) if typed(form.use) else None
+        actions.book_other(actor(), line.line, account=account, fund=fund, text=typed(form.text), use=use)
 
-def _other(line: queries.LineRow, form: OtherForm) -> None:
-    account, fund = typed(form.account), typed(form.fund) or DUES_FUND
-    use = Use(typed(form.use), line.line.counterparty, typed(form.invoice)) if typed(form.use) else None
-    actions.book_other(actor(), line.line, account=account, fund=fund, text=typed(form.text), use=use)
+    if submitted(form, act, _("The transaction is booked.")):
+        return _onward(line)
+    uses = offer_uses() if line.line.amount_minor < 0 else []
+    return page("banking/other.html", form=form.offer(*list_choices(), uses), row=line)
 
 
 @bp.post("/lines/<int:line_id>/charge")

@@ -9,11 +9,8 @@ KEPT = (
     "confirm",
     "discard",
     "undo",
-    "undo_create",
     "new_account",
-    "create_account",
     "close_account",
-    "close_account_create",
     "queue",
     "book_certain",
     "next_line",
@@ -22,7 +19,6 @@ KEPT = (
     "aside",
     "charge",
     "other",
-    "book_other",
     "return_payment",
     "take_back",
     "past_imports",
@@ -36,7 +32,6 @@ PAST = {
     "record_past": WAITING,
     "discard_past": WAITING,
     "undo_past": RECORDED,
-    "undo_past_create": RECORDED,
 }
 TABLE = {
     "banking.index": ("may_read_bank", READERS),
