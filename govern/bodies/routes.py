@@ -16,7 +16,7 @@ from govern.bodies.rules import BodyKind
 from govern.cluster.queries import today_here
 from govern.members.queries import get_member, list_colleges, list_roll
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, say
+from govern.web.forms import attempt, prefilled, say, submitted
 from govern.web.pages import page
 
 bp = Blueprint("bodies", __name__, url_prefix="/bodies")
@@ -31,23 +31,20 @@ def index() -> Response:
     return page("bodies/index.html", bodies=bodies, seats=seats, kinds=KINDS, may_change=may_change)
 
 
-@bp.get("/new")
+@bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_change)
-def new() -> Response:
-    """A form for a body."""
-    return page("bodies/new.html", form=BodyForm())
-
-
-@bp.post("/new")
-@allow(rules.may_change)
-def create() -> Response | Redirect:
+def new() -> Response | Redirect:
     """Add a body."""
     form = BodyForm()
-    body = attempt(form, lambda: _add(form)) if form.validate_on_submit() else None
-    if body is None:
-        return page("bodies/new.html", form=form)
-    say(_("The body is added."))
-    return redirect(url_for(".show", body_id=body.id), code=303)
+
+    def act() -> Body:
+        given = {"code": form.code.data or "", "name": form.name.data or ""}
+        return actions.add_body(actor(), kind=BodyKind(form.kind.data), **given)
+
+    if form.validate_on_submit() and (body := attempt(form, act)):
+        say(_("The body is added."))
+        return redirect(url_for(".show", body_id=body.id), code=303)
+    return page("bodies/new.html", form=form)
 
 
 @bp.get("/<int:body_id>")
@@ -109,56 +106,44 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
     )
 
 
-@bp.get("/<int:body_id>/seats/new")
+@bp.route("/<int:body_id>/seats/new", methods=["GET", "POST"])
 @allow(rules.may_change, body=queries.get_body_by_id)
-def new_seat(body: Body) -> Response:
-    """A form for a seat."""
-    taken = {seat.position for seat in queries.list_seats(body.id)}
-    form = NewSeatForm(data={"position": rules.free_number(taken), "votes": True})
-    return page("bodies/new_seat.html", form=_offered(form), body=body)
-
-
-@bp.post("/<int:body_id>/seats/new")
-@allow(rules.may_change, body=queries.get_body_by_id)
-def create_seat(body: Body) -> Response | Redirect:
+def new_seat(body: Body) -> Response | Redirect:
     """Add a seat."""
-    form = NewSeatForm()
-    if not _offered(form).validate_on_submit() or attempt(form, lambda: _seat(form, body)) is None:
-        return page("bodies/new_seat.html", form=form, body=body)
-    say(_("The seat is added. Now invite somebody to it."))
-    return redirect(url_for(".show", body_id=body.id), code=303)
+    taken = {seat.position for seat in queries.list_seats(body.id)}
+    form = prefilled(NewSeatForm, position=rules.free_number(taken), votes=True)
+    _offered(form)
+
+    def act() -> None:
+        actions.add_seat(
+            actor(),
+            body,
+            position=form.position.data or 0,
+            label=form.label.data or "",
+            **_owners(form),
+            votes=form.votes.data,
+            is_chair=form.is_chair.data,
+        )
+
+    if submitted(form, act, _("The seat is added. Now invite somebody to it.")):
+        return redirect(url_for(".show", body_id=body.id), code=303)
+    return page("bodies/new_seat.html", form=form, body=body)
 
 
-@bp.get("/seats/<int:seat_id>")
+@bp.route("/seats/<int:seat_id>", methods=["GET", "POST"])
 @allow(rules.may_change, seat=queries.get_seat)
-def edit_seat(seat: Seat) -> Response:
-    """The form with what the seat is."""
-    kept = {"label": seat.label, "member": seat.member_id or 0, "college": seat.college_id or 0}
-    return _seat_page(SeatForm(data=kept), seat)
-
-
-@bp.post("/seats/<int:seat_id>")
-@allow(rules.may_change, seat=queries.get_seat)
-def update_seat(seat: Seat) -> Response | Redirect:
-    """Change its name and whom it belongs to."""
-    form = SeatForm()
-    if _offered(form, seat).validate_on_submit() and accepted(
-        form, lambda: actions.change_seat(actor(), seat, label=form.label.data or "", **_owners(form))
-    ):
-        say(_("The seat is changed. Votes that are already open do not change."))
-        return redirect(url_for(".show", body_id=seat.body_id), code=303)
-    return _seat_page(form, seat)
-
-
-def _seat_page(form: SeatForm, seat: Seat) -> Response:
-    return page(
-        "bodies/edit_seat.html", form=_offered(form, seat), seat=seat, body=queries.get_body_by_id(seat.body_id)
+def edit_seat(seat: Seat) -> Response | Redirect:
+    """Change the name of a seat and whom it belongs to."""
+    form = _offered(
+        prefilled(SeatForm, label=seat.label, member=seat.member_id or 0, college=seat.college_id or 0), seat
     )
-
-
-def _add(form: BodyForm) -> Body:
-    given = {"code": form.code.data or "", "name": form.name.data or ""}
-    return actions.add_body(actor(), kind=BodyKind(form.kind.data), **given)
+    if submitted(
+        form,
+        lambda: actions.change_seat(actor(), seat, label=form.label.data or "", **_owners(form)),
+        _("The seat is changed. Votes that are already open do not change."),
+    ):
+        return redirect(url_for(".show", body_id=seat.body_id), code=303)
+    return page("bodies/edit_seat.html", form=form, seat=seat, body=queries.get_body_by_id(seat.body_id))
 
 
 def _owners(form: SeatForm) -> dict[str, Any]:
@@ -166,18 +151,6 @@ def _owners(form: SeatForm) -> dict[str, Any]:
         "member": get_member(form.member.data) if form.member.data else None,
         "college": next((each for each in list_colleges() if each.id == form.college.data), None),
     }
-
-
-def _seat(form: NewSeatForm, body: Body) -> Seat:
-    return actions.add_seat(
-        actor(),
-        body,
-        position=form.position.data or 0,
-        label=form.label.data or "",
-        **_owners(form),
-        votes=form.votes.data,
-        is_chair=form.is_chair.data,
-    )
 
 
 def _offered(form: SeatForm, seat: Seat | None = None) -> SeatForm:

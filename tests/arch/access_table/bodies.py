@@ -16,12 +16,9 @@ STAFF = {"secretariat"}
 TABLE = {
     "bodies.index": ("may_read", EVERYBODY),
     "bodies.new": ("may_change", STAFF),
-    "bodies.create": ("may_change", STAFF),
     "bodies.show": ("may_read", EVERYBODY),
     "bodies.new_seat": ("may_change", STAFF),
-    "bodies.create_seat": ("may_change", STAFF),
     "bodies.renew": ("may_change", STAFF),
     "bodies.limit": ("may_change", STAFF),
     "bodies.edit_seat": ("may_change", STAFF),
-    "bodies.update_seat": ("may_change", STAFF),
 }
