@@ -24,14 +24,14 @@ from govern.cluster.forms import (
     StageForm,
 )
 from govern.cluster.models import Department, Holiday
-from govern.cluster.queries import Post, StageChange
+from govern.cluster.queries import Post
 from govern.config import Settings
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.catalogues import languages
 from govern.kernel.errors import NotFoundError
 from govern.web.access import actor, allow, public
-from govern.web.forms import a_day, accepted, attempt, say, typed
+from govern.web.forms import a_day, accepted, attempt, prefilled, say, submitted, typed
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -72,30 +72,15 @@ def index() -> Response:
 # -- Profile
 
 
-@bp.get("/profile")
+@bp.route("/profile", methods=["GET", "POST"])
 @allow(rules.may_administer)
-def edit() -> Response:
-    """The cluster's profile."""
-    return _profile(ProfileForm(formdata=None, obj=queries.get_cluster()))
-
-
-def _profile(form: ProfileForm) -> Response:
-    return page("cluster/edit.html", form=_offered(form), fixed=queries.has_amounts(), cluster=queries.get_cluster())
-
-
-def _offered(form: ProfileForm) -> ProfileForm:
-    return form.offer(languages())
-
-
-@bp.post("/profile")
-@allow(rules.may_administer)
-def update() -> Response | Redirect:
-    """Change it."""
-    form = _offered(ProfileForm())
+def edit() -> Response | Redirect:
+    """Change the cluster's profile."""
+    form = prefilled(ProfileForm, obj=queries.get_cluster()).offer(languages())
     if form.validate_on_submit() and accepted(form, lambda: _change(form)):
         say(_("The profile is saved."))
         return _to("cluster.index")
-    return _profile(form)
+    return page("cluster/edit.html", form=form, fixed=queries.has_amounts(), cluster=queries.get_cluster())
 
 
 def _change(form: ProfileForm) -> None:
@@ -180,33 +165,17 @@ def words() -> dict[str, str]:
     }
 
 
-@bp.get("/stage")
+@bp.route("/stage", methods=["GET", "POST"])
 @allow(rules.may_administer)
-def stage() -> Response:
-    """How far the cluster has come, and the form for what follows."""
-    today = clock.today(current_user.cluster.zone)
-    return _stage(StageForm(formdata=None, data={"valid_from": today}))
-
-
-def _stage(form: StageForm) -> Response:
+def stage() -> Response | Redirect:
+    """Show how far the cluster has come, and record the stage that follows."""
     listed = queries.list_stages()
-    return page("cluster/stage.html", form=_next(form, listed), stages=listed, words=words())
-
-
-def _next(form: StageForm, listed: Sequence[StageChange]) -> StageForm:
     following = rules.NEXT_STAGES[listed[0].stage] if listed else frozenset(rules.Stage)
-    return form.offer({name: word for name, word in words().items() if name in following})
-
-
-@bp.post("/stage")
-@allow(rules.may_administer)
-def set_stage() -> Response | Redirect:
-    """Record another stage."""
-    form = _next(StageForm(), queries.list_stages())
-    if form.validate_on_submit() and attempt(form, lambda: actions.record_stage(actor(), _draft(form))):
-        say(_("The stage is recorded."))
+    form = prefilled(StageForm, valid_from=clock.today(current_user.cluster.zone))
+    form.offer({name: word for name, word in words().items() if name in following})
+    if submitted(form, lambda: actions.record_stage(actor(), _draft(form)), _("The stage is recorded.")):
         return _to("cluster.stage")
-    return _stage(form)
+    return page("cluster/stage.html", form=form, stages=queries.list_stages(), words=words())
 
 
 def _draft(form: StageForm) -> rules.StageDraft:
@@ -224,11 +193,20 @@ def _draft(form: StageForm) -> rules.StageDraft:
 # -- Public holidays
 
 
-@bp.get("/holidays")
+@bp.route("/holidays", methods=["GET", "POST"])
 @allow(rules.may_administer)
-def holidays() -> Response:
-    """The list, and two ways to add to it."""
-    return _holidays(HolidayForm(formdata=None, prefix="one"), HolidayListForm(formdata=None))
+def holidays() -> Response | Redirect:
+    """List the holidays, and add one day."""
+    form = HolidayForm(prefix="one")
+
+    def act() -> None:
+        day = a_day(form.on)
+        year = None if form.yearly.data else day.year
+        actions.add_holiday(actor(), month=day.month, day=day.day, year=year, name=typed(form.name))
+
+    if submitted(form, act, _("The day is added.")):
+        return _to("cluster.holidays")
+    return _holidays(form, HolidayListForm(formdata=None))
 
 
 def _holidays(one: HolidayForm, many: HolidayListForm) -> Response:
@@ -236,23 +214,6 @@ def _holidays(one: HolidayForm, many: HolidayListForm) -> Response:
     year = clock.today(current_user.cluster.zone).year
     listed = queries.list_holiday_rows()
     return page("cluster/holidays.html", form=tried, one=one, many=many, holidays=listed, year=year)
-
-
-@bp.post("/holidays")
-@allow(rules.may_administer)
-def add_holiday() -> Response | Redirect:
-    """Add one day."""
-    form = HolidayForm(prefix="one")
-    if form.validate_on_submit() and attempt(form, lambda: _add_holiday(form)):
-        say(_("The day is added."))
-        return _to("cluster.holidays")
-    return _holidays(form, HolidayListForm(formdata=None))
-
-
-def _add_holiday(form: HolidayForm) -> Holiday:
-    day = a_day(form.on)
-    year = None if form.yearly.data else day.year
-    return actions.add_holiday(actor(), month=day.month, day=day.day, year=year, name=typed(form.name))
 
 
 @bp.post("/holidays/import")
@@ -301,63 +262,41 @@ def departments() -> Response:
     )
 
 
-@bp.get("/departments/new")
+@bp.route("/departments/new", methods=["GET", "POST"])
 @allow(rules.may_administer)
-def new_department() -> Response:
-    """A form for a department."""
-    return page("cluster/department.html", form=DepartmentForm(formdata=None), department=None)
-
-
-@bp.post("/departments/new")
-@allow(rules.may_administer)
-def create_department() -> Response | Redirect:
-    """Add it."""
+def new_department() -> Response | Redirect:
+    """Add a department."""
     form = DepartmentForm()
-    if form.validate_on_submit() and attempt(
-        form, lambda: actions.add_department(actor(), code=typed(form.code), name=typed(form.name))
+    if submitted(
+        form,
+        lambda: actions.add_department(actor(), code=typed(form.code), name=typed(form.name)),
+        _("The department is added. Appoint its liaison next."),
     ):
-        say(_("The department is added. Appoint its liaison next."))
         return _to("cluster.departments")
     return page("cluster/department.html", form=form, department=None)
 
 
-@bp.get("/departments/<int:department_id>/edit")
+@bp.route("/departments/<int:department_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_administer, department=queries.get_department_by_id)
-def edit_department(department: Department) -> Response:
-    """Its name."""
-    return page("cluster/department.html", form=RenameForm(formdata=None, obj=department), department=department)
-
-
-@bp.post("/departments/<int:department_id>/edit")
-@allow(rules.may_administer, department=queries.get_department_by_id)
-def update_department(department: Department) -> Response | Redirect:
-    """Rename it; the code stays."""
-    form = RenameForm()
-    if not form.validate_on_submit():
-        return page("cluster/department.html", form=form, department=department)
-    actions.rename_department(actor(), department, name=typed(form.name))
-    say(_("The department is renamed."))
-    return _to("cluster.departments")
-
-
-@bp.get("/departments/<int:department_id>/end")
-@allow(rules.may_administer, department=queries.get_department_by_id)
-def end_department(department: Department) -> Response:
-    """What ending means, and why."""
-    return page("cluster/end_department.html", form=EndForm(formdata=None), department=department)
-
-
-@bp.post("/departments/<int:department_id>/end")
-@allow(rules.may_administer, department=queries.get_department_by_id)
-def end_department_create(department: Department) -> Response | Redirect:
-    """No new decision is put before it."""
-    form = EndForm()
-    if form.validate_on_submit() and accepted(form, lambda: _end(form, department.id)):
-        say(_("The department has ended. Its open reviews remain."))
+def edit_department(department: Department) -> Response | Redirect:
+    """Rename a department; its code stays."""
+    form = prefilled(RenameForm, obj=department)
+    if form.validate_on_submit():
+        actions.rename_department(actor(), department, name=typed(form.name))
+        say(_("The department is renamed."))
         return _to("cluster.departments")
-    return page("cluster/end_department.html", form=form, department=queries.get_department_by_id(department.id))
+    return page("cluster/department.html", form=form, department=department)
 
 
-def _end(form: EndForm, department_id: int) -> None:
-    department, today = queries.get_department_by_id(department_id), clock.today(current_user.cluster.zone)
-    actions.end_department(actor(), department, on=today, reason=typed(form.reason))
+@bp.route("/departments/<int:department_id>/end", methods=["GET", "POST"])
+@allow(rules.may_administer, department=queries.get_department_by_id)
+def end_department(department: Department) -> Response | Redirect:
+    """End a department: no new decision is put before it."""
+    form, today = EndForm(), clock.today(current_user.cluster.zone)
+    if submitted(
+        form,
+        lambda: actions.end_department(actor(), department, on=today, reason=typed(form.reason)),
+        _("The department has ended. Its open reviews remain."),
+    ):
+        return _to("cluster.departments")
+    return page("cluster/end_department.html", form=form, department=department)
