@@ -14,7 +14,7 @@ from govern.votes.queries import Decision, Sheet, get_decision
 from govern.votes.queries.register import RegisterAct, get_act
 from govern.votes.rules.register import ActKind, may_keep_register
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import prefilled, submitted
 from govern.web.pages import page
 
 ACTS = {
@@ -25,40 +25,24 @@ ACTS = {
 }
 
 
-@bp.get("/decisions/<string:decision_id>/acts/new")
+@bp.route("/decisions/<string:decision_id>/acts/new", methods=["GET", "POST"])
 @allow(may_keep_register, decision=get_declared_sheet)
-def new_act(decision: Sheet) -> Response:
-    """The form of an entry."""
-    return _form_page(ActForm(data={"effective_on": today_here()}), decision)
-
-
-@bp.post("/decisions/<string:decision_id>/acts/new")
-@allow(may_keep_register, decision=get_declared_sheet)
-def create_act(decision: Sheet) -> Response | Redirect:
-    """Enter it."""
-    form = ActForm()
-    if form.validate_on_submit() and attempt(form, lambda: _enter(form, decision_of(decision))):
-        say(_("The entry is saved."))
+def new_act(decision: Sheet) -> Response | Redirect:
+    """Make an entry about a decision in the register."""
+    form = prefilled(ActForm, effective_on=today_here())
+    if submitted(form, lambda: _enter(form, decision_of(decision)), _("The entry is saved.")):
         return redirect(url_for(".decision", decision_id=decision_of(decision).number), code=303)
-    return _form_page(form, decision)
+    return page("desk/new_act.html", form=form, decision=decision_of(decision))
 
 
-@bp.get("/register-acts/<int:act_id>/end")
-@allow(may_keep_register, act=get_act)
-def ask_end_act(act: RegisterAct) -> Response:
-    """What ending an entry means."""
-    return _end_page(EndForm(data={"effective_on": today_here()}), act)
-
-
-@bp.post("/register-acts/<int:act_id>/end")
+@bp.route("/register-acts/<int:act_id>/end", methods=["GET", "POST"])
 @allow(may_keep_register, act=get_act)
 def end_entry(act: RegisterAct) -> Response | Redirect:
     """Lift a stay or take an entry back."""
-    form = EndForm()
-    if form.validate_on_submit() and attempt(form, lambda: _end(form, act)):
-        say(_("The entry has ended. It stays in the register with its reason."))
+    form = prefilled(EndForm, effective_on=today_here())
+    if submitted(form, lambda: _end(form, act), _("The entry has ended. It stays in the register with its reason.")):
         return redirect(url_for(".decision", decision_id=get_decision(act.decision_id).number), code=303)
-    return _end_page(form, act)
+    return page("desk/end_act.html", form=form, act=act, decision=get_decision(act.decision_id), word=ACTS[act.kind])
 
 
 def _enter(form: ActForm, decision: Decision) -> RegisterAct:
@@ -75,11 +59,3 @@ def _enter(form: ActForm, decision: Decision) -> RegisterAct:
 
 def _end(form: EndForm, act: RegisterAct) -> RegisterAct:
     return end_act(actor(), act, reason=form.reason.data or "", effective_on=form.effective_on.data or today_here())
-
-
-def _form_page(form: ActForm, sheet: Sheet) -> Response:
-    return page("desk/new_act.html", form=form, decision=decision_of(sheet))
-
-
-def _end_page(form: EndForm, act: RegisterAct) -> Response:
-    return page("desk/end_act.html", form=form, act=act, decision=get_decision(act.decision_id), word=ACTS[act.kind])

@@ -114,7 +114,7 @@ KINDS = {
     ),
     "held": Kind(
         lazy("Agenda item on hold: %(title)s"),
-        "meetings.ask_release",
+        "meetings.release",
         "agenda_item_id",
         "shield-alert",
         lazy("See why"),

@@ -12,31 +12,19 @@ from govern.votes.routes.words import result_words
 from govern.votes.rules.register import may_keep_register
 from govern.votes.rules.results import steps_of
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, say
+from govern.web.forms import submitted
 from govern.web.pages import page
 
 
-@bp.get("/recounts/<int:corrected_id>")
+@bp.route("/recounts/<int:corrected_id>", methods=["GET", "POST"])
 @allow(may_keep_register, corrected=get_corrected)
-def recount(corrected: Corrected) -> Response:
-    """Both results with their arithmetic, and what can be done."""
-    return _page(ConfirmationForm(), corrected)
-
-
-@bp.post("/recounts/<int:corrected_id>")
-@allow(may_keep_register, corrected=get_corrected)
-def confirm(corrected: Corrected) -> Response | Redirect:
-    """The declared result stands."""
+def recount(corrected: Corrected) -> Response | Redirect:
+    """Show both results with their arithmetic, and confirm that the declared one stands."""
     form = ConfirmationForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: confirm_result(actor(), corrected, reason=form.reason.data or "")
+    if submitted(
+        form, lambda: confirm_result(actor(), corrected, reason=form.reason.data or ""), _("The result is confirmed.")
     ):
-        say(_("The result is confirmed."))
         return redirect(url_for(".decision", decision_id=corrected.decision.number), code=303)
-    return _page(form, corrected)
-
-
-def _page(form: ConfirmationForm, corrected: Corrected) -> Response:
     told = [(_("Declared"), corrected.before), (_("Counted by today's method"), corrected.now)]
     return page(
         "desk/recount.html",
