@@ -20,7 +20,7 @@ from govern.ledger.forms import ReasonForm
 from govern.members.queries import get_card, list_names
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
-from govern.web.forms import PlainForm, a_day, accepted, attempt, say, typed
+from govern.web.forms import PlainForm, a_day, accepted, attempt, prefilled, say, submitted, typed
 from govern.web.pages import page
 
 bp = Blueprint("direct_debits", __name__, url_prefix="/dues")
@@ -39,64 +39,43 @@ def mandates() -> Response:
     return page("direct_debits/mandates.html", rows=rows, keeps=keeps, taken=MANDATE.fullmatch)
 
 
-@bp.get("/mandates/new")
+@bp.route("/mandates/new", methods=["GET", "POST"])
 @allow(may_keep_dues)
 def new_mandate() -> Response:
-    """A form for a signed mandate."""
-    form = MandateForm(formdata=None)
-    form.member.data = request.args.get("member", "")
-    return page("direct_debits/new_mandate.html", form=form, members=list_names())
+    """Record a signed mandate."""
+    form = prefilled(MandateForm, member=request.args.get("member", ""))
 
+    def act() -> Mandate:
+        return actions.add_mandate(
+            actor(),
+            get_payer(typed(form.member)),
+            scheme=Scheme(form.scheme.data),
+            iban=typed(form.iban),
+            bic=typed(form.bic),
+            holder=typed(form.holder),
+            signed_on=a_day(form.signed_on),
+            reference=typed(form.reference),
+            one_off=bool(form.one_off.data),
+        )
 
-@bp.post("/mandates/new")
-@allow(may_keep_dues)
-def create_mandate() -> Response:
-    """Record it."""
-    form = MandateForm()
-    if form.validate_on_submit() and (made := attempt(form, lambda: _add(form))):
+    if form.validate_on_submit() and (made := attempt(form, act)):
         say(_("Mandate %(reference)s is recorded.", reference=made.reference))
         return redirect(url_for("direct_debits.mandates"), code=303)
     return page("direct_debits/new_mandate.html", form=form, members=list_names())
 
 
-def _add(form: MandateForm) -> Mandate:
-    return actions.add_mandate(
-        actor(),
-        get_payer(typed(form.member)),
-        scheme=Scheme(form.scheme.data),
-        iban=typed(form.iban),
-        bic=typed(form.bic),
-        holder=typed(form.holder),
-        signed_on=a_day(form.signed_on),
-        reference=typed(form.reference),
-        one_off=bool(form.one_off.data),
-    )
-
-
-@bp.get("/mandates/<int:mandate_id>/end")
-@allow(may_keep_dues, mandate=queries.get_mandate)
-def ask_end_mandate(mandate: Mandate) -> Response:
-    """What ending means, and why."""
-    form = ReasonForm(formdata=None)
-    form.on.data = today_here()
-    return _end_page(mandate, form)
-
-
-def _end_page(mandate: Mandate, form: ReasonForm) -> Response:
-    return page("direct_debits/end_mandate.html", form=form, mandate=mandate, card=get_card(mandate.member_id))
-
-
-@bp.post("/mandates/<int:mandate_id>/end")
+@bp.route("/mandates/<int:mandate_id>/end", methods=["GET", "POST"])
 @allow(may_keep_dues, mandate=queries.get_mandate)
 def end_mandate(mandate: Mandate) -> Response:
-    """End it."""
-    form = ReasonForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.end_mandate(actor(), mandate, on=a_day(form.on), reason=typed(form.reason))
+    """End a mandate."""
+    form = prefilled(ReasonForm, on=today_here())
+    if submitted(
+        form,
+        lambda: actions.end_mandate(actor(), mandate, on=a_day(form.on), reason=typed(form.reason)),
+        _("The mandate has ended."),
     ):
-        say(_("The mandate has ended."))
         return redirect(url_for("direct_debits.mandates"), code=303)
-    return _end_page(queries.get_mandate(mandate.id), form)
+    return page("direct_debits/end_mandate.html", form=form, mandate=mandate, card=get_card(mandate.member_id))
 
 
 @bp.post("/mandates/<int:mandate_id>/reference")
@@ -218,39 +197,25 @@ def book_batch(batch: DebitBatch) -> Response:
     return _moved(batch, actions.book_batch, _("Every debit is booked as a payment."))
 
 
-@bp.get("/debits/returned/<int:debit_id>")
+@bp.route("/debits/returned/<int:debit_id>", methods=["GET", "POST"])
 @allow(may_keep_dues, debit=queries.get_debit)
-def ask_return(debit: Debit) -> Response:
-    """What it means that the bank took it back."""
-    form = ReturnForm(formdata=None)
-    form.on.data = today_here()
-    return _return_page(debit, form)
+def return_debit(debit: Debit) -> Response:
+    """Take back a payment that the bank returned."""
+    form = prefilled(ReturnForm, on=today_here())
 
+    def act() -> None:
+        charges = minor_typed(typed(form.charges), get_cluster().currency) if typed(form.charges) else 0
+        actions.return_debit(
+            actor(),
+            debit,
+            on=a_day(form.on),
+            reason=typed(form.reason),
+            charges_minor=charges,
+            pass_on=bool(form.pass_on.data),
+        )
 
-def _return_page(debit: Debit, form: ReturnForm) -> Response:
+    if submitted(form, act, _("The payment is reversed. What it paid is owed again.")):
+        return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
     invoice = queries.invoice_of_debit(debit)
     card = get_card(invoice.member_id)
     return page("direct_debits/return_debit.html", form=form, debit=debit, invoice=invoice, card=card)
-
-
-@bp.post("/debits/returned/<int:debit_id>")
-@allow(may_keep_dues, debit=queries.get_debit)
-def return_debit(debit: Debit) -> Response:
-    """Take the payment back."""
-    form = ReturnForm()
-    if form.validate_on_submit() and accepted(form, lambda: _return(debit, form)):
-        say(_("The payment is reversed. What it paid is owed again."))
-        return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
-    return _return_page(queries.get_debit(debit.id), form)
-
-
-def _return(debit: Debit, form: ReturnForm) -> None:
-    charges = minor_typed(typed(form.charges), get_cluster().currency) if typed(form.charges) else 0
-    actions.return_debit(
-        actor(),
-        debit,
-        on=a_day(form.on),
-        reason=typed(form.reason),
-        charges_minor=charges,
-        pass_on=bool(form.pass_on.data),
-    )

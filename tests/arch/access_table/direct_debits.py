@@ -4,8 +4,6 @@ READERS = {"secretariat", "treasurer", "auditor"}
 STAFF = {"secretariat"}
 KEPT = (
     "new_mandate",
-    "create_mandate",
-    "ask_end_mandate",
     "end_mandate",
     "renew_reference",
     "new_batch",
@@ -14,7 +12,6 @@ KEPT = (
     "send_batch",
     "withdraw_batch",
     "book_batch",
-    "ask_return",
     "return_debit",
 )
 TABLE = {
