@@ -21,21 +21,26 @@ from govern.web.forms import accepted, attempt, say
 from govern.web.pages import page
 
 
-@bp.get("/<int:vote_id>/amendments/new")
+@bp.route("/<int:vote_id>/amendments/new", methods=["GET", "POST"])
 @allow(may.may_amend, vote=read.get_forum)
-def new_amendment(vote: Forum) -> Response:
-    """The clause of ``?clause=`` to be rewritten."""
-    clause = clause_of(vote, request.args.get("clause", "")) or texts.split(vote.sheet.text)[0]
-    data = {"words": clause.text, "clause": clause.key, "seen": clause.hash}
-    return _form_page(AmendmentForm(data=data), vote)
-
-
-@bp.post("/<int:vote_id>/amendments/new")
-@allow(may.may_amend, vote=read.get_forum)
-def create_amendment(vote: Forum) -> Response | Redirect:
-    """Propose it."""
+def new_amendment(vote: Forum) -> Response | Redirect:
+    """Propose other words for the clause of ``?clause=``."""
     form = AmendmentForm()
-    made = attempt(form, lambda: _propose(form, vote)) if form.validate_on_submit() else None
+    if not form.is_submitted():
+        first = clause_of(vote, request.args.get("clause", "")) or texts.split(vote.sheet.text)[0]
+        form.words.data, form.clause.data, form.seen.data = first.text, first.key, first.hash
+
+    def act() -> Amendment:
+        return actions.propose_amendment(
+            actor(),
+            vote,
+            clause_key=form.clause.data or "",
+            seen=form.seen.data or "",
+            new_text=form.words.data or "",
+            reason=form.reason.data or "",
+        )
+
+    made = attempt(form, act) if form.validate_on_submit() else None
     if made is None:
         return _form_page(form, vote)
     say(_("Your amendment is proposed. If the proposer does not accept it, there is a vote on it before the motion."))
@@ -92,17 +97,6 @@ def vote_on_amendment(vote: Forum, number: int) -> Redirect:
     made = actions.put_amendment_to_vote(actor(), vote, found)
     say(_("The vote on the amendment is prepared. Check it, then open it."))
     return redirect(url_for("votes.show", vote_id=made.id), code=303)
-
-
-def _propose(form: AmendmentForm, vote: Forum) -> Amendment:
-    return actions.propose_amendment(
-        actor(),
-        vote,
-        clause_key=form.clause.data or "",
-        seen=form.seen.data or "",
-        new_text=form.words.data or "",
-        reason=form.reason.data or "",
-    )
 
 
 def _to(vote: Forum, found: Amendment) -> Redirect:

@@ -27,7 +27,7 @@ from govern.votes.queries.texts import count_versions, list_versions_of
 from govern.votes.routes import words
 from govern.votes.rules import VoteState
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, say
+from govern.web.forms import attempt, prefilled, say, submitted
 from govern.web.markdown import as_file
 from govern.web.pages import page
 
@@ -59,112 +59,89 @@ def text_file(vote: Forum, number: int) -> Response:
     return as_file(found.text, f"vote-{vote.vote.id}-version-{number}")
 
 
-@bp.get("/<int:vote_id>/comments/new")
+@bp.route("/<int:vote_id>/comments/new", methods=["GET", "POST"])
 @allow(may.may_comment, vote=read.get_forum)
-def new_comment(vote: Forum) -> Response:
-    """The form for a comment on ``?clause=``, or a reply to ``?parent=``."""
-    given = {key: request.args.get(key, "") for key in ("clause", "parent")}
-    # A reply may stand on a clause that has gone since; a comment may not.
-    clause = None if given["parent"] else clause_of(vote, given["clause"])
-    return _comment_page(CommentForm(data=given | {"seen": clause.hash if clause else ""}), vote)
+def new_comment(vote: Forum) -> Response | Redirect:
+    """Comment on ``?clause=``, or reply to ``?parent=``."""
+    form = prefilled(CommentForm, clause=request.args.get("clause", ""), parent=request.args.get("parent", ""))
+    if not form.is_submitted():
+        # A reply may stand on a clause that has gone since; a comment may not.
+        clause = None if form.parent.data else clause_of(vote, form.clause.data or "")
+        form.seen.data = clause.hash if clause else ""
 
+    def act() -> Comment:
+        given = form.parent.data or ""
+        parent = read.get_comment(vote.motion.id, int(given)) if given.isdecimal() else None
+        return actions.write_comment(
+            actor(),
+            vote,
+            text=form.text.data or "",
+            clause_key=form.clause.data or "",
+            seen=form.seen.data or "",
+            parent=parent,
+        )
 
-@bp.post("/<int:vote_id>/comments/new")
-@allow(may.may_comment, vote=read.get_forum)
-def create_comment(vote: Forum) -> Response | Redirect:
-    """Keep the comment."""
-    form = CommentForm()
-    comment = attempt(form, lambda: _write(form, vote)) if form.validate_on_submit() else None
-    if comment is None:
-        return _comment_page(form, vote)
-    late = _("It came too late for this vote. It is saved for the next review.")
-    say(_("Your comment is published.") + (f" {late}" if comment.late else ""))
-    return _back(vote, comment)
-
-
-@bp.get("/<int:vote_id>/comments/<int:number>/edit")
-@allow(may.may_comment, vote=read.get_forum)
-def edit_comment(vote: Forum, number: int) -> Response:
-    """The author's form, for a quarter of an hour."""
-    comment = read.get_comment(vote.motion.id, number)
-    may.check_author(actor(), comment, clock.now())
-    return _edit_page(CommentForm(data={"text": comment.text}), vote, comment)
-
-
-@bp.post("/<int:vote_id>/comments/<int:number>/edit")
-@allow(may.may_comment, vote=read.get_forum)
-def update_comment(vote: Forum, number: int) -> Response | Redirect:
-    """Keep the new wording beside the earlier one."""
-    comment, form = read.get_comment(vote.motion.id, number), CommentForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.edit_comment(actor(), vote, comment, text=form.text.data or "")
-    ):
-        say(_("Your comment is changed. The earlier wording is still in the record."))
+    if form.validate_on_submit() and (comment := attempt(form, act)):
+        late = _("It came too late for this vote. It is saved for the next review.")
+        say(_("Your comment is published.") + (f" {late}" if comment.late else ""))
         return _back(vote, comment)
-    return _edit_page(form, vote, comment)
+    return _comment_page(form, vote)
 
 
-@bp.get("/<int:vote_id>/comments/<int:number>/disposition")
+@bp.route("/<int:vote_id>/comments/<int:number>/edit", methods=["GET", "POST"])
+@allow(may.may_comment, vote=read.get_forum)
+def edit_comment(vote: Forum, number: int) -> Response | Redirect:
+    """Let the author change a comment for a quarter of an hour; the earlier wording is kept."""
+    comment = read.get_comment(vote.motion.id, number)
+    form = prefilled(CommentForm, text=comment.text)
+    if not form.is_submitted():
+        may.check_author(actor(), comment, clock.now())
+    if submitted(
+        form,
+        lambda: actions.edit_comment(actor(), vote, comment, text=form.text.data or ""),
+        _("Your comment is changed. The earlier wording is still in the record."),
+    ):
+        return _back(vote, comment)
+    wordings = read.list_wordings(comment.id)
+    return page("discussion/edit_comment.html", form=form, comment=comment, wordings=wordings, **frame(vote))
+
+
+@bp.route("/<int:vote_id>/comments/<int:number>/disposition", methods=["GET", "POST"])
 @allow(may.may_settle, vote=read.get_forum)
-def disposition(vote: Forum, number: int) -> Response:
-    """The secretariat's answer to a comment."""
+def disposition(vote: Forum, number: int) -> Response | Redirect:
+    """Give the secretariat's answer to a comment."""
     comment = read.get_comment(vote.motion.id, number)
     given = comment.disposition.value if comment.disposition else None
-    return _disposition_page(DispositionForm(data={"disposition": given, "reason": comment.reason}), vote, comment)
+    form = prefilled(DispositionForm, disposition=given, reason=comment.reason)
 
+    def act() -> None:
+        chosen = Disposition(form.disposition.data)
+        actions.dispose_comment(actor(), vote, comment, disposition=chosen, reason=form.reason.data or "")
 
-@bp.post("/<int:vote_id>/comments/<int:number>/disposition")
-@allow(may.may_settle, vote=read.get_forum)
-def dispose(vote: Forum, number: int) -> Response | Redirect:
-    """Keep the answer."""
-    comment, form = read.get_comment(vote.motion.id, number), DispositionForm()
-    if form.validate_on_submit() and accepted(form, lambda: _dispose(form, vote, comment)):
-        say(_("The comment is answered."))
+    if submitted(form, act, _("The comment is answered.")):
         return _back(vote, comment)
-    return _disposition_page(form, vote, comment)
+    clause = texts.find_clause(texts.split(vote.sheet.text), comment.clause_key, comment.clause_hash)
+    place = say_it.place_or_gone(clause) if comment.clause_key else ""
+    return page("discussion/disposition.html", form=form, comment=comment, place=place, **frame(vote))
 
 
-@bp.get("/<int:vote_id>/comments-until")
+@bp.route("/<int:vote_id>/comments-until", methods=["GET", "POST"])
 @allow(may.may_settle, vote=read.get_forum)
-def window(vote: Forum) -> Response:
-    """The form for the last day of comments."""
+def window(vote: Forum) -> Response | Redirect:
+    """Set until when comments are taken."""
     kept, zone = read.find_discussion(vote.motion.id), current_user.cluster.zone
     last = clock.local_day(kept.closes_at - timedelta(microseconds=1), zone) if kept and kept.closes_at else None
-    return _window_page(WindowForm(obj=kept, data={"last_day": last}), vote)
+    form = prefilled(WindowForm, obj=kept, last_day=last)
 
+    def act() -> None:
+        actions.set_window(actor(), vote, closes_at=form.closing(zone), grace_days=form.grace_days.data or 0)
 
-@bp.post("/<int:vote_id>/comments-until")
-@allow(may.may_settle, vote=read.get_forum)
-def set_window(vote: Forum) -> Response | Redirect:
-    """Set until when comments are taken."""
-    form = WindowForm()
-    if form.validate_on_submit() and accepted(form, lambda: _set_window(form, vote)):
-        say(_("The last day for comments is set."))
+    if submitted(form, act, _("The last day for comments is set.")):
         return redirect(url_for(".index", vote_id=vote.vote.id), code=303)
-    return _window_page(form, vote)
-
-
-def _write(form: CommentForm, vote: Forum) -> Comment:
-    given = form.parent.data or ""
-    parent = read.get_comment(vote.motion.id, int(given)) if given.isdecimal() else None
-    return actions.write_comment(
-        actor(),
-        vote,
-        text=form.text.data or "",
-        clause_key=form.clause.data or "",
-        seen=form.seen.data or "",
-        parent=parent,
+    at = read.find_window(vote.vote, vote.terms)
+    return page(
+        "discussion/window.html", form=form, until=say_it.until(at), days=vote.terms.consultation_days, **frame(vote)
     )
-
-
-def _dispose(form: DispositionForm, vote: Forum, comment: Comment) -> None:
-    chosen = Disposition(form.disposition.data)
-    actions.dispose_comment(actor(), vote, comment, disposition=chosen, reason=form.reason.data or "")
-
-
-def _set_window(form: WindowForm, vote: Forum) -> None:
-    closes_at = form.closing(current_user.cluster.zone)
-    actions.set_window(actor(), vote, closes_at=closes_at, grace_days=form.grace_days.data or 0)
 
 
 def _back(vote: Forum, comment: Comment) -> Redirect:
@@ -192,24 +169,6 @@ def _comment_page(form: CommentForm, vote: Forum) -> Response:
     late = may.is_late(actor(), vote.state, at, clock.now())
     return page(
         "discussion/comment.html", form=form, clause=clause, place=place, parent=parent, late=late, **frame(vote)
-    )
-
-
-def _edit_page(form: CommentForm, vote: Forum, comment: Comment) -> Response:
-    wordings = read.list_wordings(comment.id)
-    return page("discussion/edit_comment.html", form=form, comment=comment, wordings=wordings, **frame(vote))
-
-
-def _disposition_page(form: DispositionForm, vote: Forum, comment: Comment) -> Response:
-    clause = texts.find_clause(texts.split(vote.sheet.text), comment.clause_key, comment.clause_hash)
-    place = say_it.place_or_gone(clause) if comment.clause_key else ""
-    return page("discussion/disposition.html", form=form, comment=comment, place=place, **frame(vote))
-
-
-def _window_page(form: WindowForm, vote: Forum) -> Response:
-    at = read.find_window(vote.vote, vote.terms)
-    return page(
-        "discussion/window.html", form=form, until=say_it.until(at), days=vote.terms.consultation_days, **frame(vote)
     )
 
 
