@@ -22,7 +22,7 @@ from govern.tariffs import FORMAT, slug
 from govern.tariffs.aliases import SAME
 from govern.tariffs.editing import changed
 from govern.web.access import actor, allow
-from govern.web.forms import a_number, attempt, say, typed
+from govern.web.forms import a_number, attempt, prefilled, say, typed
 from govern.web.pages import page
 
 ITS_OWN = ("name", "adopted_by", "valid_from", "valid_to")
@@ -108,25 +108,18 @@ def _editor_page(form: EditorForm, draft: TariffDraft | None, focus: str = "") -
     )
 
 
-@bp.get("/tariffs/drafts/new/text")
+@bp.route("/tariffs/drafts/new/text", methods=["GET", "POST"])
 @allow(rules.may_keep_dues)
 def new_draft_text() -> Response:
-    """A new version as a document, to be pasted or written."""
-    form = DraftForm(formdata=None)
-    text, form.from_year.data = _beginning()
-    form.document.data = json.dumps(json.loads(text), indent=1, ensure_ascii=False)
-    return page("dues/draft_text.html", form=form, draft=None)
-
-
-@bp.post("/tariffs/drafts/new/text")
-@allow(rules.may_keep_dues)
-def create_draft_text() -> Response:
-    """Keep the document like the form."""
-    return _written(None)
-
-
-def _written(draft: TariffDraft | None) -> Response:
+    """Write or paste a new version as a document."""
     form = DraftForm()
+    if not form.is_submitted():
+        text, form.from_year.data = _beginning()
+        form.document.data = json.dumps(json.loads(text), indent=1, ensure_ascii=False)
+    return _written(form, None)
+
+
+def _written(form: DraftForm, draft: TariffDraft | None) -> Response:
     made = attempt(form, lambda: _save(form, typed(form.document), draft)) if form.validate_on_submit() else None
     if made is None:
         return page("dues/draft_text.html", form=form, draft=draft)
@@ -179,20 +172,11 @@ def update_draft(draft: TariffDraft) -> Response:
     return redirect(url_for("dues.tariffs"), code=303)
 
 
-@bp.get("/tariffs/drafts/<int:draft_id>/text")
+@bp.route("/tariffs/drafts/<int:draft_id>/text", methods=["GET", "POST"])
 @allow(rules.may_keep_dues, draft=queries.get_draft)
 def edit_draft_text(draft: TariffDraft) -> Response:
-    """The draft as a document."""
-    form = DraftForm(formdata=None)
-    form.from_year.data, form.document.data = draft.from_year, draft.document
-    return page("dues/draft_text.html", form=form, draft=draft)
-
-
-@bp.post("/tariffs/drafts/<int:draft_id>/text")
-@allow(rules.may_keep_dues, draft=queries.get_draft)
-def update_draft_text(draft: TariffDraft) -> Response:
-    """Keep the change."""
-    return _written(draft)
+    """Change the draft as a document."""
+    return _written(prefilled(DraftForm, from_year=draft.from_year, document=draft.document), draft)
 
 
 @bp.post("/tariffs/drafts/<int:draft_id>/adopt")

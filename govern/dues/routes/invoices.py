@@ -9,7 +9,6 @@ from govern.cluster.queries import get_cluster, today_here
 from govern.dues import actions, queries, rules
 from govern.dues.actions import declarations
 from govern.dues.forms import IssueForm, PlanForm
-from govern.dues.models import Relief
 from govern.dues.queries import InvoiceFilter
 from govern.dues.queries.early import terms_of
 from govern.dues.routes import bp
@@ -22,7 +21,7 @@ from govern.ledger.forms import ReasonForm
 from govern.ledger.rules import may_read_books
 from govern.members.queries import Card, get_card
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, a_day, attempt, say, typed
+from govern.web.forms import PlainForm, a_day, attempt, prefilled, say, submitted, typed
 from govern.web.pages import page
 
 
@@ -91,104 +90,69 @@ def send_chosen() -> Response:
     return redirect(url_for("dues.index"), code=303)
 
 
-@bp.get("/invoices/<int:invoice_id>/cancel")
+@bp.route("/invoices/<int:invoice_id>/cancel", methods=["GET", "POST"])
 @allow(rules.may_keep_dues, invoice=get_invoice)
 def cancel(invoice: Invoice) -> Response:
-    """What cancelling means, and the reason."""
-    form = ReasonForm(formdata=None)
-    form.on.data = today_here()
+    """Answer the invoice with a credit note."""
+    form = prefilled(ReasonForm, on=today_here())
+
+    def act() -> Invoice:
+        key = form.key("credit note", actor().user_id, invoice.id)
+        return actions.cancel_invoice(actor(), invoice, reason=typed(form.reason), on=a_day(form.on), key=key)
+
+    if form.validate_on_submit() and (note := attempt(form, act)):
+        say(_("The invoice is cancelled by credit note %(number)s.", number=note.number))
+        return _to(invoice.id)
     return page("dues/cancel.html", form=form, invoice=invoice)
 
 
-@bp.post("/invoices/<int:invoice_id>/cancel")
-@allow(rules.may_keep_dues, invoice=get_invoice)
-def cancel_create(invoice: Invoice) -> Response:
-    """Answer the invoice with a credit note."""
-    form = ReasonForm()
-    if form.validate_on_submit() and (note := attempt(form, lambda: _cancel(invoice, form))):
-        say(_("The invoice is cancelled by credit note %(number)s.", number=note.number))
-        return _to(invoice.id)
-    return page("dues/cancel.html", form=form, invoice=get_invoice(invoice.id))
-
-
-def _cancel(invoice: Invoice, form: ReasonForm) -> Invoice:
-    key = form.key("credit note", actor().user_id, invoice.id)
-    return actions.cancel_invoice(actor(), invoice, reason=typed(form.reason), on=a_day(form.on), key=key)
-
-
-@bp.get("/invoices/<int:invoice_id>/reissue")
+@bp.route("/invoices/<int:invoice_id>/reissue", methods=["GET", "POST"])
 @allow(rules.may_keep_dues, invoice=get_invoice)
 def reissue(invoice: Invoice) -> Response:
-    """What reissuing means."""
-    form = IssueForm(formdata=None)
-    form.issued_on.data = today_here()
+    """Assess again from what is declared now, and issue the right invoice."""
+    form = prefilled(IssueForm, issued_on=today_here())
+
+    def act() -> Invoice:
+        key = form.key("reissue", actor().user_id, invoice.id)
+        return actions.reissue_invoice(actor(), invoice, issued_on=a_day(form.issued_on), key=key)
+
+    if form.validate_on_submit() and (again := attempt(form, act)):
+        say(_("Invoice %(number)s is issued.", number=again.number))
+        return _to(again.id)
     return page("dues/reissue.html", form=form, invoice=invoice)
 
 
-@bp.post("/invoices/<int:invoice_id>/reissue")
-@allow(rules.may_keep_dues, invoice=get_invoice)
-def reissue_create(invoice: Invoice) -> Response:
-    """Assess again from what is declared now, and issue the right invoice."""
-    form = IssueForm()
-    if form.validate_on_submit() and (again := attempt(form, lambda: _reissue(invoice, form))):
-        say(_("Invoice %(number)s is issued.", number=again.number))
-        return _to(again.id)
-    return page("dues/reissue.html", form=form, invoice=get_invoice(invoice.id))
-
-
-def _reissue(invoice: Invoice, form: IssueForm) -> Invoice:
-    key = form.key("reissue", actor().user_id, invoice.id)
-    return actions.reissue_invoice(actor(), invoice, issued_on=a_day(form.issued_on), key=key)
-
-
-@bp.get("/invoices/<int:invoice_id>/plan")
+@bp.route("/invoices/<int:invoice_id>/plan", methods=["GET", "POST"])
 @allow(rules.may_keep_dues, invoice=get_invoice)
 def plan(invoice: Invoice) -> Response:
-    """The instalments as they are, to be rewritten."""
-    form = PlanForm(formdata=None)
-    parts = queries.list_instalments(invoice, today_here())
-    form.parts.data = "\n".join(
-        f"{part.due_on.isoformat()} {major_text(part.amount_minor, invoice.currency)}" for part in parts
-    )
+    """Propose other instalments; they let the member off what is late, so a second person approves them."""
+    form = PlanForm()
+    if not form.is_submitted():
+        parts = queries.list_instalments(invoice, today_here())
+        form.parts.data = "\n".join(
+            f"{part.due_on.isoformat()} {major_text(part.amount_minor, invoice.currency)}" for part in parts
+        )
+
+    def act() -> None:
+        declarations.propose_plan(actor(), invoice, form.read(invoice.currency), document=typed(form.document))
+
+    if submitted(form, act, _("A second person has to approve the payment plan. It counts from that day on.")):
+        return _to(invoice.id)
     return page("dues/plan.html", form=form, invoice=invoice)
 
 
-@bp.post("/invoices/<int:invoice_id>/plan")
-@allow(rules.may_keep_dues, invoice=get_invoice)
-def plan_create(invoice: Invoice) -> Response:
-    """Propose other instalments; they let the member off what is late, so a second person approves them."""
-    form = PlanForm()
-    if form.validate_on_submit() and attempt(form, lambda: _plan(invoice, form)):
-        say(_("A second person has to approve the payment plan. It counts from that day on."))
-        return _to(invoice.id)
-    return page("dues/plan.html", form=form, invoice=get_invoice(invoice.id))
-
-
-def _plan(invoice: Invoice, form: PlanForm) -> Relief:
-    return declarations.propose_plan(actor(), invoice, form.read(invoice.currency), document=typed(form.document))
-
-
-@bp.get("/joiners/<int:member_id>")
+@bp.route("/joiners/<int:member_id>", methods=["GET", "POST"])
 @allow(rules.may_keep_dues, member=get_card)
 def joiner(member: Card) -> Response:
-    """What a new member will be charged."""
-    form = IssueForm(formdata=None)
-    form.issued_on.data = today_here()
-    return page("dues/joiner.html", form=form, card=member)
-
-
-@bp.post("/joiners/<int:member_id>")
-@allow(rules.may_keep_dues, member=get_card)
-def joiner_create(member: Card) -> Response:
     """Charge first dues and joining fee."""
-    form = IssueForm()
-    made = attempt(form, lambda: _charge(member, form)) if form.validate_on_submit() else None
+    form = prefilled(IssueForm, issued_on=today_here())
+
+    def act() -> list[Invoice]:
+        key = form.key("joiner", actor().user_id, member.member.id)
+        return actions.charge_joiner(actor(), member.member, issued_on=a_day(form.issued_on), key=key)
+
+    made = attempt(form, act) if form.validate_on_submit() else None
     if made is not None:
         say(_("The first dues and the joining fee are invoiced.") if made else _("Nothing is to be paid."))
         return redirect(url_for("members.show", member_id=member.member.id) + "#dues", code=303)
-    return page("dues/joiner.html", form=form, card=get_card(member.member.id))
-
-
-def _charge(card: Card, form: IssueForm) -> list[Invoice]:
-    key = form.key("joiner", actor().user_id, card.member.id)
-    return actions.charge_joiner(actor(), card.member, issued_on=a_day(form.issued_on), key=key)
+    return page("dues/joiner.html", form=form, card=member)

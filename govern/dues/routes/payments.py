@@ -15,21 +15,33 @@ from govern.ledger.forms import ReasonForm
 from govern.members.queries import get_card, list_names
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
-from govern.web.forms import a_day, accepted, attempt, say, typed
+from govern.web.forms import a_day, attempt, prefilled, say, submitted, typed
 from govern.web.pages import page
 
 
-@bp.get("/payments/new")
+@bp.route("/payments/new", methods=["GET", "POST"])
 @allow(rules.may_keep_dues)
 def new_payment() -> Response:
-    """A form for money that came in; ``?invoice=`` fills in what is open of it."""
-    form = PaymentForm(formdata=None)
-    form.received_on.data = today_here()
-    row = next(iter(_row_of(request.args.get("invoice", ""))), None)
-    if row is not None:
-        form.member.data = form.reference.data = row.number
-        form.amount.data = major_text(row.open_minor, row.currency)
-    return _form_page(form)
+    """Record money that came in; it settles the oldest first. ``?invoice=`` fills in what is open of it."""
+    form = prefilled(PaymentForm, received_on=today_here())
+    if not form.is_submitted() and (rows := _row_of(request.args.get("invoice", ""))):
+        form.member.data = form.reference.data = rows[0].number
+        form.amount.data = major_text(rows[0].open_minor, rows[0].currency)
+
+    def act() -> Payment:
+        return actions.record_payment(
+            actor(),
+            get_payer(typed(form.member)),
+            received_on=a_day(form.received_on),
+            amount_minor=minor_typed(typed(form.amount), get_cluster().currency),
+            reference=typed(form.reference),
+            key=form.key("payment", actor().user_id),
+        )
+
+    if form.validate_on_submit() and (payment := attempt(form, act)):
+        say(_("The payment is recorded."))
+        return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
+    return page("dues/new_payment.html", form=form, members=list_names(), currency=get_cluster().currency)
 
 
 def _row_of(number: str) -> list[queries.InvoiceRow]:
@@ -39,56 +51,16 @@ def _row_of(number: str) -> list[queries.InvoiceRow]:
     return [row for row in found if row.number == number]
 
 
-def _form_page(form: PaymentForm) -> Response:
-    return page("dues/new_payment.html", form=form, members=list_names(), currency=get_cluster().currency)
-
-
-@bp.post("/payments/new")
-@allow(rules.may_keep_dues)
-def create_payment() -> Response:
-    """Record it; it settles what is due oldest first."""
-    form = PaymentForm()
-    if form.validate_on_submit() and (payment := attempt(form, lambda: _record(form))):
-        say(_("The payment is recorded."))
-        return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
-    return _form_page(form)
-
-
-def _record(form: PaymentForm) -> Payment:
-    return actions.record_payment(
-        actor(),
-        get_payer(typed(form.member)),
-        received_on=a_day(form.received_on),
-        amount_minor=minor_typed(typed(form.amount), get_cluster().currency),
-        reference=typed(form.reference),
-        key=form.key("payment", actor().user_id),
-    )
-
-
-@bp.get("/payments/<int:payment_id>/reverse")
+@bp.route("/payments/<int:payment_id>/reverse", methods=["GET", "POST"])
 @allow(rules.may_keep_dues, payment=queries.get_payment)
 def reverse_payment(payment: Payment) -> Response:
-    """What taking a payment back means, and why."""
-    form = ReasonForm(formdata=None)
-    form.on.data = today_here()
-    return _reverse_page(payment, form)
+    """Take a payment back by a reversing entry."""
+    form = prefilled(ReasonForm, on=today_here())
 
+    def act() -> None:
+        key = form.key("reversal", actor().user_id, payment.id)
+        actions.reverse_payment(actor(), payment, on=a_day(form.on), reason=typed(form.reason), key=key)
 
-def _reverse_page(payment: Payment, form: ReasonForm) -> Response:
-    return page("dues/reverse_payment.html", form=form, payment=payment, card=get_card(payment.member_id))
-
-
-@bp.post("/payments/<int:payment_id>/reverse")
-@allow(rules.may_keep_dues, payment=queries.get_payment)
-def reverse_payment_create(payment: Payment) -> Response:
-    """Take it back by a reversing entry."""
-    form = ReasonForm()
-    if form.validate_on_submit() and accepted(form, lambda: _reverse(payment, form)):
-        say(_("The payment is taken back; what it paid is owed again."))
+    if submitted(form, act, _("The payment is taken back; what it paid is owed again.")):
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
-    return _reverse_page(queries.get_payment(payment.id), form)
-
-
-def _reverse(payment: Payment, form: ReasonForm) -> None:
-    key = form.key("reversal", actor().user_id, payment.id)
-    actions.reverse_payment(actor(), payment, on=a_day(form.on), reason=typed(form.reason), key=key)
+    return page("dues/reverse_payment.html", form=form, payment=payment, card=get_card(payment.member_id))

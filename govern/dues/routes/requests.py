@@ -18,7 +18,7 @@ from govern.dues.rules import ReliefKind
 from govern.dues.rules.requests import WAITING, may_ask_relief
 from govern.members.queries import get_member
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, a_day, a_number, accepted, attempt, say, typed
+from govern.web.forms import PlainForm, a_day, a_number, attempt, say, submitted, typed
 from govern.web.pages import page
 
 
@@ -126,25 +126,15 @@ def _take_up(asked: DuesRequest) -> Relief:
     return declarations.take_up(actor(), asked, get_member(asked.member_id))
 
 
-@bp.get("/requests/<int:asked_id>/decline")
+@bp.route("/requests/<int:asked_id>/decline", methods=["GET", "POST"])
 @allow(rules.may_keep_dues, asked=get_request)
 def decline(asked: DuesRequest) -> Response:
-    """Ask why not."""
-    return _decline_page(asked, DeclineForm(formdata=None))
-
-
-def _decline_page(found: DuesRequest, form: DeclineForm) -> Response:
-    return page("dues/decline.html", form=form, found=found, member=get_member(found.member_id))
-
-
-@bp.post("/requests/<int:asked_id>/decline")
-@allow(rules.may_keep_dues, asked=get_request)
-def decline_create(asked: DuesRequest) -> Response:
-    """Say no; the member reads why."""
-    form, key = DeclineForm(), asked.id
-    if form.validate_on_submit() and accepted(
-        form, lambda: requests.decline_request(actor(), asked, remark=typed(form.remark))
+    """Decline a request; the member reads why."""
+    form = DeclineForm()
+    if submitted(
+        form,
+        lambda: requests.decline_request(actor(), asked, remark=typed(form.remark)),
+        _("The request is declined. The member gets your reason by e-mail."),
     ):
-        say(_("The request is declined. The member gets your reason by e-mail."))
         return redirect(url_for("dues.reliefs"), code=303)
-    return _decline_page(get_request(key), form)
+    return page("dues/decline.html", form=form, found=asked, member=get_member(asked.member_id))
