@@ -1,6 +1,6 @@
 """URLs of reminders: preview and sending, history, terms and texts, what holds for one member."""
 
-from flask import Blueprint, make_response, redirect, url_for
+from flask import Blueprint, make_response, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
@@ -14,7 +14,7 @@ from govern.invoices.queries.contacts import contacts_of
 from govern.kernel import clock
 from govern.members.queries import Card, get_card
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, accepted, attempt, press, say, typed
+from govern.web.forms import PlainForm, accepted, attempt, press, say, submitted, typed
 from govern.web.pages import page
 
 bp = Blueprint("dunning", __name__, url_prefix="/reminders")
@@ -109,23 +109,14 @@ def _terms_in_force() -> TermsForm:
     return TermsForm(formdata=None).show(queries.get_terms(clock.today(cluster.zone)), cluster.currency)
 
 
-@bp.get("/terms")
+@bp.route("/terms", methods=["GET", "POST"])
 @allow(rules.may_remind)
 def terms() -> Response:
-    """Levels, fees, what stops reminders, and the texts."""
-    form = _terms_in_force()
-    return _terms(form, TextForm(formdata=None), form)
-
-
-@bp.post("/terms")
-@allow(rules.may_remind)
-def set_terms() -> Response:
-    """New terms."""
-    form = TermsForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.set_terms(actor(), form.read(get_cluster().currency))
+    """Set levels, fees and what stops reminders; the texts stand beside them."""
+    form = TermsForm() if request.method == "POST" else _terms_in_force()
+    if submitted(
+        form, lambda: actions.set_terms(actor(), form.read(get_cluster().currency)), _("The terms are saved.")
     ):
-        say(_("The terms are saved."))
         return redirect(url_for("dunning.terms"), code=303)
     return _terms(form, TextForm(formdata=None), form)
 

@@ -12,7 +12,6 @@ TABLE = {
     "dunning.member": ("may_read_reminders", READERS),
     "dunning.send": ("may_remind", STAFF),
     "dunning.terms": ("may_remind", STAFF),
-    "dunning.set_terms": ("may_remind", STAFF),
     "dunning.set_text": ("may_remind", STAFF),
     "dunning.set_override": ("may_remind", STAFF),
     "dunning.hold": ("may_remind", STAFF),
