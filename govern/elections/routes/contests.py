@@ -34,34 +34,30 @@ from govern.web.pages import page
 MORE_ROWS = 8
 
 
-@bp.get("/options/new")
+@bp.route("/options/new", methods=["GET", "POST"])
 @allow(rules.may_manage)
-def new() -> Response:
-    """A form for a vote between options, prefilled from the one that ``?follows=`` names."""
-    earlier = request.args.get("follows", type=int)
-    return _form_page(_form(_kept(queries.get_sheet(earlier)) if earlier else None), None)
+def new() -> Response | Redirect:
+    """Prepare a vote between options, prefilled from the one that ``?follows=`` names."""
+    earlier = None if request.method == "POST" else request.args.get("follows", type=int)
+    form = _form(_kept(queries.get_sheet(earlier)) if earlier else None)
+    if "more" not in request.form and form.validate_on_submit() and (vote := attempt(form, lambda: _prepare(form))):
+        say(_("The vote is prepared. Record who accepts the nomination, then open it."))
+        _tell_vacant(vote.id)
+        return redirect(url_for("votes.show", vote_id=vote.id), code=303)
+    return _form_page(form, None)
 
 
-@bp.post("/options/new")
-@allow(rules.may_manage)
-def create() -> Response | Redirect:
-    """Prepare a vote between options."""
-    form = _form()
-    if "more" in request.form:
-        return _form_page(form, None)
-    vote = attempt(form, lambda: _prepare(form)) if form.validate_on_submit() else None
-    if vote is None:
-        return _form_page(form, None)
-    say(_("The vote is prepared. Record who accepts the nomination, then open it."))
-    _tell_vacant(vote.id)
-    return redirect(url_for("votes.show", vote_id=vote.id), code=303)
-
-
-@bp.get("/<int:vote_id>/options")
+@bp.route("/<int:vote_id>/options", methods=["GET", "POST"])
 @allow(rules.may_manage_prepared, vote=queries.get_sheet)
-def edit(vote: Sheet) -> Response:
-    """The form with what is stored."""
-    return _form_page(_form(_kept(vote)), vote)
+def edit(vote: Sheet) -> Response | Redirect:
+    """Change a vote between options while it is only prepared."""
+    _only_options(vote)
+    form, announced = _form(None if request.method == "POST" else _kept(vote)), vote.announced
+    if "more" not in request.form and form.validate_on_submit() and attempt(form, lambda: _revise(form, vote)):
+        say_saved(vote, announced=announced)
+        _tell_vacant(vote.vote.id)
+        return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
+    return _form_page(form, vote)
 
 
 def _kept(vote: Sheet) -> dict[str, Any]:
@@ -70,21 +66,6 @@ def _kept(vote: Sheet) -> dict[str, Any]:
     kept = contest_data(get_contest(vote.vote.id), current_user.cluster.currency)
     head = {"title": vote.motion.title, "text": vote.motion.text, "mover": vote.motion.mover}
     return kept | head | {"profile": vote.profile.code}
-
-
-@bp.post("/<int:vote_id>/options")
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
-def update(vote: Sheet) -> Response | Redirect:
-    """Change a vote between options while it is only prepared."""
-    _only_options(vote)
-    form, announced = _form(), vote.announced
-    if "more" in request.form:
-        return _form_page(form, vote)
-    if not form.validate_on_submit() or attempt(form, lambda: _revise(form, vote)) is None:
-        return _form_page(form, vote)
-    say_saved(vote, announced=announced)
-    _tell_vacant(vote.vote.id)
-    return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
 
 
 @bp.get("/nominations/<int:option_id>")

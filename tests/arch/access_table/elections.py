@@ -4,9 +4,7 @@ from tests.arch.access_table.votes import STAFF
 
 TABLE = {
     "elections.new": ("may_manage", STAFF),
-    "elections.create": ("may_manage", STAFF),
     "elections.edit": ("may_manage_prepared", STAFF, {"vote_id": "@prepared_contest"}),
-    "elections.update": ("may_manage_prepared", STAFF, {"vote_id": "@prepared_contest"}),
     "elections.nomination": ("may_answer_nomination", STAFF),
     "elections.answer": ("may_answer_nomination", STAFF),
     "elections.check_marks": ("may_cast", {"delegate", "alternate"}, {"vote_id": "@open_contest"}),
