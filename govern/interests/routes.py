@@ -16,7 +16,7 @@ from govern.interests.queries import Interest
 from govern.kernel import clock
 from govern.members.queries import list_roll
 from govern.web.access import actor, allow, public
-from govern.web.forms import attempt, say
+from govern.web.forms import prefilled, say, submitted
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
 
@@ -62,23 +62,19 @@ def confirm() -> Redirect:
     return redirect(local_path(request.form.get("next")) or url_for(".index"), code=303)
 
 
-@bp.get("/new")
+@bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_open)
-def new() -> Response:
-    """A form for an interest."""
-    form = InterestForm(data={"since": today_here()})
-    return page("interests/new.html", form=_offered(form))
+def new() -> Response | Redirect:
+    """Declare an interest."""
+    form = _offered(prefilled(InterestForm, since=today_here()))
 
+    def act() -> None:
+        member_id, user_id = form.holder
+        actions.declare(actor(), form.draft(), member_id=member_id, user_id=user_id)
 
-@bp.post("/new")
-@allow(rules.may_open)
-def create() -> Response | Redirect:
-    """Declare it."""
-    form = _offered(InterestForm())
-    if not form.validate_on_submit() or attempt(form, lambda: _declare(form)) is None:
-        return page("interests/new.html", form=form)
-    say(_("The interest is in the register."))
-    return redirect(url_for(".index"), code=303)
+    if submitted(form, act, _("The interest is in the register.")):
+        return redirect(url_for(".index"), code=303)
+    return page("interests/new.html", form=form)
 
 
 @bp.post("/<int:interest_id>/end")
@@ -142,8 +138,3 @@ def _offered(form: InterestForm) -> InterestForm:
         whose.insert(0, (f"member:{me.member_id}", me.label))
     departments = [(each.id, each.name) for each in list_departments()]
     return form.offer(whose, [(each.id, f"{each.code} {each.name}") for each in members], departments)
-
-
-def _declare(form: InterestForm) -> Interest:
-    member_id, user_id = form.holder
-    return actions.declare(actor(), form.draft(), member_id=member_id, user_id=user_id)

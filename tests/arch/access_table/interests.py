@@ -18,7 +18,6 @@ TABLE = {
     "interests.confirmation": ("may_open", EVERYBODY),
     "interests.confirm": ("may_open", EVERYBODY),
     "interests.new": ("may_open", EVERYBODY),
-    "interests.create": ("may_open", EVERYBODY),
     "interests.end": ("may_end", STAFF),
     "interests.yearly": ("may_manage", STAFF),
     "interests.ask_yearly": ("may_manage", STAFF),
