@@ -12,13 +12,12 @@ from govern.invoices.actions.billing import set_billing
 from govern.invoices.actions.issuing import name_order
 from govern.invoices.forms import BillingForm, OrderForm
 from govern.invoices.handlers import papers
-from govern.invoices.models import Billing
 from govern.invoices.queries import Invoice
 from govern.invoices.queries.billing import list_billings, sender_on
 from govern.invoices.queries.papers import get_paper
 from govern.invoices.rules.titles import title_of
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say, typed
+from govern.web.forms import prefilled, say, submitted, typed
 from govern.web.pages import page
 
 bp = Blueprint("invoices", __name__, url_prefix="/dues")
@@ -49,50 +48,29 @@ def e_invoice(invoice: Invoice) -> Response:
     return send(f"{papers.invoice_name(paper)}.xml", XML, papers.e_invoice_file(paper))
 
 
-@bp.get("/invoices/<int:invoice_id>/order")
+@bp.route("/invoices/<int:invoice_id>/order", methods=["GET", "POST"])
 @allow(rules.may_name_order, invoice=queries.get_invoice)
 def order(invoice: Invoice) -> Response:
-    """The payer's purchase order."""
-    form = OrderForm(formdata=None, data={"purchase_order": queries.find_order(invoice)})
+    """Put the payer's purchase order on the invoice."""
+    form = prefilled(OrderForm, purchase_order=queries.find_order(invoice))
+    if form.validate_on_submit():
+        name_order(actor(), invoice, typed(form.purchase_order))
+        say(_("The purchase order is on the invoice."))
+        return redirect(url_for("dues.invoice", invoice_id=invoice.id), code=303)
     return page("invoices/order.html", form=form, invoice=invoice)
 
 
-@bp.post("/invoices/<int:invoice_id>/order")
-@allow(rules.may_name_order, invoice=queries.get_invoice)
-def update_order(invoice: Invoice) -> Response:
-    """Put it on the invoice."""
-    form = OrderForm()
-    if not form.validate_on_submit():
-        return page("invoices/order.html", form=form, invoice=invoice)
-    name_order(actor(), invoice, typed(form.purchase_order))
-    say(_("The purchase order is on the invoice."))
-    return redirect(url_for("dues.invoice", invoice_id=invoice.id), code=303)
-
-
-@bp.get("/billing")
+@bp.route("/billing", methods=["GET", "POST"])
 @allow(rules.may_keep_billing)
 def billing() -> Response:
-    """What stands on invoices from today on."""
-    form = BillingForm(formdata=None)
-    form.fill(sender_on(today_here()))
-    return _billing_page(form)
-
-
-def _billing_page(form: BillingForm) -> Response:
-    return page("invoices/billing.html", form=form, known=list_billings())
-
-
-@bp.post("/billing")
-@allow(rules.may_keep_billing)
-def update_billing() -> Response:
-    """Keep it; older invoices stay as they are."""
-    form = BillingForm()
-    if form.validate_on_submit() and attempt(form, lambda: _set_billing(form)):
-        say(_("Saved. New invoices use it."))
+    """Set what stands on invoices from today on; older ones stay as they are."""
+    form, today = BillingForm(), today_here()
+    if not form.is_submitted():
+        form.fill(sender_on(today))
+    if submitted(
+        form,
+        lambda: set_billing(actor(), form.read(sender_on(today)), from_day=today),
+        _("Saved. New invoices use it."),
+    ):
         return redirect(url_for("invoices.billing"), code=303)
-    return _billing_page(form)
-
-
-def _set_billing(form: BillingForm) -> Billing:
-    today = today_here()
-    return set_billing(actor(), form.read(sender_on(today)), from_day=today)
+    return page("invoices/billing.html", form=form, known=list_billings())
