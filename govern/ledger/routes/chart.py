@@ -12,7 +12,7 @@ from govern.ledger.routes import bp
 from govern.ledger.routes.reports import FUND_KINDS, KINDS
 from govern.ledger.rules import AccountKind, FundKind
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, press, say, typed
+from govern.web.forms import accepted, attempt, prefilled, press, say, typed
 from govern.web.pages import page
 
 
@@ -52,26 +52,17 @@ def _add_account(form: AccountForm) -> Account:
     )
 
 
-@bp.get("/accounts/<string:account_id>/edit")
+@bp.route("/accounts/<string:account_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_keep_books, account=queries.get_account)
 def edit_account(account: Account) -> Response:
-    """Another name, or no more entries."""
-    form = NameForm(formdata=None)
-    form.name.data = account.name
-    return page("ledger/edit_account.html", form=form, account=account)
-
-
-@bp.post("/accounts/<string:account_id>/edit")
-@allow(rules.may_keep_books, account=queries.get_account)
-def update_account(account: Account) -> Response:
-    """Rename it."""
-    form, code = NameForm(), account.code
+    """Rename an account."""
+    form, code = prefilled(NameForm, name=account.name), account.code
     if form.validate_on_submit() and accepted(
         form, lambda: actions.rename_account(actor(), account, name=typed(form.name))
     ):
         say(_("Account %(code)s is renamed.", code=code))
         return redirect(url_for("ledger.account", account_id=code), code=303)
-    return page("ledger/edit_account.html", form=form, account=queries.get_account(code))
+    return page("ledger/edit_account.html", form=form, account=account)
 
 
 @bp.post("/accounts/<string:account_id>/close")

@@ -17,7 +17,7 @@ from govern.ledger.models import Entry
 from govern.ledger.queries.uses import offer_uses
 from govern.ledger.routes import bp
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, attempt, say, typed
+from govern.web.forms import a_day, attempt, prefilled, say, typed
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -90,26 +90,17 @@ def document(entry: Entry) -> Response:
     return send_file(get_file(voucher.file_id))
 
 
-@bp.get("/entries/<int:entry_id>/reverse")
+@bp.route("/entries/<int:entry_id>/reverse", methods=["GET", "POST"])
 @allow(rules.may_keep_books, entry=queries.get_entry)
 def reverse(entry: Entry) -> Response:
-    """What a reversal does, and the reason."""
-    form = ReasonForm(formdata=None)
-    form.on.data = today_here()
-    return page("ledger/reverse.html", form=form, entry=entry)
-
-
-@bp.post("/entries/<int:entry_id>/reverse")
-@allow(rules.may_keep_books, entry=queries.get_entry)
-def reverse_create(entry: Entry) -> Response:
     """Answer the entry with its opposite."""
-    form, number = ReasonForm(), entry.id
-    if form.validate_on_submit() and (again := attempt(form, lambda: _reverse(entry, form))):
+    form = prefilled(ReasonForm, on=today_here())
+
+    def act() -> Entry:
+        key = form.key("reversal", actor().user_id or 0, entry.id)
+        return actions.reverse_by_hand(actor(), entry, booked_on=a_day(form.on), reason=typed(form.reason), key=key)
+
+    if form.validate_on_submit() and (again := attempt(form, act)):
         say(_("The entry is reversed by entry %(number)s.", number=again.id))
-        return redirect(url_for("ledger.show", entry_id=number), code=303)
-    return page("ledger/reverse.html", form=form, entry=queries.get_entry(number))
-
-
-def _reverse(entry: Entry, form: ReasonForm) -> Entry:
-    key = form.key("reversal", actor().user_id or 0, entry.id)
-    return actions.reverse_by_hand(actor(), entry, booked_on=a_day(form.on), reason=typed(form.reason), key=key)
+        return redirect(url_for("ledger.show", entry_id=entry.id), code=303)
+    return page("ledger/reverse.html", form=form, entry=entry)

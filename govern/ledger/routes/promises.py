@@ -12,7 +12,7 @@ from govern.ledger.models import Promise
 from govern.ledger.queries.promises import get_promise, list_promises
 from govern.ledger.routes import bp
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, accepted, attempt, say, typed
+from govern.web.forms import a_day, attempt, prefilled, say, submitted, typed
 from govern.web.pages import page
 
 
@@ -60,26 +60,17 @@ def _record(form: PromiseForm) -> list[Promise]:
     )
 
 
-@bp.get("/promises/<int:promise_id>/deliver")
+@bp.route("/promises/<int:promise_id>/deliver", methods=["GET", "POST"])
 @allow(rules.may_keep_books, promise=get_promise)
 def deliver(promise: Promise) -> Response:
-    """On which day it came."""
-    form = ReasonForm(formdata=None)
-    form.on.data = today_here()
-    return page("ledger/deliver.html", form=form, promise=promise)
-
-
-@bp.post("/promises/<int:promise_id>/deliver")
-@allow(rules.may_keep_books, promise=get_promise)
-def deliver_create(promise: Promise) -> Response:
-    """Note that it came."""
-    form, key = ReasonForm(), promise.id
-    if form.validate_on_submit() and accepted(
+    """Note on which day the promised thing came."""
+    form = prefilled(ReasonForm, on=today_here())
+    if submitted(
         form,
         lambda: actions.note_delivery(
             actor(), promise, on=a_day(form.on), proof=typed(form.reason), today=today_here()
         ),
+        _("Saved."),
     ):
-        say(_("Saved."))
         return redirect(url_for("ledger.promises"), code=303)
-    return page("ledger/deliver.html", form=form, promise=get_promise(key))
+    return page("ledger/deliver.html", form=form, promise=promise)
