@@ -11,55 +11,38 @@ from govern.meetings.queries.voting import list_free_votes
 from govern.meetings.routes import bp
 from govern.meetings.rules import MeetingState
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, say
+from govern.web.forms import prefilled, say, submitted
 from govern.web.pages import page
 
 
-@bp.get("/<int:meeting_id>/items/new")
+@bp.route("/<int:meeting_id>/items/new", methods=["GET", "POST"])
 @allow(rules.may_manage, meeting=queries.get_sheet)
-def new_item(meeting: Sheet) -> Response:
-    """A form for an agenda item."""
-    late = meeting.state is MeetingState.HELD
-    if not late:
-        rules.check_prepared(meeting.state)
-    form = _with_votes(LateItemForm() if late else ItemForm(), meeting)
-    return page("meetings/edit_item.html", form=form, meeting=meeting, item=None)
-
-
-@bp.post("/<int:meeting_id>/items/new")
-@allow(rules.may_manage, meeting=queries.get_sheet)
-def create_item(meeting: Sheet) -> Response | Redirect:
+def new_item(meeting: Sheet) -> Response | Redirect:
     """Add an item at the end of the agenda; in the meeting with who agreed to it."""
     late = LateItemForm() if meeting.state is MeetingState.HELD else None
     form, agreed_by = _with_votes(late or ItemForm(), meeting), late and (late.agreed_by.data or "")
-    if form.validate_on_submit() and attempt(
-        form, lambda: actions.add_item(actor(), meeting.meeting, **form.values, agreed_by=agreed_by)
+    if late is None and not form.is_submitted():
+        rules.check_prepared(meeting.state)
+    if submitted(
+        form,
+        lambda: actions.add_item(actor(), meeting.meeting, **form.values, agreed_by=agreed_by),
+        _("The item is on the agenda."),
     ):
-        say(_("The item is on the agenda."))
         return redirect(url_for(".edit_minutes" if late else ".show", meeting_id=meeting.id), code=303)
     return page("meetings/edit_item.html", form=form, meeting=meeting, item=None)
 
 
-@bp.get("/items/<int:agenda_item_id>/edit")
+@bp.route("/items/<int:agenda_item_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_manage, agenda_item=queries.get_item_sheet)
-def edit_item(agenda_item: ItemSheet) -> Response:
-    """The form with what the item says."""
-    rules.check_prepared(agenda_item.state)
+def edit_item(agenda_item: ItemSheet) -> Response | Redirect:
+    """Change an item."""
     item = agenda_item.item
     kept = {"title": item.title, "purpose": item.purpose, "kind": item.kind.value, "vote": item.vote_id or 0}
     kept |= {"minutes_planned": item.minutes_planned, "confidential": queries.is_confidential(item)}
-    form = _with_votes(ItemForm(data=kept), agenda_item.sheet, item.id)
-    return page("meetings/edit_item.html", form=form, meeting=agenda_item.sheet, item=item)
-
-
-@bp.post("/items/<int:agenda_item_id>/edit")
-@allow(rules.may_manage, agenda_item=queries.get_item_sheet)
-def update_item(agenda_item: ItemSheet) -> Response | Redirect:
-    """Change an item."""
-    item = agenda_item.item
-    form = _with_votes(ItemForm(), agenda_item.sheet, item.id)
-    if form.validate_on_submit() and attempt(form, lambda: actions.change_item(actor(), item, **form.values)):
-        say(_("The changes are saved."))
+    form = _with_votes(prefilled(ItemForm, data=kept), agenda_item.sheet, item.id)
+    if not form.is_submitted():
+        rules.check_prepared(agenda_item.state)
+    if submitted(form, lambda: actions.change_item(actor(), item, **form.values), _("The changes are saved.")):
         return _back(agenda_item)
     return page("meetings/edit_item.html", form=form, meeting=agenda_item.sheet, item=item)
 
@@ -81,27 +64,17 @@ def remove_item(agenda_item: ItemSheet) -> Redirect:
     return redirect(url_for(".show", meeting_id=agenda_item.sheet.id), code=303)
 
 
-@bp.get("/items/<int:agenda_item_id>/vote")
+@bp.route("/items/<int:agenda_item_id>/vote", methods=["GET", "POST"])
 @allow(rules.may_manage, agenda_item=queries.get_item_sheet)
-def edit_vote(agenda_item: ItemSheet) -> Response:
-    """Votes of the body, to embed one in a decision item of a called meeting."""
-    return page(
-        "meetings/edit_vote.html",
-        form=_choice_of_votes(agenda_item),
-        meeting=agenda_item.sheet,
-        agenda_item=agenda_item,
-    )
-
-
-@bp.post("/items/<int:agenda_item_id>/vote")
-@allow(rules.may_manage, agenda_item=queries.get_item_sheet)
-def embed_vote(agenda_item: ItemSheet) -> Response | Redirect:
-    """Embed the vote; its result then stands in the minutes by itself."""
-    form = _choice_of_votes(agenda_item)
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.attach_vote(actor(), agenda_item.item, form.vote.data)
+def edit_vote(agenda_item: ItemSheet) -> Response | Redirect:
+    """Embed a vote of the body in a decision item; its result then stands in the minutes by itself."""
+    form = VoteForm()
+    form.offer(list_free_votes(agenda_item.body_id, agenda_item.item.id))
+    if submitted(
+        form,
+        lambda: actions.attach_vote(actor(), agenda_item.item, form.vote.data),
+        _("The vote is added to the item."),
     ):
-        say(_("The vote is added to the item."))
         return _back(agenda_item)
     return page("meetings/edit_vote.html", form=form, meeting=agenda_item.sheet, agenda_item=agenda_item)
 
@@ -113,10 +86,4 @@ def _back(agenda_item: ItemSheet) -> Redirect:
 
 def _with_votes(form: ItemForm, meeting: Sheet, item_id: int | None = None) -> ItemForm:
     form.offer(list_free_votes(meeting.body_id, item_id))
-    return form
-
-
-def _choice_of_votes(agenda_item: ItemSheet) -> VoteForm:
-    form = VoteForm()
-    form.offer(list_free_votes(agenda_item.body_id, agenda_item.item.id))
     return form

@@ -14,29 +14,24 @@ from govern.tasks.forms import TaskForm, key_of
 from govern.tasks.queries import get_task, list_other_owners, list_owners, name_of
 from govern.tasks.rules import owner_of
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import say, submitted
 from govern.web.pages import page
 
 
-@bp.get("/agreed/<int:agreed_id>/edit")
+@bp.route("/agreed/<int:agreed_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_manage, agreed=queries.get_agreed)
-def edit_agreed(agreed: AgreedCase) -> Response:
-    """Title, owner and day as they were minuted."""
-    return _show(agreed, _form(agreed.line))
-
-
-@bp.post("/agreed/<int:agreed_id>/edit")
-@allow(rules.may_manage, agreed=queries.get_agreed)
-def change_agreed(agreed: AgreedCase) -> Response | Redirect:
-    """Put the line right, and the task with it."""
+def edit_agreed(agreed: AgreedCase) -> Response | Redirect:
+    """Correct title, owner and day as they were minuted, and the task with them."""
     form = _form(agreed.line)
-    if form.validate_on_submit():
+
+    def act() -> None:
         given: dict[str, Any] = {"title": form.title.data, "owner": form.chosen, "due_on": form.due_on.data}
-        attempt(form, lambda: actions.change_agreed(actor(), agreed.line, **given))
-    if form.errors:
-        return _show(agreed, form)
-    say(_("The minutes and the task are changed."))
-    return _back(agreed)
+        actions.change_agreed(actor(), agreed.line, **given)
+
+    if submitted(form, act, _("The minutes and the task are changed.")):
+        return _back(agreed)
+    rules.check_tasks(agreed.sheet.state, agreed.sheet.minutes_state)
+    return page("meetings/edit_agreed.html", form=form, agreed=agreed, meeting=agreed.sheet)
 
 
 @bp.post("/agreed/<int:agreed_id>/remove")
@@ -58,11 +53,6 @@ def _form(line: ActionItem) -> TaskForm:
     form = TaskForm(title=line.title, due_on=line.due_on, owner=owner)
     form.offer(list(owners.items()))
     return form
-
-
-def _show(agreed: AgreedCase, form: TaskForm) -> Response:
-    rules.check_tasks(agreed.sheet.state, agreed.sheet.minutes_state)
-    return page("meetings/edit_agreed.html", form=form, agreed=agreed, meeting=agreed.sheet)
 
 
 def _back(agreed: AgreedCase) -> Redirect:

@@ -14,52 +14,23 @@ from govern.meetings.forms import CallForm, ReasonForm
 from govern.meetings.queries import AgendaItem, Sheet
 from govern.meetings.routes import bp, words
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import submitted
 from govern.web.pages import page
 
 
-@bp.get("/<int:meeting_id>/call")
-@allow(rules.may_manage, meeting=queries.get_sheet)
-def ask_call(meeting: Sheet) -> Response:
-    """Who gets the notice and how much notice it gives, before it goes out."""
-    rules.check_prepared(meeting.state)
-    return _ask_call(meeting, CallForm())
-
-
-@bp.post("/<int:meeting_id>/call")
+@bp.route("/<int:meeting_id>/call", methods=["GET", "POST"])
 @allow(rules.may_manage, meeting=queries.get_sheet)
 def call(meeting: Sheet) -> Response | Redirect:
-    """Fix the agenda and send the notice."""
+    """Show who gets the notice and how much notice it gives; then fix the agenda and send it."""
     form = CallForm()
-    if form.validate_on_submit():
-        attempt(form, lambda: actions.call_meeting(actor(), meeting.meeting, short_notice=form.short_notice.data or ""))
-    if form.errors:
-        return _ask_call(meeting, form)
-    say(_("The meeting is called. Everybody invited gets the notice."))
-    return redirect(url_for(".show", meeting_id=meeting.id), code=303)
-
-
-@bp.get("/<int:meeting_id>/cancel")
-@allow(rules.may_manage, meeting=queries.get_sheet)
-def ask_cancel(meeting: Sheet) -> Response:
-    """What cancelling means, before it is done."""
-    return page("meetings/cancel.html", form=ReasonForm(), meeting=meeting)
-
-
-@bp.post("/<int:meeting_id>/cancel")
-@allow(rules.may_manage, meeting=queries.get_sheet)
-def cancel(meeting: Sheet) -> Response | Redirect:
-    """The meeting does not take place."""
-    form = ReasonForm()
-    if form.validate_on_submit():
-        attempt(form, lambda: actions.cancel_meeting(actor(), meeting.meeting, reason=form.reason.data or ""))
-    if form.errors:
-        return page("meetings/cancel.html", form=form, meeting=meeting)
-    say(_("The meeting is cancelled."))
-    return redirect(url_for(".show", meeting_id=meeting.id), code=303)
-
-
-def _ask_call(meeting: Sheet, form: CallForm) -> Response:
+    if not form.is_submitted():
+        rules.check_prepared(meeting.state)
+    if submitted(
+        form,
+        lambda: actions.call_meeting(actor(), meeting.meeting, short_notice=form.short_notice.data or ""),
+        _("The meeting is called. Everybody invited gets the notice."),
+    ):
+        return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     zone = current_user.cluster.zone
     today, meets_on = clock.today(zone), clock.local_day(meeting.meeting.starts_at, zone)
     given, asked = rules.notice_days(meeting.body_kind, today, meets_on)
@@ -77,6 +48,20 @@ def _ask_call(meeting: Sheet, form: CallForm) -> Response:
     )
 
 
+@bp.route("/<int:meeting_id>/cancel", methods=["GET", "POST"])
+@allow(rules.may_manage, meeting=queries.get_sheet)
+def cancel(meeting: Sheet) -> Response | Redirect:
+    """Cancel a meeting."""
+    form = ReasonForm()
+    if submitted(
+        form,
+        lambda: actions.cancel_meeting(actor(), meeting.meeting, reason=form.reason.data or ""),
+        _("The meeting is cancelled."),
+    ):
+        return redirect(url_for(".show", meeting_id=meeting.id), code=303)
+    return page("meetings/cancel.html", form=form, meeting=meeting)
+
+
 def _faults(
     meeting: Sheet, items: Sequence[AgendaItem], participants: Sequence[rules.Participant]
 ) -> Iterator[tuple[str, str]]:
@@ -89,7 +74,7 @@ def _faults(
             yield text, url_for(".edit_item", agenda_item_id=item.id)
         if words.held_words(item):
             text = _("Item %(number)s needs a release.", number=item.position)
-            yield text, url_for(".ask_release", agenda_item_id=item.id)
+            yield text, url_for(".release", agenda_item_id=item.id)
     if not participants:
         text = _("Nobody can be invited yet: nobody belongs to this body, or has accepted the invitation.")
         yield text, url_for("bodies.show", body_id=meeting.body_id)

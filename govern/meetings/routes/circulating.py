@@ -13,31 +13,21 @@ from govern.meetings.routes.hints import hints_of
 from govern.meetings.routes.minutes import document_of
 from govern.meetings.rules import MinutesState
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import submitted
 from govern.web.pages import page
 
 
-@bp.get("/<int:meeting_id>/circulate")
-@allow(rules.may_manage, meeting=queries.get_sheet)
-def ask_circulate(meeting: Sheet) -> Response:
-    """The minutes as they will go out, before they do."""
-    return _ask(meeting, FlaskForm())
-
-
-@bp.post("/<int:meeting_id>/circulate")
+@bp.route("/<int:meeting_id>/circulate", methods=["GET", "POST"])
 @allow(rules.may_manage, meeting=queries.get_sheet)
 def circulate(meeting: Sheet) -> Response | Redirect:
-    """Send the minutes to the people of the body."""
+    """Show the minutes as they will go out, and send them to the people of the body."""
     form = FlaskForm()
-    if form.validate_on_submit():
-        attempt(form, lambda: actions.circulate(actor(), meeting.meeting))
-    if form.errors:
-        return _ask(meeting, form)
-    say(_("The minutes are circulated. Corrections are possible for ten days."))
-    return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
-
-
-def _ask(meeting: Sheet, form: FlaskForm) -> Response:
+    if submitted(
+        form,
+        lambda: actions.circulate(actor(), meeting.meeting),
+        _("The minutes are circulated. Corrections are possible for ten days."),
+    ):
+        return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
     told = document_of(meeting)
     found = told["minutes"]
     return page(

@@ -10,7 +10,7 @@ from govern.meetings.queries import CorrectionCase, Sheet
 from govern.meetings.routes import bp
 from govern.meetings.routes.minutes import show_minutes
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import attempt, prefilled, say, submitted
 from govern.web.pages import page
 
 
@@ -30,30 +30,32 @@ def ask_correction(meeting: Sheet) -> Response | Redirect:
     return redirect(url_for(".minutes", meeting_id=meeting.id, _anchor="corrections"), code=303)
 
 
-@bp.get("/corrections/<int:correction_id>/answer")
-@allow(rules.may_manage, correction=queries.get_correction_case)
-def ask_answer(correction: CorrectionCase) -> Response:
-    """What was asked for, beside the text it is about."""
-    return _show_answer(correction, _answer_form(correction, fresh=True))
-
-
-@bp.post("/corrections/<int:correction_id>/answer")
+@bp.route("/corrections/<int:correction_id>/answer", methods=["GET", "POST"])
 @allow(rules.may_manage, correction=queries.get_correction_case)
 def answer_correction(correction: CorrectionCase) -> Response | Redirect:
     """Take the correction over, or refuse it with the reason."""
     form = _answer_form(correction)
-    if form.validate_on_submit():
-        attempt(form, lambda: _answer(correction, form))
-    if form.errors:
-        return _show_answer(correction, form)
-    say(_("The correction is answered. The person who asked gets an e-mail."))
-    return redirect(url_for(".minutes", meeting_id=correction.sheet.id, _anchor="corrections"), code=303)
+
+    def act() -> None:
+        actions.answer_correction(
+            actor(),
+            correction.correction,
+            accepted=form.accepted.data == YES,
+            answer=form.answer.data or "",
+            new_text=form.new_text.data or "",
+            written_on=form.written_on.data or "",
+            change=form.change if isinstance(form, ListAnswerForm) else None,
+        )
+
+    if submitted(form, act, _("The correction is answered. The person who asked gets an e-mail.")):
+        return redirect(url_for(".minutes", meeting_id=correction.sheet.id, _anchor="corrections"), code=303)
+    return _show_answer(correction, form)
 
 
-def _answer_form(case: CorrectionCase, *, fresh: bool = False) -> AnswerForm:
+def _answer_form(case: CorrectionCase) -> AnswerForm:
     if case.item is not None:
         text = case.item.minute
-        return AnswerForm(data={"new_text": text, "written_on": rules.text_mark(text)} if fresh else {})
+        return prefilled(AnswerForm, new_text=text, written_on=rules.text_mark(text))
     form = ListAnswerForm()
     form.offer(queries.list_attendance(case.sheet.id))
     return form
@@ -65,15 +67,3 @@ def _show_answer(case: CorrectionCase, form: AnswerForm) -> Response:
         form.written_on.data = rules.text_mark(case.item.minute)
         form.form_errors = [*(told for told in form.form_errors if told != rules.CHANGED_SINCE), rules.CHANGED_SINCE]
     return page("meetings/answer.html", form=form, case=case, meeting=case.sheet)
-
-
-def _answer(correction: CorrectionCase, form: AnswerForm) -> None:
-    actions.answer_correction(
-        actor(),
-        correction.correction,
-        accepted=form.accepted.data == YES,
-        answer=form.answer.data or "",
-        new_text=form.new_text.data or "",
-        written_on=form.written_on.data or "",
-        change=form.change if isinstance(form, ListAnswerForm) else None,
-    )

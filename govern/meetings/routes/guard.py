@@ -10,30 +10,32 @@ from govern.meetings.forms import ReasonForm
 from govern.meetings.queries import ItemSheet, Sheet
 from govern.meetings.routes import bp, words
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import say, submitted
 from govern.web.pages import page
 
 
-@bp.get("/items/<int:agenda_item_id>/release")
-@allow(rules.may_release, agenda_item=queries.get_item_sheet)
-def ask_release(agenda_item: ItemSheet) -> Response:
-    """Why the item waits, and what releasing it means."""
-    return _ask(agenda_item, ReasonForm())
-
-
-@bp.post("/items/<int:agenda_item_id>/release")
+@bp.route("/items/<int:agenda_item_id>/release", methods=["GET", "POST"])
 @allow(rules.may_release, agenda_item=queries.get_item_sheet)
 def release(agenda_item: ItemSheet) -> Response | Redirect:
-    """Let the item pass as it is written."""
+    """Show why the item waits, and let it pass as it is written."""
     form = ReasonForm()
-    if form.validate_on_submit():
-        attempt(form, lambda: actions.release_item(actor(), agenda_item.item, reason=form.reason.data or ""))
-    if form.errors:
-        return _ask(agenda_item, form)
-    say(_("The item is released."))
-    if not rules.may_read(actor(), agenda_item):
-        return redirect(url_for(".index"), code=303)
-    return _to_item(agenda_item)
+    if submitted(
+        form,
+        lambda: actions.release_item(actor(), agenda_item.item, reason=form.reason.data or ""),
+        _("The item is released."),
+    ):
+        if not rules.may_read(actor(), agenda_item):
+            return redirect(url_for(".index"), code=303)
+        return _to_item(agenda_item)
+    return page(
+        "meetings/release.html",
+        form=form,
+        meeting=agenda_item.sheet,
+        item=agenda_item.item,
+        held=rules.held_words(agenda_item.item),
+        own=rules.is_own_purchase(agenda_item.item),
+        words=words,
+    )
 
 
 @bp.post("/<int:meeting_id>/statement")
@@ -62,18 +64,6 @@ def object_to_item(agenda_item: ItemSheet) -> Redirect:
         actions.object_to_item(actor(), agenda_item.item, person=line)
         say(_("The objection is recorded in the minutes."))
     return _to_item(agenda_item)
-
-
-def _ask(agenda_item: ItemSheet, form: ReasonForm) -> Response:
-    return page(
-        "meetings/release.html",
-        form=form,
-        meeting=agenda_item.sheet,
-        item=agenda_item.item,
-        held=rules.held_words(agenda_item.item),
-        own=rules.is_own_purchase(agenda_item.item),
-        words=words,
-    )
 
 
 def _to_item(agenda_item: ItemSheet) -> Redirect:

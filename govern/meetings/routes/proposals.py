@@ -10,30 +10,25 @@ from govern.meetings.forms import ProposalForm, ReasonForm
 from govern.meetings.queries import Proposal
 from govern.meetings.routes import bp
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import accepted, attempt, prefilled, say
 from govern.web.pages import page
 
 
-@bp.get("/proposals")
+@bp.route("/proposals", methods=["GET", "POST"])
 @allow(rules.may_propose)
-def proposals() -> Response:
-    """What this person has proposed, and a form (an address may name its ``title``); for the secretariat what waits."""
-    return _show(_with_bodies(ProposalForm(title=request.args.get("title"))))
+def proposals() -> Response | Redirect:
+    """Propose an item (an address may name its ``title``); list the own ones, for the secretariat those that wait."""
+    form = _with_bodies(prefilled(ProposalForm, title=request.args.get("title")))
 
-
-@bp.post("/proposals")
-@allow(rules.may_propose)
-def propose() -> Response | Redirect:
-    """Propose an item."""
-    form = _with_bodies(ProposalForm())
-    if form.validate_on_submit():
+    def act() -> None:
         given = {"title": form.title.data or "", "purpose": form.purpose.data or ""}
-        attempt(form, lambda: actions.propose_item(actor(), get_body_by_id(form.body.data), **given))
-    if form.errors:
-        return _show(form)
-    if not rules.may_manage(actor()):
-        say(_("Your proposal was sent to the secretariat. You will get an answer by e-mail."))
-    return redirect(url_for(".proposals"), code=303)
+        actions.propose_item(actor(), get_body_by_id(form.body.data), **given)
+
+    if form.validate_on_submit() and accepted(form, act):
+        if not rules.may_manage(actor()):
+            say(_("Your proposal was sent to the secretariat. You will get an answer by e-mail."))
+        return redirect(url_for(".proposals"), code=303)
+    return _show(form)
 
 
 @bp.post("/proposals/<int:proposal_id>/take")

@@ -16,7 +16,7 @@ from govern.meetings.routes import bp, words
 from govern.meetings.rules import Duty, Mark, MinutesState, Presence, quorum
 from govern.tasks import queries as tasks
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say, typed
+from govern.web.forms import accepted, attempt, say, typed
 from govern.web.pages import page, wants_fragment
 
 Choice = TypeVar("Choice", bound=StrEnum)
@@ -62,24 +62,19 @@ def see_register(meeting: Sheet) -> Response | Redirect:
     return _register(meeting)
 
 
-@bp.get("/<int:meeting_id>/attendance/people")
+@bp.route("/<int:meeting_id>/attendance/people", methods=["GET", "POST"])
 @allow(rules.may_manage, meeting=queries.get_sheet)
-def new_attendee(meeting: Sheet) -> Response:
-    """Deputies by name, and a form for guests."""
-    return _ask_attendee(meeting, _with_members(GuestForm(formdata=None)))
-
-
-@bp.post("/<int:meeting_id>/attendance/people")
-@allow(rules.may_manage, meeting=queries.get_sheet)
-def add_attendee(meeting: Sheet) -> Response | Redirect:
+def new_attendee(meeting: Sheet) -> Response | Redirect:
     """Put somebody on the list who was not invited."""
-    form = _with_members(GuestForm())
-    if form.validate_on_submit():
-        attempt(form, lambda: actions.add_attendee(actor(), meeting.meeting, **form.values))
-    if form.errors:
-        return _ask_attendee(meeting, form)
-    say(_("%(name)s is on the list.", name=form.name.data))
-    return _back(meeting.id)
+    form = GuestForm()
+    form.offer(tasks.list_owners(today_here()))
+    if form.validate_on_submit() and accepted(
+        form, lambda: actions.add_attendee(actor(), meeting.meeting, **form.values)
+    ):
+        say(_("%(name)s is on the list.", name=form.name.data))
+        return _back(meeting.id)
+    stand_ins = queries.list_alternates(meeting)
+    return page("meetings/add_attendee.html", form=form, meeting=meeting, stand_ins=stand_ins)
 
 
 @bp.post("/<int:meeting_id>/attendance/alternates")
@@ -166,16 +161,6 @@ def _show_attendee(attendance: Attendance, form: NameForm) -> Response:
     if person is None:
         raise NotFoundError
     return page("meetings/attendee.html", form=form, meeting=sheet, person=person, words=words)
-
-
-def _ask_attendee(meeting: Sheet, form: GuestForm) -> Response:
-    stand_ins = queries.list_alternates(meeting)
-    return page("meetings/add_attendee.html", form=form, meeting=meeting, stand_ins=stand_ins)
-
-
-def _with_members(form: GuestForm) -> GuestForm:
-    form.offer(tasks.list_owners(today_here()))
-    return form
 
 
 def _choice(kind: type[Choice], text: str) -> Choice:
