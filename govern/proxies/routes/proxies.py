@@ -23,7 +23,7 @@ from govern.votes.routes.late import or_too_late
 from govern.votes.rules import Choice, check_open, state_of
 from govern.votes.rules.course import VoteKind
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import say, submitted
 from govern.web.pages import page
 
 
@@ -43,22 +43,27 @@ def index() -> Response:
     return page("proxies/index.html", parts=parts, me=me, ended=ended, rules=rules)
 
 
-@bp.get("/<int:vote_id>/proxies/new")
+@bp.route("/<int:vote_id>/proxies/new", methods=["GET", "POST"])
 @allow(rules.may_grant, vote=queries.get_sheet)
-def new(vote: Sheet) -> Response:
-    """A form for a proxy."""
-    return _proxy_page(_offered(ProxyForm(), vote), vote)
-
-
-@bp.post("/<int:vote_id>/proxies/new")
-@allow(rules.may_grant, vote=queries.get_sheet)
-def create(vote: Sheet) -> Response | Redirect:
-    """Give it."""
+def new(vote: Sheet) -> Response | Redirect:
+    """Give a proxy."""
     form = _offered(ProxyForm(), vote)
-    if not form.validate_on_submit() or attempt(form, lambda: _grant(form, vote)) is None:
-        return _proxy_page(form, queries.get_sheet(vote.vote.id))
-    say(_("The proxy is given. It counts once it is accepted."))
-    return redirect(url_for(".index"), code=303)
+
+    def act() -> None:
+        if not form.member.data or not form.holder.data:
+            raise NotFoundError
+        actions.grant_proxy(
+            actor(),
+            vote.vote,
+            member_id=form.member.data,
+            holder=get_user(form.holder.data),
+            document=form.document.data or "",
+            whole_meeting=form.whole_meeting.data,
+        )
+
+    if submitted(form, act, _("The proxy is given. It counts once it is accepted.")):
+        return redirect(url_for(".index"), code=303)
+    return page("proxies/new.html", form=form, vote=vote, cap=queries.sheet_terms(vote).proxies)
 
 
 @bp.post("/proxies/<int:proxy_id>/answer")
@@ -101,10 +106,6 @@ def cast(ballot_id: int, proxy: Proxy) -> Response | Redirect:
     return redirect(url_for("votes.show", vote_id=ballot_id), code=303)
 
 
-def _proxy_page(form: ProxyForm, vote: Sheet) -> Response:
-    return page("proxies/new.html", form=form, vote=vote, cap=queries.sheet_terms(vote).proxies)
-
-
 def _offered(form: ProxyForm, vote: Sheet) -> ProxyForm:
     """The form with those who have a vote to give, and those who may carry it."""
     me = actor()
@@ -116,16 +117,3 @@ def _offered(form: ProxyForm, vote: Sheet) -> ProxyForm:
         members = [row for row in members if row[0] == me.member_id]
     holders = list_possible_holders(None if me.is_staff else me.member_id)
     return form.offer(members, [(key, f"{person}, {member}") for key, person, member in holders])
-
-
-def _grant(form: ProxyForm, vote: Sheet) -> Proxy:
-    if not form.member.data or not form.holder.data:
-        raise NotFoundError
-    return actions.grant_proxy(
-        actor(),
-        vote.vote,
-        member_id=form.member.data,
-        holder=get_user(form.holder.data),
-        document=form.document.data or "",
-        whole_meeting=form.whole_meeting.data,
-    )

@@ -3,7 +3,6 @@
 TABLE = {
     "proxies.index": ("may_list_proxies", {"delegate", "alternate", "dues_contact", "secretariat"}),
     "proxies.new": ("may_grant", {"delegate", "secretariat"}, {"vote_id": "@open_contest"}),
-    "proxies.create": ("may_grant", {"delegate", "secretariat"}, {"vote_id": "@open_contest"}),
     "proxies.answer": ("is_holder", {"delegate"}, {"proxy_id": "@proxy"}),
     "proxies.revoke": ("may_revoke", {"secretariat"}, {"proxy_id": "@proxy"}),
     "proxies.cast": ("is_holder", {"delegate"}, {"ballot_id": "@running_vote", "proxy_id": "@carried_proxy"}),
