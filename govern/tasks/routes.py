@@ -31,7 +31,7 @@ from govern.tasks.forms import (
 from govern.tasks.models import Goal, Task
 from govern.tasks.rules import Deed, TaskState
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, accepted, attempt, say
+from govern.web.forms import a_day, accepted, attempt, prefilled, say
 from govern.web.pages import page
 from govern.web.sheets import Cell
 
@@ -90,23 +90,14 @@ def _state(task: Task, today: date) -> str:
     return _("Overdue") if rules.is_overdue(task.state, task.due_on, today) else str(STATES[task.state])
 
 
-@bp.get("/new")
+@bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_assign)
-def new() -> Response:
-    """A form for a task that comes from no meeting; an address may name its ``title``."""
-    return page("tasks/new.html", form=_with_owners(TaskForm(title=request.args.get("title"))))
-
-
-@bp.post("/new")
-@allow(rules.may_assign)
-def create() -> Response | Redirect:
-    """Assign a task."""
-    form = _with_owners(TaskForm())
-    if form.validate_on_submit():
-        task = attempt(form, lambda: actions.assign_task(actor(), **form.given))
-        if task:
-            say(_("The task is assigned."))
-            return redirect(url_for(".show", task_id=task.id), code=303)
+def new() -> Response | Redirect:
+    """Assign a task that comes from no meeting; an address may name its ``title``."""
+    form = _with_owners(prefilled(TaskForm, title=request.args.get("title")))
+    if form.validate_on_submit() and (task := attempt(form, lambda: actions.assign_task(actor(), **form.given))):
+        say(_("The task is assigned."))
+        return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new.html", form=form)
 
 
@@ -122,23 +113,14 @@ def goals() -> Response:
     )
 
 
-@bp.get("/goals/new")
+@bp.route("/goals/new", methods=["GET", "POST"])
 @allow(rules.may_assign)
-def new_goal() -> Response:
-    """A form for a goal."""
-    return page("tasks/new_goal.html", form=_with_owners(GoalForm()))
-
-
-@bp.post("/goals/new")
-@allow(rules.may_assign)
-def create_goal() -> Response | Redirect:
+def new_goal() -> Response | Redirect:
     """Set a goal."""
     form = _with_owners(GoalForm())
-    if form.validate_on_submit():
-        task = attempt(form, lambda: actions.set_goal(actor(), **form.given))
-        if task:
-            say(_("The goal is set. Its owner is asked to accept it."))
-            return redirect(url_for(".show", task_id=task.id), code=303)
+    if form.validate_on_submit() and (task := attempt(form, lambda: actions.set_goal(actor(), **form.given))):
+        say(_("The goal is set. Its owner is asked to accept it."))
+        return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new_goal.html", form=form)
 
 
