@@ -63,22 +63,30 @@ def _prepared(vote: Vote) -> Redirect:
     return redirect(url_for("votes.show", vote_id=vote.id), code=303)
 
 
-@bp.get("/<int:vote_id>/edit")
+@bp.route("/<int:vote_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_manage_prepared, vote=queries.get_sheet)
-def edit(vote: Sheet) -> Response:
-    """The form with what is stored."""
-    return _form_page(_form(vote, _kept(vote)), vote, vote)
-
-
-@bp.post("/<int:vote_id>/edit")
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
-def update(vote: Sheet) -> Response | Redirect:
+def edit(vote: Sheet) -> Response | Redirect:
     """Change the motion or its rule while the vote is only prepared."""
-    form, announced = _form(vote), vote.announced
-    if not form.validate_on_submit() or attempt(form, lambda: _revise(form, vote)) is None:
-        return _form_page(form, vote, vote)
-    say_saved(vote, announced=announced)
-    return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
+    form, announced = _form(vote, None if request.method == "POST" else _kept(vote)), vote.announced
+
+    def act() -> Vote:
+        motion, free = vote.motion, "text" in form
+        actions.revise_motion(
+            actor(),
+            motion,
+            title=form.title.data or "" if free else motion.title,
+            text=form.text.data or "" if free else motion.text,
+            mover=form.mover.data or "",
+            subjects=form.drafts(current_user.cluster.currency) if free else queries.subjects_of(motion.id),
+        )
+        actions.change_profile(actor(), vote.vote, chosen_rule(form.profile.data))
+        set_confidential(actor(), vote.vote, confidential=form.confidential.data)
+        return vote.vote
+
+    if form.validate_on_submit() and attempt(form, act):
+        say_saved(vote, announced=announced)
+        return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
+    return _form_page(form, vote, vote)
 
 
 def say_saved(vote: Sheet, *, announced: bool) -> None:
@@ -89,14 +97,7 @@ def say_saved(vote: Sheet, *, announced: bool) -> None:
     say(said)
 
 
-@bp.get("/<int:vote_id>/withdraw")
-@allow(rules.may_withdraw, vote=queries.get_sheet)
-def ask_withdraw(vote: Sheet) -> Response:
-    """What withdrawing means, before it is done."""
-    return page("votes/withdraw.html", form=ReasonForm(), vote=vote)
-
-
-@bp.post("/<int:vote_id>/withdraw")
+@bp.route("/<int:vote_id>/withdraw", methods=["GET", "POST"])
 @allow(rules.may_withdraw, vote=queries.get_sheet)
 def withdraw(vote: Sheet) -> Response | Redirect:
     """Take the vote back."""
@@ -180,21 +181,6 @@ def _draft(form: MotionForm, earlier: Sheet | None) -> Vote:
         vote = actions.prepare_vote(actor(), motion, rule, follows=follows)
     set_confidential(actor(), vote, confidential=form.confidential.data)
     return vote
-
-
-def _revise(form: MotionForm, vote: Sheet) -> Vote:
-    motion, free = vote.motion, "text" in form
-    actions.revise_motion(
-        actor(),
-        motion,
-        title=form.title.data or "" if free else motion.title,
-        text=form.text.data or "" if free else motion.text,
-        mover=form.mover.data or "",
-        subjects=form.drafts(current_user.cluster.currency) if free else queries.subjects_of(motion.id),
-    )
-    actions.change_profile(actor(), vote.vote, chosen_rule(form.profile.data))
-    set_confidential(actor(), vote.vote, confidential=form.confidential.data)
-    return vote.vote
 
 
 def _form_page(form: MotionForm, vote: Sheet | None, source: Sheet | None) -> Response:

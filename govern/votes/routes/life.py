@@ -22,39 +22,37 @@ from govern.votes.routes.parts import OTHER_KINDS
 from govern.votes.rules.access import reads_grounds
 from govern.votes.rules.results import steps_of
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, say
+from govern.web.forms import attempt, submitted
 from govern.web.pages import page
 
 
-@bp.get("/<int:vote_id>/notice")
+@bp.route("/<int:vote_id>/notice", methods=["GET", "POST"])
 @allow(rules.may_manage_prepared, vote=queries.get_sheet)
-def notice(vote: Sheet) -> Response:
-    """What giving notice does, before it is done."""
-    return _notice_page(NoticeForm(), vote)
-
-
-@bp.post("/<int:vote_id>/notice")
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
-def give_notice(vote: Sheet) -> Response | Redirect:
+def notice(vote: Sheet) -> Response | Redirect:
     """Give notice and open the discussion."""
     form = NoticeForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.announce_vote(actor(), vote.vote, expires_at=form.expiry(current_user.cluster.zone))
+    if submitted(
+        form,
+        lambda: actions.announce_vote(actor(), vote.vote, expires_at=form.expiry(current_user.cluster.zone)),
+        _("Notice is given. All voters are told by e-mail."),
     ):
-        say(_("Notice is given. All voters are told by e-mail."))
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
-    return _notice_page(form, vote)
-
-
-def _notice_page(form: NoticeForm, vote: Sheet) -> Response:
     return page("votes/notice.html", vote=vote, form=form, terms=terms_of(vote.profile), faults=faults_of(vote.motion))
 
 
-@bp.get("/<int:vote_id>/extension")
+@bp.route("/<int:vote_id>/extension", methods=["GET", "POST"])
 @allow(rules.may_extend, vote=queries.get_sheet)
-def extension(vote: Sheet) -> Response:
-    """The form of a later closing."""
-    return page("votes/extension.html", vote=vote, form=ExtensionForm(), words=words)
+def extension(vote: Sheet) -> Response | Redirect:
+    """Close later, and tell everybody."""
+    form = ExtensionForm()
+
+    def act() -> None:
+        closes_at = form.closing(current_user.cluster.zone)
+        actions.extend_vote(actor(), vote.vote, closes_at=closes_at, reason=form.reason.data or "")
+
+    if submitted(form, act, _("The vote closes later. All voters are told by e-mail.")):
+        return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
+    return page("votes/extension.html", vote=vote, form=form, words=words)
 
 
 @bp.post("/<int:vote_id>/extension/check")
@@ -73,22 +71,6 @@ def _plan_extension(form: ExtensionForm, vote: Sheet) -> datetime:
     closes_at = form.closing(current_user.cluster.zone)
     actions.check_extension(vote.vote, closes_at=closes_at, reason=form.reason.data or "")
     return closes_at
-
-
-@bp.post("/<int:vote_id>/extension")
-@allow(rules.may_extend, vote=queries.get_sheet)
-def extend(vote: Sheet) -> Response | Redirect:
-    """Close later, and tell everybody."""
-    form = ExtensionForm()
-    if form.validate_on_submit() and accepted(form, lambda: _extend(form, vote)):
-        say(_("The vote closes later. All voters are told by e-mail."))
-        return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
-    return page("votes/extension.html", vote=vote, form=form, words=words)
-
-
-def _extend(form: ExtensionForm, vote: Sheet) -> None:
-    closes_at = form.closing(current_user.cluster.zone)
-    actions.extend_vote(actor(), vote.vote, closes_at=closes_at, reason=form.reason.data or "")
 
 
 @bp.get("/<int:vote_id>/certification")
@@ -128,30 +110,19 @@ def certificate(vote: Sheet) -> Response:
     )
 
 
-@bp.get("/<int:vote_id>/annulment")
-@allow(rules.may_propose_annulling, vote=queries.get_sheet)
-def ask_annul(vote: Sheet) -> Response:
-    """What annulling means, or why this person cannot."""
-    return page("votes/annulment.html", vote=vote, form=ReasonForm(), may=_may_annul(vote))
-
-
-@bp.post("/<int:vote_id>/annulment")
+@bp.route("/<int:vote_id>/annulment", methods=["GET", "POST"])
 @allow(rules.may_propose_annulling, vote=queries.get_sheet)
 def annul(vote: Sheet) -> Response | Redirect:
-    """Annul a declared result."""
+    """Annul a declared result, or tell why this person cannot."""
     form = ReasonForm()
-    if form.validate_on_submit() and accepted(form, lambda: _annul(form, vote)):
-        say(_("The result is annulled. Its number stays in the register."))
+
+    def act() -> None:
+        if vote.decision is None:
+            raise NotFoundError
+        actions.annul_decision(actor(), vote.decision, reason=form.reason.data or "")
+
+    if submitted(form, act, _("The result is annulled. Its number stays in the register.")):
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
-    return page("votes/annulment.html", vote=vote, form=form, may=_may_annul(vote))
-
-
-def _may_annul(vote: Sheet) -> bool:
     annulling = queries.sheet_terms(vote).annulling
-    return vote.vote.annulled_at is None and rules.annuls(actor(), annulling, vote, queries.list_appeal_bodies())
-
-
-def _annul(form: ReasonForm, vote: Sheet) -> None:
-    if vote.decision is None:
-        raise NotFoundError
-    actions.annul_decision(actor(), vote.decision, reason=form.reason.data or "")
+    may = vote.vote.annulled_at is None and rules.annuls(actor(), annulling, vote, queries.list_appeal_bodies())
+    return page("votes/annulment.html", vote=vote, form=form, may=may)
