@@ -108,11 +108,11 @@ WHY_OBJECTLESS = {
     "the category stands in the query": {"members.create_application"},
     "an appeal stays the budget; test_how_we_stand opens this": {"insights.assign"},
     "a worker makes files; test_files opens these": {"files.show", "files.download", "files.cancel"},
-    "the story restricts nobody; test_membership opens these": {"members.lift", "members.lift_create"},
+    "the story restricts nobody; test_membership opens these": {"members.lift"},
     "the story collects no debits; test_debits opens these": {
         f"direct_debits.{name}"
         for name in (
-            *("ask_end_mandate", "end_mandate", "ask_return", "return_debit"),
+            *("end_mandate", "return_debit"),
             *("batch", "batch_file", "book_batch", "send_batch", "withdraw_batch"),
         )
     },
@@ -121,7 +121,7 @@ WHY_OBJECTLESS = {
     },
     "the story has no vote between options; test_contests and test_contest_pages open these": {
         *("elections.answer", "elections.nomination", "elections.check_marks", "elections.mark"),
-        *("elections.edit", "elections.update", "elections.seat", "elections.seats"),
+        *("elections.edit", "elections.seat", "elections.seats"),
     },
 }
 """Doors behind which the demo and _objects have nothing: the rule is tried, the page is not."""
