@@ -58,6 +58,7 @@ def test_the_table_is_complete(house):
     assert actual == {endpoint: row[0] for endpoint, row in TABLE.items()}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("endpoint", sorted(TABLE))
 def test_doors(house, personas, objects, endpoint):
     allowed = TABLE[endpoint][1]
