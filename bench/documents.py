@@ -14,8 +14,9 @@ from bench.installation import Installation
 from govern.extensions import db
 from govern.files.actions import start_making
 from govern.files.queries import get_making
-from govern.invoices.handlers.papers import INVOICES_ZIP
-from govern.invoices.queries import Instalment, Invoice, count_issued
+from govern.invoices.handlers import INVOICES_ZIP
+from govern.invoices.models import Instalment, Invoice
+from govern.invoices.queries import count_issued
 from govern.jobs.actions import run_chains
 from govern.kernel.actor import SYSTEM
 from govern.web import pdf

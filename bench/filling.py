@@ -15,7 +15,7 @@ from govern.audit.models import AuditEntry
 from govern.demo.seed import seed_demo
 from govern.dues.models import Assessment, Payment
 from govern.extensions import db
-from govern.invoices.queries import Instalment, Invoice
+from govern.invoices.models import Instalment, Invoice
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.ledger.actions import post_entry

@@ -21,7 +21,9 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
 from govern.members.models import Category, College, Member
 from govern.members.rules import MemberStatus
-from govern.votes import actions
+from govern.votes.actions import opening
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import prepare_vote
 from govern.votes.models import Vote
 
 SINCE = date(2020, 1, 1)
@@ -131,9 +133,9 @@ def add_members(world: World, count: int) -> list[Person]:
 
 def open_vote(world: World, title: str) -> int:
     """A vote of the assembly on a new motion, open for thirty days; its key. Commits."""
-    motion = actions.draft_motion(world.actor, title=title, text="The assembly decides.", mover="Board", subjects=[])
-    vote: Vote = actions.prepare_vote(world.actor, motion, get_profile(world.profile))
-    actions.open_vote(world.actor, vote, closes_at=clock.now() + timedelta(days=30))
+    motion = draft_motion(world.actor, title=title, text="The assembly decides.", mover="Board", subjects=[])
+    vote: Vote = prepare_vote(world.actor, motion, get_profile(world.profile))
+    opening.open_vote(world.actor, vote, closes_at=clock.now() + timedelta(days=30))
     key = vote.id
     db.session.commit()
     return key

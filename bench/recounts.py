@@ -28,7 +28,8 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.votes.models import Vote
-from govern.votes.queries import get_vote, result_of
+from govern.votes.queries.ballots import result_of
+from govern.votes.queries.records import get_vote
 
 MILLION = 1_000_000
 OPTIONS = tuple("ABCDEFGHIJ")

@@ -5,9 +5,10 @@ from collections.abc import Callable, Sequence
 from flask import Flask
 
 from govern import config
-from govern.accounts import actions as account_actions
 from govern.accounts.actions.days import AFTER_JOB, CHANGED_JOB, FIRST_DAY_JOB, tell_after_deputy, tell_first_day
+from govern.accounts.actions.mails import name_ballots
 from govern.accounts.actions.people import sitters
+from govern.accounts.actions.sessions import LINK_JOB, forget_expired, mail_sign_in_link
 from govern.accounts.queries.closing import DUTIES
 from govern.accounts.queries.privacy import name_closed_votes
 from govern.accounts.routes import bp as accounts
@@ -42,19 +43,20 @@ from govern.desk.routes.dossiers import decision_href
 from govern.desk.routes.holders import HOLDERS as DESK_HOLDERS
 from govern.desk.routes.packs import MAKERS as PACK_MAKERS
 from govern.dues import handlers as dues_handlers
-from govern.dues import queries as dues_queries
 from govern.dues.handlers import adopt_tariffs, withdraw_tariffs
 from govern.dues.queries import invariants as dues_invariants
 from govern.dues.queries.income import years_of_entries
+from govern.dues.queries.invoices import list_invoices_of, list_late, list_payments
+from govern.dues.queries.standing import standing_of
 from govern.dues.routes import bp as dues
 from govern.dues.routes.statements import proof_href
 from govern.dunning import actions as dunning_actions
 from govern.dunning import queries as dunning_queries
 from govern.dunning.routes import bp as dunning
+from govern.elections import queries
 from govern.elections.actions.freezing import freeze_contest
 from govern.elections.handlers import Options, check_key_holders, empty_seats
-from govern.elections.queries import checks as contest_checks
-from govern.elections.queries import leaving as candidates
+from govern.elections.queries import held_by, list_candidacies
 from govern.elections.routes import bp as elections
 from govern.elections.routes import marking
 from govern.features import FEATURES, Feature
@@ -64,60 +66,66 @@ from govern.files.routes import bp as files
 from govern.installation.queries import list_signs
 from govern.installation.routes import bp as installation
 from govern.interests.routes import bp as interests
-from govern.invoices.actions.sending import ENCLOSURE
-from govern.invoices.handlers import papers
+from govern.invoices.actions import ENCLOSURE
+from govern.invoices.handlers import MAKERS, invoice_enclosure
 from govern.invoices.queries import invariants as invoice_invariants
 from govern.invoices.routes import bp as invoices
 from govern.jobs.actions import forget_done, handler, plan_daily, run_chains, slow_handler
 from govern.kernel.findings import Check
-from govern.ledger import queries as ledger_queries
+from govern.ledger.queries import invariants
 from govern.ledger.queries.closing import on_closing
 from govern.ledger.queries.reports import YEARS
 from govern.ledger.routes import bp as ledger
 from govern.ledger.routes.reports import PROOFS
 from govern.meetings.actions import calendar as meeting_calendar
-from govern.meetings.actions import follow_appointments, warn_of_quorum
 from govern.meetings.actions.agreed import forget_mistake
+from govern.meetings.actions.following import follow_appointments
 from govern.meetings.actions.goals import follow_missed
-from govern.meetings.queries import check_minutes, check_unheld
+from govern.meetings.actions.replies import warn_of_quorum
+from govern.meetings.queries.guard import check_unheld
+from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.routes import bp as meetings
 from govern.meetings.routes.papers import PAPERS as PAPERS_OF_ITEMS
-from govern.members.actions import apply_due_changes
 from govern.members.actions.importing import JOB as IMPORT_JOB
 from govern.members.actions.importing import apply_in_worker
 from govern.members.actions.retention import forget_contacts
 from govern.members.actions.staff_votes import tell_of_staff_votes
+from govern.members.actions.status import apply_due_changes
 from govern.members.actions.warnings import warn_of_licences
 from govern.members.handlers import DuesReader, decide_application, on_shortfall, put_to_vote, show_dues
 from govern.members.routes import bp as members
 from govern.navigation import GROUPS, with_entries
-from govern.notifications.actions import enclose, send_due, show_mails
+from govern.notifications.actions.composing import show_mails
+from govern.notifications.actions.sending import enclose, send_due
 from govern.notifications.handlers import write_html
 from govern.papers import queries as hung
 from govern.papers.routes import bp as paper_pages
-from govern.reviews.actions import record_deemings, remind_departments, start_reviews, withdraw_reviews
+from govern.reviews.actions.reminding import remind_departments
+from govern.reviews.actions.starting import record_deemings, start_reviews
+from govern.reviews.actions.withdrawing import withdraw_reviews
 from govern.reviews.handlers import on_objected
-from govern.reviews.queries import check_ends
-from govern.reviews.queries.record import check_record
+from govern.reviews.queries import check_ends, check_record
 from govern.reviews.routes import bp as reviews
 from govern.room_votes import queries as room_votes
 from govern.search.actions import index_pending
-from govern.secret_ballots.actions.destroying import destroy_remains
+from govern.secret_ballots import queries as secret_ballots_queries
+from govern.secret_ballots.actions import destroy_remains
 from govern.secret_ballots.handlers import BALLOTS, check_secret, lock_box
-from govern.secret_ballots.queries import checks as secrecy_checks
-from govern.secret_ballots.queries.leaving import list_keys
+from govern.secret_ballots.queries import list_keys
 from govern.secret_ballots.routes import PAGES as PAGES_OF_SECRETS
 from govern.secret_ballots.routes import bp as secret_ballots
-from govern.tasks.actions import remind_of_tasks
+from govern.tasks.actions.reminding import remind_of_tasks
 from govern.tasks.handlers import meet_objections, on_missed, on_mistake, task_of_objection, task_of_vacancy
 from govern.tasks.queries import name_open_sources
 from govern.tasks.routes import SOURCE_LINKS, SOURCE_PAGES
 from govern.tasks.routes import bp as tasks
 from govern.vote_reminders.actions import ballots_waiting, remind_due
-from govern.votes.actions import declare_due, draft_with_motion, open_due_calls
 from govern.votes.actions.casting import CAST_FOR
+from govern.votes.actions.declaring import declare_due
 from govern.votes.actions.mails import tell_delegate
+from govern.votes.actions.proposing import draft_with_motion
 from govern.votes.actions.recounts import compare_counts
+from govern.votes.actions.reopening import open_due_calls
 from govern.votes.handlers import before_opening, on_annulled, on_declared, on_opened
 from govern.votes.queries import invariants as vote_invariants
 from govern.votes.queries import text_checks
@@ -136,9 +144,9 @@ def _join_elections() -> None:
     OTHER_KINDS[VoteKind.OPTIONS] = marking.PAGES
     on_opened("elections", freeze_contest)
     before_opening("elections", check_key_holders)
-    DUTIES["elections"] = candidates.list_candidacies
+    DUTIES["elections"] = list_candidacies
     on_annulled("elections", empty_seats)
-    leaving.MORE["elections"] = candidates.held_by
+    leaving.MORE["elections"] = held_by
 
 
 def _join_secret_ballots() -> None:
@@ -201,7 +209,7 @@ UNDER = {
 }
 """Areas without an entry of their own in the navigation: the one whose entry stands for them."""
 JOBS: dict[str, Callable[..., object]] = {
-    account_actions.LINK_JOB: account_actions.mail_sign_in_link,
+    LINK_JOB: mail_sign_in_link,
     FIRST_DAY_JOB: tell_first_day,
     AFTER_JOB: tell_after_deputy,
     dunning_actions.SEND_JOB: dunning_actions.send_in_worker,
@@ -214,7 +222,7 @@ JOBS: dict[str, Callable[..., object]] = {
 SLOW_JOBS = {file_actions.STEP_JOB: file_actions.step, IMPORT_JOB: apply_in_worker}
 """The same for jobs that read or make files first, without the write lock."""
 DAILY: dict[str, Callable[..., object]] = {
-    "accounts.forget_expired": account_actions.forget_expired,
+    "accounts.forget_expired": forget_expired,
     "jobs.forget_done": forget_done,
     "meetings.follow_appointments": follow_appointments,
     "meetings.warn_of_quorum": warn_of_quorum,
@@ -249,12 +257,12 @@ CHECKS: tuple[Check, ...] = (
     check_register,
     *text_checks.CHECKS,
     *(check for feature in FEATURES for check in feature.checks),
-    *contest_checks.CHECKS,
-    *secrecy_checks.CHECKS,
+    *queries.CHECKS,
+    *secret_ballots_queries.CHECKS,
     check_ends,
     check_record,
     check_minutes,
-    *ledger_queries.CHECKS,
+    *invariants.CHECKS,
     *invoice_invariants.CHECKS,
     *dues_invariants.CHECKS,
     *banking_invariants.CHECKS,
@@ -292,13 +300,13 @@ def init_app(app: Flask, features: Sequence[Feature] = FEATURES) -> None:
         if feature.needs:
             needs.MORE[feature.pages.name] = feature.needs
     _name_jobs()
-    account_actions.name_ballots(ballots_waiting)
+    name_ballots(ballots_waiting)
     name_closed_votes(closed_votes)
     dunning_actions.on_exclusion("board", propose_exclusions)
-    for kind, made_by in (papers.MAKERS | dues_handlers.MAKERS | YEAR_MAKERS | PACK_MAKERS).items():
+    for kind, made_by in (MAKERS | dues_handlers.MAKERS | YEAR_MAKERS | PACK_MAKERS).items():
         file_actions.maker(kind, made_by)
     show_mails(write_html)
-    enclose(ENCLOSURE, papers.invoice_enclosure)
+    enclose(ENCLOSURE, invoice_enclosure)
     enclose(meeting_calendar.INVITED, meeting_calendar.invitation)
     enclose(meeting_calendar.NOT_AWAITED, meeting_calendar.not_awaited)
     hung.HOLDERS.update(DESK_HOLDERS | {"agenda_item": PAPERS_OF_ITEMS, "paper_vote": paper_votes.MINUTES})
@@ -310,11 +318,7 @@ def init_app(app: Flask, features: Sequence[Feature] = FEATURES) -> None:
     drafters[:] = [draft_with_motion]
     SOURCE_LINKS["decision"] = decision_href
     SOURCE_PAGES.update({"review": "reviews.show", "agenda_item": "meetings.item", "vote": "votes.show"})
-    show_dues(
-        DuesReader(
-            dues_queries.standing_of, dues_queries.list_late, dues_queries.list_invoices_of, dues_queries.list_payments
-        )
-    )
+    show_dues(DuesReader(standing_of, list_late, list_invoices_of, list_payments))
     kinds = {"vote": "votes", "task": "tasks", "review": "reviews", "member": "members", "meeting": "meetings"}
     name_open_objects(open_with_tasks)
     name_open_sources(open_objects)

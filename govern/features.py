@@ -7,10 +7,10 @@ from flask import Blueprint, url_for
 from flask_babel import gettext as _
 
 from govern.banking.queries.collecting import collect_by
-from govern.budgets.actions import enter_lines
-from govern.budgets.actions.costs import follow_entry
-from govern.budgets.queries import held, list_planned, spending
+from govern.budgets.actions import enter_lines, follow_entry
+from govern.budgets.queries import held, spending
 from govern.budgets.queries.limits import check_opening, check_subjects
+from govern.budgets.queries.lines import list_planned
 from govern.budgets.queries.spending_checks import check_spending
 from govern.budgets.routes import bp as budgets
 from govern.budgets.routes.shares import tell_kept, tell_public
@@ -27,16 +27,14 @@ from govern.discussion import queries as discussion_queries
 from govern.discussion.actions.amendments import left_in_text, settle_by_vote
 from govern.discussion.actions.carrying import follow_text, reopen_amendment
 from govern.discussion.actions.departments import tell_departments
-from govern.discussion.queries import check_discussed
-from govern.discussion.queries.checks import check_comments
-from govern.discussion.queries.export import export_discussion
+from govern.discussion.queries import check_comments, check_discussed, export_discussion
 from govern.discussion.routes import bp as discussion
 from govern.discussion.routes.elsewhere import tell_discussion, tell_unanswered
 from govern.discussion.routes.papers import PAPERS as PAPERS_OF_COMMENTS
 from govern.dues.routes.ledger import MORE as MORE_OF_DUES
 from govern.insights.actions import count_figures
-from govern.insights.queries.engagement import needs_you as engagement_needs
-from govern.insights.queries.sources import STANDARDS
+from govern.insights.queries import STANDARDS
+from govern.insights.queries import needs_you as engagement_needs
 from govern.insights.routes import bp as insights
 from govern.insights.routes.elsewhere import PROOFS as PROOFS_OF_INDICATORS
 from govern.insights.routes.elsewhere import warn_of_promotion
@@ -48,16 +46,14 @@ from govern.ledger.queries.uses import USES, Uses
 from govern.meetings.queries import register as room
 from govern.papers import queries as hung
 from govern.proxies import queries as proxy_queries
+from govern.proxies.routes import CARRIED
 from govern.proxies.routes import bp as proxies
-from govern.proxies.routes.carried import CARRIED
 from govern.reviews.routes import LIMITS as REVIEW_LIMITS
 from govern.room_votes import queries as room_votes
 from govern.standards.actions.editions import enter_adopted
 from govern.standards.actions.following import follow_commitments
-from govern.standards.queries import checks as standard_checks
-from govern.standards.queries.editions import in_force
-from govern.standards.queries.needs import needs_you as standard_needs
-from govern.standards.queries.sources import CHANGED
+from govern.standards.queries import CHANGED, check_editions, in_force, inspect
+from govern.standards.queries import needs_you as standard_needs
 from govern.standards.routes import bp as standards
 from govern.standards.routes.evidence import PAPERS as PAPERS_OF_EVIDENCE
 from govern.standards.rules import may_read as may_read_standards
@@ -72,8 +68,8 @@ from govern.votes.handlers import (
     on_reworded,
     on_withdrawn,
 )
-from govern.votes.queries import Sheet
 from govern.votes.queries.evidence import Exported
+from govern.votes.queries.records import Sheet
 from govern.votes.routes import beside
 from govern.votes.routes.parts import LINKS as VOTE_LINKS
 from govern.votes.routes.parts import OPENING, TOUCHED, Part
@@ -126,7 +122,7 @@ def _join_direct_debits() -> None:
 
 def _join_standards() -> None:
     hung.HOLDERS["evidence"] = PAPERS_OF_EVIDENCE
-    before_notice("standards", standard_checks.inspect)
+    before_notice("standards", inspect)
     on_declared("standards", enter_adopted)
     SOURCE_LINKS[CHANGED] = lambda _key: url_for("standards.laws")
     handler("standards.follow_commitments", daily=True)(follow_commitments)
@@ -171,7 +167,7 @@ FEATURES = (
         standards,
         join=_join_standards,
         needs=standard_needs,
-        checks=(standard_checks.check_editions,),
+        checks=(check_editions,),
         entry=NavEntry(
             label=lambda: _("Standards"),
             icon="badge-check",

@@ -14,11 +14,11 @@ from govern.dues import rules as dues_rules
 from govern.interests import rules as interest_rules
 from govern.kernel.actor import HatKind
 from govern.ledger import rules as ledger_rules
-from govern.meetings import rules as meeting_rules
+from govern.meetings.rules.access import acts
 from govern.members import rules as member_rules
 from govern.reviews import rules as review_rules
 from govern.tasks import rules as task_rules
-from govern.votes import rules as vote_rules
+from govern.votes.rules.access import may_read
 from govern.web.shell import NavEntry
 
 NAVIGATION = (
@@ -33,7 +33,7 @@ NAVIGATION = (
         label=lambda: _("Voting"),
         icon="vote",
         endpoint="votes.index",
-        rule=vote_rules.may_read,
+        rule=may_read,
         count_key="votes",
         tab_for=frozenset({HatKind.MEMBER, HatKind.SEAT, HatKind.STAFF, HatKind.OFFICE}),
     ),
@@ -49,7 +49,7 @@ NAVIGATION = (
         label=lambda: _("Meetings"),
         icon="calendar",
         endpoint="meetings.index",
-        rule=meeting_rules.acts,
+        rule=acts,
         count_key="meetings",
         tab_for=frozenset({HatKind.MEMBER, HatKind.SEAT, HatKind.LIAISON, HatKind.OFFICE}),
     ),

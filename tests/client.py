@@ -17,8 +17,8 @@ from sqlalchemy import event, select
 from sqlalchemy.exc import DatabaseError
 
 from govern import database
+from govern.accounts.keys import token_hash
 from govern.accounts.models import SignInSession, User
-from govern.accounts.queries import token_hash
 from govern.extensions import db
 from govern.kernel import clock
 

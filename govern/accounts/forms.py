@@ -10,8 +10,10 @@ from wtforms import Field, HiddenField, PasswordField, RadioField, SelectField, 
 from wtforms.validators import InputRequired, Length, Optional, Regexp, ValidationError
 
 from govern.accounts import rules
-from govern.accounts.queries import User, find_person, list_held, list_people_at
+from govern.accounts.models import User
 from govern.accounts.queries.asked import acts_for
+from govern.accounts.queries.mailboxes import find_person, list_people_at
+from govern.accounts.queries.people import list_held
 from govern.cluster.forms import DayToCome
 from govern.cluster.queries import today_here
 from govern.kernel.actor import Actor

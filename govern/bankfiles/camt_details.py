@@ -4,8 +4,8 @@ from govern.bankfiles.camt_charges import with_charges
 from govern.bankfiles.model import Detail, Draft
 from govern.bankfiles.text import amount_of, refuse, squeeze
 from govern.bankfiles.tree import Node
+from govern.kernel.currency import major_text
 from govern.kernel.messages import gettext as _
-from govern.kernel.money import major_text
 
 AMOUNTS = (("Amt",), ("AmtDtls", "TxAmt", "Amt"))
 AMOUNTS_IN_BATCH = (*AMOUNTS, ("AmtDtls", "CntrValAmt", "Amt"), ("AmtDtls", "InstdAmt", "Amt"))

@@ -6,8 +6,8 @@ from typing import Any
 
 from govern.bankfiles.model import BankFile, Statement, UnclearTableError
 from govern.bankfiles.reading import read_bank_file
+from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
-from govern.kernel.money import major_text
 
 BY_MAP = (
     "Say it with --map FILE, by heading or by number: "

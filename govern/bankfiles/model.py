@@ -5,9 +5,9 @@ from dataclasses import dataclass, field, replace
 from datetime import date as Day  # noqa: N812 - an entry has a field named date
 from typing import Any
 
+from govern.kernel.currency import grouped
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.kernel.money import grouped
 
 
 class UnclearTableError(InputError):

@@ -3,9 +3,9 @@
 from collections.abc import Callable
 from datetime import date, timedelta
 
-from govern.accounts.actions import appoint, tell_appointed
-from govern.accounts.actions.people import Days
-from govern.accounts.queries import get_user, list_seat_holders
+from govern.accounts.actions.mails import appointed as tell_appointed
+from govern.accounts.actions.people import Days, appoint
+from govern.accounts.queries.people import get_user, list_seat_holders
 from govern.accounts.queries.posts import list_members_of
 from govern.audit.actions import record
 from govern.bodies import queries, rules

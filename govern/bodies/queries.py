@@ -22,10 +22,12 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import aliased
 
-from govern.accounts.queries import Appointment, User, agreed_on, list_seat_holders, sitting, valid_on
+from govern.accounts.models import Appointment, User
 from govern.accounts.queries.belonging import has_left
-from govern.accounts.queries.signed_in import stands_on
-from govern.accounts.rules.seats import seat_label
+from govern.accounts.queries.people import list_seat_holders
+from govern.accounts.queries.posts import sitting
+from govern.accounts.queries.signed_in import agreed_on, stands_on, valid_on
+from govern.accounts.rules import seat_label
 from govern.bodies.models import Body, Seat
 from govern.bodies.rules import SOON, BodyKind
 from govern.cluster.queries import today_here
@@ -33,8 +35,6 @@ from govern.database import Instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.members.models import Member
-
-__all__ = ["Body", "Seat"]
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,7 +14,7 @@ from govern.bodies.forms import KINDS, BodyForm, NewSeatForm, RenewalForm, Rules
 from govern.bodies.models import Body, Seat
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import today_here
-from govern.members.queries import get_member, list_colleges, list_roll
+from govern.members.queries.register import get_member, list_colleges, list_roll
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, prefilled, say, submitted
 from govern.web.pages import page

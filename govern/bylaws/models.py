@@ -6,7 +6,7 @@ from sqlalchemy import CheckConstraint, ForeignKey, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
 from govern.audit.models import certified
-from govern.bylaws.rules import ProfileStatus
+from govern.bylaws.rules.choices import ProfileStatus
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 

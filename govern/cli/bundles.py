@@ -28,7 +28,7 @@ def export(number: str | None, out: Path, *, everything: bool) -> None:
     from govern.desk.routes.dossiers import Press
     from govern.extensions import db
     from govern.kernel.errors import NotFoundError
-    from govern.votes.queries import get_decision_by_number, list_decisions
+    from govern.votes.queries.decisions import get_decision_by_number, list_decisions
 
     with opened(make_app()):
         require_database()

@@ -128,7 +128,7 @@ def _judge(settings: config.Settings, view: databases.View) -> Verdict:
     """Check the copy, not the database that goes on changing beside it."""
     from govern.app import create_app
     from govern.extensions import db
-    from govern.secret_ballots.queries.checks import has_sealed_ballots
+    from govern.secret_ballots.queries import has_sealed_ballots
 
     with opened(create_app(replace(settings, database_url=view.url))):
         if view.begin:

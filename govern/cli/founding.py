@@ -106,7 +106,7 @@ def department(code: str, name: str) -> None:
 
 def _again(app: Flask, cluster: str, email: str | None) -> str:
     """The cluster is there: nothing is founded twice, but an administrator who cannot get in gets a new link."""
-    from govern.accounts.queries import list_holders
+    from govern.accounts.queries.people import list_holders
     from govern.extensions import db
 
     click.echo(f"The database is up to date, and {cluster} is founded already.")
@@ -123,7 +123,7 @@ def _again(app: Flask, cluster: str, email: str | None) -> str:
 
 def _found(app: Flask, answers: dict[str, str], *, email: str, person: str) -> str:
     from govern import database
-    from govern.accounts.actions import add_user, appoint
+    from govern.accounts.actions.people import add_user, appoint
     from govern.bodies.actions import add_body
     from govern.bodies.rules import BodyKind
     from govern.cluster.actions import found_cluster
@@ -151,8 +151,8 @@ def _found(app: Flask, answers: dict[str, str], *, email: str, person: str) -> s
 
 def _link(app: Flask, user_id: int) -> str:
     from govern import config, database
-    from govern.accounts.actions import renew_invitation
-    from govern.accounts.queries import get_user
+    from govern.accounts.actions.people import renew_invitation
+    from govern.accounts.queries.people import get_user
     from govern.audit.actions import record
     from govern.extensions import db
 

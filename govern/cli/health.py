@@ -161,7 +161,7 @@ def _stuck() -> Iterator[Sign]:
 
 def secret_signs() -> Iterator[Sign]:
     """Where sealed ballots of secret votes, still tied to their electors, may have stayed behind."""
-    from govern.secret_ballots.queries.checks import find_uncleaned, list_exposures
+    from govern.secret_ballots.queries import find_uncleaned, list_exposures
 
     since = find_uncleaned(SEALING_DELAY)
     if since is not None:

@@ -70,7 +70,7 @@ def _import(
     from govern.kernel import clock
     from govern.kernel.actor import SYSTEM
     from govern.members.actions.importing import apply_import, upload_import
-    from govern.members.queries import plan_of
+    from govern.members.queries.imports import plan_of
 
     today = clock.today(zone_of_cluster())
     plan = plan_of(content, given, today=today)
@@ -127,7 +127,7 @@ def undo(run: int | None) -> None:
     from govern.kernel.actor import SYSTEM
     from govern.kernel.errors import NotFoundError
     from govern.members.actions.importing import undo_import
-    from govern.members.queries import get_run, last_run
+    from govern.members.queries.imports import get_run, last_run
 
     with opened(make_app()):
         require_database()

@@ -38,7 +38,7 @@ def serve_demo(app: Flask, port: int) -> None:
 
 def _sign_ins() -> list[tuple[str, str, str]]:
     from govern import database
-    from govern.accounts.queries import list_demo_people
+    from govern.accounts.queries.people import list_demo_people
     from govern.extensions import db
 
     database.set_mode(database.READ)

@@ -49,35 +49,6 @@ class ClusterProfile(NamedTuple):
     has_logo: bool
 
 
-# The row types are offered here for annotations above; the tables themselves stay private to this area.
-__all__ = [
-    "CLUSTER_COLUMNS",
-    "Cluster",
-    "ClusterProfile",
-    "Department",
-    "Holiday",
-    "Post",
-    "StageChange",
-    "cluster_of",
-    "find_cluster",
-    "find_logo",
-    "find_stage",
-    "get_cluster",
-    "get_department",
-    "get_department_by_id",
-    "get_holiday",
-    "has_amounts",
-    "holiday_keys",
-    "list_departments",
-    "list_holiday_rows",
-    "list_holidays",
-    "list_posts",
-    "list_stages",
-    "today_here",
-    "translated_for",
-]
-
-
 class Reader(Protocol):
     """Whoever something is written for."""
 

@@ -5,8 +5,7 @@ from datetime import date
 from govern.demo.founding import World
 from govern.demo.people import FINANCE, TREASURER
 from govern.kernel.actor import Actor, HatKind, Role
-from govern.ledger.actions import add_fund, book_by_hand, book_opening, close_period
-from govern.ledger.actions.promises import note_delivery, record_promise
+from govern.ledger.actions import add_fund, book_by_hand, book_opening, close_period, note_delivery, record_promise
 from govern.ledger.queries.closing import closing_points
 from govern.ledger.rules import BANK, FundKind, LegDraft
 

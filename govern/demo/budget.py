@@ -3,14 +3,14 @@
 from typing import TYPE_CHECKING, NamedTuple
 
 from govern.budgets.actions import add_limit, save_draft
-from govern.budgets.queries import find_draft
-from govern.budgets.rules.spending import PROOFS, USUAL
+from govern.budgets.queries.years import find_draft
+from govern.budgets.rules import PROOFS, USUAL
 from govern.demo.people import RECORDS
 from govern.demo.texts import flow
 from govern.kernel.errors import NotFoundError
-from govern.votes.actions import draft_motion
-from govern.votes.queries import Motion
-from govern.votes.rules import SubjectDraft
+from govern.votes.actions.motions import draft_motion
+from govern.votes.models import Motion
+from govern.votes.rules.course import SubjectDraft
 
 if TYPE_CHECKING:
     from govern.demo.decisions import Record

@@ -3,7 +3,7 @@
 from fractions import Fraction
 from typing import Any, NamedTuple
 
-from govern.bylaws.rules import SecondCall, Terms
+from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.counting.rule import Quorum
 
 

@@ -10,9 +10,8 @@ from govern.papers.actions import Upload
 from govern.standards.actions.commitments import answer_clause
 from govern.standards.actions.evidence import add_evidence, confirm
 from govern.standards.actions.following import follow_commitments
-from govern.standards.queries.commitments import Line, open_book
-from govern.standards.queries.editions import get_by_code
-from govern.standards.rules.commitments import Choice, State
+from govern.standards.queries import Line, get_by_code, open_book
+from govern.standards.rules import Choice, State
 
 SILENT = {"MARKETING": {"M19"}, "AFTERCARE": {"M19"}, "CARE": {"M06", "M08", "M11", "M12"}}
 """Who has not answered to which standard."""

@@ -10,8 +10,9 @@ from govern.discussion.actions.comments import dispose_comment, write_comment
 from govern.discussion.queries import get_forum, list_amendments, list_comments
 from govern.discussion.rules import Disposition
 from govern.kernel.actor import Actor
-from govern.votes.actions import announce_vote, prepare_vote
-from govern.votes.queries import Motion
+from govern.votes.actions.lifetime import announce_vote
+from govern.votes.actions.opening import prepare_vote
+from govern.votes.models import Motion
 
 if TYPE_CHECKING:
     from govern.demo.decisions import Record

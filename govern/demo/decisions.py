@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from govern.bylaws.actions import ProfileDraft, store_version
-from govern.bylaws.queries import RuleProfile
+from govern.bylaws.models import RuleProfile
 from govern.demo import budget, consultation, membership
 from govern.demo.bylaws import BYLAWS
 from govern.demo.founding import World
@@ -14,12 +14,19 @@ from govern.demo.people import HEALTH_LIAISON, ORGANISATIONS, RECORDS, TOURISM_D
 from govern.demo.standards import move_care_standard
 from govern.demo.texts import ASSOCIATE_CLASS
 from govern.kernel.actor import Actor
-from govern.reviews.actions import answer, ask
-from govern.reviews.queries import Review, reviews_of
+from govern.reviews.actions.answering import answer, ask
+from govern.reviews.models import Review
+from govern.reviews.queries import reviews_of
 from govern.reviews.rules import Answer, Ground
-from govern.votes.actions import cast_by_key, declare, draft_motion, open_call, open_vote, prepare_vote
-from govern.votes.queries import Decision, Motion, Vote, find_call_after, get_vote
-from govern.votes.rules import Choice
+from govern.votes.actions.casting import cast_by_key
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote, prepare_vote
+from govern.votes.actions.reopening import open_call
+from govern.votes.models import Decision, Motion, Vote
+from govern.votes.queries.life import find_call_after
+from govern.votes.queries.records import get_vote
+from govern.votes.rules.course import Choice
 
 REVIEW_DAYS = 15
 CLOSING_HOUR = 17

@@ -3,13 +3,14 @@
 from dataclasses import dataclass, field
 from datetime import date
 
-from govern.accounts.actions import add_user, appoint
-from govern.accounts.queries import User, find_person
+from govern.accounts.actions.people import add_user, appoint
+from govern.accounts.models import User
+from govern.accounts.queries.mailboxes import find_person
 from govern.bodies.actions import add_body, add_seat
-from govern.bodies.queries import Body, Seat
+from govern.bodies.models import Body, Seat
 from govern.bodies.rules import BodyKind
 from govern.cluster.actions import add_department, add_holiday, found_cluster
-from govern.cluster.queries import Department
+from govern.cluster.models import Department
 from govern.demo.people import (
     AUDITORS,
     BOARD,
@@ -32,16 +33,9 @@ from govern.demo.people import (
 )
 from govern.demo.timeline import HOLIDAYS, ZONE, Timeline
 from govern.kernel.actor import SYSTEM, Actor, HatKind, Role
-from govern.members.actions import (
-    add_category,
-    add_college,
-    add_licence,
-    add_member,
-    add_site,
-    appoint_representative,
-    report_units,
-)
-from govern.members.queries import Category, Member
+from govern.members.actions.people import appoint_representative
+from govern.members.actions.register import add_category, add_college, add_licence, add_member, add_site, report_units
+from govern.members.models import Category, Member
 
 
 @dataclass

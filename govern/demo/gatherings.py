@@ -24,26 +24,23 @@ from govern.demo.papers import (
 )
 from govern.demo.people import RECORDS
 from govern.kernel.actor import Actor
-from govern.meetings.actions import (
-    add_item,
-    approve,
-    ask_correction,
-    assign_task,
-    attach_vote,
-    call_meeting,
-    circulate,
-    plan_meeting,
-    record_attendance,
-    reply,
-    write_minute,
-)
+from govern.meetings.actions.agenda import add_item, attach_vote, plan_meeting
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.corrections import ask_correction
+from govern.meetings.actions.ending import approve
 from govern.meetings.actions.goals import follow_missed
-from govern.meetings.queries import AgendaItem, Meeting, list_attendance, list_items
-from govern.meetings.rules import CORRECTION_DAYS, Answer, ItemKind, Mode, Presence
+from govern.meetings.actions.minutes import assign_task, circulate
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.register import record_attendance
+from govern.meetings.actions.replies import reply
+from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.sheets import list_attendance, list_items
+from govern.meetings.rules.course import Answer, ItemKind, Mode, Presence
+from govern.meetings.rules.minutes import CORRECTION_DAYS
 from govern.papers.actions import Upload, add_papers, replace_paper
 from govern.papers.queries import find_place, get_paper
-from govern.tasks import actions as tasks
-from govern.tasks.queries import Task
+from govern.tasks.actions.life import accept, complete, decline, reassign
+from govern.tasks.models import Task
 
 
 class Job(NamedTuple):
@@ -309,16 +306,16 @@ def _minute(story: Story) -> None:
 def _answer(story: Story, job: Job) -> None:
     owner, task = story.world.delegate(job.owner) if job.owner else story.clerk, story.tasks[job]
     if job.answer == "accept":
-        tasks.accept(owner, task)
+        accept(owner, task)
     elif job.answer == "done":
-        tasks.complete(owner, task, note=job.note)
+        complete(owner, task, note=job.note)
     else:
-        tasks.decline(owner, task, reason=job.note)
+        decline(owner, task, reason=job.note)
 
 
 def _pass_on(story: Story, job: Job) -> None:
     heir, due_on = story.world.members[job.then].id, story.world.timeline.on(job.due)
-    tasks.reassign(story.clerk, story.tasks[job], member_id=heir, due_on=due_on, note="Agreed by telephone.")
+    reassign(story.clerk, story.tasks[job], member_id=heir, due_on=due_on, note="Agreed by telephone.")
 
 
 def _ask(story: Story) -> None:

@@ -5,7 +5,6 @@ from datetime import timedelta
 from govern.demo.founding import World
 from govern.demo.people import APPLICANT, FINANCE
 from govern.demo.texts import ADMISSION
-from govern.members.actions import add_licence, add_minimum, save_class
 from govern.members.actions.applications import (
     add_criterion,
     complete,
@@ -14,7 +13,11 @@ from govern.members.actions.applications import (
     submit_application,
     tell_applicant,
 )
-from govern.members.queries.applications import Application, list_answers, list_applications, list_criteria
+from govern.members.actions.composition import add_minimum
+from govern.members.actions.register import add_licence
+from govern.members.actions.status import save_class
+from govern.members.models import Application
+from govern.members.queries.applications import list_answers, list_applications, list_criteria
 from govern.members.rules.admission import Finding
 
 CRITERIA = (

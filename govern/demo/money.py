@@ -10,16 +10,19 @@ from govern.demo.people import BANDS, CATEGORIES, FINANCE, ORGANISATIONS
 from govern.demo.timeline import ZONE
 from govern.direct_debits.actions import add_mandate
 from govern.direct_debits.rules import Scheme
-from govern.dues.actions import adopt_tariff, cancel_invoice, issue_invoices, open_year, record_payment, reissue_invoice
 from govern.dues.actions.declarations import declare_units, propose_relief
 from govern.dues.actions.documents import save_draft
-from govern.dues.queries import document_of, find_tariff, list_assessments
-from govern.dues.rules import ReliefKind
-from govern.invoices.actions.billing import set_billing
+from govern.dues.actions.invoicing import cancel_invoice, issue_invoices, reissue_invoice
+from govern.dues.actions.payments import record_payment
+from govern.dues.actions.tariffs import adopt_tariff, open_year
+from govern.dues.queries.payers import document_of
+from govern.dues.queries.tariffs import find_tariff, list_assessments
+from govern.dues.rules.declarations import ReliefKind
+from govern.invoices.actions import set_billing
 from govern.invoices.queries import find_live_invoice
 from govern.invoices.rules import Sender
 from govern.kernel import clock
-from govern.members.actions import report_units
+from govern.members.actions.register import report_units
 
 MINOR = 100
 WRONG_ROOMS = 160

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from govern.meetings.rules import ItemKind
+from govern.meetings.rules.course import ItemKind
 
 
 class Paper(NamedTuple):

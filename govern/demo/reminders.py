@@ -3,7 +3,7 @@
 from govern.demo.founding import World
 from govern.demo.people import FINANCE
 from govern.dues.actions.requests import ask_relief
-from govern.dues.rules import ReliefKind
+from govern.dues.rules.declarations import ReliefKind
 from govern.dunning.actions import ask_sending, hold, send_in_worker, set_terms
 from govern.dunning.rules import Level, Terms
 

@@ -2,18 +2,16 @@
 
 from pathlib import Path
 
-from govern.budgets.actions.orders import place_order
-from govern.budgets.actions.statements import send_statement
+from govern.budgets.actions import place_order, send_statement
 from govern.budgets.models import Booking
 from govern.budgets.queries.spending import get_place
 from govern.budgets.queries.statements import get_account, list_claims
-from govern.budgets.rules.spending import PROOFS, proof_key
+from govern.budgets.rules import PROOFS, proof_key
 from govern.cluster.queries import today_here
 from govern.demo.books import GRANT, treasurer
 from govern.demo.founding import World
 from govern.extensions import db
-from govern.ledger.actions import book_by_hand
-from govern.ledger.actions.promises import note_delivery, record_promise
+from govern.ledger.actions import book_by_hand, note_delivery, record_promise
 from govern.ledger.queries.promises import list_promises
 from govern.ledger.rules import BANK, LegDraft, Use
 from govern.papers.actions import Upload, add_papers

@@ -10,9 +10,9 @@ from govern.kernel.actor import SYSTEM
 from govern.standards.actions.editions import draft_edition, found_standard, move_edition
 from govern.standards.actions.sources import add_instrument, record_change
 from govern.standards.models import Standard
-from govern.standards.queries.sources import list_instruments
-from govern.standards.rules.names import Reach
-from govern.votes.queries import Motion
+from govern.standards.queries import list_instruments
+from govern.standards.rules import Reach
+from govern.votes.models import Motion
 
 INSTRUMENTS = {
     "FLR": ("Facility Licensing Regulation 2014", Reach.NATIONAL),

@@ -5,9 +5,14 @@ from datetime import timedelta
 from govern.demo.founding import World
 from govern.demo.people import RECORDS
 from govern.kernel import clock
-from govern.meetings.actions import add_item, call_meeting, mark, note_statement, plan_meeting, write_minute
-from govern.meetings.queries import Meeting, list_attendance, list_items
-from govern.meetings.rules import ItemKind, Mark, Mode
+from govern.meetings.actions.agenda import add_item, plan_meeting
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.guard import note_statement
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.register import mark
+from govern.meetings.models import Meeting
+from govern.meetings.queries.sheets import list_attendance, list_items
+from govern.meetings.rules.course import ItemKind, Mark, Mode
 
 BEGAN = timedelta(minutes=20)
 LASTS = timedelta(hours=2)

@@ -7,8 +7,8 @@ from govern.audit.actions import record
 from govern.cluster.queries import today_here
 from govern.desk.queries.leaving import list_held
 from govern.kernel.actor import Actor
-from govern.members.actions import merge_member, move_member
-from govern.members.queries import Member
+from govern.members.actions.status import merge_member, move_member
+from govern.members.models import Member
 from govern.members.rules import MemberStatus
 
 

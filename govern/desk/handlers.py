@@ -3,35 +3,38 @@
 from collections.abc import Sequence
 from datetime import timedelta
 
-from govern.accounts.queries import list_seat_holders
+from govern.accounts.queries.people import list_seat_holders
 from govern.bodies.queries import list_bodies, list_seats
 from govern.bodies.rules import BodyKind
-from govern.bylaws.queries import RuleProfile, find_profile_in_force, in_force, list_profiles
-from govern.bylaws.rules import BY_HEADS
+from govern.bylaws.models import RuleProfile
+from govern.bylaws.queries import find_profile_in_force, in_force, list_profiles
+from govern.bylaws.rules.roll import BY_HEADS
 from govern.cluster.queries import as_stored, today_here, translated_for
 from govern.desk.queries.dossier import tasks_behind
 from govern.dunning.actions import Exclusion, withdraw_exclusions
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.actions import add_item
-from govern.meetings.queries import find_prepared_meeting, items_of_vote
-from govern.meetings.rules import ItemKind
+from govern.meetings.actions.agenda import add_item
+from govern.meetings.queries.lists import find_prepared_meeting, items_of_vote
+from govern.meetings.rules.course import ItemKind
 from govern.members.actions.applications import Proposal
 from govern.members.actions.composition import Alert
-from govern.members.queries import get_member
+from govern.members.queries.register import get_member
 from govern.members.rules import GONE
 from govern.members.rules.admission import SUBJECT
 from govern.members.rules.composition import told
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.reviews.queries import lines_of
-from govern.tasks.actions import assign_task
-from govern.tasks.actions import drop as drop_task
-from govern.tasks.actions import question as question_task
+from govern.tasks.actions.life import assign_task
+from govern.tasks.actions.life import drop as drop_task
+from govern.tasks.actions.life import question as question_task
 from govern.tasks.queries import tasks_of
-from govern.votes.actions import draft_motion, prepare_vote
-from govern.votes.queries import Decision, get_vote, subjects_of
-from govern.votes.rules import SubjectDraft
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import prepare_vote
+from govern.votes.models import Decision
+from govern.votes.queries.records import get_vote, subjects_of
+from govern.votes.rules.course import SubjectDraft
 
 ADMISSION, APPEAL = "admission", "admission-appeal"
 """Codes of the rules admissions and appeals are decided by; without them the first rule of the right body is taken."""

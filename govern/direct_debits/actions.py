@@ -18,6 +18,7 @@ from govern.direct_debits.queries import (
     state_of_batch,
 )
 from govern.direct_debits.rules import (
+    EURO,
     MANDATE,
     VERSIONS,
     BatchState,
@@ -26,11 +27,13 @@ from govern.direct_debits.rules import (
     check_collection_day,
     check_mandate,
     check_state,
+    postal_address,
+    write_pain,
 )
-from govern.direct_debits.rules.pain import EURO, postal_address, write_pain
 from govern.dues.actions.invoicing import charge_costs
 from govern.dues.actions.payments import account_into, book_alone, record_payment, reverse_payment
-from govern.dues.queries import Payment, get_payment
+from govern.dues.models import Payment
+from govern.dues.queries.invoices import get_payment
 from govern.extensions import db
 from govern.files.actions import keep_made
 from govern.files.rules import XML
@@ -39,13 +42,14 @@ from govern.invoices.queries.contacts import Contact, contacts_of
 from govern.invoices.rules import Sender, checked_bic, checked_iban, reference_of
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.kernel.money import Money
 from govern.ledger.actions import post_entry, seed_chart
 from govern.ledger.rules import BANK, BANK_CHARGES, LegDraft
-from govern.members.queries import Member, get_member
-from govern.notifications.actions import queue_mail
+from govern.members.models import Member
+from govern.members.queries.register import get_member
+from govern.notifications.actions.queue import queue_mail
 
 
 def add_mandate(  # noqa: PLR0913 - the fields of a mandate

@@ -4,11 +4,11 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 
 from govern.banking.queries.collecting import Collector
-from govern.banking.rules import Proposal, Received
+from govern.banking.rules.matching import Proposal, Received
 from govern.direct_debits.actions import credit_debits, return_debit, uncredit_debit
 from govern.direct_debits.queries import find_debit_of, list_collected, mandate_accounts, payment_named, select_running
 from govern.direct_debits.rules import propose_collections
-from govern.dues.queries import Payment
+from govern.dues.models import Payment
 from govern.kernel.actor import Actor
 
 

@@ -12,16 +12,25 @@ from sqlalchemy import ColumnElement, Select, and_, exists, func, or_, select
 from govern.banking.queries.lines import is_tied
 from govern.database import fetch
 from govern.direct_debits.models import Debit, DebitBatch, Mandate
-from govern.direct_debits.rules import MANDATE, Collected, Scheme, batch_state, debit_named, is_spent, sequence_of
-from govern.direct_debits.rules.matching import DAYS
-from govern.direct_debits.rules.pain import postal_address
+from govern.direct_debits.rules import (
+    DAYS,
+    MANDATE,
+    Collected,
+    Scheme,
+    batch_state,
+    debit_named,
+    is_spent,
+    postal_address,
+    sequence_of,
+)
 from govern.dues.queries.invoices import asked_on
 from govern.extensions import db
-from govern.invoices.queries import Invoice
-from govern.invoices.rules.einvoice import DirectDebit
+from govern.invoices.models import Invoice
+from govern.invoices.rules import DirectDebit
 from govern.kernel.messages import gettext as _
-from govern.members.queries import Member, member_card
+from govern.members.models import Member
 from govern.members.queries.addresses import member_address
+from govern.members.queries.register import member_card
 
 LONGEST_CODE = 30
 """So much of a member's code fits into the reference of a mandate."""

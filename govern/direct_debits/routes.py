@@ -17,7 +17,7 @@ from govern.files.queries import get_file
 from govern.files.routes import send_file
 from govern.invoices.queries.payers import get_payer
 from govern.ledger.forms import ReasonForm
-from govern.members.queries import get_card, list_names
+from govern.members.queries.register import get_card, list_names
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
 from govern.web.forms import PlainForm, a_day, accepted, attempt, prefilled, say, submitted, typed

@@ -12,7 +12,7 @@ from typing import Protocol
 
 from govern import texts
 from govern.bodies.rules import BodyKind
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.kernel import clock
 from govern.kernel.actor import VOTING_ROLES, Actor, HatKind, Role
 from govern.kernel.errors import InputError, RuleBrokenError

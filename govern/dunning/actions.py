@@ -14,7 +14,7 @@ from govern.audit.actions import record
 from govern.cluster.queries import as_stored, find_cluster, get_cluster
 from govern.dues.actions.invoicing import charge_costs
 from govern.dues.actions.payments import book_alone
-from govern.dues.queries import find_tariff
+from govern.dues.queries.tariffs import find_tariff
 from govern.dunning.models import (
     DunningHold,
     DunningItem,
@@ -41,18 +41,18 @@ from govern.extensions import db
 from govern.invoices.queries.billing import sender_on
 from govern.invoices.queries.contacts import Contact, contacts_of
 from govern.invoices.queries.papers import party_of
-from govern.invoices.rules import reference_of
-from govern.invoices.rules.titles import title_of
+from govern.invoices.rules import reference_of, title_of
 from govern.jobs.actions import enqueue
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor, HatKind
+from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import shown
-from govern.kernel.money import Money
 from govern.kernel.texts import in_fours
-from govern.members.queries import Member, get_member
-from govern.notifications.actions import queue_mail
+from govern.members.models import Member
+from govern.members.queries.register import get_member
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import link
 
 SEND_JOB = "dunning.send"

@@ -10,8 +10,8 @@ from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.cluster.forms import DayToCome
 from govern.dunning.rules import Level, Terms
+from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
-from govern.kernel.money import major_text
 from govern.web.amounts import minor_typed
 from govern.web.forms import typed
 

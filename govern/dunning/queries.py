@@ -10,13 +10,13 @@ from typing import Any
 from sqlalchemy import ColumnElement, and_, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute
 
-from govern.banking.queries import list_bank_days
+from govern.banking.queries.accounts import list_bank_days
 from govern.banking.queries.collecting import collector
 from govern.banking.queries.lines import count_received
 from govern.database import fetch
-from govern.dues.queries import find_tariff
 from govern.dues.queries.invoices import asked_on, open_on
 from govern.dues.queries.standing import granted_on
+from govern.dues.queries.tariffs import find_tariff
 from govern.dunning.models import (
     DunningHold,
     DunningItem,
@@ -41,10 +41,10 @@ from govern.dunning.rules import (
     stale,
 )
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.kernel.findings import Finding
 from govern.kernel.messages import gettext as _
-from govern.members.queries import member_card
+from govern.members.queries.register import member_card
 
 SOME = 100
 """Notices shown at once."""

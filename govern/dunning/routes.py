@@ -12,7 +12,7 @@ from govern.dunning.models import DunningHold, DunningNotice
 from govern.files.routes import send_pdf, why_no_pdf
 from govern.invoices.queries.contacts import contacts_of
 from govern.kernel import clock
-from govern.members.queries import Card, get_card
+from govern.members.queries.register import Card, get_card
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, attempt, press, say, submitted, typed
 from govern.web.pages import page

@@ -11,10 +11,10 @@ from babel import Locale, UnknownLocaleError
 from govern.dues.rules import may_keep_dues, may_read_ledger
 from govern.kernel.actor import Actor
 from govern.kernel.catalogues import languages
+from govern.kernel.currency import Money
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.kernel.money import Money
 
 PLACEHOLDERS = ("member", "amount", "days", "items", "references", "iban", "fee", "suspended_on", "cluster")
 PLACE = re.compile(r"\{([^{}]*)\}")

@@ -11,10 +11,10 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.bylaws.rules.choices import ELECTIONS
-from govern.elections.queries.contests import ContestSheet
-from govern.elections.rules.contests import Asked, ContestDraft, Method, OptionDraft, Order
+from govern.elections.queries import ContestSheet
+from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft, Order
+from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
-from govern.kernel.money import major_text
 from govern.web.amounts import minor_typed
 
 SPARE_ROWS = 3

@@ -4,24 +4,30 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from govern.accounts.actions import end_appointment
-from govern.accounts.queries import list_seat_holders
+from govern.accounts.actions.people import end_appointment
+from govern.accounts.queries.people import list_seat_holders
 from govern.bodies.queries import list_seats
-from govern.bylaws.queries import RuleProfile, terms_of
-from govern.bylaws.rules import Bylaw
+from govern.bylaws.models import RuleProfile
+from govern.bylaws.queries import terms_of
+from govern.bylaws.rules.sentences import Bylaw
 from govern.cluster.queries import as_stored, today_here
 from govern.elections.actions.contests import copy_contest
-from govern.elections.queries.contests import ContestSheet, asks_the_same, get_contest, list_barred, lot_of
-from govern.elections.queries.counts import contest_result_of, count_lines
-from govern.elections.rules import contests
-from govern.elections.rules.certificates import contest_told, question_of
-from govern.elections.rules.verdicts import ContestResult
+from govern.elections.queries import (
+    ContestSheet,
+    asks_the_same,
+    contest_result_of,
+    count_lines,
+    get_contest,
+    list_barred,
+    lot_of,
+)
+from govern.elections.rules import ContestResult, check_bylaw, check_ready, contest_told, question_of
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.secret_ballots.queries.box import list_holders
+from govern.secret_ballots.queries import list_holders
 from govern.votes.models import Decision, Vote
-from govern.votes.queries import get_vote
+from govern.votes.queries.records import get_vote
 from govern.votes.queries.roll import Opening
 from govern.votes.rules.contents import Paper
 from govern.votes.rules.course import VoteKind
@@ -38,8 +44,8 @@ class Options:
         """The contest without those whom the by-law bars; everybody has answered, and it is as the by-law says."""
         sheet = get_contest(vote.id)
         sheet = replace(sheet, barred=list_barred(sheet.options, profile))
-        contests.check_ready([(option.label, option.standing) for option in sheet.able])
-        contests.check_bylaw(sheet.draft, terms_of(profile))
+        check_ready([(option.label, option.standing) for option in sheet.able])
+        check_bylaw(sheet.draft, terms_of(profile))
         return sheet
 
     def paper(self, vote: Vote) -> Paper:

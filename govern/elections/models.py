@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from govern.audit.models import certified
 from govern.database import Instant, choice_type
-from govern.elections.rules.contests import Asked, Method, Order, Standing
+from govern.elections.rules import Asked, Method, Order, Standing
 from govern.extensions import Model
 
 

@@ -17,17 +17,6 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.findings import Finding
 from govern.kernel.messages import gettext as _
 
-# The row types are offered here for annotations above; the tables themselves stay private to this area.
-__all__ = [
-    "CHECKS",
-    "Making",
-    "StoredFile",
-    "content_of",
-    "find_making",
-    "get_file",
-    "get_making",
-    "list_makings",
-]
 SHOWN = 20
 LONGEST = timedelta(days=1)
 """What has not ended by then never will: a worker tries a job for some hours."""

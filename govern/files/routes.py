@@ -8,7 +8,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.files import actions, queries, rules
-from govern.files.queries import Making, StoredFile
+from govern.files.models import Making, StoredFile
 from govern.files.rules import MakingState
 from govern.kernel.errors import NotFoundError
 from govern.web.access import actor, allow

@@ -10,17 +10,11 @@ from govern.cluster.queries import find_cluster, today_here
 from govern.database import upsert_into
 from govern.extensions import Model, db
 from govern.insights.models import Engagement, Figure, LineAction, Threshold
-from govern.insights.queries.engagement import measure
-from govern.insights.queries.figures import BUDGET
-from govern.insights.queries.members import YEAR
-from govern.insights.queries.money import list_lines
-from govern.insights.queries.sources import list_sources
-from govern.insights.rules.actions import Action
-from govern.insights.rules.engagement import TakingPart, is_falling, points_of
-from govern.insights.rules.figures import Amount, add_up
+from govern.insights.queries import BUDGET, YEAR, list_lines, list_sources, measure
+from govern.insights.rules import Action, Amount, TakingPart, add_up, is_falling, points_of
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.members.queries import Member
+from govern.members.models import Member
 from govern.members.queries.register import on_the_roll
 
 

@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from govern.audit.models import certified
 from govern.database import choice_type
 from govern.extensions import Model
-from govern.insights.rules.actions import Action
+from govern.insights.rules import Action
 
 
 class Figure(Model):

@@ -6,7 +6,7 @@ from email.errors import MessageError
 from sqlalchemy import delete
 
 from govern import config, database
-from govern.accounts.queries import list_holders
+from govern.accounts.queries.people import list_holders
 from govern.audit.actions import record
 from govern.cluster.queries import find_cluster, today_here, translated_for
 from govern.config import Settings, SettingsError
@@ -18,8 +18,8 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.notifications.actions import end_pause, queue_mail
 from govern.notifications.actions.composing import SenderError
+from govern.notifications.actions.queue import end_pause, queue_mail
 from govern.notifications.actions.sending import guess_server, send_now, told
 from govern.notifications.actions.words import link
 from govern.notifications.rules import Server

@@ -8,7 +8,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
 from govern import config
-from govern.accounts.queries import get_user
+from govern.accounts.queries.people import get_user
 from govern.config import Settings
 from govern.installation import actions, queries, rules
 from govern.installation.forms import MailForm, MicrosoftForm

@@ -13,7 +13,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.queries import get_member
+from govern.members.queries.register import get_member
 
 
 def declare(

@@ -31,8 +31,6 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.members.models import Member
 
-__all__ = ["Interest"]
-
 
 def get_interest(interest_id: int) -> Interest:
     """The declaration, or NotFoundError."""

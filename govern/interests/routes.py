@@ -12,9 +12,9 @@ from govern.cluster.queries import list_departments, today_here
 from govern.extensions import db
 from govern.interests import actions, queries, rules
 from govern.interests.forms import COUNTERPARTIES, KINDS, ConfirmForm, DutyForm, InterestForm, register_filter
-from govern.interests.queries import Interest
+from govern.interests.models import Interest
 from govern.kernel import clock
-from govern.members.queries import list_roll
+from govern.members.queries.register import list_roll
 from govern.web.access import actor, allow, public
 from govern.web.forms import prefilled, say, submitted
 from govern.web.pages import page

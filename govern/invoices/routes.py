@@ -8,14 +8,13 @@ from govern.cluster.queries import today_here
 from govern.files.routes import send, send_pdf, why_no_pdf
 from govern.files.rules import XML
 from govern.invoices import queries, rules
-from govern.invoices.actions.billing import set_billing
-from govern.invoices.actions.issuing import name_order
+from govern.invoices.actions import name_order, set_billing
 from govern.invoices.forms import BillingForm, OrderForm
-from govern.invoices.handlers import papers
-from govern.invoices.queries import Invoice
+from govern.invoices.handlers import e_invoice_file, invoice_document, invoice_name, invoice_print
+from govern.invoices.models import Invoice
 from govern.invoices.queries.billing import list_billings, sender_on
 from govern.invoices.queries.papers import get_paper
-from govern.invoices.rules.titles import title_of
+from govern.invoices.rules import title_of
 from govern.web.access import actor, allow
 from govern.web.forms import prefilled, say, submitted, typed
 from govern.web.pages import page
@@ -28,7 +27,7 @@ bp.add_app_template_filter(title_of, "invoice_title")
 @allow(rules.may_read_invoice, invoice=queries.get_invoice)
 def print_invoice(invoice: Invoice) -> Response:
     """The invoice as it was issued, to be printed from the browser."""
-    return make_response(papers.invoice_print(get_paper(invoice), why_no_pdf()))
+    return make_response(invoice_print(get_paper(invoice), why_no_pdf()))
 
 
 @bp.get("/invoices/<int:invoice_id>/pdf")
@@ -37,7 +36,7 @@ def pdf(invoice: Invoice) -> Response:
     """The same as PDF with the e-invoice inside."""
     paper = get_paper(invoice)
     instead = url_for("invoices.print_invoice", invoice_id=invoice.id)
-    return send_pdf(papers.invoice_document(paper), papers.invoice_name(paper), instead)
+    return send_pdf(invoice_document(paper), invoice_name(paper), instead)
 
 
 @bp.get("/invoices/<int:invoice_id>/e-invoice")
@@ -45,7 +44,7 @@ def pdf(invoice: Invoice) -> Response:
 def e_invoice(invoice: Invoice) -> Response:
     """The e-invoice alone."""
     paper = get_paper(invoice)
-    return send(f"{papers.invoice_name(paper)}.xml", XML, papers.e_invoice_file(paper))
+    return send(f"{invoice_name(paper)}.xml", XML, e_invoice_file(paper))
 
 
 @bp.route("/invoices/<int:invoice_id>/order", methods=["GET", "POST"])

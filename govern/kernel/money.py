@@ -2,11 +2,9 @@
 
 import re
 
-from govern.kernel.currency import Money, exponent, grouped, major_text, round_half_up
+from govern.kernel.currency import exponent
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-
-__all__ = ["Money", "exponent", "grouped", "major_text", "minor_of", "parse_major", "round_half_up"]
 
 # Plain digits only: what else a number parser takes (1e400000, 1_000, other scripts' digits) is a slip or an attack.
 _GROUPED = re.compile(r"\d{1,3}(,\d{3})+(\.\d+)?")

@@ -5,8 +5,8 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
+from govern.kernel.currency import Money
 from govern.kernel.messages import Message
-from govern.kernel.money import Money
 
 
 def packed(value: Any) -> Any:

@@ -8,9 +8,9 @@ from datetime import date, timedelta
 from enum import StrEnum
 
 from govern.kernel.actor import Actor, Role
+from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.kernel.money import Money
 
 FEWEST_LEGS = 2
 

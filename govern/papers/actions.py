@@ -7,7 +7,8 @@ from typing import NamedTuple
 from govern.audit.actions import record
 from govern.extensions import db
 from govern.files.actions import copy_file, drop_file, forget_kind, put_file
-from govern.files.queries import StoredFile, get_file
+from govern.files.models import StoredFile
+from govern.files.queries import get_file
 from govern.files.rules import Checked
 from govern.kernel import clock
 from govern.kernel.actor import Actor

@@ -15,25 +15,6 @@ from govern.kernel.findings import Finding
 from govern.papers.models import Paper
 from govern.papers.rules import Holder, Place
 
-# The row type is offered here for annotations above; the table itself stays private to this area.
-__all__ = [
-    "CHECKS",
-    "HOLDERS",
-    "Line",
-    "Paper",
-    "count_on",
-    "find_later",
-    "find_place",
-    "get_paper",
-    "get_papers",
-    "get_place",
-    "lines_of",
-    "list_papers",
-    "list_versions",
-    "papers_of",
-    "tell_papers",
-    "with_papers",
-]
 HOLDERS: dict[str, Holder] = {}
 """What papers can hang on; govern.areas fills it."""
 LARGEST_KEY = 2**31 - 1

@@ -5,17 +5,17 @@ from functools import partial
 from flask_babel import gettext as _
 from sqlalchemy import select
 
-from govern.accounts.queries import User
+from govern.accounts.models import User
 from govern.audit.actions import record
 from govern.bylaws.queries import get_profile, terms_of
-from govern.bylaws.rules import check_resolution, told_later
+from govern.bylaws.rules.roll import check_resolution, told_later
 from govern.elections.actions.marking import put_content
 from govern.extensions import db
 from govern.interests.queries import check_confirmed
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
-from govern.members.queries import get_member
+from govern.members.queries.register import get_member
 from govern.proxies import rules
 from govern.proxies.models import Proxy
 from govern.proxies.queries import (
@@ -28,16 +28,15 @@ from govern.proxies.queries import (
     list_carried,
     list_possible_holders,
 )
-from govern.secret_ballots.actions.sealing import put_sealed
-from govern.secret_ballots.queries.box import get_box
-from govern.votes import rules as voting
+from govern.secret_ballots.actions import put_sealed
+from govern.secret_ballots.queries import get_box
 from govern.votes.actions import mails
 from govern.votes.actions.casting import Slot, put_ballot, until_stored
 from govern.votes.models import Vote
 from govern.votes.queries.records import get_sheet, lock_vote
-from govern.votes.rules import Choice, state_of
 from govern.votes.rules.contents import Content
-from govern.votes.rules.course import VoteKind
+from govern.votes.rules.course import Choice, VoteKind, check_open, state_of
+from govern.votes.rules.precedence import PROXY, check_rank
 
 
 def grant_proxy(  # noqa: PLR0913 - the parts of a proxy
@@ -206,7 +205,7 @@ def _check_casting(actor: Actor, vote_id: int, proxy: Proxy, kind: VoteKind, man
     if vote is None or vote.kind is not kind:
         raise NotFoundError
     now = clock.now()
-    voting.check_open(state_of(vote, now))
+    check_open(state_of(vote, now))
     _check_holder(actor, proxy)
     elector = find_elector(proxy.member_id, vote_id)
     if elector is None:
@@ -228,13 +227,13 @@ def _check_casting(actor: Actor, vote_id: int, proxy: Proxy, kind: VoteKind, man
         _check_standing(vote, own.ballot.rank)
     standing = None if own.ballot is None else own.ballot.user_id
     named = check_resolution(elector.code, mandate, own.mandate.number) if own.mandate else ""
-    slot = Slot(elector.id, elector.code, elector.block or 0, -proxy.id, voting.PROXY, standing, now, named, proxy.id)
+    slot = Slot(elector.id, elector.code, elector.block or 0, -proxy.id, PROXY, standing, now, named, proxy.id)
     return vote, slot
 
 
 def _check_standing(vote: Vote, rank: int) -> None:
     """Only what was cast under a proxy gives way to a proxy, and only where ballots may be changed."""
-    voting.check_rank(voting.PROXY, rank, same_person=rank == voting.PROXY)
+    check_rank(PROXY, rank, same_person=rank == PROXY)
     if not vote.may_change:
         raise RuleBrokenError(_("This vote has been cast. The rule does not allow changes."))
 

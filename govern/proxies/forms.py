@@ -9,7 +9,7 @@ from wtforms import BooleanField, RadioField, SelectField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
-from govern.bylaws.rules import LONGEST_RESOLUTION
+from govern.bylaws.rules.roll import LONGEST_RESOLUTION
 from govern.votes.forms import CHOICES
 
 

@@ -26,10 +26,11 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import aliased
 
-from govern.accounts.queries import Appointment, User, valid_on
+from govern.accounts.models import Appointment, User
 from govern.accounts.queries.belonging import has_left
+from govern.accounts.queries.signed_in import valid_on
 from govern.bylaws.queries import terms_of
-from govern.bylaws.rules import ElectorKind
+from govern.bylaws.rules.roll import ElectorKind
 from govern.cluster.queries import today_here
 from govern.database import at_this_instant, fetch
 from govern.extensions import db
@@ -39,13 +40,13 @@ from govern.proxies import rules
 from govern.proxies.models import Proxy
 from govern.room_votes.queries import Carrier
 from govern.votes.models import Ballot, BallotMandate, BallotReceipt, Elector, Motion, OptionBallot, Vote
-from govern.votes.queries import Sheet
 from govern.votes.queries.ballots import ballots_of
 from govern.votes.queries.evidence import Exported
 from govern.votes.queries.leaving import running_votes
 from govern.votes.queries.notes import cast_under
 from govern.votes.queries.own import is_bound
-from govern.votes.rules import PROXY
+from govern.votes.queries.records import Sheet
+from govern.votes.rules.precedence import PROXY
 
 # Agendas belong to an area above this one: read by column, so that no import runs upwards.
 _ITEMS = table("agenda_item", column("vote_id", Integer), column("meeting_id", Integer))

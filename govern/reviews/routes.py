@@ -15,17 +15,17 @@ from govern.cluster.queries import list_departments
 from govern.interests.queries import is_due
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, NotFoundError
-from govern.reviews import actions, queries, rules
+from govern.reviews import queries, rules
+from govern.reviews.actions import answering
+from govern.reviews.actions.answering import ask
 from govern.reviews.forms import ASK, GROUNDS, AnswerForm, ReplyForm, review_filter
 from govern.reviews.models import Review
-from govern.reviews.queries import ReviewLine
-from govern.reviews.queries.deputies import list_liaisons
-from govern.reviews.queries.objections import find_earlier
-from govern.reviews.rules import Answer
-from govern.reviews.rules.changes import changed_since
-from govern.votes.queries import Sheet, Vote, get_sheet, get_vote
+from govern.reviews.queries import ReviewLine, find_earlier, list_liaisons
+from govern.reviews.rules import Answer, changed_since
+from govern.votes.models import Vote
 from govern.votes.queries.motion_papers import read_motion
 from govern.votes.queries.papers import barred_for
+from govern.votes.queries.records import Sheet, get_sheet, get_vote
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, say
 from govern.web.pages import page
@@ -81,7 +81,7 @@ def reply(review: Review) -> Response | Redirect:
     if not pauses:
         raise NotFoundError
     if form.validate_on_submit():
-        attempt(form, lambda: actions.reply(actor(), pauses[-1], form.reply.data or ""))
+        attempt(form, lambda: answering.reply(actor(), pauses[-1], form.reply.data or ""))
     if form.errors:
         return _show(queries.get_line(review.id), form)
     say(_("The reply is sent. The deadline continues."))
@@ -108,10 +108,10 @@ def _check_papers(vote: Vote) -> None:
 def _record(review: Review, form: AnswerForm) -> None:
     remark = form.remark.data or ""
     if form.answer.data == ASK:
-        actions.ask(actor(), review, remark)
+        ask(actor(), review, remark)
         say(_("The question is sent. The deadline is paused until the reply."))
         return
-    late = actions.answer(
+    late = answering.answer(
         actor(),
         review,
         answer=Answer(form.answer.data),

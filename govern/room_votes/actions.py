@@ -25,14 +25,13 @@ from govern.room_votes.rules import (
     check_terms_of_room,
     counts_heads,
 )
-from govern.votes import queries
 from govern.votes.actions.casting import Slot, put_ballot
 from govern.votes.actions.declaring import declare
 from govern.votes.actions.opening import open_vote
 from govern.votes.models import Decision, Vote
-from govern.votes.rules import PROXY, Choice, VoteKind, VoteState, state_of
-from govern.votes.rules.course import Room
-from govern.votes.rules.precedence import FIRST
+from govern.votes.queries.records import get_sheet, lock_vote
+from govern.votes.rules.course import Choice, Room, VoteKind, VoteState, state_of
+from govern.votes.rules.precedence import FIRST, PROXY
 
 
 def open_in_room(
@@ -43,7 +42,7 @@ def open_in_room(
     ``called_at``: when the meeting was called with this item, which gives notice where only notice is asked for.
     ``recusals``: who leaves the room for it, by code or name, with the ground; beside those that follow from interests.
     """
-    vote = queries.lock_vote(vote.id)
+    vote = lock_vote(vote.id)
     terms = terms_of(get_profile(vote.profile_id))
     if vote.kind is not VoteKind.MOTION:
         raise RuleBrokenError(_("Only motions are decided by show of hands. Open this vote on its own page."))
@@ -72,7 +71,7 @@ def close_in_room(
     ``people``: as for ``list_voices``. ``hands``: an answer (None: no hand) for each elector by key, or ``numbers``.
     Ballots that were cast stand. InputError where the list or the numbers do not fit those who are in the room.
     """
-    vote = queries.lock_vote(vote.id)
+    vote = lock_vote(vote.id)
     if vote.room is None or vote.closes_at is None or vote.opens_at is None:
         raise RuleBrokenError(_("This vote is not held in a meeting. It closes by itself."))
     if state_of(vote, clock.now()) not in {VoteState.OPEN, VoteState.CLOSED}:
@@ -119,7 +118,7 @@ def _slot(voice: Voice, at: datetime) -> Slot:
 
 
 def _keep_numbers(vote: Vote, voices: Sequence[Voice], numbers: Numbers) -> None:
-    if not counts_heads(queries.get_sheet(vote.id).rule, vote.counting):
+    if not counts_heads(get_sheet(vote.id).rule, vote.counting):
         raise RuleBrokenError(_("By this rule hands are counted by name."))
     check_numbers(numbers, sum(voice.can_raise for voice in voices))
     vote.room = Room.NUMBERS

@@ -7,9 +7,9 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import func, select, true
 
-from govern.accounts.queries import User
+from govern.accounts.models import User
 from govern.audit.queries.payloads import read_afterwards
-from govern.bylaws.rules import ElectorKind
+from govern.bylaws.rules.roll import ElectorKind
 from govern.counting.electors import Elector as CountedElector
 from govern.counting.electors import Group
 from govern.extensions import db
@@ -19,10 +19,10 @@ from govern.kernel import clock
 from govern.kernel.findings import Finding
 from govern.kernel.messages import gettext as _
 from govern.room_votes.models import HandCount, InRoom
-from govern.secret_ballots.queries.box import unnamed
+from govern.secret_ballots.queries import unnamed
 from govern.secret_ballots.rules import spread
 from govern.votes.models import Ballot, BallotMandate, Elector, Vote
-from govern.votes.queries import groups_of
+from govern.votes.queries.ballots import groups_of
 from govern.votes.queries.own import TOOK_PART, is_bound
 from govern.votes.queries.sealed import Held
 from govern.votes.rules.course import Room

@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 
-from govern.bylaws.rules import BY_HEADS, Terms
-from govern.bylaws.rules.terms import days
+from govern.bylaws.rules.roll import BY_HEADS
+from govern.bylaws.rules.terms import Terms, days
 from govern.counting.rule import Rule
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _

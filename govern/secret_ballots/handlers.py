@@ -6,10 +6,10 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.secret_ballots import rules
-from govern.secret_ballots.actions.sealing import make_key
-from govern.secret_ballots.queries.box import find_box, list_holders, secret_electors, secret_groups
+from govern.secret_ballots.actions import make_key
+from govern.secret_ballots.queries import find_box, list_holders, secret_electors, secret_groups
 from govern.votes.models import Vote
-from govern.votes.queries import Opening
+from govern.votes.queries.roll import Opening
 from govern.votes.queries.sealed import Opened
 from govern.votes.rules.course import VoteKind
 

@@ -7,36 +7,37 @@ from flask import Blueprint, Response, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
-from govern.accounts.queries import list_holders as list_people
+from govern.accounts.queries.people import list_holders as list_people
 from govern.cluster.queries import today_here
 from govern.kernel.actor import Role
 from govern.kernel.canonical import canonical_bytes
 from govern.kernel.errors import InputError, NotFoundError
 from govern.secret_ballots import rules as secrecy
-from govern.secret_ballots.actions.sealing import give_share, locked_by, name_holders, seal_ballot, set_passphrase
+from govern.secret_ballots.actions import give_share, locked_by, name_holders, seal_ballot, set_passphrase
 from govern.secret_ballots.forms import CeremonyForm, HoldersForm, PassphraseForm, holders_form
-from govern.secret_ballots.queries.box import (
+from govern.secret_ballots.queries import (
     KeyRing,
     find_box,
     find_holder,
     find_own_receipt,
+    find_proof,
     get_key_ring,
     key_ring_of,
     list_commitments,
     salt_of,
 )
-from govern.secret_ballots.queries.proofs import find_proof
-from govern.votes import queries, rules
 from govern.votes.forms import BallotForm, read_choice
-from govern.votes.queries import Sheet
+from govern.votes.queries.ballots import find_own_line, turnout_of
+from govern.votes.queries.life import list_extensions
+from govern.votes.queries.records import Sheet, get_sheet, get_vote
 from govern.votes.routes import words
 from govern.votes.routes.ballots import COUNTED, ask_again, common, own_form, papers, show_named
 from govern.votes.routes.beside import NOTHING, OWN, Sent, find_marked, shown_beside
 from govern.votes.routes.late import or_too_late
 from govern.votes.routes.locked import locked
 from govern.votes.routes.parts import Part, Secret
-from govern.votes.rules import VoteState
-from govern.votes.rules.course import FEW, VoteKind
+from govern.votes.rules.access import may_cast, may_manage_prepared, may_see, may_see_ballots
+from govern.votes.rules.course import FEW, VoteKind, VoteState
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, say
 from govern.web.pages import page
@@ -66,24 +67,24 @@ PAGES = Secret(
 
 
 @bp.post("/<int:vote_id>/sealed-ballots")
-@allow(rules.may_cast)
+@allow(may_cast)
 @or_too_late
 def seal(vote_id: int) -> Response | Redirect:
     """Seal and cast, or replace, the ballot of a secret motion."""
     choice = read_choice(request.form.get("choice"))
     if choice is None:
-        return ask_again(queries.get_sheet(vote_id), _ballot)
+        return ask_again(get_sheet(vote_id), _ballot)
     try:
         seal_ballot(actor(), vote_id, {"choice": choice.value}, mandate=request.form.get("mandate", ""))
     except InputError:  # what is missing stands beside its field
-        return ask_again(queries.get_sheet(vote_id), _ballot)
+        return ask_again(get_sheet(vote_id), _ballot)
     if marked := find_marked(vote_id, OWN):
         return _ballot(marked, sent=Sent(cast=OWN))
     return redirect(url_for("votes.show", vote_id=vote_id, _anchor="ballot"), code=303)
 
 
 def _ballot(vote: Sheet, form: BallotForm | None = None, sent: Sent = NOTHING) -> Response:
-    own = queries.find_own_line(actor(), vote.vote)
+    own = find_own_line(actor(), vote.vote)
     if form is None:
         form = own_form({"mandate": own.mandate.number if own.mandate else ""}, sent)
     else:
@@ -94,12 +95,12 @@ def _ballot(vote: Sheet, form: BallotForm | None = None, sent: Sent = NOTHING) -
         form=form,
         own=own,
         receipt=own.ballot,
-        extensions=queries.list_extensions(vote.vote.id),
+        extensions=list_extensions(vote.vote.id),
         locked=lock,
         gate_shut=shut,
         votes_itself=own.elector is not None and lock is None and not shut,
         gate_next=url_for("votes.show", vote_id=vote.vote.id),
-        turnout=queries.turnout_of(vote.vote),
+        turnout=turnout_of(vote.vote),
         **common(vote),
         **papers(vote, own),
         **shown_beside(vote, own, sent),
@@ -107,12 +108,12 @@ def _ballot(vote: Sheet, form: BallotForm | None = None, sent: Sent = NOTHING) -
 
 
 def _sealed(vote: Sheet, ring: KeyRing) -> Response:
-    own = queries.find_own_line(actor(), vote.vote)
+    own = find_own_line(actor(), vote.vote)
     return page(
         "secret_ballots/closed.html",
         ring=ring,
         own=own,
-        turnout=queries.turnout_of(vote.vote),
+        turnout=turnout_of(vote.vote),
         may_hold=secrecy.may_hold(actor(), ring),
         may_follow=secrecy.may_follow(actor(), ring),
         **common(vote),
@@ -121,7 +122,7 @@ def _sealed(vote: Sheet, ring: KeyRing) -> Response:
 
 
 @bp.get("/<int:vote_id>/key-holders")
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
+@allow(may_manage_prepared, vote=get_sheet)
 def key_holders(vote: Sheet) -> Response:
     """Who holds the key, and a form to name them anew."""
     ring = get_key_ring(vote.vote.id)
@@ -131,7 +132,7 @@ def key_holders(vote: Sheet) -> Response:
 
 
 @bp.post("/<int:vote_id>/key-holders")
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
+@allow(may_manage_prepared, vote=get_sheet)
 def assign_key(vote: Sheet) -> Response | Redirect:
     """Say who holds the key, and how many are needed."""
     form = _holders_form()
@@ -176,7 +177,7 @@ def _set(form: PassphraseForm, vote_id: int) -> None:
     me = actor()
     release()  # the derivation is slow on purpose; nobody waits for our lock meanwhile
     locked = locked_by(given)
-    set_passphrase(me, queries.get_vote(vote_id), locked)
+    set_passphrase(me, get_vote(vote_id), locked)
 
 
 def _passphrase_page(ring: KeyRing, form: PassphraseForm) -> Response:
@@ -207,21 +208,21 @@ def _give(form: CeremonyForm, vote_id: int) -> bool:
         raise NotFoundError
     release()  # the derivation is slow on purpose; nobody waits for our lock meanwhile
     private = locked_by(form.passphrase.data or "", salt).private
-    return give_share(me, queries.get_vote(vote_id), private)
+    return give_share(me, get_vote(vote_id), private)
 
 
 def _ceremony_page(ring: KeyRing, form: CeremonyForm) -> Response:
     if not ring.vote.secret:
         raise NotFoundError
-    turnout, own = queries.turnout_of(ring.vote), find_holder(actor(), ring.vote.id)
+    turnout, own = turnout_of(ring.vote), find_holder(actor(), ring.vote.id)
     shown: dict[str, Any] = {"vote": ring.sheet, "ring": ring, "own": own, "turnout": turnout, "few": FEW}
     return page(
-        "secret_ballots/ceremony.html", form=form, me=actor().user_id, sees=rules.may_see(actor(), ring.sheet), **shown
+        "secret_ballots/ceremony.html", form=form, me=actor().user_id, sees=may_see(actor(), ring.sheet), **shown
     )
 
 
 @bp.get("/<int:vote_id>/receipt")
-@allow(rules.may_see, vote=queries.get_sheet)
+@allow(may_see, vote=get_sheet)
 def receipt(vote: Sheet) -> Response:
     """That the reader's sealed ballot is in the log, with the proof."""
     mine = find_own_receipt(actor(), vote.vote.id)
@@ -230,7 +231,7 @@ def receipt(vote: Sheet) -> Response:
 
 
 @bp.get("/<int:vote_id>/receipt-file")
-@allow(rules.may_see, vote=queries.get_sheet)
+@allow(may_see, vote=get_sheet)
 def receipt_file(vote: Sheet) -> Response:
     """The same as a file to keep."""
     mine = find_own_receipt(actor(), vote.vote.id)
@@ -243,7 +244,7 @@ def receipt_file(vote: Sheet) -> Response:
 
 
 @bp.get("/<int:vote_id>/commitments")
-@allow(rules.may_see_ballots, vote=queries.get_sheet)
+@allow(may_see_ballots, vote=get_sheet)
 def commitments(vote: Sheet) -> Response:
     """The hashes of all sealed ballots that count, published at closing."""
     if not vote.vote.secret:

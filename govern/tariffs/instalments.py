@@ -2,7 +2,7 @@
 
 from datetime import date, timedelta
 
-from govern.kernel.money import round_half_up
+from govern.kernel.currency import round_half_up
 from govern.tariffs.model import Tariff
 from govern.tariffs.rounding import split
 from govern.tariffs.years import day_in

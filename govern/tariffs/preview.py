@@ -5,9 +5,10 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
+from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.kernel.money import major_text, parse_major
+from govern.kernel.money import parse_major
 from govern.tariffs.computing import Fee, Step, compute_all
 from govern.tariffs.instalments import instalments_of, offers_of
 from govern.tariffs.model import Tariff

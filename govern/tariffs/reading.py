@@ -10,8 +10,8 @@ from datetime import date
 from fractions import Fraction
 from typing import Any
 
+from govern.kernel.currency import exponent
 from govern.kernel.messages import gettext as _
-from govern.kernel.money import exponent
 from govern.tariffs.aliases import KEYS, LEAP_YEAR, WORDS, kind_of, strict
 from govern.tariffs.model import FORMAT, Formula, Joining, Tariff, Unit, YearDay
 from govern.tariffs.parts import BUILD, Row, tariff_of

@@ -4,24 +4,21 @@ from collections.abc import Sequence
 from datetime import timedelta
 from json import loads
 
-from govern.bylaws.queries import RuleProfile
+from govern.bylaws.models import RuleProfile
 from govern.cluster.queries import today_here
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.reviews.actions.starting import ADOPTED
-from govern.reviews.queries import ReviewLine
-from govern.reviews.queries.objections import list_taken_up
+from govern.reviews.queries import ReviewLine, list_taken_up
 from govern.reviews.rules import PROPOSAL_DAYS, Answer
-from govern.tasks.actions import assign_task, drop
 from govern.tasks.actions.goals import Reaction as Follower
 from govern.tasks.actions.goals import missed
-from govern.tasks.actions.life import Reaction, mistakes
+from govern.tasks.actions.life import Reaction, assign_task, drop, mistakes
 from govern.tasks.queries import tasks_of
 from govern.tasks.rules import Deed
-from govern.votes.queries import Decision, Vote
-from govern.votes.rules import SubjectDraft
-from govern.votes.rules.course import VoteKind
+from govern.votes.models import Decision, Vote
+from govern.votes.rules.course import SubjectDraft, VoteKind
 
 BY_ELECTION_DAYS = 30
 

@@ -33,7 +33,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor, HatKind
 from govern.kernel.errors import NotFoundError
 from govern.members.models import Member
-from govern.members.queries import list_roll, member_card
+from govern.members.queries.register import list_roll, member_card
 from govern.papers.queries import Line, lines_of, with_papers
 from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.rules import (
@@ -47,9 +47,6 @@ from govern.tasks.rules import (
     reads_everything,
     reads_of_others,
 )
-
-# The row type is offered here for annotations above; the tables themselves stay private to this area.
-__all__ = ["Goal", "Task"]
 
 PAGE_SIZE = 50
 MOST_GOALS = 200

@@ -16,7 +16,11 @@ from werkzeug.wrappers import Response as Redirect
 from govern.cluster.queries import today_here
 from govern.files.routes import send_table
 from govern.kernel.errors import NotAllowedError
-from govern.tasks import actions, queries, rules
+from govern.tasks import queries, rules
+from govern.tasks.actions import goals as goals_actions
+from govern.tasks.actions import life, waiting
+from govern.tasks.actions.goals import judge_goal, set_goal
+from govern.tasks.actions.life import assign_task
 from govern.tasks.forms import (
     CancelForm,
     GoalForm,
@@ -95,7 +99,7 @@ def _state(task: Task, today: date) -> str:
 def new() -> Response | Redirect:
     """Assign a task that comes from no meeting; an address may name its ``title``."""
     form = _with_owners(prefilled(TaskForm, title=request.args.get("title")))
-    if form.validate_on_submit() and (task := attempt(form, lambda: actions.assign_task(actor(), **form.given))):
+    if form.validate_on_submit() and (task := attempt(form, lambda: assign_task(actor(), **form.given))):
         say(_("The task is assigned."))
         return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new.html", form=form)
@@ -118,7 +122,7 @@ def goals() -> Response:
 def new_goal() -> Response | Redirect:
     """Set a goal."""
     form = _with_owners(GoalForm())
-    if form.validate_on_submit() and (task := attempt(form, lambda: actions.set_goal(actor(), **form.given))):
+    if form.validate_on_submit() and (task := attempt(form, lambda: set_goal(actor(), **form.given))):
         say(_("The goal is set. Its owner is asked to accept it."))
         return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new_goal.html", form=form)
@@ -132,7 +136,7 @@ def judge(goal: Goal) -> Response | Redirect:
     said = (
         _("The goal is reached.") if met else _("The goal was missed. It will be on the agenda of the next assembly.")
     )
-    return _do(task, "finding", lambda note: actions.judge_goal(actor(), task, met=met, finding=note), said)
+    return _do(task, "finding", lambda note: judge_goal(actor(), task, met=met, finding=note), said)
 
 
 @bp.post("/goals/<int:goal_id>/closure")
@@ -140,7 +144,7 @@ def judge(goal: Goal) -> Response | Redirect:
 def close_goal(goal: Goal) -> Response | Redirect:
     """Follow up a missed goal no longer."""
     task, said = queries.get_task(goal.task_id), _("The goal is closed.")
-    return _do(task, "closure", lambda note: actions.close_goal(actor(), task, reason=note), said)
+    return _do(task, "closure", lambda note: goals_actions.close_goal(actor(), task, reason=note), said)
 
 
 @bp.get("/<int:task_id>")
@@ -157,7 +161,7 @@ def show(task: Row[*tuple[Any, ...]]) -> Response:
 @allow(rules.may_answer, task=queries.get_task)
 def accept(task: Task) -> Response | Redirect:
     """Take the task on."""
-    return _do(task, Deed.ACCEPT, lambda _note: actions.accept(actor(), task), _("You accepted the task."))
+    return _do(task, Deed.ACCEPT, lambda _note: life.accept(actor(), task), _("You accepted the task."))
 
 
 @bp.post("/<int:task_id>/decline")
@@ -165,14 +169,14 @@ def accept(task: Task) -> Response | Redirect:
 def decline(task: Task) -> Response | Redirect:
     """Refuse the task with a reason."""
     said = _("You declined the task. The secretariat will reassign or cancel it.")
-    return _do(task, Deed.DECLINE, lambda note: actions.decline(actor(), task, reason=note), said)
+    return _do(task, Deed.DECLINE, lambda note: life.decline(actor(), task, reason=note), said)
 
 
 @bp.post("/<int:task_id>/complete")
 @allow(rules.may_report, task=queries.get_task)
 def complete(task: Task) -> Response | Redirect:
     """Report the task as done."""
-    return _do(task, Deed.COMPLETE, lambda note: actions.complete(actor(), task, note=note), _("The task is done."))
+    return _do(task, Deed.COMPLETE, lambda note: life.complete(actor(), task, note=note), _("The task is done."))
 
 
 @bp.post("/<int:task_id>/reopen")
@@ -180,7 +184,7 @@ def complete(task: Task) -> Response | Redirect:
 def reopen(task: Task) -> Response | Redirect:
     """Open an ended task again."""
     said = _("The task is open again.")
-    return _do(task, Deed.REOPEN, lambda note: actions.reopen(actor(), task, reason=note), said)
+    return _do(task, Deed.REOPEN, lambda note: life.reopen(actor(), task, reason=note), said)
 
 
 @bp.post("/<int:task_id>/cancel")
@@ -188,7 +192,7 @@ def reopen(task: Task) -> Response | Redirect:
 def cancel(task: Task) -> Response | Redirect:
     """Nobody has to do it any more."""
     form, said = CancelForm(prefix=Deed.CANCEL), _("The task is cancelled.")
-    end = partial(actions.cancel, actor(), task, by_mistake=bool(form.mistake.data))
+    end = partial(life.cancel, actor(), task, by_mistake=bool(form.mistake.data))
     return _do(task, Deed.CANCEL, lambda note: end(reason=note), said, form)
 
 
@@ -197,7 +201,7 @@ def cancel(task: Task) -> Response | Redirect:
 def reassign(task: Task) -> Response | Redirect:
     """Give the task to another owner."""
     form, said = _with_owners(ReassignForm(prefix=Deed.REASSIGN)), _("The task has a new owner.")
-    give = partial(actions.reassign, actor(), task, due_on=a_day(form.due_on))
+    give = partial(life.reassign, actor(), task, due_on=a_day(form.due_on))
     return _do(task, Deed.REASSIGN, lambda note: give(**form.chosen._asdict(), note=note), said, form)
 
 
@@ -207,7 +211,7 @@ def ask_longer(task: Task) -> Response | Redirect:
     """Ask for a later day, with the reason."""
     form = LongerForm(prefix="longer")
     said = _("Your request was sent to the secretariat. You will get an answer by e-mail.")
-    ask = partial(actions.ask_longer, actor(), task, until=a_day(form.until))
+    ask = partial(waiting.ask_longer, actor(), task, until=a_day(form.until))
     return _do(task, "longer", lambda note: ask(reason=note), said, form)
 
 
@@ -215,7 +219,7 @@ def ask_longer(task: Task) -> Response | Redirect:
 @allow(rules.may_assign, task=queries.get_task)
 def answer_longer(task: Task) -> Response | Redirect:
     """Agree to the later day by one press, or keep the day and say why."""
-    answer = partial(actions.answer_longer, actor(), task, granted="grant" in request.form)
+    answer = partial(waiting.answer_longer, actor(), task, granted="grant" in request.form)
     return _do(task, "answer", lambda note: answer(reason=note), _("The owner gets an e-mail."))
 
 
@@ -224,7 +228,7 @@ def answer_longer(task: Task) -> Response | Redirect:
 def comment(task: Task) -> Response | Redirect:
     """A word between the owner and the secretariat."""
     said = _("Your comment is saved and sent by e-mail.")
-    return _do(task, "comment", lambda note: actions.comment(actor(), task, note), said)
+    return _do(task, "comment", lambda note: waiting.comment(actor(), task, note), said)
 
 
 def _do(

@@ -7,23 +7,26 @@ from functools import partial
 from flask_babel import gettext as _
 from sqlalchemy import Row
 
-from govern.accounts.actions import make_ballot_link
-from govern.accounts.queries import Appointment, User, hat_of
+from govern.accounts.actions.sessions import make_ballot_link
+from govern.accounts.models import Appointment, User
 from govern.accounts.queries.posts import list_voting_posts
-from govern.accounts.rules.deputies import is_deputy
-from govern.cluster.queries import Cluster, find_cluster, get_cluster, translated_for
+from govern.accounts.queries.signed_in import hat_of
+from govern.accounts.rules import is_deputy
+from govern.cluster.models import Cluster
+from govern.cluster.queries import find_cluster, get_cluster, translated_for
 from govern.extensions import db
 from govern.jobs.actions import do_each
 from govern.kernel import clock
 from govern.kernel.actor import Role
-from govern.notifications.actions import MailKind, queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import closing_text, zone_text
 from govern.notifications.actions.words import link as link_to
+from govern.notifications.rules import MailKind
 from govern.vote_reminders.models import VoteReminder
 from govern.vote_reminders.queries import list_open_votes, list_reminded, list_silent
 from govern.vote_reminders.rules import Stage, due_stage, may_be_switched_off, tells_alternates
-from govern.votes import queries
 from govern.votes.models import Elector, Vote
+from govern.votes.queries.records import get_motion, lock_vote
 
 
 def remind_due() -> int:
@@ -55,7 +58,7 @@ def _about(vote: Vote, stage: Stage) -> datetime:
 
 
 def _remind(due: dict[int, Stage], vote_id: int) -> None:
-    remind(queries.lock_vote(vote_id), due[vote_id])
+    remind(lock_vote(vote_id), due[vote_id])
 
 
 def remind(vote: Vote, stage: Stage) -> int:
@@ -91,7 +94,7 @@ def _told(elector: Elector, posts: Sequence[Row[Appointment, User]], stage: Stag
 
 def _mail(cluster: Cluster, vote: Vote, elector: Elector, post: Appointment, user: User, stage: Stage) -> None:  # noqa: PLR0913, PLR0917 - what a mail is about
     about = _about(vote, stage)
-    title = queries.get_motion(vote.motion_id).title
+    title = get_motion(vote.motion_id).title
     if vote.closes_at is None:
         raise AssertionError("an open vote closes")
     path = f"/votes/{vote.id}"
@@ -136,7 +139,7 @@ def ballots_waiting(user: User, post: Appointment) -> str:
             if vote.closes_at and _is_called(post, elector, clock.today(cluster.zone)):
                 until, path = closing_text(vote.closes_at, cluster.zone), f"/votes/{vote.id}"
                 link = make_ballot_link(user, post, next_url=path, expires_at=vote.closes_at)
-                title = queries.get_motion(vote.motion_id).title
+                title = get_motion(vote.motion_id).title
                 closes = _("closes %(until)s (%(zone)s)", until=until, zone=zone_text(cluster.zone))
                 lines.append(f"{title}\n{closes}\n{link}\n")
     if not lines:

@@ -5,7 +5,7 @@ from typing import Any
 
 from sqlalchemy import Row, and_, func, or_, select
 
-from govern.bylaws.rules import ElectorKind
+from govern.bylaws.rules.roll import ElectorKind
 from govern.extensions import db
 from govern.kernel import clock
 from govern.vote_reminders.models import VoteReminder
@@ -13,7 +13,7 @@ from govern.vote_reminders.rules import Stage
 from govern.votes.models import Elector, Motion, Vote, VoteExtension
 from govern.votes.queries.lists import in_state
 from govern.votes.queries.own import TOOK_PART
-from govern.votes.rules import VoteState
+from govern.votes.rules.course import VoteState
 
 
 def list_open_votes() -> Sequence[Vote]:

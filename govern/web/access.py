@@ -20,9 +20,8 @@ from werkzeug.exceptions import Unauthorized
 from werkzeug.wrappers import Response
 
 from govern.extensions import htmx
-from govern.kernel.actor import Actor
+from govern.kernel.actor import AS, Actor
 from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
-from govern.web import acting
 
 View = Callable[..., Any]
 Rule = Callable[..., bool]
@@ -75,7 +74,7 @@ def _find_role(rule: Rule, *objects: Any) -> Any:
 
 def _check_role(me: Actor) -> None:
     """RuleBrokenError when a form was shown for a role that the person no longer has: nobody else gets what it says."""
-    if request.method not in {"GET", "HEAD"} and request.form.get(acting.NAME, me.hat_key) != me.hat_key:
+    if request.method not in {"GET", "HEAD"} and request.form.get(AS, me.hat_key) != me.hat_key:
         raise RuleBrokenError(_("This page was for a role that you no longer have. Ask the secretariat why."))
 
 

@@ -11,9 +11,6 @@ from flask import Flask, g, request
 from werkzeug.exceptions import RequestEntityTooLarge
 
 from govern.kernel.actor import AS as NAME
-from govern.kernel.actor import under
-
-__all__ = ["NAME", "asked", "forget", "init_app", "keep", "kept", "under"]
 
 
 def asked() -> str:

@@ -10,8 +10,8 @@ from flask_babel import get_locale
 from flask_babel import gettext as _
 
 from govern.bankfiles.cells import GROUP, decimal_of, figure_of, minor_of
+from govern.kernel.currency import exponent
 from govern.kernel.errors import InputError
-from govern.kernel.money import exponent
 from govern.kernel.money import minor_of as minor_of_plain
 
 K = TypeVar("K", bound=Hashable)

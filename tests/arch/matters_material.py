@@ -12,14 +12,22 @@ from govern.extensions import db
 from govern.interests.actions import declare as declare_interest
 from govern.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.kernel import clock
-from govern.meetings import actions as meetings
-from govern.meetings.queries import first_items, get_sheet, list_attendance, list_items
-from govern.meetings.rules import ItemKind, Presence
+from govern.meetings.actions.agenda import add_item, plan_meeting
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.minutes import assign_task, circulate
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.register import record_attendance
+from govern.meetings.actions.writing import carry_over, write_agenda
+from govern.meetings.queries.next_agenda import first_items
+from govern.meetings.queries.sheets import get_sheet, list_attendance, list_items
+from govern.meetings.rules.course import ItemKind, Presence
 from govern.papers.actions import Upload, add_papers
 from govern.papers.queries import find_place
-from govern.tasks.actions import remind_of_tasks
-from govern.votes.actions import declare, draft_motion, open_vote, prepare_vote
-from govern.votes.rules import SubjectDraft
+from govern.tasks.actions.reminding import remind_of_tasks
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote, prepare_vote
+from govern.votes.rules.course import SubjectDraft
 from tests.factories import seat_holder
 
 DAY = timedelta(days=1)
@@ -40,19 +48,19 @@ def plant_matters(staff, own_id, seat_id):
             _item(staff, held[1], "Ivytitle", "Ivy", confidential=True),
         ]
         for meeting in held:
-            meetings.call_meeting(staff, meeting, short_notice="It cannot wait.")
+            call_meeting(staff, meeting, short_notice="It cannot wait.")
         for vote, recused in zip(votes, ({}, {}, {f"S{seat_id}": "Rushground"}), strict=True):
             open_vote(staff, vote, closes_at=now - 2 * DAY, recusals=recused)
     decisions = [declare(staff, vote) for vote in votes]  # nobody voted: there is no quorum
     for item, word in zip(items, ("Moss", "Thyme", "Ivy"), strict=True):
-        meetings.write_minute(staff, item, f"{word}minute was said.")
+        write_minute(staff, item, f"{word}minute was said.")
         owner = {} if item.meeting_id == held[1].id else {"body_id": board.id}
-        meetings.assign_task(staff, item, title=f"{word}task", due_on=now.date(), **owner)
+        assign_task(staff, item, title=f"{word}task", due_on=now.date(), **owner)
     for meeting in held:
         for item in list_items(meeting.id):
-            meetings.write_minute(staff, item, item.minute or "Noted.")
-        meetings.record_attendance(staff, meeting, {line.id: Presence.PRESENT for line in list_attendance(meeting.id)})
-        meetings.circulate(staff, meeting)
+            write_minute(staff, item, item.minute or "Noted.")
+        record_attendance(staff, meeting, {line.id: Presence.PRESENT for line in list_attendance(meeting.id)})
+        circulate(staff, meeting)
     held.append(_plan_next(staff, board, held[0]))
     remind_of_tasks()
     db.session.commit()
@@ -83,11 +91,11 @@ def _vote(staff, body, title, text, subjects=()):
 
 def _plan(staff, body, start):
     place = "Hall 3 and https://video.example.org/j/81?pwd=Nettlepass, password Nettlepass" if body.code == "GA" else ""
-    return meetings.plan_meeting(staff, body, title="Late hour", starts_at=start, ends_at=start + DAY / 24, place=place)
+    return plan_meeting(staff, body, title="Late hour", starts_at=start, ends_at=start + DAY / 24, place=place)
 
 
 def _item(staff, meeting, title, word, **given):
-    item = meetings.add_item(staff, meeting, title=title, kind=ItemKind.DECISION, purpose=f"{word}purpose", **given)
+    item = add_item(staff, meeting, title=title, kind=ItemKind.DECISION, purpose=f"{word}purpose", **given)
     add_papers(staff, find_place("agenda_item", item.id), [Upload(f"{word}paper.txt", b"Two offers")])
     return item
 
@@ -95,7 +103,7 @@ def _item(staff, meeting, title, word, **given):
 def _plan_next(staff, body, last):
     """As the form proposes it, with nothing changed."""
     meeting = _plan(staff, body, clock.now() + 20 * DAY)
-    meetings.write_agenda(staff, meeting, first_items(get_sheet(last.id)))
-    meetings.carry_over(staff, meeting, last)
-    meetings.call_meeting(staff, meeting)
+    write_agenda(staff, meeting, first_items(get_sheet(last.id)))
+    carry_over(staff, meeting, last)
+    call_meeting(staff, meeting)
     return meeting

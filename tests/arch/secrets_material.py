@@ -14,39 +14,42 @@ from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleProfile
 from govern.direct_debits.actions import add_mandate, end_mandate
-from govern.direct_debits.rules.debits import Scheme
+from govern.direct_debits.rules import Scheme
 from govern.discussion.actions.comments import write_comment
 from govern.discussion.queries import get_forum
-from govern.dues.actions import record_payment
 from govern.dues.actions.declarations import declare_units, propose_relief
 from govern.dues.actions.invoicing import charge_costs
+from govern.dues.actions.payments import record_payment
 from govern.dues.actions.requests import ask_relief, decline_request
 from govern.dues.rules.declarations import ReliefKind
 from govern.dunning.actions import hold
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
-from govern.meetings import actions as meetings
+from govern.meetings.actions.agenda import add_item, plan_meeting
+from govern.meetings.actions.minuting import write_minute
 from govern.meetings.models import AgendaItem
-from govern.meetings.rules import ItemKind, MinutesState
-from govern.members.actions import appoint_representative, move_member, restrict_vote
+from govern.meetings.rules.course import ItemKind, MinutesState
 from govern.members.actions.applications import examine, submit_application
+from govern.members.actions.people import appoint_representative
+from govern.members.actions.status import move_member, restrict_vote
 from govern.members.models import Category, Member
 from govern.members.queries.applications import list_answers
 from govern.members.rules import MemberStatus
 from govern.members.rules.admission import Finding
 from govern.papers.actions import Upload
 from govern.papers.queries import papers_of
-from govern.secret_ballots.actions.sealing import seal_ballot
+from govern.secret_ballots.actions import seal_ballot
 from govern.standards.actions.commitments import answer_clause
 from govern.standards.actions.evidence import add_evidence
-from govern.standards.queries.commitments import open_book
-from govern.standards.rules.commitments import Choice as Commitment
-from govern.tasks.actions import assign_task, decline, reassign
-from govern.votes.actions import draft_motion, open_vote, prepare_vote
+from govern.standards.queries import open_book
+from govern.standards.rules import Choice as Commitment
+from govern.tasks.actions.life import assign_task, decline, reassign
 from govern.votes.actions.casting import cast_by_key
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote, prepare_vote
 from govern.votes.models import Elector, Vote
-from govern.votes.rules import Choice
+from govern.votes.rules.course import Choice
 from tests.areas.votes_material import thaw
 
 
@@ -147,13 +150,11 @@ def _meeting(staff):
     began = clock.now()
     with clock.frozen_at(began - timedelta(days=40)):
         times = {"starts_at": began - timedelta(days=3), "ends_at": began - timedelta(days=3) + timedelta(hours=1)}
-        meeting = meetings.plan_meeting(staff, body, title="Quiet hour", place="Room 1", **times)
-        item = meetings.add_item(
-            staff, meeting, title="Calendar", kind=ItemKind.DISCUSSION, purpose="Larkpurpose is discussed."
-        )
+        meeting = plan_meeting(staff, body, title="Quiet hour", place="Room 1", **times)
+        item = add_item(staff, meeting, title="Calendar", kind=ItemKind.DISCUSSION, purpose="Larkpurpose is discussed.")
         meeting.called_at = clock.now()
         db.session.flush()
-    meetings.write_minute(staff, item, "Gorseminute was said.")
+    write_minute(staff, item, "Gorseminute was said.")
     return {"meeting_id": meeting.id, "agenda_item_id": item.id}
 
 
@@ -161,13 +162,13 @@ def _minute(staff, vote_id):
     """The assembly has approved what was said about a vote that one member is recused from."""
     began, body = clock.now(), db.session.get_one(Body, db.session.get_one(Vote, vote_id).body_id)
     times = {"starts_at": began - timedelta(hours=3), "ends_at": began - timedelta(hours=2)}
-    meeting = meetings.plan_meeting(staff, body, title="Hour of votes", place="Room 1", **times)
+    meeting = plan_meeting(staff, body, title="Hour of votes", place="Room 1", **times)
     meeting.called_at = began - timedelta(days=30)
     item = AgendaItem(meeting_id=meeting.id, position=1, title="A motion", kind=ItemKind.DECISION, vote_id=vote_id)
     item.purpose, item.minutes_planned = "Reedpurpose", 10
     db.session.add(item)
     db.session.flush()
-    meetings.write_minute(staff, item, "Reedminute was said.")
+    write_minute(staff, item, "Reedminute was said.")
     meeting.minutes_state = MinutesState.APPROVED
     return {"hidden_meeting_id": meeting.id, "hidden_agenda_item_id": item.id}
 

@@ -21,7 +21,7 @@ from govern.cluster.models import Holiday
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import GovernError
-from govern.secret_ballots.queries import checks as secrecy_checks
+from govern.secret_ballots.queries import CHECKS
 from govern.votes.queries import invariants as vote_checks
 from tests import factories
 from tests.arch.conftest import appointment_of
@@ -193,7 +193,7 @@ def test_rolls_and_ballots_have_proofs_of_their_own(demo_app, table, how):
             "added": f"insert into {table} select {copied} from {table} {last}",
         }[how]
     )
-    assert any(check().faults for check in (check_references, *vote_checks.CHECKS, *secrecy_checks.CHECKS))
+    assert any(check().faults for check in (check_references, *vote_checks.CHECKS, *CHECKS))
 
 
 def test_an_altered_paper_is_not_handed_out(demo_app):

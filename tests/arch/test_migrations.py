@@ -16,7 +16,7 @@ from govern import config
 from govern.app import create_app
 from govern.audit.queries.invariants import check_triggers
 from govern.dues.models import Relief
-from govern.dues.rules import ReliefKind
+from govern.dues.rules.declarations import ReliefKind
 from govern.extensions import Model, db
 from govern.kernel import clock
 from tests import factories

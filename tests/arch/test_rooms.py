@@ -18,7 +18,7 @@ import pytest
 
 from govern import config
 from govern.accounts.models import Appointment
-from govern.accounts.queries import hat_of
+from govern.accounts.queries.signed_in import hat_of
 from govern.app import create_app
 from govern.extensions import db
 from govern.features import FEATURES

@@ -5,7 +5,8 @@ from types import SimpleNamespace
 
 from argon2 import PasswordHasher
 
-from govern.accounts import actions, keys
+from govern.accounts import keys
+from govern.accounts.actions.sessions import open_session
 from govern.extensions import db
 from tests import factories
 
@@ -51,6 +52,6 @@ def is_in(client):
 
 def make_session(user):
     """A session of ``user`` as another browser would have it; returns its token."""
-    token = actions.open_session(user, method="password", address="192.0.2.7", browser="Firefox on Windows")
+    token = open_session(user, method="password", address="192.0.2.7", browser="Firefox on Windows")
     db.session.commit()
     return token

@@ -2,10 +2,12 @@
 
 from datetime import date
 
-from govern.banking.actions import add_account, confirm_import, upload_statement
-from govern.dues.actions import adopt_tariff, issue_invoices, open_year
+from govern.banking.actions.accounts import add_account
+from govern.banking.actions.imports import confirm_import, upload_statement
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.tariffs import adopt_tariff, open_year
 from govern.kernel.actor import SYSTEM
-from govern.members.actions import report_units
+from govern.members.actions.register import report_units
 from tests import factories
 
 IBAN = "DE89370400440532013000"

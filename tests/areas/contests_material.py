@@ -2,10 +2,10 @@
 
 from govern.elections.actions.contests import answer_nomination, prepare_contest
 from govern.elections.actions.marking import cast_content
-from govern.elections.queries.contests import get_contest, list_options
-from govern.elections.rules.contests import Asked, ContestDraft, Method, OptionDraft, Standing
+from govern.elections.queries import get_contest, list_options
+from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft, Standing
 from govern.extensions import db
-from govern.votes import actions
+from govern.votes.actions.motions import draft_motion
 from govern.votes.rules.contents import read_fields
 from tests.areas import votes_material as story
 
@@ -33,7 +33,7 @@ def board_election(house, **given):
 def prepare(house, draft, *, answered=True, rule=None, **given):
     profile = story.adopt(house, rule or story.simple(), code="election", **given)
     values = {"title": "Two board seats", "text": "The college elects.", "mover": "Board", "subjects": []}
-    vote = prepare_contest(house.staff, actions.draft_motion(house.staff, **values), profile, draft)
+    vote = prepare_contest(house.staff, draft_motion(house.staff, **values), profile, draft)
     for option in list_options(vote.id) if answered else ():
         answer_nomination(house.staff, option, Standing.ACCEPTED)
     db.session.flush()

@@ -6,9 +6,13 @@ from datetime import UTC, datetime, timedelta
 from govern.bodies.rules import BodyKind
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
-from govern.meetings import actions
-from govern.meetings.queries import list_attendance, list_items
-from govern.meetings.rules import ItemKind, Presence
+from govern.meetings.actions.agenda import add_item, plan_meeting
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.minutes import circulate
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.register import record_attendance
+from govern.meetings.queries.sheets import list_attendance, list_items
+from govern.meetings.rules.course import ItemKind, Presence
 from tests import factories as make
 
 START = datetime(2026, 11, 30, 14, tzinfo=UTC)
@@ -67,7 +71,7 @@ def _seat(house, person, position, label, **given):
 
 def plan(house, body=None, start=START, agenda=AGENDA, title="Board meeting"):
     """A planned meeting of two hours with its agenda."""
-    meeting = actions.plan_meeting(
+    meeting = plan_meeting(
         house["staff"],
         body or house.board,
         title=title,
@@ -76,7 +80,7 @@ def plan(house, body=None, start=START, agenda=AGENDA, title="Board meeting"):
         place="Rua do Cais 4",
     )
     for item_title, kind, purpose in agenda:
-        actions.add_item(house["staff"], meeting, title=item_title, kind=kind, purpose=purpose)
+        add_item(house["staff"], meeting, title=item_title, kind=kind, purpose=purpose)
     return meeting
 
 
@@ -84,21 +88,21 @@ def hold(house, **given):
     """A meeting that was called and has begun: to be used under ``clock.frozen_at(START + ...)``."""
     with clock.frozen_at(given.get("start", START) - timedelta(days=10)):
         meeting = plan(house, **given)
-        actions.call_meeting(house["staff"], meeting)
+        call_meeting(house["staff"], meeting)
     return meeting
 
 
 def minute(house, meeting):
     """Everybody present, every item minuted."""
     marks = {line.id: Presence.PRESENT for line in list_attendance(meeting.id)}
-    actions.record_attendance(house["staff"], meeting, marks)
+    record_attendance(house["staff"], meeting, marks)
     for item in list_items(meeting.id):
-        actions.write_minute(house["staff"], item, f"Minutes of {item.title}.")
+        write_minute(house["staff"], item, f"Minutes of {item.title}.")
 
 
 def circulated(house, **given):
     """A meeting whose minutes went out at the present instant."""
     meeting = hold(house, **given)
     minute(house, meeting)
-    actions.circulate(house["staff"], meeting)
+    circulate(house["staff"], meeting)
     return meeting

@@ -7,9 +7,10 @@ import lxml.html
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings import actions, queries
+from govern.meetings.actions import register
 from govern.meetings.models import AgendaItem, Attendance
-from govern.meetings.rules import Mark
+from govern.meetings.queries.sheets import list_items
+from govern.meetings.rules.course import Mark
 from govern.votes.models import Decision, Vote
 from tests.areas.meetings_material import START, hold
 
@@ -24,7 +25,7 @@ class Room:
         meeting = hold(house, **given)
         with self.at():
             self.prepare(meeting)
-        self.meeting, self.item = meeting.id, queries.list_items(meeting.id)[0].id
+        self.meeting, self.item = meeting.id, list_items(meeting.id)[0].id
         db.session.commit()
         self.staff = app.test_client().as_user(house.people["petra"], "staff")
         self.app = app
@@ -41,7 +42,7 @@ class Room:
     def mark(self, name, made):
         with self.at():
             lines = db.session.scalars(db.select(Attendance).where(Attendance.meeting_id == self.meeting))
-            actions.mark(self.house["staff"], next(line for line in lines if line.name == name), made)
+            register.mark(self.house["staff"], next(line for line in lines if line.name == name), made)
             db.session.commit()
 
     def get(self, path="", headers=SWAP):

@@ -1,10 +1,17 @@
 """Secret votes for the tests, over the cluster of votes_material."""
 
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.kernel import sealing
 from govern.kernel.actor import HatKind, Role
-from govern.secret_ballots.actions import sealing as sealed
-from govern.secret_ballots.queries.box import find_holder
+from govern.secret_ballots.actions import (
+    give_share,
+    locked_by,
+    name_holders,
+    paper_of_vote,
+    seal_ballot,
+    set_passphrase,
+)
+from govern.secret_ballots.queries import find_holder
 from govern.votes.rules.contents import MOTION, read_fields
 from tests import factories
 from tests.areas import contests_material
@@ -28,9 +35,9 @@ def trustees(*names):
 def locked_up(house, vote, holders=(), needed=1):
     """Name the holders (the returning officer alone where none are given); each sets its passphrase."""
     holders = holders or [house.staff]
-    sealed.name_holders(house.staff, vote, [each.user_id for each in holders], needed=needed)
+    name_holders(house.staff, vote, [each.user_id for each in holders], needed=needed)
     for at, each in enumerate(holders):
-        sealed.set_passphrase(each, vote, sealed.locked_by(f"{PASSPHRASE} {at}"))
+        set_passphrase(each, vote, locked_by(f"{PASSPHRASE} {at}"))
     return vote
 
 
@@ -45,16 +52,16 @@ def opened(house, rule=None, holders=(), needed=1, **given):
 
 def cast(house, vote, code, choice):
     voter = house.seat(code) if vote.body_id == house.board.id else house.delegate(code)
-    return sealed.seal_ballot(voter, vote.id, read_fields(MOTION, {"choice": [choice]}))
+    return seal_ballot(voter, vote.id, read_fields(MOTION, {"choice": [choice]}))
 
 
 def mark(house, vote, code, *names):
     known = contests_material.numbers(vote)
     fields = {"mark": [str(known[name]) for name in names]}
-    content = read_fields(sealed.paper_of_vote(vote), fields)
-    return sealed.seal_ballot(house.delegate(code), vote.id, content)
+    content = read_fields(paper_of_vote(vote), fields)
+    return seal_ballot(house.delegate(code), vote.id, content)
 
 
 def give(vote, holder, passphrase=f"{PASSPHRASE} 0"):
     salt = bytes.fromhex(find_holder(holder, vote.id).salt)
-    return sealed.give_share(holder, vote, sealed.locked_by(passphrase, salt).private)
+    return give_share(holder, vote, locked_by(passphrase, salt).private)

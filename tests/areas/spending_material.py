@@ -5,9 +5,9 @@ from datetime import date
 from govern.budgets.models import Budget
 from govern.kernel.actor import SYSTEM, Role
 from govern.ledger.actions import seed_chart
-from govern.reviews import actions
+from govern.reviews.actions.starting import start_reviews
 from govern.votes.models import Subject, SubjectShare
-from govern.votes.rules import SubjectDraft
+from govern.votes.rules.course import SubjectDraft
 from tests import factories as make
 from tests.areas.test_reviews import decide, on_day
 
@@ -48,7 +48,7 @@ def found():
             )
             for department, share in line.shares.items():
                 make.add(SubjectShare(subject_id=subject.id, department_id=department, minor=share))
-        actions.start_reviews(decision, vote, profile, lines)
+        start_reviews(decision, vote, profile, lines)
         make.db.session.commit()
     return people | {"departments": departments}
 

@@ -8,7 +8,8 @@ import pyotp
 import pytest
 from sqlalchemy import func, select
 
-from govern.accounts import actions, rules
+from govern.accounts import rules
+from govern.accounts.actions.sessions import forget_expired
 from govern.accounts.models import Appointment, SignInLink, SignInSession, User
 from govern.cli.work import run_round
 from govern.extensions import db
@@ -321,7 +322,7 @@ def test_a_link_is_mailed_again_after_old_ones_are_forgotten(app, house):
     ask(app, house[1].email)
     first = mailed_path(app)
     with clock.frozen_at(clock.now() + timedelta(days=90)):
-        actions.forget_expired({})
+        forget_expired({})
         db.session.commit()
         ask(app, house[1].email)
         assert mailed_path(app) != first

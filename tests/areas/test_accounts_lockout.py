@@ -8,7 +8,7 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.accounts import rules
-from govern.accounts.actions import Visitor, check_password
+from govern.accounts.actions.guards import Visitor, check_password
 from govern.accounts.models import SignInLink, User
 from govern.accounts.routes.door import let_in
 from govern.cli.work import run_round

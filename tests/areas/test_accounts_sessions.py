@@ -7,8 +7,13 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import func, select
 
-from govern.accounts import actions, queries, rules
+from govern.accounts import rules
+from govern.accounts.actions.guards import count_attempt
+from govern.accounts.actions.people import add_user, appoint, end_appointment
+from govern.accounts.actions.sessions import forget_expired, mail_sign_in_link
 from govern.accounts.models import Appointment, RateWindow, SignInLink, SignInSession, User
+from govern.accounts.queries.people import list_representatives
+from govern.accounts.queries.signed_in import load_signed_in
 from govern.audit.models import AuditEntry
 from govern.extensions import db
 from govern.kernel import clock
@@ -81,7 +86,7 @@ def test_a_new_password_ends_other_sessions_and_open_links(app, house):
     elsewhere, client = app.test_client(), app.test_client()
     for each in (elsewhere, client):
         sign_in(each, delegate.email)
-    actions.mail_sign_in_link({"email": delegate.email, "address": "http://x/", "next": ""})
+    mail_sign_in_link({"email": delegate.email, "address": "http://x/", "next": ""})
     page = "/account/password"
     wrong = post(client, page, {"current": "wrong", "password": "nine other harbours"}, page=page)
     assert (wrong.status_code, "not your current password" in wrong.text) == (422, True)
@@ -198,15 +203,15 @@ def test_the_new_representative_is_in_place_at_once(app, house):
     actor = factories.actor_of(staff, HatKind.STAFF, Role.SECRETARIAT)
     today = clock.now().date()
     held = db.session.scalars(select(Appointment).where(Appointment.user_id == delegate.id)).one()
-    actions.end_appointment(actor, held, document="Letter of 20 November")
-    new = actions.add_user(actor, email="joana@example.org", name="Joana Pires")
-    actions.appoint(actor, new, HatKind.MEMBER, Role.DELEGATE, valid_from=today, member_id=member.id, document="Letter")
+    end_appointment(actor, held, document="Letter of 20 November")
+    new = add_user(actor, email="joana@example.org", name="Joana Pires")
+    appoint(actor, new, HatKind.MEMBER, Role.DELEGATE, valid_from=today, member_id=member.id, document="Letter")
     db.session.commit()
-    assert [row.User.name for row in queries.list_representatives(member.id, today)] == ["Joana Pires"]
-    signed = queries.load_signed_in(make_session(new))
+    assert [row.User.name for row in list_representatives(member.id, today)] == ["Joana Pires"]
+    signed = load_signed_in(make_session(new))
     assert signed.actor.roles == {Role.DELEGATE}
     assert signed.actor.member_id == member.id
-    assert queries.load_signed_in(make_session(delegate)).actor.roles == frozenset()
+    assert load_signed_in(make_session(delegate)).actor.roles == frozenset()
 
 
 def test_an_appointment_ends_once_and_the_instant_stays(app, house):
@@ -214,11 +219,11 @@ def test_an_appointment_ends_once_and_the_instant_stays(app, house):
     actor = factories.actor_of(staff, HatKind.STAFF, Role.SECRETARIAT)
     held = db.session.scalars(select(Appointment).where(Appointment.user_id == delegate.id)).one()
     with clock.frozen_at(clock.now() - timedelta(days=1)):
-        actions.end_appointment(actor, held)
+        end_appointment(actor, held)
     db.session.commit()
     ended = held.ended_at
     with pytest.raises(RuleBrokenError, match="ended already"):
-        actions.end_appointment(actor, held)
+        end_appointment(actor, held)
     assert held.ended_at == ended
 
 
@@ -231,7 +236,7 @@ def test_appointments_hold_from_the_first_to_the_last_day(app, house):
     def roles(instant):
         db.session.rollback()
         with clock.frozen_at(instant):
-            found = queries.load_signed_in(token)
+            found = load_signed_in(token)
             return found.actor.roles if found else None
 
     db.session.execute(SignInSession.__table__.update().values(expires_at=clock.now() + timedelta(days=3000)))
@@ -250,7 +255,7 @@ def test_who_is_signed_in_costs_one_statement(app, house):
         factories.appointment(house[1], HatKind.OFFICE, Role.OBSERVER, title=f"Office {number}")
     db.session.commit()
     with counted_statements() as seen:
-        assert queries.load_signed_in(token).hats
+        assert load_signed_in(token).hats
     assert len(seen) == 1
 
 
@@ -341,11 +346,11 @@ def test_without_the_demo_there_is_no_such_door(app, house):
 
 def test_what_expired_is_forgotten(app, house):
     make_session(house[1])
-    actions.mail_sign_in_link({"email": house[1].email, "address": "http://x/", "next": ""})
+    mail_sign_in_link({"email": house[1].email, "address": "http://x/", "next": ""})
     db.session.commit()
-    actions.count_attempt((rules.LINK_BY_ADDRESS, "x"))
+    count_attempt((rules.LINK_BY_ADDRESS, "x"))
     with clock.frozen_at(clock.now() + timedelta(days=60)):
-        actions.forget_expired({})
+        forget_expired({})
         db.session.commit()
     for table in (SignInSession, SignInLink, RateWindow):
         assert db.session.scalar(select(func.count()).select_from(table)) == 0

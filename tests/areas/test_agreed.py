@@ -8,7 +8,10 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings import actions, queries
+from govern.meetings.actions.ending import approve
+from govern.meetings.actions.minutes import assign_task, circulate
+from govern.meetings.queries.minutes import check_minutes
+from govern.meetings.queries.sheets import get_item_line, get_meeting, list_corrections, list_items
 from govern.notifications.models import Mail
 from govern.tasks.models import Task
 from govern.tasks.rules import TaskState
@@ -32,13 +35,13 @@ def petra(app, house):
 def order_brochures(house, *, sent=False):
     """Keys of a meeting with a task agreed under its first item, of the line and of the task."""
     meeting = hold(house)
-    item = queries.list_items(meeting.id)[0]
+    item = list_items(meeting.id)[0]
     given = {"title": "Order 500 brochures", "due_on": date(2026, 12, 10), "member_id": house.members["M01"]}
-    task = actions.assign_task(house["staff"], item, **given)
-    [line] = queries.get_item_line(house["staff"], item).agreed
+    task = assign_task(house["staff"], item, **given)
+    [line] = get_item_line(house["staff"], item).agreed
     if sent:
         minute(house, meeting)
-        actions.circulate(house["staff"], meeting)
+        circulate(house["staff"], meeting)
     return meeting.id, line.id, task.id
 
 
@@ -69,7 +72,7 @@ def test_a_word_is_put_right_for_an_owner_that_takes_no_new_tasks(house, petra):
     port = make.department("port", "Port Authority")
     key = port.id
     given = {"title": "Send the shipp list", "due_on": date(2026, 12, 10), "department_id": key}
-    actions.assign_task(house["staff"], queries.list_items(meeting)[0], **given)
+    assign_task(house["staff"], list_items(meeting)[0], **given)
     port.ended_on = date(2026, 12, 1)
     db.session.commit()
     form = html.fromstring(petra.get("/meetings/agreed/1/edit").text).forms
@@ -103,7 +106,7 @@ def test_readers_of_circulated_minutes_find_the_change_among_the_corrections(hou
     meeting, line, _task = order_brochures(house, sent=True)
     right = {"title": "Order 500 brochures", "owner": house.members["M01"], "due_on": "2027-01-31"}
     assert petra.post(f"/meetings/agreed/{line}/edit", data=right).status_code == 303
-    [noted] = queries.list_corrections(meeting)
+    [noted] = list_corrections(meeting)
     assert noted.accepted
     assert "due Thu 10 Dec 2026" in noted.text_before
     assert "due Sun 31 Jan 2027" in noted.text_after
@@ -112,9 +115,9 @@ def test_readers_of_circulated_minutes_find_the_change_among_the_corrections(hou
 def test_approved_minutes_keep_what_was_agreed(house, petra):
     meeting, line, task = order_brochures(house, sent=True)
     with clock.frozen_at(AFTER + timedelta(days=11)):
-        actions.approve(house["staff"], queries.get_meeting(meeting))
+        approve(house["staff"], get_meeting(meeting))
         assert petra.get(f"/meetings/agreed/{line}/edit").status_code == 409
         assert petra.post(f"/meetings/agreed/{line}/remove").status_code == 409
         assert petra.post(f"/tasks/{task}/cancel", data={"cancel-mistake": "y"}).status_code == 303
         assert "Order 500 brochures" in petra.get(f"/meetings/{meeting}/minutes").text
-        assert queries.check_minutes().faults == ()
+        assert check_minutes().faults == ()

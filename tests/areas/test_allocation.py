@@ -5,14 +5,15 @@ from datetime import date, timedelta
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from govern.dues.actions import record_payment, reverse_payment
 from govern.dues.actions.invoicing import cancel_invoice
-from govern.dues.queries import list_standing, standing_of
+from govern.dues.actions.payments import record_payment, reverse_payment
 from govern.dues.queries.invariants import CHECKS
+from govern.dues.queries.standing import list_standing, standing_of
 from govern.extensions import db
 from govern.invoices.queries.invariants import CHECKS as INVOICE_CHECKS
 from govern.kernel.actor import SYSTEM
-from govern.ledger.queries import balance_of, check_books
+from govern.ledger.queries.balances import balance_of
+from govern.ledger.queries.invariants import check_books
 from govern.ledger.rules import PREPAYMENTS, RECEIVABLES
 from tests.areas.banking_material import billed
 

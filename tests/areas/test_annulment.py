@@ -5,9 +5,9 @@ from datetime import date, timedelta
 
 import pytest
 
-from govern.accounts.queries import list_seat_holders
+from govern.accounts.queries.people import list_seat_holders
 from govern.audit.actions import seal
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.cluster.models import Cluster
 from govern.desk.queries.bundle import bundle
 from govern.desk.queries.register import states_on
@@ -21,14 +21,17 @@ from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.notifications.models import Mail
 from govern.reviews import queries as reviews
-from govern.reviews.actions import answer, ask, record_deemings, reply
+from govern.reviews.actions.answering import answer, ask, reply
+from govern.reviews.actions.starting import record_deemings
 from govern.reviews.queries import ReviewFilter, Show, list_reviews
 from govern.reviews.rules import Answer, EffectState, Ground, ReviewState
-from govern.tasks.actions import assign_task
+from govern.tasks.actions.life import assign_task
 from govern.tasks.rules import TaskState
-from govern.votes import actions, queries
+from govern.votes.actions.annulling import annul_decision
+from govern.votes.actions.declaring import declare
 from govern.votes.actions.register import enter_act
-from govern.votes.rules import SubjectDraft
+from govern.votes.queries.records import get_vote
+from govern.votes.rules.course import SubjectDraft
 from govern.votes.rules.register import ActKind
 from tests import factories
 from tests.areas import contests_material
@@ -50,12 +53,12 @@ def decide(house, *subjects, code="budget", **given):
     vote = story.open_now(house, story.prepare(house, profile, subjects=list(subjects), **given))
     story.cast_all(house, vote, story.YES)
     with story.after_closing(vote):
-        return actions.declare(house.staff, vote)
+        return declare(house.staff, vote)
 
 
 def annul(house, decision):
     with clock.frozen_at(decision.declared_at):
-        return actions.annul_decision(house.seat("chair"), decision, reason=REASON).effects
+        return annul_decision(house.seat("chair"), decision, reason=REASON).effects
 
 
 def subjects_of_lines(*departments):
@@ -157,7 +160,7 @@ def test_the_elected_leave_their_seats(house):
         contests_material.mark(house, vote, code, "Elena Marsh")
     seat = factories.seat(house.board, 10, "The new seat")
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         day = clock.local_day(decision.declared_at, "Europe/Lisbon")
         factories.appointment(
             house.delegates["M13"],
@@ -168,7 +171,7 @@ def test_the_elected_leave_their_seats(house):
             document=f"Decision {decision.number}",
         )
     assert "Delegate M13 no longer holds the seat The new seat." in annul(house, decision)
-    assert queries.get_vote(vote.id).annulled_at
+    assert get_vote(vote.id).annulled_at
     with clock.frozen_at(decision.declared_at), pytest.raises(RuleBrokenError, match="annulled"):
         seat_elected(house.staff, decision, on=day)
 
@@ -181,7 +184,7 @@ def test_who_was_to_take_a_seat_later_does_not(house):
     for position in (10, 11):
         factories.seat(house.board, position, f"Seat {position}")
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         day = clock.local_day(decision.declared_at, "Europe/Lisbon")
         places = seat_elected(house.staff, decision, on=day + timedelta(days=20))
     told = annul(house, decision)

@@ -12,15 +12,17 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
-from govern.members.actions import move_member
 from govern.members.actions.applications import appeal, conclude, propose_appeal, tell_applicant
 from govern.members.actions.retention import forget_contacts
+from govern.members.actions.status import move_member
 from govern.members.models import Application, Member
 from govern.members.rules import MemberStatus
 from govern.members.rules.admission import ApplicationState, state_of
-from govern.votes.actions import cast_ballot, declare, open_vote
-from govern.votes.queries import get_sheet, get_vote
-from govern.votes.rules import Choice
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.opening import open_vote
+from govern.votes.queries.records import get_sheet, get_vote
+from govern.votes.rules.course import Choice
 from tests import factories
 from tests.areas import test_membership as board
 

@@ -7,7 +7,7 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import func, select
 
-from govern.accounts.actions import invite
+from govern.accounts.actions.people import invite
 from govern.accounts.models import Appointment
 from govern.bylaws.models import RuleProfile
 from govern.elections.actions.marking import cast_content
@@ -16,12 +16,16 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import RuleBrokenError
-from govern.members.actions import appoint_representative
 from govern.members.actions.importing import apply_import, undo_import, upload_import
+from govern.members.actions.people import appoint_representative
 from govern.members.models import ImportRun, Member
-from govern.secret_ballots.actions.sealing import seal_ballot
-from govern.votes import actions, rules
+from govern.secret_ballots.actions import seal_ballot
+from govern.votes.actions.casting import cast_by_key
+from govern.votes.actions.lifetime import withdraw_vote
+from govern.votes.actions.motions import revise_motion
+from govern.votes.actions.opening import change_profile, open_vote, prepare_vote
 from govern.votes.models import Ballot, BallotReceipt, Motion, OptionBallot, Vote
+from govern.votes.rules.precedence import check_gates
 from tests import factories
 from tests.areas import contests_material as contests
 from tests.areas import secrecy_material as secret
@@ -79,12 +83,12 @@ def house(app):
 
 def revise(house):
     motion = db.session.get_one(Motion, house.motion)
-    actions.revise_motion(house.actor, motion, title="Another", text="Something else.", mover="Board", subjects=[])
+    revise_motion(house.actor, motion, title="Another", text="Something else.", mover="Board", subjects=[])
 
 
 def open_it(house):
     closes_at = clock.now() + timedelta(days=14)
-    actions.open_vote(house.actor, db.session.get_one(Vote, house.vote), closes_at=closes_at)
+    open_vote(house.actor, db.session.get_one(Vote, house.vote), closes_at=closes_at)
 
 
 def test_a_text_is_not_revised_while_its_vote_opens(app, house):
@@ -103,12 +107,12 @@ def test_a_vote_opens_with_the_text_that_was_just_revised(app, house):
 
 
 def test_one_motion_is_put_to_one_vote_at_a_time(app, house):
-    actions.withdraw_vote(house.actor, db.session.get_one(Vote, house.vote))
+    withdraw_vote(house.actor, db.session.get_one(Vote, house.vote))
     db.session.commit()
 
     def prepare():
         profile = db.session.get_one(RuleProfile, house.profile)
-        actions.prepare_vote(house.actor, db.session.get_one(Motion, house.motion), profile)
+        prepare_vote(house.actor, db.session.get_one(Motion, house.motion), profile)
 
     prepare()
     assert "There is already a vote on this motion" in meanwhile(app, prepare)()[0]
@@ -122,7 +126,7 @@ def test_a_rule_is_not_changed_while_the_vote_opens(app, house):
 
     def change():
         vote, profile = db.session.get_one(Vote, house.vote), db.session.get_one(RuleProfile, other)
-        actions.change_profile(house.actor, vote, profile)
+        change_profile(house.actor, vote, profile)
 
     assert "Its rule can no longer change" in meanwhile(app, change)()[0]
 
@@ -205,7 +209,7 @@ def test_an_import_is_undone_once(app, run):
 
 def comes_between(app, monkeypatch, act):
     """Once the next ballot is checked, and before it is stored, ``act`` is done and stored elsewhere."""
-    checked, seen = rules.check_gates, []
+    checked, seen = check_gates, []
 
     def work():
         with app.app_context():
@@ -223,7 +227,7 @@ def comes_between(app, monkeypatch, act):
             assert not other.is_alive()
         return found
 
-    monkeypatch.setattr(rules, "check_gates", overtaken)
+    monkeypatch.setattr("govern.votes.actions.casting.check_gates", overtaken)
 
 
 @pytest.mark.parametrize("kind", ["named", "options", "secret"])
@@ -232,7 +236,7 @@ def test_a_ballot_that_comes_between_is_not_overwritten_by_who_ranks_behind(app,
     house = story.found(members=["M13", "M16", "M17"], weights=False, board=True)
     if kind == "named":
         vote = story.open_now(house, story.prepare(house, story.adopt(house, story.simple()))).id
-        cast, table = (lambda actor: actions.cast_by_key(actor, vote, story.YES)), Ballot
+        cast, table = (lambda actor: cast_by_key(actor, vote, story.YES)), Ballot
     elif kind == "options":
         vote = contests.opened(house, contests.board_election(house)).id
         cast, table = (lambda actor: cast_content(actor, vote, {"approve": [1]})), OptionBallot

@@ -8,8 +8,8 @@ from sqlalchemy import DateTime, String, cast, literal, null, select
 
 from govern.desk.queries import needs
 from govern.kernel import clock
-from govern.meetings import actions
-from govern.tasks.actions import assign_task
+from govern.meetings.actions.calling import call_meeting
+from govern.tasks.actions.life import assign_task
 from tests.areas.meetings_material import START, found, plan
 
 
@@ -19,7 +19,7 @@ def house(app, at_d):
 
 
 def test_the_clock_and_the_person_move_on(house, at_d):
-    actions.call_meeting(house["staff"], plan(house, body=house.assembly))
+    call_meeting(house["staff"], plan(house, body=house.assembly))
     due = at_d.date() + timedelta(days=40)
     assign_task(house["staff"], title="Send the report", due_on=due, member_id=house.members["M02"])
     with clock.frozen_at(START - timedelta(minutes=1)):

@@ -7,42 +7,33 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from govern.banking.actions import (
-    add_account,
+from govern.banking.actions.accounts import add_account, close_account
+from govern.banking.actions.booking import (
     book_certain,
     book_charge,
     book_collection,
     book_payment,
     book_return,
-    close_account,
-    confirm_import,
-    discard_import,
     set_aside,
     take_back,
-    undo_import,
-    upload_statement,
 )
+from govern.banking.actions.imports import confirm_import, discard_import, undo_import, upload_statement
 from govern.banking.models import LineBooking
-from govern.banking.queries import (
-    count_open,
-    get_row,
-    list_bank_days,
-    list_bookings,
-    list_open,
-    proposals,
-    returnable,
-)
+from govern.banking.queries.accounts import list_bank_days
 from govern.banking.queries.invariants import CHECKS
+from govern.banking.queries.lines import count_open, get_row, list_bookings, list_open, proposals, returnable
 from govern.direct_debits.actions import add_mandate, book_batch, prepare_batch, send_batch
 from govern.direct_debits.models import Debit
 from govern.direct_debits.rules import Scheme
-from govern.dues.queries import Payment, list_standing, standing_of
+from govern.dues.models import Payment
+from govern.dues.queries.standing import list_standing, standing_of
 from govern.extensions import db
-from govern.invoices.actions.billing import set_billing
+from govern.invoices.actions import set_billing
 from govern.invoices.rules import reference_of
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.ledger.queries import balance_of, check_books
+from govern.ledger.queries.balances import balance_of
+from govern.ledger.queries.invariants import check_books
 from govern.ledger.rules import BANK, BANK_CHARGES
 from tests.areas.banking_material import IBAN, SENDER, billed, bring_in, camt, transaction
 from tests.areas.test_documents import SENDER as COLLECTOR

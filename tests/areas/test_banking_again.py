@@ -6,7 +6,8 @@ import json
 import pytest
 
 from govern.banking.models import BankImport
-from govern.banking.queries import count_open, list_open, preview_of
+from govern.banking.queries.lines import count_open, list_open
+from govern.banking.queries.previews import preview_of
 from govern.extensions import db
 from govern.kernel.messages import Message
 from govern.kernel.stored_messages import unpacked

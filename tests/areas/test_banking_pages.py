@@ -8,18 +8,19 @@ import pytest
 from sqlalchemy import select
 
 from govern.banking.models import BankAccount, BankImport, BankLine, LineBooking
-from govern.banking.queries import count_open
 from govern.banking.queries.closing import closing_points
 from govern.banking.queries.invariants import check_lines, check_payments
+from govern.banking.queries.lines import count_open
 from govern.dues.models import Payment
-from govern.dues.queries import standing_of
+from govern.dues.queries.standing import standing_of
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.invoices.rules import reference_of
 from govern.jobs.actions import run_chains
 from govern.kernel.actor import SYSTEM, Role
 from govern.ledger.actions import add_fund, book_by_hand, close_period
-from govern.ledger.queries import balance_of, check_books
+from govern.ledger.queries.balances import balance_of
+from govern.ledger.queries.invariants import check_books
 from govern.ledger.rules import BANK, BANK_CHARGES, FundKind, LegDraft
 from tests import factories
 from tests.areas.banking_material import billed, bring_in, camt, transaction

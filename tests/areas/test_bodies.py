@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from govern.accounts.rules.seats import seat_label
+from govern.accounts.rules import seat_label
 from govern.bodies import actions, queries
 from govern.bodies.rules import BodyKind
 from govern.bylaws.queries import find_profile_for, rule_data

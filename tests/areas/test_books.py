@@ -29,8 +29,9 @@ from govern.ledger.actions import (
     seed_chart,
 )
 from govern.ledger.models import Account, Closing, Entry, Fund
-from govern.ledger.queries import CHECKS, balance_of, closed_through, trial_balance
-from govern.ledger.queries.closing import own_points
+from govern.ledger.queries.balances import balance_of, trial_balance
+from govern.ledger.queries.closing import closed_through, own_points
+from govern.ledger.queries.invariants import CHECKS
 from govern.ledger.rules import BANK, OPENING_BALANCES, RECEIVABLES, AccountKind, FundKind, LegDraft
 from tests import factories
 from tests.client import refused_by_database

@@ -7,7 +7,7 @@ import pytest
 from openpyxl import Workbook
 
 from govern.budgets.actions import add_limit, save_draft
-from govern.budgets.queries import find_draft
+from govern.budgets.queries.years import find_draft
 from govern.cluster.models import Cluster, Department
 from govern.discussion.actions.amendments import accept_amendment, propose_amendment
 from govern.discussion.queries import get_forum
@@ -15,8 +15,11 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
 from govern.reviews.queries import reviews_of
-from govern.votes.actions import announce_vote, declare, draft_motion, prepare_vote
-from govern.votes.queries import subjects_of
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.lifetime import announce_vote
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import prepare_vote
+from govern.votes.queries.records import subjects_of
 from govern.votes.queries.texts import list_versions_of
 from tests import factories
 from tests.areas import votes_material as story

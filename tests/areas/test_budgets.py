@@ -5,19 +5,22 @@ from datetime import UTC, datetime
 
 import pytest
 
-from govern.budgets.queries import list_lines, year_of
+from govern.budgets.queries.lines import list_lines
+from govern.budgets.queries.years import year_of
 from govern.bylaws.queries import get_profile
 from govern.cluster.models import Cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
-from govern.reviews.actions import answer
+from govern.reviews.actions.answering import answer
 from govern.reviews.queries import reviews_of
 from govern.reviews.rules import Answer, EffectState, Ground
-from govern.votes.actions import declare, draft_motion, prepare_vote
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import prepare_vote
 from govern.votes.models import Vote
-from govern.votes.queries import get_motion
-from govern.votes.rules import SubjectDraft
+from govern.votes.queries.records import get_motion
+from govern.votes.rules.course import SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
 

@@ -16,7 +16,7 @@ from govern.desk.rules.verification import verify
 from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.votes.queries import get_decision_by_number, list_decisions
+from govern.votes.queries.decisions import get_decision_by_number, list_decisions
 
 
 def seal_all():

@@ -7,12 +7,19 @@ import pytest
 
 from govern.bylaws.actions import ProfileDraft
 from govern.bylaws.queries import find_profile_in_force, list_adopted_by
-from govern.bylaws.rules import ProfileStatus, SecondCall, Terms
+from govern.bylaws.rules.choices import ProfileStatus
+from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.counting.rule import Quorum
 from govern.extensions import db
 from govern.kernel import clock
-from govern.votes import actions, queries
+from govern.votes.actions.annulling import annul_decision
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.opening import open_vote
+from govern.votes.actions.proposing import draft_with_motion
+from govern.votes.actions.reopening import open_due_calls
 from govern.votes.models import Vote
+from govern.votes.queries.life import list_waiting_calls
+from govern.votes.queries.records import get_vote
 from tests.areas import votes_material as story
 from tests.areas.test_bylaws import fields_of
 from tests.areas.votes_material import NO, STATUTES, YES
@@ -41,13 +48,13 @@ def three_quarters(house):
 
 def amend(house):
     """(the drafted version, the prepared vote on it)"""
-    version = actions.draft_with_motion(house.staff, three_quarters(house), clock.now().date())
+    version = draft_with_motion(house.staff, three_quarters(house), clock.now().date())
     return version, db.session.scalars(db.select(Vote)).one()
 
 
 def declared(house, vote):
     with story.after_closing(vote):
-        return actions.declare(house.staff, vote)
+        return declare(house.staff, vote)
 
 
 @pytest.mark.parametrize("hour", [15, 24])
@@ -56,7 +63,7 @@ def test_it_comes_into_force_when_the_vote_closes_and_never_backwards(house, hou
     version, vote = amend(house)
     assert find_profile_in_force("statutes", clock.today("Europe/Lisbon")).id == current.id
     closes_at = clock.now().replace(hour=0) + timedelta(days=14, hours=hour)
-    actions.open_vote(house.staff, vote, closes_at=closes_at)
+    open_vote(house.staff, vote, closes_at=closes_at)
     story.cast_all(house, vote, YES)
     decision = declared(house, vote)
     closed = clock.local_day(vote.closes_at, "Europe/Lisbon")
@@ -83,10 +90,10 @@ def test_it_waits_for_the_second_call_of_a_motion_without_quorum(house):
     story.open_now(house, vote)
     assert declared(house, vote).outcome == "no_quorum"
     assert version.status is ProfileStatus.DRAFT
-    (call,) = queries.list_waiting_calls()
+    (call,) = list_waiting_calls()
     with clock.frozen_at(call.opens_at):
-        actions.open_due_calls()
-        further = queries.get_vote(call.vote_id)
+        open_due_calls()
+        further = get_vote(call.vote_id)
         story.cast_all(house, further, YES)
     assert declared(house, further).outcome == "adopted"
     assert version.status is ProfileStatus.ADOPTED
@@ -98,7 +105,7 @@ def test_it_goes_out_of_force_when_the_decision_is_annulled(house):
     story.cast_all(house, story.open_now(house, vote), YES)
     decision = declared(house, vote)
     with story.after_closing(vote):
-        effects = actions.annul_decision(house.staff, decision, reason="The text was not sent.").effects
+        effects = annul_decision(house.staff, decision, reason="The text was not sent.").effects
     assert "is no longer in force" in effects
     assert (version.status, find_profile_in_force("statutes", date(2100, 1, 1)).id) == (
         ProfileStatus.DROPPED,

@@ -10,14 +10,17 @@ from govern.accounts.models import User
 from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import find_newest_profile, find_profile_in_force, rule_data, terms_of
-from govern.bylaws.rules import ProfileStatus, parse_terms, rule_of_call
+from govern.bylaws.rules.choices import ProfileStatus
 from govern.bylaws.rules.patterns import PATTERNS
+from govern.bylaws.rules.terms import parse_terms, rule_of_call
 from govern.counting.electors import Elector
 from govern.counting.motion import count_motion
 from govern.counting.rule import parse_rule
 from govern.extensions import db
 from govern.kernel import clock
-from govern.votes import actions, queries
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
+from govern.votes.queries.records import get_vote
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.votes_material import YES
@@ -350,12 +353,12 @@ def test_a_new_version_never_touches_an_open_vote(client, lite_app, house):
         assert client.post("/votes/rules/new", data=later).status_code == 303
         house, vote = attached(house), db.session.merge(vote)
         for number in range(1, 17):
-            actions.cast_ballot(house.delegate(f"M{number:02}"), vote, YES if number <= 11 else story.NO)
+            cast_ballot(house.delegate(f"M{number:02}"), vote, YES if number <= 11 else story.NO)
     with story.after_closing(vote):
         result = page.get(f"/votes/{vote.id}").text
         house, vote = attached(house), db.session.merge(vote)
         assert "68.7% of the votes cast, at least two thirds needed" in result  # 3/4 would have refused it
-        assert actions.declare(house.staff, vote).outcome == "adopted"
+        assert declare(house.staff, vote).outcome == "adopted"
 
 
 def test_versions_are_compared_sentence_by_sentence(client, house):
@@ -375,11 +378,11 @@ def test_a_version_drafted_with_its_motion_waits_for_the_vote(client, house):
     assert (version.version, version.status) == (2, ProfileStatus.DRAFT)
     assert "drafted, not yet adopted" in client.get("/votes/rules").text
     attached(house)
-    vote = queries.get_vote(1)
+    vote = get_vote(1)
     story.open_now(house, vote, days=30)
     story.cast_all(house, vote, YES)
     with clock.frozen_at(vote.closes_at + timedelta(minutes=1)):
-        actions.declare(house.staff, vote)
+        declare(house.staff, vote)
         assert find_profile_in_force("statutes", date(2026, 12, 31)).version == 2
 
 

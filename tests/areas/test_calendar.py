@@ -7,10 +7,10 @@ from icalendar import Calendar
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.meetings import actions
-from govern.meetings.queries import get_meeting
+from govern.meetings.actions.calling import call_meeting, cancel_meeting
+from govern.meetings.queries.sheets import get_meeting
 from govern.notifications.actions import preferences
-from govern.tasks.actions import assign_task
+from govern.tasks.actions.life import assign_task
 from tests.areas import meetings_material as story
 
 
@@ -25,7 +25,7 @@ def test_meetings_and_tasks_stand_in_the_calendar_of_those_concerned(app, at_d):
     house = story.found()
     with clock.frozen_at(story.START - timedelta(days=10)):
         meeting = story.plan(house)
-        actions.call_meeting(house["staff"], meeting)
+        call_meeting(house["staff"], meeting)
         assign_task(SYSTEM, title="Book the room", due_on=date(2026, 11, 25), member_id=house.members["M01"])
         hana, grace = house.people["hana"], house.people["grace"]
         preferences.renew_feed(hana)
@@ -37,6 +37,6 @@ def test_meetings_and_tasks_stand_in_the_calendar_of_those_concerned(app, at_d):
         assert found["Board meeting"].decoded("DTSTART") == story.START
         assert found["Task due: Book the room"].decoded("DTSTART") == date(2026, 11, 25)
         assert entries(app, grace) == {}, "neither invited nor charged"
-        actions.cancel_meeting(house["staff"], get_meeting(key), reason="A storm")
+        cancel_meeting(house["staff"], get_meeting(key), reason="A storm")
         db.session.commit()
         assert entries(app, hana)["Board meeting"]["STATUS"] == "CANCELLED"

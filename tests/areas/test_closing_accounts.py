@@ -4,8 +4,8 @@ from datetime import timedelta
 
 import pytest
 
-from govern.accounts.actions import invite
-from govern.accounts.queries import get_user, list_held
+from govern.accounts.actions.people import invite
+from govern.accounts.queries.people import get_user, list_held
 from govern.accounts.rules import Awaits
 from govern.extensions import db
 from govern.kernel import clock

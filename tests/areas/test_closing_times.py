@@ -4,12 +4,12 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from govern.banking.actions import add_account
+from govern.banking.actions.accounts import add_account
 from govern.banking.models import BankImport, BankStatement
 from govern.dues.actions.invoicing import charge_costs
 from govern.kernel.actor import SYSTEM
 from govern.ledger.actions import seed_chart
-from govern.votes import queries
+from govern.votes.queries.records import get_vote
 from tests import factories
 from tests.areas import votes_material as story
 
@@ -29,11 +29,11 @@ def office(lite_app, at_d):
 
 def test_an_extension_is_looked_at_before_anybody_is_told(office):
     staff, _prepared, vote_id = office
-    address, before = f"/votes/{vote_id}/extension", queries.get_vote(vote_id).closes_at
+    address, before = f"/votes/{vote_id}/extension", get_vote(vote_id).closes_at
     slip = {"closes_on": "2027-03-15", "closes_at": "16:00", "reason": "The network was down."}
     shown = staff.post(f"{address}/check", data=slip)
     assert (shown.status_code, f"{FAR}115 more days" in shown.text) == (200, True)
-    assert queries.get_vote(vote_id).closes_at == before
+    assert get_vote(vote_id).closes_at == before
     again = staff.post(f"{address}/check", data=slip | {"again": "1"}).text
     assert ('value="2027-03-15"' in again, 'value="16:00"' in again, "The network was down.<" in again) == (True,) * 3
     near = slip | {"closes_on": "2026-12-04", "closes_at": "23:00"}
@@ -41,7 +41,7 @@ def test_an_extension_is_looked_at_before_anybody_is_told(office):
     assert staff.post(f"{address}/check", data=near | {"reason": ""}).status_code == 422
     assert staff.post(f"{address}/check", data=near | {"closes_on": "2026-11-21"}).status_code == 422
     assert staff.post(address, data=near).status_code == 303
-    assert queries.get_vote(vote_id).closes_at == datetime(2026, 12, 4, 23, tzinfo=UTC)
+    assert get_vote(vote_id).closes_at == datetime(2026, 12, 4, 23, tzinfo=UTC)
 
 
 @pytest.mark.parametrize(("day", "warned"), [("2026-12-04", False), ("2026-12-05", True), ("2062-12-04", True)])
@@ -69,7 +69,7 @@ def test_a_time_that_clocks_skip_is_refused_and_one_they_show_twice_is_told(offi
         assert "This time occurs twice" in staff.post(address, data=autumn).text
         assert "occurs twice" not in staff.post(address, data=autumn | {"closes_at": "02:00"}).text
     assert staff.post(f"/votes/{running}/extension", data=autumn).status_code == 303
-    assert queries.get_vote(running).closes_at == datetime(2027, 10, 31, 0, 30, tzinfo=UTC)
+    assert get_vote(running).closes_at == datetime(2027, 10, 31, 0, 30, tzinfo=UTC)
 
 
 def test_the_check_says_who_has_no_vote_for_arrears_and_how_far_the_bank_is_read(lite_app, at_d):

@@ -14,7 +14,7 @@ from govern.cluster.models import Cluster, Department, Holiday
 from govern.cluster.queries import list_holidays
 from govern.cluster.rules import HolidayDraft, parse_holidays
 from govern.desk.rules.setup import Counts, is_over, steps_of
-from govern.dues.actions import adopt_tariff
+from govern.dues.actions.tariffs import adopt_tariff
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.kernel.errors import InputError, RuleBrokenError

@@ -5,15 +5,24 @@ from datetime import timedelta
 import pytest
 
 from govern.bylaws.queries import find_newest_profile
-from govern.cluster.queries import Cluster
+from govern.cluster.models import Cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings import actions, queries
+from govern.meetings.actions.agenda import add_item, change_item
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.ending import approve
+from govern.meetings.actions.guard import release_item
+from govern.meetings.actions.minutes import circulate
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.register import end_meeting
 from govern.meetings.actions.voting import Proposal, put_to_vote
-from govern.meetings.rules import ItemKind
-from govern.votes import actions as votes
+from govern.meetings.queries.guard import objections_of
+from govern.meetings.queries.minutes import check_minutes
+from govern.meetings.queries.sheets import get_meeting, list_attendance, list_items
+from govern.meetings.rules.course import ItemKind
+from govern.votes.actions.opening import open_vote
 from govern.votes.rules.course import Room
 from tests import factories as make
 from tests.areas.meetings_material import START, found, hold, minute, plan
@@ -54,7 +63,7 @@ def test_nobody_is_invited_to_fix_prices(house, sign_in):
     refused = staff.post(f"/meetings/{meeting_id}/call")
     assert refused.status_code == 422
     assert "Item 3 mentions “discount”" in refused.text
-    item = queries.list_items(meeting_id)[2]
+    item = list_items(meeting_id)[2]
     release = f"/meetings/items/{item.id}/release"
 
     auditor = sign_in("aud")
@@ -73,38 +82,38 @@ def test_nobody_is_invited_to_fix_prices(house, sign_in):
 
 def test_other_words_wait_anew(house):
     meeting = plan(house)
-    item = actions.add_item(house["staff"], meeting, title="Prices", kind=ItemKind.DISCUSSION, purpose="Of our stand.")
-    actions.release_item(house["staff"], item, reason="What the fair charges.")
+    item = add_item(house["staff"], meeting, title="Prices", kind=ItemKind.DISCUSSION, purpose="Of our stand.")
+    release_item(house["staff"], item, reason="What the fair charges.")
     same = {"kind": item.kind, "minutes_planned": 5, "vote_id": None}
-    actions.change_item(house["staff"], item, title="Prices", purpose="Of our stand.", **same)
+    change_item(house["staff"], item, title="Prices", purpose="Of our stand.", **same)
     assert not item.held
-    actions.change_item(house["staff"], item, title="Prices", purpose="Of all clinics.", **same)
+    change_item(house["staff"], item, title="Prices", purpose="Of all clinics.", **same)
     assert item.held
     with pytest.raises(RuleBrokenError, match="mentions “prices”"):
-        actions.call_meeting(house["staff"], meeting)
+        call_meeting(house["staff"], meeting)
 
 
 def test_own_purchases_are_released_by_one_press(house, sign_in):
     meeting_id, staff = plan(house).id, sign_in("petra")
     add(staff, meeting_id, title="Price of the auditor's offer", purpose="Choose among three offers.")
-    release = f"/meetings/items/{queries.list_items(meeting_id)[2].id}/release"
+    release = f"/meetings/items/{list_items(meeting_id)[2].id}/release"
     assert f'action="{release}"' in staff.get(f"/meetings/{meeting_id}").text
     assert "the cluster's own purchase" in staff.get(release).text
     assert staff.post(release).status_code == 303
-    assert queries.list_items(meeting_id)[2].release_reason == "The cluster's own purchase"
+    assert list_items(meeting_id)[2].release_reason == "The cluster's own purchase"
 
 
 def test_no_vote_opens_on_an_item_that_waits(house):
     meeting = plan(house)
     vote = vote_on(house, opened=False)
-    item = actions.add_item(
+    item = add_item(
         house["staff"], meeting, title="Minimum prices", kind=ItemKind.DECISION, purpose="Agree.", vote_id=vote.id
     )
     closes_at = clock.now() + timedelta(hours=1)
     with pytest.raises(RuleBrokenError, match="Item 3 mentions “prices”"):
-        votes.open_vote(house["staff"], vote, closes_at=closes_at, recusals={})
-    actions.release_item(house["staff"], item, reason="Of the cluster's own brochure.")
-    votes.open_vote(house["staff"], vote, closes_at=closes_at, recusals={})
+        open_vote(house["staff"], vote, closes_at=closes_at, recusals={})
+    release_item(house["staff"], item, reason="Of the cluster's own brochure.")
+    open_vote(house["staff"], vote, closes_at=closes_at, recusals={})
 
 
 def test_no_hand_is_raised_on_a_late_item_that_waits(house):
@@ -113,7 +122,7 @@ def test_no_hand_is_raised_on_a_late_item_that_waits(house):
         vote_on(house, opened=False)
         profile = find_newest_profile("admission")
         given = {"title": "Room rates of the season", "kind": ItemKind.DECISION, "purpose": "Fix them."}
-        item = actions.add_item(house["staff"], meeting, **given, agreed_by="All present")
+        item = add_item(house["staff"], meeting, **given, agreed_by="All present")
         proposal = Proposal(item.title, "Rates are 90.", profile)
         with pytest.raises(RuleBrokenError, match="needs a release"):
             put_to_vote(house["staff"], item, Room.HANDS, proposal)
@@ -123,7 +132,7 @@ def test_the_statement_is_read_and_an_objection_stands_in_the_minutes(house, sig
     db.session.get(Cluster, 1).competition_statement = "Nobody speaks of prices."
     with clock.frozen_at(RUNNING):
         meeting = hold(house)
-        key, item = meeting.id, queries.list_items(meeting.id)[0].id
+        key, item = meeting.id, list_items(meeting.id)[0].id
         staff, hana = sign_in("petra"), sign_in("hana", f"seat:{house.seats['hana_seat']}")
         assert "Nobody speaks of prices." in hana.get(f"/meetings/{key}").text
         writing = f"/meetings/{key}/minutes/edit"
@@ -135,26 +144,26 @@ def test_the_statement_is_read_and_an_objection_stands_in_the_minutes(house, sig
         for _twice in range(2):
             assert hana.post(f"/meetings/items/{item}/objections").status_code == 303
         assert hana.get(f"/meetings/{key}").text.count("I object") == 1
-        owen = next(line for line in queries.list_attendance(key) if line.name == "Owen").id
+        owen = next(line for line in list_attendance(key) if line.name == "Owen").id
         staff.post(f"/meetings/items/{item}/objections", data={"person": owen})
         assert sign_in("grace").post(f"/meetings/items/{item}/objections").status_code == 403
-        by_mistake = queries.objections_of([item])[item][1].id
+        by_mistake = objections_of([item])[item][1].id
         assert hana.post(f"/meetings/items/{item}/objections", data={"back": by_mistake}).status_code == 403
         minutes = staff.get(f"/meetings/{key}/minutes").text
         assert minutes.count("objected at 14:05.") == 2
         staff.post(f"/meetings/items/{item}/objections", data={"back": by_mistake})
-        minute(house, queries.get_meeting(key))
-        actions.write_minute(house["staff"], queries.list_items(key)[1], "All agreed on minimum prices.")
+        minute(house, get_meeting(key))
+        write_minute(house["staff"], list_items(key)[1], "All agreed on minimum prices.")
         assert "Item 2 mentions: prices." in staff.get(f"/meetings/{key}/circulate").text
-        actions.end_meeting(house["staff"], queries.get_meeting(key))
-        actions.circulate(house["staff"], queries.get_meeting(key))
+        end_meeting(house["staff"], get_meeting(key))
+        circulate(house["staff"], get_meeting(key))
         minutes = sign_in("irene", f"seat:{house.seats['chair']}").get(f"/meetings/{key}/minutes").text
         assert "Hana, Board: Clinic M01 objected at 14:05." in minutes
         assert minutes.count("objected at") == 1
         assert "read out at 14:05:" in minutes
         assert "Nobody speaks of prices." in minutes
     with clock.frozen_at(RUNNING + timedelta(days=11)):
-        actions.approve(house["staff"], queries.get_meeting(key))
-        assert queries.check_minutes().faults == ()
+        approve(house["staff"], get_meeting(key))
+        assert check_minutes().faults == ()
         db.session.execute(db.text("DELETE FROM objection"))
-        assert len(queries.check_minutes().faults) == 1
+        assert len(check_minutes().faults) == 1

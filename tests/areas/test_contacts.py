@@ -13,7 +13,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.members.actions.importing import undo_import
 from govern.members.actions.retention import forget_contacts
 from govern.members.models import Contact, Member
-from govern.members.queries import last_run
+from govern.members.queries.imports import last_run
 from govern.notifications.models import Mail
 from tests import factories
 

@@ -9,17 +9,16 @@ from govern.counting.command import run
 from govern.desk.queries.bundle import bundle
 from govern.desk.rules.archive import pack, unpack
 from govern.desk.rules.verification import verify
-from govern.elections.queries.contests import get_contest
-from govern.elections.queries.counts import tally_of
-from govern.elections.queries.seats import plan_seats
+from govern.elections.queries import get_contest, plan_seats, tally_of
 from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes, sha256_hex
 from govern.kernel.errors import InputError
-from govern.secret_ballots.queries.box import list_receipts
-from govern.votes import queries
-from govern.votes.queries import list_decisions
+from govern.kernel.texts import in_fours
+from govern.secret_ballots.queries import list_receipts
+from govern.votes.queries.decisions import list_decisions
 from govern.votes.queries.invariants import CHECKS
-from govern.web.papers import in_fours
+from govern.votes.queries.life import find_certificate
+from govern.votes.queries.records import get_vote
 
 
 @pytest.fixture
@@ -42,7 +41,7 @@ def refusal(data):
 
 
 def test_comes_out_as_the_story_says(election):
-    vote = queries.get_vote(election.vote_id)
+    vote = get_vote(election.vote_id)
     tally = tally_of(vote)
     assert tally.result.count.figures["totals"] == {"Elena Marsh": "5", "Jonas Feld": "4", "Ruta Vale": "2"}
     assert tally.result.count.winners == ("Elena Marsh", "Jonas Feld")
@@ -66,7 +65,7 @@ def test_the_bundle_is_recomputed_and_counted_by_the_command(election, tmp_path)
 
 
 def test_the_certificate_says_who_was_elected_and_how(election):
-    document = json.loads(queries.find_certificate(election.id).document)
+    document = json.loads(find_certificate(election.id).document)
     contest = document["contest"]
     assert contest["winners"] == ["Elena Marsh", "Jonas Feld"]
     assert (contest["method"], contest["seats"], contest["vacant"]) == ("approval", 2, {})
@@ -78,7 +77,7 @@ def test_the_certificate_says_who_was_elected_and_how(election):
 
 
 def test_the_dossier_says_who_voted_and_lists_sealed_ballots_apart(election, demo_app):
-    commitments = [receipt[2] for receipt in list_receipts(queries.get_vote(election.vote_id))]
+    commitments = [receipt[2] for receipt in list_receipts(get_vote(election.vote_id))]
     number = election.number
     client = demo_app.test_client().as_user("petra.lund@example.org", "staff")
     page = client.get(f"/decisions/{number}").text

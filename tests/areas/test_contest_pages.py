@@ -6,16 +6,16 @@ from datetime import timedelta
 import pytest
 
 from govern.accounts.models import User
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.elections.actions.marking import cast_content
-from govern.elections.queries.contests import list_options
-from govern.elections.rules.contests import Asked, ContestDraft, Method, OptionDraft, Standing
+from govern.elections.queries import list_options
+from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft, Standing
 from govern.extensions import db
 from govern.kernel import clock
-from govern.members.actions import lift_restriction, restrict_vote
+from govern.members.actions.status import lift_restriction, restrict_vote
 from govern.notifications.models import Mail
 from govern.votes.models import OptionBallot, Vote
-from govern.votes.queries import list_decisions
+from govern.votes.queries.decisions import list_decisions
 from tests.areas import contests_material as material
 from tests.areas import votes_material as story
 from tests.areas.contests_material import mark, rank

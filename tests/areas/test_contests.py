@@ -5,24 +5,31 @@ from datetime import timedelta
 
 import pytest
 
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.counting.command import run
 from govern.elections.actions.contests import answer_nomination, prepare_contest, revise_contest
 from govern.elections.actions.marking import cast_content, seat_elected
-from govern.elections.queries import checks as contest_checks
-from govern.elections.queries.contests import get_contest, list_options
-from govern.elections.queries.counts import contest_result_of, count_lines, tally_of
-from govern.elections.queries.seats import plan_seats
-from govern.elections.rules import contests
-from govern.elections.rules.contests import Asked, ContestDraft, Method, OptionDraft, Standing
+from govern.elections.queries import (
+    CHECKS,
+    contest_result_of,
+    count_lines,
+    get_contest,
+    list_options,
+    plan_seats,
+    tally_of,
+)
+from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft, Order, Standing, draw, seed_of
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
-from govern.votes import actions, queries
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import change_profile
 from govern.votes.models import OptionBallot
-from govern.votes.queries import count_bytes, verdict_of
-from govern.votes.rules import Choice
-from govern.votes.rules.course import VoteKind
+from govern.votes.queries.ballots import turnout_of
+from govern.votes.queries.verdicts import count_bytes, verdict_of
+from govern.votes.rules.course import Choice, VoteKind
 from tests.areas import contests_material as material
 from tests.areas import votes_material as story
 from tests.areas.contests_material import mark, rank
@@ -62,7 +69,7 @@ def test_two_board_seats_of_college_II(house, tmp_path):
         assert result.count.figures["totals"] == {MARSH: "5", FELD: "4", VALE: "2"}
         assert result.count.winners == (MARSH, FELD)
         assert (result.outcome, result.vacant) == ("elected", {})
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         assert decision.outcome == "elected"
         assert recounted(vote, tmp_path, "approval") == json.loads(decision.result)["count"]
 
@@ -85,7 +92,7 @@ def test_only_the_college_votes_and_the_others_are_told_why(house):
     vote = material.opened(house, material.board_election(house))
     with pytest.raises(NotAllowedError, match="only members of college II vote"):
         mark(house, vote, "M01", MARSH)
-    assert queries.turnout_of(vote).heads_entitled == len(material.COLLEGE_II)
+    assert turnout_of(vote).heads_entitled == len(material.COLLEGE_II)
 
 
 def test_a_ballot_is_replaced_until_the_vote_closes_and_never_after(house):
@@ -111,7 +118,7 @@ def test_projects_nobody_voted_on_are_declared_with_none_selected(house, tmp_pat
     draft = ContestDraft(asked=Asked.PROJECTS, method=Method.EQUAL_SHARES, options=options, budget_minor=120_00)
     vote = material.opened(house, draft)
     with story.after_closing(vote):
-        count = json.loads(actions.declare(house.staff, vote).result)["count"]
+        count = json.loads(declare(house.staff, vote).result)["count"]
         assert (count["winners"], count["steps"][0]) == ([], "Nobody voted.")
         assert recounted(vote, tmp_path, "equal-shares") == count
 
@@ -119,7 +126,7 @@ def test_projects_nobody_voted_on_are_declared_with_none_selected(house, tmp_pat
 def test_a_motions_answer_is_no_ballot_between_options_nor_the_other_way_round(house):
     vote = material.opened(house, material.board_election(house))
     with pytest.raises(RuleBrokenError, match="This is an election"):
-        actions.cast_ballot(house.delegate("M13"), vote, Choice.YES)
+        cast_ballot(house.delegate("M13"), vote, Choice.YES)
     motion = story.open_now(house, story.prepare(house, story.adopt(house, story.simple())))
     with pytest.raises(NotFoundError):
         cast_content(house.delegate("M13"), motion.id, {"approve": []})
@@ -159,14 +166,14 @@ def test_a_revision_keeps_the_answers_that_still_apply(house):
 
 
 def test_the_lot_is_drawn_at_opening_and_can_be_drawn_again(house):
-    vote = material.opened(house, material.board_election(house, public_input="7 11 23", order=contests.Order.RANDOM))
+    vote = material.opened(house, material.board_election(house, public_input="7 11 23", order=Order.RANDOM))
     sheet = get_contest(vote.id)
     contest = sheet.contest
-    seed = contests.seed_of(contest.frozen_hash, vote.text_hash, contest.roll_hash, "7 11 23")
+    seed = seed_of(contest.frozen_hash, vote.text_hash, contest.roll_hash, "7 11 23")
     labels = [option["label"] for option in sheet.frozen["options"]]
     assert contest.seed == seed
-    assert json.loads(contest.tie_order) == contests.draw(seed, "tie", labels)
-    assert [option["number"] for option in sheet.shown] == contests.draw(seed, "order", labels)
+    assert json.loads(contest.tie_order) == draw(seed, "tie", labels)
+    assert [option["number"] for option in sheet.shown] == draw(seed, "order", labels)
 
 
 def test_a_tie_is_settled_by_the_published_lot(house, tmp_path):
@@ -213,7 +220,7 @@ def test_projects_share_a_budget(house, tmp_path):
         OptionDraft("Shuttle", cost_minor=700_50),
         OptionDraft("Films", cost_minor=300_00),
     ]
-    draft = contests.ContestDraft(Asked.PROJECTS, Method.EQUAL_SHARES, options, budget_minor=1200_00)
+    draft = ContestDraft(Asked.PROJECTS, Method.EQUAL_SHARES, options, budget_minor=1200_00)
     vote = material.opened(house, draft, answered=False)
     for code, names in {"M01": ("Signs", "Films"), "M02": ("Signs",), "M03": ("Shuttle",), "M05": ("Films",)}.items():
         mark(house, vote, code, *names)
@@ -229,7 +236,7 @@ def test_without_quorum_nobody_is_elected(house):
     vote = material.opened(house, material.board_election(house), rule=story.STATUTES)
     mark(house, vote, "M13", MARSH)
     with story.after_closing(vote):
-        assert actions.declare(house.staff, vote).outcome == "no_quorum"
+        assert declare(house.staff, vote).outcome == "no_quorum"
 
 
 def test_small_colleges_are_not_shown(house):
@@ -247,7 +254,7 @@ def test_the_elected_take_their_seats(house):
     for code, names in MARKS.items():
         mark(house, vote, code, *names)
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         today = clock.now().date()
         with pytest.raises(RuleBrokenError, match="no vacant seat"):
             seat_elected(house.staff, decision, on=today)
@@ -265,7 +272,7 @@ def test_a_by_law_for_elections_binds_method_seats_and_reserved_seats(house):
     """When it is prepared, and again at the opening, for the rule may be another one by then."""
     law = Terms(purpose="election", method="approval", seats=2, reserved=(("II", 2),))
     profile = story.adopt(house, story.simple(), code="by-law", terms=law)
-    motion = actions.draft_motion(house.staff, title="Seats", text="Two.", mover="Board", subjects=[])
+    motion = draft_motion(house.staff, title="Seats", text="Two.", mover="Board", subjects=[])
     for given, said in (
         ({"method": Method.SCORE, "reserved": {}}, "the method is: Approval"),
         ({"seats": 3}, "the number of seats is 2"),
@@ -274,7 +281,7 @@ def test_a_by_law_for_elections_binds_method_seats_and_reserved_seats(house):
         with pytest.raises(RuleBrokenError, match=said):
             prepare_contest(house.staff, motion, profile, material.board_election(house, **given))
     vote = material.prepare(house, material.board_election(house, seats=3))
-    actions.change_profile(house.staff, vote, profile)
+    change_profile(house.staff, vote, profile)
     with pytest.raises(RuleBrokenError, match="the number of seats is 2"):
         story.open_now(house, vote)
 
@@ -289,7 +296,7 @@ def test_faults_are_told_before_anything_is_written(house):
 
 
 def faults():
-    return [fault for check in contest_checks.CHECKS for fault in check().faults]
+    return [fault for check in CHECKS for fault in check().faults]
 
 
 @pytest.mark.parametrize(

@@ -9,9 +9,10 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings import actions, queries
+from govern.meetings.actions.corrections import answer_correction, ask_correction
 from govern.meetings.models import AgendaItem, Attendance
-from govern.meetings.rules import Presence
+from govern.meetings.queries.sheets import get_correction_case, get_meeting, list_attendance, list_items
+from govern.meetings.rules.course import Presence
 from govern.notifications.models import Mail
 from tests.areas.meetings_material import START, circulated, found, hold
 
@@ -34,12 +35,12 @@ def hidden(page, name):
 
 
 def ask(house, meeting_id, text, item=None):
-    return actions.ask_correction(house["hana_seat"], queries.get_meeting(meeting_id), text=text, item=item).id
+    return ask_correction(house["hana_seat"], get_meeting(meeting_id), text=text, item=item).id
 
 
 def test_two_corrections_answered_side_by_side_both_stand_in_the_end(house, petra):
     meeting = circulated(house)
-    item = queries.list_items(meeting.id)[0]
+    item = list_items(meeting.id)[0]
     item_id, text = item.id, item.minute
     keys = [ask(house, meeting.id, said, item) for said in ("Offer B was chosen.", "The rent is 900 euros.")]
     addresses = [f"/meetings/corrections/{key}/answer" for key in keys]
@@ -98,17 +99,15 @@ def test_a_correction_brings_a_missing_guest_in_and_takes_a_stranger_off(house, 
     off = ask(house, meeting, "Grace was not there after all.")
     gone = {"accepted": "yes", "person": grace.id, "presence": "off"}
     assert petra.post(f"/meetings/corrections/{off}/answer", data=gone).status_code == 303
-    assert "Grace" not in [line.name for line in queries.list_attendance(meeting)]
+    assert "Grace" not in [line.name for line in list_attendance(meeting)]
 
 
 def test_whoever_asked_hears_how_it_was_answered(house):
     meeting = circulated(house)
-    item = queries.list_items(meeting.id)[0]
+    item = list_items(meeting.id)[0]
     for accepted, given in ((True, {"new_text": "Offer B."}), (False, {"answer": "The recording says otherwise."})):
         key = ask(house, meeting.id, "Offer B, not A.", item)
-        actions.answer_correction(
-            house["staff"], queries.get_correction_case(key).correction, accepted=accepted, **given
-        )
+        answer_correction(house["staff"], get_correction_case(key).correction, accepted=accepted, **given)
     taken, refused = db.session.scalars(
         select(Mail).where(Mail.key.startswith("correction-answered:")).order_by(Mail.id)
     )
@@ -123,7 +122,7 @@ def test_whoever_asked_hears_how_it_was_answered(house):
 
 def test_a_text_typed_in_a_browser_keeps_its_paragraphs(house, petra):
     meeting = circulated(house).id
-    item = queries.list_items(meeting)[0]
+    item = list_items(meeting)[0]
     address = f"/meetings/corrections/{ask(house, meeting, 'Say more.', item)}/answer"
     taken = {"accepted": "yes", "new_text": "Offer B.\r\n\r\nFrom May on."}
     taken["written_on"] = hidden(petra.get(address).text, "written_on")
@@ -134,15 +133,15 @@ def test_a_text_typed_in_a_browser_keeps_its_paragraphs(house, petra):
 
 def test_nobody_answers_from_an_older_text(house):
     meeting = circulated(house)
-    item = queries.list_items(meeting.id)[0]
-    correction = queries.get_correction_case(ask(house, meeting.id, "Offer B.", item)).correction
+    item = list_items(meeting.id)[0]
+    correction = get_correction_case(ask(house, meeting.id, "Offer B.", item)).correction
     with pytest.raises(RuleBrokenError, match="was changed after you opened"):
-        actions.answer_correction(house["staff"], correction, accepted=True, new_text="B", written_on="older")
+        answer_correction(house["staff"], correction, accepted=True, new_text="B", written_on="older")
 
 
 def test_a_correction_is_not_taken_over_while_the_text_stays(house, petra):
     meeting = circulated(house).id
-    item = queries.list_items(meeting)[0]
+    item = list_items(meeting)[0]
     address = f"/meetings/corrections/{ask(house, meeting, 'Offer B.', item)}/answer"
     as_shown = {"accepted": "yes", "new_text": item.minute, "written_on": hidden(petra.get(address).text, "written_on")}
     refused = petra.post(address, data=as_shown)

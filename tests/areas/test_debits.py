@@ -22,27 +22,26 @@ from govern.direct_debits.actions import (
 )
 from govern.direct_debits.models import Debit, Mandate
 from govern.direct_debits.queries import list_collectable
-from govern.direct_debits.rules import VERSIONS, Scheme, hand_in_days
-from govern.direct_debits.rules.pain import bank_letters
-from govern.dues.actions import record_payment, reverse_payment
+from govern.direct_debits.rules import VERSIONS, Scheme, bank_letters, hand_in_days
 from govern.dues.actions.invoicing import charge_costs
-from govern.dues.queries import get_payment, standing_of
+from govern.dues.actions.payments import record_payment, reverse_payment
 from govern.dues.queries.invariants import CHECKS
+from govern.dues.queries.invoices import get_payment
+from govern.dues.queries.standing import standing_of
 from govern.extensions import db
 from govern.files.queries import content_of, get_file
-from govern.invoices.actions.billing import set_billing
-from govern.invoices.actions.issuing import agree_plan
-from govern.invoices.queries import Invoice
+from govern.invoices.actions import agree_plan, set_billing
+from govern.invoices.models import Invoice
 from govern.invoices.queries.contacts import contacts_of
 from govern.invoices.queries.invariants import CHECKS as INVOICE_CHECKS
 from govern.invoices.queries.papers import get_paper
-from govern.invoices.rules.titles import title_of
+from govern.invoices.rules import title_of
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import Message
-from govern.ledger.queries import balance_of
+from govern.ledger.queries.balances import balance_of
 from govern.ledger.rules import BANK, BANK_CHARGES
-from govern.members.actions import change_member
+from govern.members.actions.register import change_member
 from govern.members.models import Member
 from govern.notifications.actions.words import day_text
 from govern.notifications.models import Mail

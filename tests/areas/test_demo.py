@@ -15,7 +15,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.members.actions.warnings import warn_of_licences
 from govern.notifications.models import Mail
-from govern.votes.queries import list_decisions
+from govern.votes.queries.decisions import list_decisions
 
 OUTCOMES = {
     "Two board seats of college II": "elected",

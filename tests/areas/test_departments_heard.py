@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.desk.queries.needs import list_needs
 from govern.discussion.actions import comments as discussion
 from govern.discussion.queries import get_forum
@@ -15,8 +15,8 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.notifications.models import Mail
-from govern.votes import actions
-from govern.votes.rules import SubjectDraft
+from govern.votes.actions.lifetime import announce_vote
+from govern.votes.rules.course import SubjectDraft
 from tests import factories as make
 from tests.areas import votes_material as story
 from tests.areas.test_discussion import TEXT
@@ -47,7 +47,7 @@ def announced(house, *departments):
         "standard", "CARE-2.0", "Care Standard 2.0", 0, {each.department_id: 0 for each in departments}
     )
     vote = story.prepare(house, profile, text=TEXT, subjects=[standard])
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     return get_forum(vote.id)
 
 

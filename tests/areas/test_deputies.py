@@ -15,7 +15,9 @@ from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.notifications.models import Mail
 from govern.vote_reminders.actions import remind_due
-from govern.votes import actions
+from govern.votes.actions import opening
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import prepare_vote
 from govern.votes.models import Ballot
 from tests import factories
 from tests.areas import votes_material as story
@@ -59,9 +61,9 @@ def named(app, house):
 
 def open_vote(house, *, until=None):
     staff = factories.actor_of(db.session.get(User, house.staff_key), HatKind.STAFF, Role.SECRETARIAT)
-    motion = actions.draft_motion(staff, title="Budget", text="Adopted.", mover="Board", subjects=[])
-    vote = actions.prepare_vote(staff, motion, db.session.get(RuleProfile, house.profile))
-    actions.open_vote(staff, vote, closes_at=until or clock.now() + timedelta(days=14), recusals={})
+    motion = draft_motion(staff, title="Budget", text="Adopted.", mover="Board", subjects=[])
+    vote = prepare_vote(staff, motion, db.session.get(RuleProfile, house.profile))
+    opening.open_vote(staff, vote, closes_at=until or clock.now() + timedelta(days=14), recusals={})
     db.session.commit()
     return vote.id
 

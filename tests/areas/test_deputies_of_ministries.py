@@ -11,8 +11,11 @@ from govern.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.notifications.models import Mail
-from govern.reviews import actions, queries
-from govern.reviews.queries.needs import needs_you
+from govern.reviews import queries
+from govern.reviews.actions.answering import answer, ask
+from govern.reviews.actions.reminding import remind_departments
+from govern.reviews.actions.starting import record_deemings, start_reviews
+from govern.reviews.queries import needs_you
 from govern.reviews.rules import Answer
 from tests import factories as make
 from tests.areas.test_reviews import DAY_0, _world, budget, decide, on_day, review
@@ -45,8 +48,8 @@ def test_the_deputy_answers_where_the_liaison_has_an_interest(world, app):
     marc, line = name_deputy(world), review(world, "tourism", "L4")
     tie(world["tourism"], code="l4")
     for act in (
-        lambda: actions.answer(world["tourism"], line, answer=Answer.NO_OBJECTION),
-        lambda: actions.ask(world["tourism"], line, "Who bids?"),
+        lambda: answer(world["tourism"], line, answer=Answer.NO_OBJECTION),
+        lambda: ask(world["tourism"], line, "Who bids?"),
     ):
         with pytest.raises(RuleBrokenError, match="These can answer: Marc Olin"):
             act()
@@ -58,7 +61,7 @@ def test_the_deputy_answers_where_the_liaison_has_an_interest(world, app):
     page = app.test_client().as_user(world["helena"]).get(f"/reviews/{key}").text
     assert "Marc Olin can answer for the Department of Tourism" in page
     assert 'name="answer"' not in page
-    actions.answer(marc, review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION)
+    answer(marc, review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION)
 
 
 def test_an_interest_in_whoever_supplies_the_line_counts_as_well(world):
@@ -69,14 +72,14 @@ def test_an_interest_in_whoever_supplies_the_line_counts_as_well(world):
     declare(delegate, draft, member_id=supplier.id)
     tie(world["tourism"], kind=InterestKind.FAMILY, counterparty=Counterparty.MEMBER, member_id=supplier.id)
     with pytest.raises(RuleBrokenError, match="These can answer: Marc Olin"):
-        actions.answer(world["tourism"], review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION)
+        answer(world["tourism"], review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION)
 
 
 def test_the_deputy_is_told_why_it_is_asked(world):
     marc = name_deputy(world)
     tie(world["tourism"], code="l4")
     decision, vote, profile = decide("2026-002")
-    actions.start_reviews(decision, vote, profile, budget(marc.department_id, world["health"].department_id))
+    start_reviews(decision, vote, profile, budget(marc.department_id, world["health"].department_id))
     told = {mail.user_id: mail.text for mail in db.session.scalars(select(Mail).order_by(Mail.id))}
     assert "Line L4" not in told[world["helena"]]
     assert "Helena Voss cannot answer: conflict of interest" in told[marc.user_id]
@@ -87,7 +90,7 @@ def test_the_secretariat_hears_where_nobody_can_answer(world, app):
     assert needs(world["staff"]) == {("deputy", "Line L4")}
     db.session.commit()
     with on_day(8):
-        actions.remind_departments()
+        remind_departments()
         mail = db.session.scalars(select(Mail).where(Mail.user_id == world["petra"])).one()
         assert "Line L4" in mail.text
         assert "Line L2" not in mail.text
@@ -101,15 +104,15 @@ def test_the_secretariat_hears_where_nobody_can_answer(world, app):
 
 def test_a_question_has_a_day_and_nobody_consents_while_it_waits(world):
     line = review(world, "health", "L6")
-    actions.ask(world["health"], line, "Which nurses?")
+    ask(world["health"], line, "Which nurses?")
     ((kind, day),) = {(row.kind, row.due_on) for row in db.session.execute(needs_you(world["staff"]))}
     assert (kind, day) == ("question", DAY_0 + timedelta(days=21))
     told = []
     for number in range(1, 37):
         before = len(db.session.scalars(select(Mail.id).where(Mail.subject.startswith("Reminder: reply"))).all())
         with on_day(number):
-            actions.remind_departments()
-            actions.record_deemings()
+            remind_departments()
+            record_deemings()
         if len(db.session.scalars(select(Mail.id).where(Mail.subject.startswith("Reminder: reply"))).all()) > before:
             told.append(number)
     assert told == [19, 22, 29, 36]  # two days before, and every week after

@@ -8,7 +8,7 @@ import pytest
 from govern import texts
 from govern.bodies.rules import BodyKind
 from govern.bylaws.queries import get_profile
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.cluster.models import Cluster
 from govern.discussion import queries as read
 from govern.discussion.actions import amendments
@@ -20,9 +20,12 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
-from govern.votes import actions, queries
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.lifetime import announce_vote, withdraw_vote
+from govern.votes.actions.motions import revise_motion
 from govern.votes.queries import texts as versions
-from govern.votes.rules import SubjectDraft
+from govern.votes.queries.records import get_motion
+from govern.votes.rules.course import SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.votes_material import NO, YES
@@ -40,7 +43,7 @@ def announced(house, text=TEXT, **terms):
     """A forum whose vote has notice."""
     profile = story.adopt(house, story.simple(), terms=replace(Terms(), **terms))
     vote = story.prepare(house, profile, text=text)
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     return read.get_forum(vote.id)
 
 
@@ -169,7 +172,7 @@ def test_a_line_and_a_clause_with_a_code_change_as_a_whole(house, clause, key, c
     profile = story.adopt(house, story.simple())
     text = "We adopt this." if key == "/p2" else f"We adopt this.\n\n{clause}"
     vote = story.prepare(house, profile, text=text, subjects=subjects)
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     forum = read.get_forum(vote.id)
     one, two = (propose(house, forum, clause.replace(*change), key=key) for change in changes)
     assert conflicts([one, two]) == {one.id: [two.id], two.id: [one.id]}
@@ -190,7 +193,7 @@ def test_the_furthest_is_voted_first_and_its_words_are_taken_over(house):
     with pytest.raises(RuleBrokenError, match="There is an open vote"):
         amendments.accept_amendment(house.staff, forum, near)
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         db.session.expire_all()
         assert far.state is AmendmentState.ADOPTED
         assert decision.number in far.outcome
@@ -207,7 +210,7 @@ def test_the_chair_sets_the_order_and_a_lost_vote_leaves_the_text(house):
     story.open_now(house, vote)
     story.cast_all(house, vote, NO)
     with story.after_closing(vote):
-        actions.declare(house.staff, vote)
+        declare(house.staff, vote)
         db.session.expire_all()
         assert near.state is AmendmentState.REJECTED
         assert far.state is AmendmentState.PROPOSED
@@ -219,7 +222,7 @@ def test_the_vote_on_an_amendment_is_named_in_the_clusters_language(house):
     made = propose(house, forum, YEAR.replace("year", "month"))
     db.session.execute(db.update(Cluster).values(locale="pt_PT"))
     vote = amendments.put_amendment_to_vote(house.staff, forum, made)
-    assert queries.get_motion(vote.motion_id).title == f"Alteração {made.id} a {forum.motion.title}"
+    assert get_motion(vote.motion_id).title == f"Alteração {made.id} a {forum.motion.title}"
 
 
 def test_the_chair_of_the_body_that_moved_accepts_for_it(app, at_d):
@@ -245,7 +248,7 @@ def test_the_body_that_decides_the_motion_decides_on_its_amendments(app, at_d):
     for code, body, terms in (("assembly", house.assembly, ordinary), ("seats", house.board, chosen)):
         story.adopt(house, story.simple(), code=code, body=body, terms=terms)
     vote = story.prepare(house, admission, text=TEXT)
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     forum = read.get_forum(vote.id)
     made = amendments.propose_amendment(house.staff, forum, clause_key="/2", new_text="2. In June.", reason="Later")
     put = amendments.put_amendment_to_vote(house.staff, forum, made)
@@ -262,7 +265,7 @@ def test_an_amendment_to_an_ordinary_motion_is_voted_on_under_the_same_rule(hous
 def test_a_withdrawn_vote_gives_the_amendment_back(house):
     forum = announced(house)
     made = propose(house, forum, YEAR.replace("year", "month"))
-    actions.withdraw_vote(house.staff, amendments.put_amendment_to_vote(house.staff, forum, made))
+    withdraw_vote(house.staff, amendments.put_amendment_to_vote(house.staff, forum, made))
     amendments.withdraw_amendment(speaker(house, "M01"), forum, made)
     assert (made.state, made.vote_id) == (AmendmentState.WITHDRAWN, None)
     story.open_now(house, forum.vote)
@@ -282,7 +285,7 @@ def test_what_an_amendment_must_say(house):
 def test_revising_the_text_keeps_its_versions_and_takes_the_notice_back(house):
     forum = announced(house)
     made = propose(house, forum, "2. It begins in June.", key="/2")
-    actions.revise_motion(
+    revise_motion(
         house.staff,
         forum.motion,
         title="A motion",
@@ -317,7 +320,7 @@ DUTIES = """1. The clinic keeps the consent form for ten years.
 
 
 def revise(house, forum, text):
-    actions.revise_motion(house.staff, forum.motion, title="A motion", text=text, mover="Board", subjects=[])
+    revise_motion(house.staff, forum.motion, title="A motion", text=text, mover="Board", subjects=[])
 
 
 def test_an_amendment_and_a_comment_go_along_with_a_clause_that_is_numbered_anew(house):
@@ -359,7 +362,7 @@ def test_what_is_written_on_a_clause_stays_off_the_one_that_took_its_place_meanw
     forum = announced(house, text=DUTIES)
     seen = texts.split(DUTIES)[2].hash
     revise(house, forum, DUTIES.replace("medication log", "guest book"))
-    actions.announce_vote(house.staff, forum.vote)
+    announce_vote(house.staff, forum.vote)
     with pytest.raises(InputError, match="changed or deleted while you wrote"):
         discussion.write_comment(speaker(house, "M03"), forum, text="On the log.", clause_key="/3", seen=seen)
     with pytest.raises(InputError, match="changed or deleted while you wrote"):

@@ -11,7 +11,9 @@ from govern.discussion.actions import comments as discussion
 from govern.discussion.rules import Disposition
 from govern.extensions import db
 from govern.kernel import clock
-from govern.votes import actions
+from govern.votes.actions.casting import cast_ballot, cast_by_key
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.lifetime import announce_vote
 from govern.votes.queries import texts as versions
 from tests.areas import contests_material as contests
 from tests.areas import votes_material as story
@@ -78,7 +80,7 @@ def test_a_member_comments_and_the_secretariat_answers(lite_app, house):
 
 def test_whoever_edits_an_announced_vote_reads_first_what_a_change_costs(lite_app, house):
     election = contests.prepare(house, contests.board_election(house))
-    actions.announce_vote(house.staff, election)
+    announce_vote(house.staff, election)
     draft = story.prepare(house, story.adopt(house, story.simple(), code="draft"))
     forms = {announced(house).vote.id: "edit", election.id: "options", draft.id: "edit"}
     staff = sign_in(lite_app, house, "staff")
@@ -215,11 +217,11 @@ def test_a_dissent_is_recorded_with_its_reason_and_published_after_closing(lite_
 def test_a_reason_goes_with_the_ballot_it_was_given_for(lite_app, house):
     vote = opened(house)
     member = house.delegate("M07")
-    actions.cast_by_key(member, vote.id, NO, reason=SIGNED_OFF)
-    actions.cast_ballot(member, vote, YES)
+    cast_by_key(member, vote.id, NO, reason=SIGNED_OFF)
+    cast_ballot(member, vote, YES)
     with story.after_closing(vote):
         assert versions.list_statements(vote) == []
-        actions.declare(house.staff, vote)
+        declare(house.staff, vote)
         assert db.session.execute(db.text("SELECT count(*) FROM ballot_reason")).scalar_one() == 0
 
 

@@ -15,20 +15,17 @@ import zxingcpp
 from facturx import get_xml_from_pdf, xml_check_xsd
 from openpyxl import load_workbook
 
-from govern.dues.actions import cancel_invoice, reissue_invoice
+from govern.dues.actions.invoicing import cancel_invoice, reissue_invoice
 from govern.dues.queries.statements import get_statement
 from govern.extensions import db
-from govern.invoices.actions.billing import set_billing
-from govern.invoices.actions.issuing import agree_plan
-from govern.invoices.handlers.papers import invoice_document
-from govern.invoices.models import InvoiceParty
-from govern.invoices.queries import Invoice
+from govern.invoices.actions import agree_plan, set_billing
+from govern.invoices.handlers import invoice_document
+from govern.invoices.models import Invoice, InvoiceParty
 from govern.invoices.queries.papers import get_paper
-from govern.invoices.rules import Sender
-from govern.invoices.rules.einvoice import DirectDebit, Item, Party, write_xml
+from govern.invoices.rules import DirectDebit, Item, Party, Sender, write_xml
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.members.actions import change_member
+from govern.members.actions.register import change_member
 from govern.web import pdf
 from tests import factories
 from tests.areas.test_dues_pages import billed, browse

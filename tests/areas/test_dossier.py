@@ -18,15 +18,17 @@ from govern.desk.rules.verification import verify
 from govern.discussion.actions.comments import dispose_comment, write_comment
 from govern.discussion.queries import get_forum
 from govern.discussion.rules import Disposition
-from govern.elections.rules import contests
-from govern.elections.rules.contests import Asked, ContestDraft, Method, OptionDraft
+from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft
 from govern.extensions import db
 from govern.kernel import clock
-from govern.tasks.actions import assign_task
-from govern.votes import actions
+from govern.tasks.actions.life import assign_task
+from govern.votes.actions.casting import cast_by_key
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.lifetime import announce_vote
+from govern.votes.actions.opening import open_vote
 from govern.votes.actions.register import enter_act
 from govern.votes.models import Decision
-from govern.votes.rules import SubjectDraft
+from govern.votes.rules.course import SubjectDraft
 from govern.votes.rules.register import ActKind
 from tests import factories
 from tests.areas import contests_material
@@ -49,14 +51,14 @@ def number(house):
     """Discussed, decided against M03's silence, with M02 recused; a department reviews it, a task and a stay follow."""
     subjects = [SubjectDraft("budget_line", "L1", "Lamp of the quay", 100, {house.department: 50})]
     vote = story.prepare(house, story.adopt(house, story.simple()), title="Lamp", text=TEXT, subjects=subjects)
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     comment = write_comment(house.delegate("M01"), get_forum(vote.id), text="Which colour?")
     forum = get_forum(vote.id)
     dispose_comment(house.staff, forum, comment, disposition=Disposition.ACCEPTED, reason="Green, as the others.")
     story.open_now(house, vote, recusals={"M02": "supplier"})
-    actions.cast_by_key(house.delegate("M01"), vote.id, story.YES, reason="It is dark there.")
+    cast_by_key(house.delegate("M01"), vote.id, story.YES, reason="It is dark there.")
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         given = {"source_kind": "decision", "source_id": decision.id, "due_on": clock.now().date()}
         assign_task(house.staff, title="Order the post", **given)
         stay = {"reason": "No post fits.", "effective_on": clock.now().date()}
@@ -143,9 +145,9 @@ def test_what_closes_as_the_year_ends_is_dated_by_its_last_day(app, house):
     """24:00 on 31 December is not the first minute of January, on no page and no paper."""
     with clock.frozen_at(datetime(2026, 12, 28, 9, tzinfo=UTC)):
         vote = story.prepare(house, story.adopt(house, story.simple()), title="Lamp")
-        actions.open_vote(house.staff, vote, closes_at=datetime(2027, 1, 1, tzinfo=UTC))
+        open_vote(house.staff, vote, closes_at=datetime(2027, 1, 1, tzinfo=UTC))
     with story.after_closing(vote):
-        number, address = actions.declare(house.staff, vote).number, f"/votes/{vote.id}/certificate"
+        number, address = declare(house.staff, vote).number, f"/votes/{vote.id}/certificate"
         client = app.test_client().as_user(house.staff_user.id, "staff")
         assert number == "2026-001"
         for page in ("", "/dossier", "/certificate"):
@@ -156,13 +158,14 @@ def test_what_closes_as_the_year_ends_is_dated_by_its_last_day(app, house):
 
 def test_names_that_only_look_the_same_stay_provable(house, monkeypatch):
     """An e with two dots as one sign and as two: the form of an election once took both."""
-    monkeypatch.setattr(contests, "plain_label", str)
+    for module in ("rules", "actions.contests"):
+        monkeypatch.setattr(f"govern.elections.{module}.plain_label", str)
     draft = ContestDraft(
         asked=Asked.PROPOSALS, method=Method.PLURALITY, options=[OptionDraft("Zo\u00eb"), OptionDraft("Zoe\u0308")]
     )
     vote = contests_material.opened(house, draft)
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         seal()
         assert verify(bundle([decision], in_folders=False)).faults == []
 

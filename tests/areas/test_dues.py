@@ -5,26 +5,22 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import func, select
 
-from govern.dues.actions import (
-    adopt_tariff,
-    cancel_invoice,
-    charge_joiner,
-    issue_invoices,
-    open_year,
-    record_payment,
-    reissue_invoice,
-    reverse_payment,
-)
+from govern.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices, reissue_invoice
+from govern.dues.actions.payments import record_payment, reverse_payment
+from govern.dues.actions.tariffs import adopt_tariff, open_year
 from govern.dues.models import Assessment
-from govern.dues.queries import InvoiceRow, category_cap, list_invoices, list_standing, standing_of, weights
+from govern.dues.queries.invoices import InvoiceRow, list_invoices
+from govern.dues.queries.standing import list_standing, standing_of
+from govern.dues.queries.tariffs import category_cap, weights
 from govern.extensions import db
-from govern.invoices.actions.issuing import agree_plan
-from govern.invoices.queries import Invoice, find_live_invoice
+from govern.invoices.actions import agree_plan
+from govern.invoices.models import Invoice
+from govern.invoices.queries import find_live_invoice
 from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.ledger.queries import balance_of, trial_balance
+from govern.ledger.queries.balances import balance_of, trial_balance
 from govern.ledger.rules import BANK, DUES_INCOME, PREPAYMENTS, RECEIVABLES
-from govern.members.actions import report_units
+from govern.members.actions.register import report_units
 from govern.members.models import UnitReport
 from govern.members.rules import MemberStatus
 from tests import factories

@@ -7,17 +7,19 @@ from datetime import date
 import pytest
 from sqlalchemy import func, select
 
-from govern.dues.actions import issue_invoices, open_year, record_payment, reverse_payment
 from govern.dues.actions.declarations import take_up
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.payments import record_payment, reverse_payment
 from govern.dues.actions.requests import ask_relief
+from govern.dues.actions.tariffs import open_year
 from govern.dues.models import Assessment, DuesRequest, Payment, Relief
-from govern.dues.queries import standing_of
-from govern.dues.rules import ReliefKind
+from govern.dues.queries.standing import standing_of
+from govern.dues.rules.declarations import ReliefKind
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
-from govern.ledger.queries import balance_of
+from govern.ledger.queries.balances import balance_of
 from govern.ledger.rules import PREPAYMENTS, RECEIVABLES
 from govern.members.models import Member
 

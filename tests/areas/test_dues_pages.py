@@ -10,16 +10,19 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.cluster.models import Cluster
-from govern.dues.actions import adopt_tariff, issue_invoices, open_year, record_payment
 from govern.dues.actions.documents import adopt_decided
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.payments import record_payment
+from govern.dues.actions.tariffs import adopt_tariff, open_year
 from govern.dues.models import Assessment, InvoicePlan, Payment, Tariff
-from govern.dues.queries import first_unbilled, needs_you, standing_of
+from govern.dues.queries.needs import first_unbilled, needs_you
+from govern.dues.queries.standing import standing_of
 from govern.extensions import db
-from govern.invoices.queries import Invoice, InvoiceSending
+from govern.invoices.models import Invoice, InvoiceSending
 from govern.invoices.queries.billing import sender_on
 from govern.jobs.actions import run_chains
 from govern.kernel.actor import SYSTEM, HatKind, Role
-from govern.members.actions import report_units
+from govern.members.actions.register import report_units
 from govern.members.models import Member
 from govern.members.rules import MemberStatus
 from tests import factories

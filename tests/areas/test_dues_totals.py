@@ -5,10 +5,12 @@ from datetime import date
 import pytest
 from sqlalchemy import func, select
 
-from govern.dues.actions import issue_invoices, open_year, record_payment
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.payments import record_payment
+from govern.dues.actions.tariffs import open_year
 from govern.dues.queries.totals import list_year_totals
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM, Role
 from govern.members.models import Member
 from tests import factories

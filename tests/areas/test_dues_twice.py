@@ -8,11 +8,13 @@ from datetime import date
 import pytest
 from sqlalchemy import func, select
 
-from govern.dues.actions import issue_invoices, open_year, record_payment
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.payments import record_payment
+from govern.dues.actions.tariffs import open_year
 from govern.dues.models import Payment
-from govern.dues.queries import standing_of
+from govern.dues.queries.standing import standing_of
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.jobs.actions import forget_done
 from govern.jobs.models import Submission
 from govern.jobs.rules import submission_key

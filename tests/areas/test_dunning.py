@@ -7,13 +7,14 @@ from sqlalchemy import func, select
 from sqlalchemy.exc import IntegrityError
 
 from govern.accounts.models import Appointment
-from govern.banking.actions import add_account
+from govern.banking.actions.accounts import add_account
 from govern.banking.models import BankImport, BankStatement
 from govern.direct_debits.actions import add_mandate, prepare_batch
 from govern.direct_debits.rules import Scheme
-from govern.dues.actions import adopt_tariff, issue_invoices, open_year, record_payment
-from govern.dues.actions.invoicing import charge_costs
-from govern.dues.queries import standing_of
+from govern.dues.actions.invoicing import charge_costs, issue_invoices
+from govern.dues.actions.payments import record_payment
+from govern.dues.actions.tariffs import adopt_tariff, open_year
+from govern.dues.queries.standing import standing_of
 from govern.dunning.actions import (
     ask_sending,
     hold,
@@ -36,15 +37,15 @@ from govern.dunning.models import (
 from govern.dunning.queries import check_reminders, find_text, list_letters, preview
 from govern.dunning.rules import Level, Terms
 from govern.extensions import db
-from govern.invoices.actions.billing import set_billing
-from govern.invoices.queries import Invoice
+from govern.invoices.actions import set_billing
+from govern.invoices.models import Invoice
 from govern.invoices.queries.contacts import contacts_of
-from govern.invoices.rules.titles import title_of
+from govern.invoices.rules import title_of
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import Message
-from govern.members.actions import report_units
+from govern.members.actions.register import report_units
 from govern.members.models import Category, Member
 from govern.notifications.models import Mail
 from tests import factories

@@ -9,19 +9,23 @@ from sqlalchemy import select
 
 from govern.areas import CHECKS
 from govern.dues import handlers
-from govern.dues.actions import cancel_invoice, issue_invoices, open_year, record_payment, reverse_payment
 from govern.dues.actions.documents import adopt_document
-from govern.dues.queries import list_payments, standing_of, year_figures
+from govern.dues.actions.invoicing import cancel_invoice, issue_invoices
+from govern.dues.actions.payments import record_payment, reverse_payment
+from govern.dues.actions.tariffs import open_year
+from govern.dues.queries.invoices import list_payments
+from govern.dues.queries.overview import year_figures
+from govern.dues.queries.standing import standing_of
 from govern.dues.queries.statements import get_statement
 from govern.extensions import db
-from govern.invoices.handlers.papers import invoice_print
+from govern.invoices.handlers import invoice_print
 from govern.invoices.queries.papers import get_paper
-from govern.invoices.rules.titles import title_of
+from govern.invoices.rules import title_of
 from govern.kernel.actor import SYSTEM, Actor, HatKind, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import Message
 from govern.ledger.models import Entry
-from govern.ledger.queries import balance_of
+from govern.ledger.queries.balances import balance_of
 from govern.ledger.rules import EARLY_DISCOUNTS
 from tests import factories
 

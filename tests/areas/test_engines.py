@@ -12,10 +12,11 @@ from sqlalchemy.exc import OperationalError
 
 from govern import config
 from govern.app import create_app
-from govern.cli.health import OK, WARN, postgresql_sign
+from govern.cli.health import postgresql_sign
 from govern.compiled import Compiled
 from govern.config import SettingsError
 from govern.extensions import db
+from govern.installation.rules import OK, WARN
 from tests.areas import votes_material as story
 from tests.client import CheckedClient, check_html
 from tests.pgserver import find_binaries, running

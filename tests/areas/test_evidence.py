@@ -7,12 +7,13 @@ from io import BytesIO
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.members.actions import add_licence, move_member
-from govern.members.queries import get_member
+from govern.members.actions.register import add_licence
+from govern.members.actions.status import move_member
+from govern.members.queries.register import get_member
 from govern.members.rules import MemberStatus
 from govern.notifications.models import Mail
 from govern.standards.models import Evidence
-from govern.standards.queries.commitments import open_book
+from govern.standards.queries import open_book
 from tests import factories as make
 from tests.areas.commitments_material import TODAY, client_of, say
 

@@ -4,10 +4,10 @@ from datetime import date, timedelta
 
 import pytest
 
-from govern.banking.actions import add_account
+from govern.banking.actions.accounts import add_account
 from govern.banking.queries.closing import closing_points
 from govern.desk.handlers import end_exclusions
-from govern.dues.actions import record_payment, reverse_payment
+from govern.dues.actions.payments import record_payment, reverse_payment
 from govern.dunning.actions import propose_exclusions
 from govern.dunning.queries import preview
 from govern.extensions import db

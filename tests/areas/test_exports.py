@@ -10,7 +10,7 @@ from openpyxl import load_workbook
 
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
-from govern.tasks.actions import assign_task
+from govern.tasks.actions.life import assign_task
 from govern.web.sheets import xlsx_file
 from tests.areas import votes_material as story
 from tests.areas.votes_material import YES, simple

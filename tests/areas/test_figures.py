@@ -2,7 +2,7 @@
 
 import pytest
 
-from govern.bylaws.rules import SecondCall, Terms
+from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.desk.queries.bundle import bundle
 from govern.desk.rules.verification import verify
 from govern.discussion import queries as read
@@ -13,11 +13,16 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError
-from govern.votes import actions, queries
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.lifetime import announce_vote
+from govern.votes.actions.motions import revise_motion
+from govern.votes.actions.reopening import open_call
 from govern.votes.models import Motion, Subject, SubjectShare
 from govern.votes.queries import texts as versions
+from govern.votes.queries.life import find_call_after
+from govern.votes.queries.records import get_vote, subjects_of
 from govern.votes.queries.text_checks import check_motions
-from govern.votes.rules import SubjectDraft
+from govern.votes.rules.course import SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.test_bundle import seal_all
@@ -45,12 +50,12 @@ def campaign(tourism, own=15_000_00, share=45_000_00):
 def announced(house, tourism, **terms):
     profile = story.adopt(house, story.simple(), terms=Terms(**terms))
     vote = story.prepare(house, profile, title="Campaign", text=WORDS, subjects=[campaign(tourism)])
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     return read.get_forum(vote.id)
 
 
 def revise(house, forum, *subjects, text=WORDS):
-    actions.revise_motion(house.staff, forum.motion, title="Campaign", text=text, mover="Board", subjects=subjects)
+    revise_motion(house.staff, forum.motion, title="Campaign", text=text, mover="Board", subjects=subjects)
 
 
 def amend(house, forum, words):
@@ -85,7 +90,7 @@ def test_an_amendment_changes_the_amounts_that_departments_are_asked_about(house
     less = amend(house, forum, LINE.replace("45,000.00", "20,000"))
     more = amend(house, forum, LINE.replace("15,000.00", "20,000"))
     amendments.accept_amendment(house.staff, forum, less)
-    assert queries.subjects_of(forum.motion.id) == [campaign(tourism, share=20_000_00)]
+    assert subjects_of(forum.motion.id) == [campaign(tourism, share=20_000_00)]
     assert more.state is AmendmentState.FALLEN, "40,000 for both together is a line that nobody proposed"
     assert forum.motion.text.endswith("own share EUR 15,000.00; tourism EUR 20,000.00")
     assert check_motions().faults == []
@@ -104,9 +109,9 @@ def test_lines_are_added_and_struck_by_amendment(house, tourism):
     forum = announced(house, tourism)
     fairs = "- Budget line L3, Fairs: own share EUR 5.00"
     amendments.accept_amendment(house.staff, forum, amend(house, forum, f"{LINE}\n{fairs}"))
-    assert [subject.code for subject in queries.subjects_of(forum.motion.id)] == ["L2", "L3"]
+    assert [subject.code for subject in subjects_of(forum.motion.id)] == ["L2", "L3"]
     amendments.accept_amendment(house.staff, forum, amend(house, forum, ""))
-    assert [subject.code for subject in queries.subjects_of(forum.motion.id)] == ["L2"]
+    assert [subject.code for subject in subjects_of(forum.motion.id)] == ["L2"]
 
 
 def test_an_amendment_that_no_line_can_be_read_from_is_refused(house, tourism):
@@ -141,16 +146,16 @@ def decided(house, tourism, request):
     vote = story.open_now(house, story.prepare(house, profile, text=WORDS, subjects=[campaign(tourism)]))
     if request.param == "second call":
         with story.after_closing(vote):
-            actions.declare(house.staff, vote)
-            call = queries.find_call_after(vote.id)
+            declare(house.staff, vote)
+            call = find_call_after(vote.id)
         with clock.frozen_at(call.opens_at):
-            actions.open_call(call.vote_id)
-            vote = queries.get_vote(call.vote_id)
+            open_call(call.vote_id)
+            vote = get_vote(call.vote_id)
             story.cast_all(house, vote, YES)
     else:
         story.cast_all(house, vote, YES)
     with story.after_closing(vote):
-        return actions.declare(house.staff, vote)
+        return declare(house.staff, vote)
 
 
 @pytest.mark.parametrize("change", ["share", "own", "title", "gone"])

@@ -4,14 +4,15 @@ from datetime import date, timedelta
 
 import pytest
 
-from govern.bylaws.rules import told_later
-from govern.dues.actions import record_payment
+from govern.bylaws.rules.roll import told_later
 from govern.dues.actions.invoicing import charge_costs
+from govern.dues.actions.payments import record_payment
 from govern.dues.rules.standing import Due, Policy, standing
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.ledger.actions import seed_chart
-from govern.votes import actions, rules
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.rules.course import Choice
 from tests.areas import votes_material as story
 from tests.areas.test_proxies import given, opened
 
@@ -49,7 +50,7 @@ def test_who_has_paid_since_is_not_asked_to_pay(app, late):
         with pytest.raises(RuleBrokenError) as proxy:
             given(house, vote, "M02", "M01")
         with pytest.raises(NotAllowedError) as ballot:
-            actions.cast_ballot(house.delegate("M02"), vote, rules.Choice.YES)
+            cast_ballot(house.delegate("M02"), vote, Choice.YES)
         page, roll = owing.get(address).text, staff.get(f"{address}/roll").text
     assert "It has been paid or settled since. You can vote from the next vote on." in page
     assert "Get the vote back" not in page

@@ -12,10 +12,13 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
-from govern.meetings.actions import call_meeting, plan_meeting
-from govern.meetings.queries import list_items
+from govern.meetings.actions.agenda import plan_meeting
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.queries.sheets import list_items
 from govern.notifications.models import Mail
-from govern.tasks import actions
+from govern.tasks.actions import goals
+from govern.tasks.actions.goals import close_goal, judge_goal
+from govern.tasks.actions.life import accept, complete, correct_task, reassign, reopen
 from govern.tasks.queries import get_goal
 from govern.tasks.rules import GoalState, Owner, goal_state
 from tests import factories as make
@@ -41,7 +44,7 @@ def set_goal(world, **other):
         "owner": Owner(member_id=world["owner"].member_id),
         "judge": Owner(body_id=world["panel"].id),
     }
-    return actions.set_goal(world["staff"], **given | other)
+    return goals.set_goal(world["staff"], **given | other)
 
 
 def stands(task):
@@ -65,21 +68,21 @@ def test_nobody_judges_its_own_goal(world):
     with pytest.raises(RuleBrokenError, match="cannot judge it"):
         set_goal(world, judge=own)
     task = set_goal(world)
-    actions.complete(world["owner"], task, note="512 requests")
+    complete(world["owner"], task, note="512 requests")
     with pytest.raises(NotAllowedError):
-        actions.judge_goal(world["owner"], task, met=True, finding="512")
+        judge_goal(world["owner"], task, met=True, finding="512")
     both = replace(world["judge"], members=frozenset({world["owner"].member_id}))
     with pytest.raises(RuleBrokenError, match="also represent the owner"):
-        actions.judge_goal(both, task, met=True, finding="512")
+        judge_goal(both, task, met=True, finding="512")
 
 
 def test_who_sits_in_the_body_that_owns_a_goal_does_not_judge_it_for_a_member(world):
     task = set_goal(world, owner=Owner(body_id=world["panel"].id), judge=Owner(member_id=world["owner"].member_id))
-    actions.complete(world["judge"], task, note="512 requests")
+    complete(world["judge"], task, note="512 requests")
     both = replace(world["owner"], seats=frozenset({world["judge"].seat_id}))
     with pytest.raises(RuleBrokenError, match="also represent the owner"):
-        actions.judge_goal(both, task, met=True, finding="512")
-    actions.judge_goal(world["owner"], task, met=True, finding="512")
+        judge_goal(both, task, met=True, finding="512")
+    judge_goal(world["owner"], task, met=True, finding="512")
 
 
 def test_everything_that_a_new_goal_lacks_is_said_at_once(app, world):
@@ -99,24 +102,24 @@ def test_a_goal_is_not_handed_to_its_judge_or_to_nobody(world):
     task, judge = set_goal(world), Owner(body_id=world["panel"].id)
     for owner, says in ((judge, "cannot judge it"), (Owner(), "owns the goal")):
         with pytest.raises(RuleBrokenError, match=says):
-            actions.reassign(world["staff"], task, due_on=task.due_on, **owner._asdict())
+            reassign(world["staff"], task, due_on=task.due_on, **owner._asdict())
         with pytest.raises(RuleBrokenError, match=says):
-            actions.correct_task(world["staff"], task, title=task.title, due_on=task.due_on, owner=owner)
+            correct_task(world["staff"], task, title=task.title, due_on=task.due_on, owner=owner)
 
 
 def test_a_goal_is_judged_when_it_is_reported(world):
     task = set_goal(world)
     assert stands(task) is GoalState.ASKED
-    actions.accept(world["owner"], task)
+    accept(world["owner"], task)
     assert stands(task) is GoalState.RUNNING
     with pytest.raises(RuleBrokenError, match="when its owner has reported"):
-        actions.judge_goal(world["judge"], task, met=True, finding="512 requests")
-    actions.complete(world["owner"], task, note="512 requests")
+        judge_goal(world["judge"], task, met=True, finding="512 requests")
+    complete(world["owner"], task, note="512 requests")
     assert [need.kind for need in list_needs(world["judge"])] == ["goal"]
     assert db.session.scalars(select(Mail.subject).where(Mail.user_id == world["judge"].user_id)).all() == [
         "Is this goal reached? More patients from abroad find us"
     ]
-    actions.judge_goal(world["judge"], task, met=True, finding="The page counted 512 requests.")
+    judge_goal(world["judge"], task, met=True, finding="The page counted 512 requests.")
     assert stands(task) is GoalState.MET
     assert list_needs(world["judge"]) == []
 
@@ -134,16 +137,16 @@ def test_what_was_missed_stays_on_the_agenda_until_it_is_closed(world):
     first = plan(40)
     task = set_goal(world)
     with clock.frozen_at(now + timedelta(days=11)):
-        actions.judge_goal(world["judge"], task, met=False, finding="312 requests came.")
+        judge_goal(world["judge"], task, met=False, finding="312 requests came.")
         (item,) = list_items(first.id)
         assert item.title == "Goals that were missed"
         assert "More patients from abroad find us" in item.purpose
         assert "312 requests came." in item.purpose
         with pytest.raises(RuleBrokenError, match="already been judged"):
-            actions.reopen(world["owner"], task, reason="Give us a month")
+            reopen(world["owner"], task, reason="Give us a month")
         with pytest.raises(RuleBrokenError, match="Say why"):
-            actions.close_goal(world["staff"], task, reason=" ")
-        actions.close_goal(world["staff"], task, reason="The assembly set a new one.")
+            close_goal(world["staff"], task, reason=" ")
+        close_goal(world["staff"], task, reason="The assembly set a new one.")
     assert stands(task) is GoalState.CLOSED
     assert list(list_items(first.id)) == []
 
@@ -153,9 +156,9 @@ def test_once_an_assembly_is_called_the_next_one_follows_up_what_was_missed(app,
     first, later = (plan(house, house.assembly, START + timedelta(days=days)) for days in (0, 90))
     owner = Owner(member_id=house.members["M01"])
     given = {"title": "More patients", "measure": "500 requests", "owner": owner, "judge": Owner()}
-    task = actions.set_goal(house["staff"], **given, due_on=clock.now().date())
-    actions.complete(house["hana"], task)
-    actions.judge_goal(house["staff"], task, met=False, finding="312 requests came.")
+    task = goals.set_goal(house["staff"], **given, due_on=clock.now().date())
+    complete(house["hana"], task)
+    judge_goal(house["staff"], task, met=False, finding="312 requests came.")
 
     def told():
         return [any(item.title == "Goals that were missed" for item in list_items(each.id)) for each in (first, later)]
@@ -163,5 +166,5 @@ def test_once_an_assembly_is_called_the_next_one_follows_up_what_was_missed(app,
     assert told() == [True, False]
     call_meeting(house["staff"], first)
     assert told() == [True, True]
-    actions.close_goal(house["staff"], task, reason="The assembly set a new one.")
+    close_goal(house["staff"], task, reason="The assembly set a new one.")
     assert told() == [True, False]

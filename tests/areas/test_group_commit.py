@@ -10,7 +10,7 @@ from govern import database
 from govern.audit.models import AuditEntry
 from govern.extensions import db
 from govern.group_commit import _groups, write_in_group
-from govern.votes import actions
+from govern.votes.actions.casting import cast_by_key
 from govern.votes.models import Ballot
 from tests.areas import votes_material as story
 from tests.areas.votes_material import YES
@@ -95,7 +95,7 @@ def test_each_ballot_of_a_crowd_has_its_entry(at_d):
     key, people = vote.id, [house.delegate(f"M{n:02}") for n in range(1, 5)]
     db.session.commit()
     db.session.remove()
-    receipts = in_a_crowd([lambda work, me=me: actions.cast_by_key(me, key, YES, work) for me in people])
+    receipts = in_a_crowd([lambda work, me=me: cast_by_key(me, key, YES, work) for me in people])
     stored = db.session.scalars(db.select(Ballot.receipt).order_by(Ballot.elector_id)).all()
     assert receipts == stored
     wanted = db.select(db.func.count()).select_from(AuditEntry).where(AuditEntry.action == "ballot.cast")

@@ -4,10 +4,10 @@ import re
 
 import pytest
 
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.kernel import clock
-from govern.votes import actions
-from govern.votes.rules import SubjectDraft
+from govern.votes.actions.declaring import declare
+from govern.votes.rules.course import SubjectDraft
 from tests import factories
 from tests.areas import contests_material as contests
 from tests.areas import votes_material as story
@@ -60,7 +60,7 @@ def test_an_election_comes_back_with_its_options_method_and_seats(lite_app, hous
         form = staff.get(way_back(staff.get(address).text)).text
     else:
         with clock.frozen_at(vote.closes_at):
-            actions.declare(house.staff, vote)
+            declare(house.staff, vote)
             assert way_back(staff.get(address).text) is None
             assert chair.post(f"{address}/annulment", data={"reason": "A name is wrong."}).status_code == 303
             form = staff.get(way_back(staff.get(address).text)).text

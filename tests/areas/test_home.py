@@ -5,13 +5,13 @@ from datetime import date, timedelta
 import pytest
 
 from govern.accounts.models import User
-from govern.dues.actions import record_payment
+from govern.dues.actions.payments import record_payment
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.members.models import Member
-from govern.tasks.actions import assign_task
-from govern.votes.actions import open_vote
+from govern.tasks.actions.life import assign_task
+from govern.votes.actions.opening import open_vote
 from tests import factories as make
 from tests.areas import votes_material as story
 from tests.areas.test_dues_pages import billed

@@ -10,18 +10,17 @@ from openpyxl import load_workbook
 from sqlalchemy import insert, select
 
 from govern.accounts.models import Appointment, User
-from govern.accounts.queries import hat_of
+from govern.accounts.queries.signed_in import hat_of
 from govern.audit.models import AuditEntry
 from govern.extensions import db
 from govern.insights.actions import count_figures
 from govern.insights.models import Engagement, Figure, Threshold
-from govern.insights.queries.engagement import measure
-from govern.insights.queries.sources import SOURCES, find_source
-from govern.insights.rules.figures import Amount, Measure, add_up
+from govern.insights.queries import SOURCES, find_source, measure
+from govern.insights.rules import Amount, Measure, add_up
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.meetings.models import Attendance, Meeting
-from govern.meetings.rules import Presence
+from govern.meetings.rules.course import Presence
 from govern.members.models import CompositionMinimum, Member
 from govern.members.rules import MemberStatus
 from govern.tasks.models import Task

@@ -4,8 +4,8 @@ import re
 
 import pytest
 
-from govern.accounts.queries import get_user
 from govern.accounts.queries.mailboxes import list_people_at
+from govern.accounts.queries.people import get_user
 from govern.extensions import db
 from govern.notifications.models import Mail
 from tests.areas import votes_material as story

@@ -16,10 +16,12 @@ from govern.dues.queries.payers import list_assessable
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.members.actions import add_category, add_member, appoint_representative, change_member
 from govern.members.actions.importing import apply_import, undo_import, upload_import
+from govern.members.actions.people import appoint_representative
+from govern.members.actions.register import add_category, add_member, change_member
 from govern.members.models import Category, ImportRun, Member, UnitReport
-from govern.members.queries import last_run, list_payers, plan_of
+from govern.members.queries.imports import last_run, plan_of
+from govern.members.queries.payers import list_payers
 from tests import factories
 
 TODAY = date(2026, 11, 20)

@@ -14,7 +14,7 @@ from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.standards.models import Edition, Standard
-from govern.standards.queries.editions import in_force
+from govern.standards.queries import in_force
 from govern.standards.rules import read_clauses, read_standard
 from govern.votes.models import Motion, Vote
 

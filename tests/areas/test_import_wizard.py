@@ -11,7 +11,7 @@ from govern.jobs.actions import run_due
 from govern.kernel.actor import SYSTEM
 from govern.members.actions.importing import apply_import, undo_import, upload_import
 from govern.members.models import ImportRun, Member, UnitReport
-from govern.members.queries import plan_of
+from govern.members.queries.imports import plan_of
 from tests import factories
 
 TODAY = date(2026, 11, 20)

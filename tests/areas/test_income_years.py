@@ -8,25 +8,20 @@ import pytest
 from sqlalchemy import select
 
 from govern.areas import CHECKS
-from govern.dues.actions import (
-    cancel_invoice,
-    issue_invoices,
-    open_year,
-    record_payment,
-    reissue_invoice,
-    reverse_payment,
-)
 from govern.dues.actions.documents import adopt_document
-from govern.dues.actions.invoicing import charge_costs
-from govern.dues.queries import standing_of
+from govern.dues.actions.invoicing import cancel_invoice, charge_costs, issue_invoices, reissue_invoice
+from govern.dues.actions.payments import record_payment, reverse_payment
+from govern.dues.actions.tariffs import open_year
+from govern.dues.queries.standing import standing_of
 from govern.extensions import db
 from govern.invoices.queries import get_invoice
-from govern.invoices.rules.titles import title_of
+from govern.invoices.rules import title_of
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.messages import Message
 from govern.ledger.actions import book_opening, close_period, post_dues, post_entry, reverse_by_hand
 from govern.ledger.models import Entry
-from govern.ledger.queries import check_books, trial_balance
+from govern.ledger.queries.balances import trial_balance
+from govern.ledger.queries.invariants import check_books
 from govern.ledger.queries.reports import Span, income_by_fund
 from govern.ledger.rules import BANK, LATER_DUES, RECEIVABLES, LegDraft
 from tests import factories
@@ -112,7 +107,7 @@ def test_what_an_earlier_version_booked_stays_and_is_named(app, member, monkeypa
         return post_dues(actor, draft, year=draft.booked_on.year, currency=currency)
 
     with monkeypatch.context() as earlier:
-        earlier.setattr("govern.invoices.actions.issuing.post_dues", as_before)
+        earlier.setattr("govern.invoices.actions.post_dues", as_before)
         key = bill(2027, ADVENT).id
     db.session.commit()
     client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")

@@ -12,7 +12,7 @@ from govern.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import InputError, NotAllowedError
-from govern.votes.actions import cast_ballot
+from govern.votes.actions.casting import cast_ballot
 from govern.votes.models import Ballot
 from tests import factories
 from tests.areas import votes_material as story

@@ -8,7 +8,7 @@ import pytest
 from icalendar import Calendar
 from sqlalchemy import select
 
-from govern.accounts.actions import end_appointment
+from govern.accounts.actions.people import end_appointment
 from govern.accounts.models import Appointment, User
 from govern.bylaws.actions import ProfileDraft, store_version
 from govern.extensions import db
@@ -16,10 +16,17 @@ from govern.jobs.actions import run_chains
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.meetings import actions, queries
-from govern.meetings.rules import Answer, ItemKind, Mark, Mode, Presence
+from govern.meetings.actions.agenda import add_item
+from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_meeting
+from govern.meetings.actions.following import follow_appointments
+from govern.meetings.actions.register import mark, remove_attendee
+from govern.meetings.actions.replies import reply, send_stand_in, warn_of_quorum
+from govern.meetings.actions.signed import reply_token
+from govern.meetings.queries.invited import votes_expected
+from govern.meetings.queries.sheets import list_attendance
+from govern.meetings.rules.course import Answer, ItemKind, Mark, Mode, Presence
 from govern.members.models import Member
-from govern.notifications.actions import send_due
+from govern.notifications.actions.sending import send_due
 from govern.notifications.models import Mail
 from tests import factories as make
 from tests.areas.meetings_material import START, found, plan
@@ -34,7 +41,7 @@ def house(app, at_d):
 @pytest.fixture
 def called(house):
     meeting = plan(house)
-    actions.call_meeting(house["staff"], meeting)
+    call_meeting(house["staff"], meeting)
     db.session.commit()
     return meeting
 
@@ -63,7 +70,7 @@ def test_the_notice_is_an_invitation_that_moves_and_ends(app, house, called):
     assert event["ATTENDEE"] == f"mailto:{next(iter(first))}"
     later = START + timedelta(minutes=30)
     ends = later + timedelta(hours=2)
-    actions.move_meeting(house["staff"], called, starts_at=later, ends_at=ends, place="Hall 2", mode=Mode.HYBRID)
+    move_meeting(house["staff"], called, starts_at=later, ends_at=ends, place="Hall 2", mode=Mode.HYBRID)
     moved = sent(app)
     assert [subject for subject, *_rest in moved] == ["Moved: Board meeting, now Mon 30 Nov 2026, 14:30 (Lisbon)"] * 3
     again = moved[0][2]
@@ -75,9 +82,9 @@ def test_the_notice_is_an_invitation_that_moves_and_ends(app, house, called):
         ("text/calendar", "utf-8", False),
         ("application/ics", None, True),
     ]
-    actions.move_meeting(house["staff"], called, starts_at=later, ends_at=ends, place="Hall 2", mode=Mode.HYBRID)
+    move_meeting(house["staff"], called, starts_at=later, ends_at=ends, place="Hall 2", mode=Mode.HYBRID)
     assert sent(app) == [], "nothing moved, so nobody is told"
-    actions.cancel_meeting(house["staff"], called, reason="Storm")
+    cancel_meeting(house["staff"], called, reason="Storm")
     ended = sent(app)
     assert {(method, str(event["STATUS"])) for _s, method, event, _m in ended} == {("CANCEL", "CANCELLED")}
     assert ended[0][2]["SEQUENCE"] > again["SEQUENCE"]
@@ -87,17 +94,17 @@ def test_another_day_needs_notice_or_a_reason(house, called, at_d):
     soon = at_d + timedelta(days=2)
     given = {"starts_at": soon, "ends_at": soon + timedelta(hours=1), "place": "", "mode": Mode.ONLINE}
     with pytest.raises(RuleBrokenError, match=r"The by-laws ask for 7 days of notice\. This leaves 2"):
-        actions.move_meeting(house["staff"], called, **given)
-    actions.move_meeting(house["staff"], called, **given, short_notice="All agreed.")
+        move_meeting(house["staff"], called, **given)
+    move_meeting(house["staff"], called, **given, short_notice="All agreed.")
     assert called.short_notice == "All agreed."
     longer = {"starts_at": START, "ends_at": START + timedelta(hours=1)}
-    actions.move_meeting(house["staff"], called, **given | longer, short_notice="Never mind.")
+    move_meeting(house["staff"], called, **given | longer, short_notice="Never mind.")
     assert called.short_notice == "", "the notice is long enough now"
 
 
 def test_one_press_answers_without_signing_in(app, house, called):
     key = called.id
-    address = f"/meetings/replies/{actions.reply_token(key, house.people['hana'])}"
+    address = f"/meetings/replies/{reply_token(key, house.people['hana'])}"
     letter = db.session.scalars(select(Mail.text).where(Mail.user_id == house.people["hana"])).first()
     assert address in letter
     nobody = app.test_client()
@@ -110,7 +117,7 @@ def test_one_press_answers_without_signing_in(app, house, called):
     assert "1 of 3 said yes" in page
     own = page.split('action="/meetings/replies/')[1].split('"')[0]
     assert irene.post(f"/meetings/replies/{own}", data={"answer": "no"}).location.endswith(f"/meetings/{key}#reply")
-    lines = {line.name: line for line in queries.list_attendance(key)}
+    lines = {line.name: line for line in list_attendance(key)}
     assert (lines["Irene"].answer, lines["Irene"].presence) == (Answer.NO, Presence.EXCUSED)
     assert lines["Hana"].presence is Presence.INVITED, "whether somebody came is seen in the room"
     with clock.frozen_at(START + timedelta(minutes=1)):
@@ -120,29 +127,29 @@ def test_one_press_answers_without_signing_in(app, house, called):
 
 def test_an_alternate_is_chosen_by_name_and_is_on_the_list(app, house):
     meeting = plan(house, body=house.assembly)
-    actions.call_meeting(house["staff"], meeting)
+    call_meeting(house["staff"], meeting)
     rita = make.user("Rita")
     make.appointment(rita, HatKind.MEMBER, Role.ALTERNATE, member_id=house.members["M01"], rank=1)
     rita_id, key = rita.id, meeting.id
-    address = f"/meetings/replies/{actions.reply_token(key, house.people['hana'])}"
+    address = f"/meetings/replies/{reply_token(key, house.people['hana'])}"
     client = app.test_client()
     assert f'<option value="{rita_id}">Rita</option>' in client.get(address).text
     assert client.post(address, data={"instead": house.people["owen"]}).status_code == 422, "of another organisation"
     assert client.post(address, data={"instead": rita_id}).status_code == 303
-    lines = {line.name: line for line in queries.list_attendance(key)}
+    lines = {line.name: line for line in list_attendance(key)}
     assert lines["Hana"].answer is Answer.ALTERNATE
     assert (lines["Rita"].answer, lines["Rita"].member_id) == (Answer.YES, house.members["M01"])
     assert db.session.scalar(select(Mail.subject).where(Mail.user_id == rita_id)).startswith("Notice: ")
     client.post(address, data={"answer": "yes"})
-    assert "Rita" not in {line.name for line in queries.list_attendance(key)}
+    assert "Rita" not in {line.name for line in list_attendance(key)}
 
 
 def test_the_page_of_a_meeting_offers_the_same(app, house):
     """With a vote that is to come, papers and people of the own organisation: still few statements."""
     meeting, vote = plan(house), vote_on(house, opened=False)
     given = {"title": "Bus", "kind": ItemKind.DECISION, "purpose": "Choose.", "vote_id": vote.id}
-    actions.add_item(house["staff"], meeting, **given)
-    actions.call_meeting(house["staff"], meeting)
+    add_item(house["staff"], meeting, **given)
+    call_meeting(house["staff"], meeting)
     alternates(house, "Rita")
     hana = app.test_client().as_user(house.people["hana"], f"seat:{house.seats['hana_seat']}")
     page = hana.get(f"/meetings/{meeting.id}").text
@@ -162,7 +169,7 @@ def alternates(house, *names):
 def assembly(house):
     """The assembly is called; Hana can send Rita or Sami instead, and has a bookkeeper."""
     meeting = plan(house, body=house.assembly)
-    actions.call_meeting(house["staff"], meeting)
+    call_meeting(house["staff"], meeting)
     alternates(house, "Rita", "Sami")
     make.appointment(make.user("Bo"), HatKind.MEMBER, Role.DUES_CONTACT, member_id=house.members["M01"])
     return meeting
@@ -171,13 +178,13 @@ def assembly(house):
 def send(house, meeting, sender, name):
     """``sender`` says that ``name`` comes instead."""
     person = db.session.scalar(select(User).where(User.name == name))
-    line = next(one for one in queries.list_attendance(meeting.id) if one.name == sender)
-    actions.send_stand_in(house["hana"], line, person.id)
+    line = next(one for one in list_attendance(meeting.id) if one.name == sender)
+    send_stand_in(house["hana"], line, person.id)
     return person.id
 
 
 def names(meeting):
-    return [line.name for line in queries.list_attendance(meeting.id)]
+    return [line.name for line in list_attendance(meeting.id)]
 
 
 def test_whoever_comes_instead_can_vote_and_is_told_what_holds_now(house, assembly):
@@ -187,7 +194,7 @@ def test_whoever_comes_instead_can_vote_and_is_told_what_holds_now(house, assemb
     send(house, assembly, "Hana", "Rita")  # pressed twice
     later = clock.now() + timedelta(hours=1)
     with clock.frozen_at(later):
-        actions.reply(house["hana"], assembly, house.people["hana"], Answer.YES)
+        reply(house["hana"], assembly, house.people["hana"], Answer.YES)
         assert "Rita" not in names(assembly)
     with clock.frozen_at(later + timedelta(hours=1)):
         send(house, assembly, "Hana", "Rita")
@@ -201,7 +208,7 @@ def test_each_mail_to_who_is_sent_called_off_and_sent_again_replaces_its_calenda
         with clock.frozen_at(clock.now() + timedelta(hours=hour)):
             sent(app)
             if hour == 1:
-                actions.reply(house["hana"], assembly, house.people["hana"], Answer.YES)
+                reply(house["hana"], assembly, house.people["hana"], Answer.YES)
             else:
                 send(house, assembly, "Hana", "Rita")
             told += [(method, int(event["SEQUENCE"])) for _subject, method, event, _mail in sent(app)]
@@ -212,24 +219,24 @@ def test_each_mail_to_who_is_sent_called_off_and_sent_again_replaces_its_calenda
 def test_who_sends_somebody_else_can_change_its_mind_and_leave_the_list(house, assembly):
     send(house, assembly, "Hana", "Rita")
     send(house, assembly, "Rita", "Sami")
-    actions.reply(house["hana"], assembly, house.people["hana"], Answer.YES)
+    reply(house["hana"], assembly, house.people["hana"], Answer.YES)
     assert names(assembly) == ["Irene", "Hana", "Owen", "Grace"]
     send(house, assembly, "Hana", "Sami")
     with clock.frozen_at(START):
-        actions.remove_attendee(house["staff"], queries.list_attendance(assembly.id)[1])
+        remove_attendee(house["staff"], list_attendance(assembly.id)[1])
     assert names(assembly) == ["Irene", "Owen", "Grace", "Sami"]
 
 
 def test_a_member_is_never_taken_for_the_seat_with_the_same_key(house, called):
     """On lists that were drawn up long ago some people are not known by their seat."""
-    _irene, hana, _owen = queries.list_attendance(called.id)
+    _irene, hana, _owen = list_attendance(called.id)
     hana.seat_id = None
-    actions.reply(house["hana_seat"], called, house.people["hana"], Answer.YES)
-    assert queries.votes_expected(called) == frozenset()
+    reply(house["hana_seat"], called, house.people["hana"], Answer.YES)
+    assert votes_expected(called) == frozenset()
 
 
 def test_no_answer_is_no_yes(app, house, called):
-    address = f"/meetings/replies/{actions.reply_token(called.id, house.people['hana'])}"
+    address = f"/meetings/replies/{reply_token(called.id, house.people['hana'])}"
     refused = app.test_client().post(address)
     assert (refused.status_code, "Press one of the answers below." in refused.text) == (422, True)
 
@@ -238,26 +245,26 @@ def test_whoever_is_at_the_door_stays_when_the_meeting_begins_later(house, calle
     later = START + timedelta(minutes=30)
     given = {"ends_at": later + timedelta(hours=2), "place": "", "mode": Mode.HYBRID}
     with clock.frozen_at(START - timedelta(minutes=20)):
-        _irene, hana, owen = queries.list_attendance(called.id)
-        actions.mark(house["staff"], hana, Mark.HERE)
-        actions.reply(house["owen"], called, house.people["owen"], Answer.NO)
+        _irene, hana, owen = list_attendance(called.id)
+        mark(house["staff"], hana, Mark.HERE)
+        reply(house["owen"], called, house.people["owen"], Answer.NO)
         with pytest.raises(RuleBrokenError, match="This time has passed"):
-            actions.move_meeting(house["staff"], called, starts_at=START - timedelta(hours=3), **given)
-        actions.move_meeting(house["staff"], called, starts_at=later, **given)
+            move_meeting(house["staff"], called, starts_at=START - timedelta(hours=3), **given)
+        move_meeting(house["staff"], called, starts_at=later, **given)
     assert (hana.presence, owen.presence) == (Presence.PRESENT, Presence.INVITED)
 
 
 def test_one_person_with_two_accounts_is_on_the_list_once(house):
     make.delegate(db.session.get_one(Member, house.members["M01"]), "Hana")
     meeting = plan(house, body=house.assembly)
-    actions.call_meeting(house["staff"], meeting)
+    call_meeting(house["staff"], meeting)
     assert names(meeting) == ["Irene", "Hana", "Owen", "Grace"]
 
 
 def test_the_list_follows_appointments_until_the_day(app, house):
     """Harbour Smiles replaces its delegate after the call: the new one is invited, the old one is off."""
     meeting = plan(house, body=house.assembly)
-    actions.call_meeting(house["staff"], meeting)
+    call_meeting(house["staff"], meeting)
     old = db.session.scalars(
         select(Appointment).where(Appointment.user_id == house.people["grace"], Appointment.role == Role.DELEGATE)
     ).one()
@@ -266,7 +273,7 @@ def test_the_list_follows_appointments_until_the_day(app, house):
     db.session.commit()
     with clock.frozen_at(clock.now() + timedelta(minutes=3)):
         run_chains()
-    names = [line.name for line in queries.list_attendance(meeting.id)]
+    names = [line.name for line in list_attendance(meeting.id)]
     assert names == ["Irene", "Hana", "Owen", "Sofia"]
     told = {row.to: row.subject for row in mails("meeting-")}
     assert told[sofia.email].startswith("Notice: ")
@@ -275,8 +282,8 @@ def test_the_list_follows_appointments_until_the_day(app, house):
         end_appointment(
             house["staff"], db.session.scalars(select(Appointment).where(Appointment.user_id == sofia.id)).one()
         )
-        actions.follow_appointments()
-        assert len(queries.list_attendance(meeting.id)) == 4, "who was invited to a meeting that has begun stays"
+        follow_appointments()
+        assert len(list_attendance(meeting.id)) == 4, "who was invited to a meeting that has begun stays"
 
 
 def test_the_secretariat_is_told_a_week_before_when_too_few_come(house, called):
@@ -292,12 +299,12 @@ def test_the_secretariat_is_told_a_week_before_when_too_few_come(house, called):
         **given,
     )
     store_version(house["staff"], rule)
-    actions.warn_of_quorum()
+    warn_of_quorum()
     assert mails("quorum-danger") == []
     with clock.frozen_at(START - timedelta(days=6)):
-        actions.reply(house["hana_seat"], called, house.people["hana"], Answer.YES)
-        actions.warn_of_quorum()
-        actions.warn_of_quorum()
+        reply(house["hana_seat"], called, house.people["hana"], Answer.YES)
+        warn_of_quorum()
+        warn_of_quorum()
         [mail] = mails("quorum-danger")
         assert mail.subject.startswith("Quorum at risk: Board meeting")
         text = db.session.scalar(select(Mail.text).where(Mail.key.startswith("quorum-danger")))

@@ -19,7 +19,7 @@ from govern.jobs.actions import enqueue, handler, plan_daily, run_due
 from govern.jobs.models import Job
 from govern.jobs.rules import KEPT_DONE, LEASE, MOST_TRIES, wait_before_next
 from govern.kernel import clock
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.models import Mail
 
 ROOT = Path(__file__).resolve().parents[2]

@@ -8,30 +8,30 @@ import pytest
 from sqlalchemy import select
 
 from govern.accounts.models import Appointment
-from govern.accounts.queries import get_user, list_seat_holders
+from govern.accounts.queries.people import get_user, list_seat_holders
 from govern.audit.models import AuditEntry
 from govern.bodies.rules import BodyKind
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.desk.queries.needs import list_needs
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.kernel.errors import NotAllowedError
-from govern.meetings.actions import call_meeting
+from govern.meetings.actions.calling import call_meeting
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries import list_attendance
-from govern.meetings.rules import ItemKind
-from govern.members.actions import apply_due_changes, move_member
+from govern.meetings.queries.sheets import list_attendance
+from govern.meetings.rules.course import ItemKind
+from govern.members.actions.status import apply_due_changes, move_member
 from govern.members.models import Member
-from govern.members.queries import get_member
+from govern.members.queries.register import get_member
 from govern.members.rules import MemberStatus
 from govern.notifications.models import Mail
 from govern.proxies.actions import answer_proxy, cast_by_proxy, grant_proxy
-from govern.tasks.actions import assign_task
+from govern.tasks.actions.life import assign_task
 from govern.votes.models import Elector
-from govern.votes.queries import count_file
+from govern.votes.queries.ballots import count_file
 from govern.votes.queries.records import get_vote
-from govern.votes.rules import Choice
+from govern.votes.rules.course import Choice
 from tests import factories
 from tests.areas import votes_material as story
 

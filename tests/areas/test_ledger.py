@@ -14,7 +14,8 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.ledger.actions import post_entry, reverse_entry, seed_chart
 from govern.ledger.models import Entry
-from govern.ledger.queries import CHECKS, balance_of, check_books, trial_balance
+from govern.ledger.queries.balances import balance_of, trial_balance
+from govern.ledger.queries.invariants import CHECKS, check_books
 from govern.ledger.rules import BANK, CHART, DUES_INCOME, RECEIVABLES, LegDraft
 from tests import factories
 from tests.client import refused_by_database

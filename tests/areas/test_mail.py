@@ -20,10 +20,9 @@ from govern.config import SettingsError
 from govern.extensions import db
 from govern.jobs.rules import wait_before_next
 from govern.kernel import clock
-from govern.notifications.actions import queue_mail, send_due
 from govern.notifications.actions.composing import Letterhead, compose
-from govern.notifications.actions.queue import claim, mark_failed
-from govern.notifications.actions.sending import read_server
+from govern.notifications.actions.queue import claim, mark_failed, queue_mail
+from govern.notifications.actions.sending import read_server, send_due
 from govern.notifications.models import Mail
 from govern.notifications.rules import LEASE, MOST_TRIES, WIPED
 

@@ -12,9 +12,8 @@ from govern import config
 from govern.cluster.models import Cluster, Logo
 from govern.extensions import db
 from govern.kernel.messages import gettext as _
-from govern.notifications.actions import queue_mail
 from govern.notifications.actions.composing import compose, read_letterhead
-from govern.notifications.actions.queue import claim
+from govern.notifications.actions.queue import claim, queue_mail
 from tests import factories
 
 LINK = "https://govern.example.org/votes/7"

@@ -22,7 +22,9 @@ from govern.audit.models import AuditEntry
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
-from govern.notifications.actions import queue_mail, send_due, signing_in
+from govern.notifications.actions import signing_in
+from govern.notifications.actions.queue import queue_mail
+from govern.notifications.actions.sending import send_due
 from govern.notifications.models import Mail
 from tests import factories
 

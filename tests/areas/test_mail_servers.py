@@ -14,13 +14,15 @@ from aiosmtpd.smtp import SMTP
 from sqlalchemy import select, update
 
 from govern import areas
-from govern.accounts.actions import mail_sign_in_link
+from govern.accounts.actions.sessions import mail_sign_in_link
 from govern.accounts.models import User
 from govern.cli import work
 from govern.extensions import db
 from govern.installation.queries import list_signs
 from govern.kernel import clock
-from govern.notifications.actions import queue_mail, send_due, sending
+from govern.notifications.actions import sending
+from govern.notifications.actions.queue import queue_mail
+from govern.notifications.actions.sending import send_due
 from govern.notifications.models import Mail
 from govern.notifications.rules import LEASE, LONGEST_ANSWER
 from tests import factories

@@ -17,7 +17,7 @@ from govern.extensions import db
 from govern.installation.actions import note_round
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from tests import factories
 
 PASSWORD = "a/long#secret?"

@@ -3,8 +3,8 @@
 import lxml.html
 import pytest
 
-from govern.votes.actions import revise_motion
-from govern.votes.queries import get_motion
+from govern.votes.actions.motions import revise_motion
+from govern.votes.queries.records import get_motion
 from govern.web.markdown import markdown
 from tests.areas import votes_material as story
 from tests.steps import steps_of

@@ -11,8 +11,11 @@ from govern.bodies.rules import BodyKind
 from govern.bylaws.actions import adopt_ordinary
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings import actions, queries
-from govern.meetings.rules import ItemKind, Mark
+from govern.meetings.actions import register
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.ending import approve
+from govern.meetings.queries.sheets import get_meeting, list_attendance, list_items
+from govern.meetings.rules.course import ItemKind, Mark
 from govern.notifications.models import Mail
 from tests import factories as make
 from tests.areas.meetings_material import START, circulated, found, hold, plan
@@ -59,7 +62,7 @@ def test_only_one_of_two_buttons_says_cancel(house, staff):
 
 def test_a_purpose_of_several_lines_stays_below_its_item_in_the_mail(house):
     meeting = plan(house, agenda=[("Hotline", ItemKind.INFORMATION, "- costs\n- opening hours")])
-    actions.call_meeting(house["staff"], meeting)
+    call_meeting(house["staff"], meeting)
     text = db.session.scalars(select(Mail.text).where(Mail.key.startswith("meeting-called:"))).first()
     assert "1. Hotline\n   - costs\n   - opening hours\n" in text
 
@@ -82,7 +85,7 @@ def test_a_wrong_press_that_was_put_right_at_once_is_not_minuted(house, staff):
     for minutes, mark in ((1, Mark.HERE), (20, Mark.OUT), (20, Mark.HERE), (30, Mark.OUT), (45, Mark.HERE)):
         with clock.frozen_at(START + timedelta(minutes=minutes)):
             meeting = meeting or hold(house).id
-            actions.mark(house["staff"], queries.list_attendance(meeting)[0], mark)
+            register.mark(house["staff"], list_attendance(meeting)[0], mark)
             db.session.commit()
             text = staff.get(f"/meetings/{meeting}/minutes").text
     assert "left at 14:30, back at 14:45" in text
@@ -115,7 +118,7 @@ def test_what_too_few_decided_comes_again_and_an_ended_meeting_is_over(app, hous
         form = next(form for form in page.forms if "agenda" in form.fields)
         assert "Room for the secretariat" in form.fields["agenda"]
         new = staff.post("/meetings/new", data={key: value for key, value in form.fields.items() if value is not None})
-        items = queries.list_items(int(new.location.rsplit("/", 1)[1]))
+        items = list_items(int(new.location.rsplit("/", 1)[1]))
     again = next(item for item in items if item.title == "Room for the secretariat")
     assert again.vote_id is None, "it is put to the vote anew"
 
@@ -133,10 +136,10 @@ def test_minutes_are_approved_once_the_meeting_has_begun(house, staff):
 def test_who_presided_is_asked_to_sign_also_where_nobody_noted_it(app, house, staff):
     with clock.frozen_at(START + timedelta(hours=3)):
         meeting = circulated(house)
-        assert all(line.duty is None for line in queries.list_attendance(meeting.id))
+        assert all(line.duty is None for line in list_attendance(meeting.id))
         db.session.commit()
     with clock.frozen_at(START + timedelta(days=12)):
-        actions.approve(house["staff"], queries.get_meeting(meeting.id))
+        approve(house["staff"], get_meeting(meeting.id))
         db.session.commit()
         chair, other = (app.test_client().as_user(house.people[name]) for name in ("irene", "owen"))
         assert "Sign the minutes: Board meeting" in chair.get("/").text
@@ -145,7 +148,7 @@ def test_who_presided_is_asked_to_sign_also_where_nobody_noted_it(app, house, st
 
 def test_home_says_when_a_meeting_begins(app, house):
     with clock.frozen_at(START - timedelta(days=8)):
-        actions.call_meeting(house["staff"], plan(house))
+        call_meeting(house["staff"], plan(house))
         db.session.commit()
         home = app.test_client().as_user(house.people["irene"]).get("/").text
     assert "begins Mon 30 Nov 2026, 14:00" in home
@@ -153,10 +156,10 @@ def test_home_says_when_a_meeting_begins(app, house):
 
 def test_who_came_back_unnoted_is_put_right_on_the_next_day(house, staff):
     meeting = hold(house).id
-    line = queries.list_attendance(meeting)[0]
+    line = list_attendance(meeting)[0]
     for minutes, mark in ((5, Mark.HERE), (20, Mark.OUT)):
         with clock.frozen_at(START + timedelta(minutes=minutes)):
-            actions.mark(house["staff"], line, mark)
+            register.mark(house["staff"], line, mark)
     key, page, press = line.id, f"/meetings/{meeting}/minutes/edit", f"/meetings/{meeting}/attendance"
     db.session.commit()
     with clock.frozen_at(START + timedelta(days=1)):
@@ -171,7 +174,7 @@ def test_who_came_back_unnoted_is_put_right_on_the_next_day(house, staff):
 def test_who_goes_home_after_the_end_was_there(house, staff):
     with clock.frozen_at(START + timedelta(minutes=5)):
         meeting = hold(house).id
-        line = queries.list_attendance(meeting)[0].id
+        line = list_attendance(meeting)[0].id
         staff.post(f"/meetings/{meeting}/attendance", data={"mark": f"{line} here"})
         assert "Leaves" in staff.get(f"/meetings/{meeting}/minutes/edit").text
         assert staff.post(f"/meetings/{meeting}/end", data={"over": "yes"}).status_code == 303

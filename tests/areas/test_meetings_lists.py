@@ -11,9 +11,14 @@ from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
-from govern.meetings import actions, queries
+from govern.meetings.actions.agenda import add_item, remove_item
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.corrections import answer_correction, ask_correction
+from govern.meetings.actions.minutes import circulate
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.rules import ItemKind
+from govern.meetings.queries.lists import PAGE_SIZE, count_views, find_next_meeting, list_meetings, needs_you
+from govern.meetings.queries.sheets import list_items
+from govern.meetings.rules.course import ItemKind
 from tests import factories as make
 from tests.areas.meetings_material import START, found, minute, plan
 
@@ -27,32 +32,32 @@ def house(app, at_d):
 
 def test_needs_you_and_the_next_meeting(house, at_d):
     def needs(name):
-        statement = queries.needs_you(house[name])
+        statement = needs_you(house[name])
         return sorted((row.kind, row.title, row.due_on) for row in db.session.execute(statement))
 
     plan(house, title="Not called")
     board, assembly = plan(house), plan(house, body=house.assembly, start=START + timedelta(days=1), title="Assembly")
     far = plan(house, body=house.assembly, start=at_d + timedelta(days=15), title="Far away")
     for meeting in (board, assembly, far):
-        actions.call_meeting(house["staff"], meeting)
+        call_meeting(house["staff"], meeting)
     assert needs("grace") == [("meeting", "Assembly", None)]
     assert needs("hana_seat") == needs("staff") == [("meeting", "Assembly", None), ("meeting", "Board meeting", None)]
-    assert queries.find_next_meeting(house["grace"]).id == assembly.id
-    assert queries.find_next_meeting(house["chair"]).id == board.id
+    assert find_next_meeting(house["grace"]).id == assembly.id
+    assert find_next_meeting(house["chair"]).id == board.id
     liaison = make.actor_of(make.user(), HatKind.LIAISON, Role.LIAISON, department_id=1)
-    assert queries.find_next_meeting(liaison).id == assembly.id
+    assert find_next_meeting(liaison).id == assembly.id
     observer = make.actor_of(make.user(), HatKind.OFFICE, Role.OBSERVER)
-    assert queries.needs_you(observer) is None
-    assert queries.needs_you(make.actor_of(make.user())) is None
+    assert needs_you(observer) is None
+    assert needs_you(make.actor_of(make.user())) is None
     with clock.frozen_at(AFTER):
         minute(house, board)
-        actions.circulate(house["staff"], board)
+        circulate(house["staff"], board)
         until = date(2026, 12, 10)
         assert ("minutes", "Board meeting", until) in needs("owen_seat")
         assert not [row for row in needs("staff") + needs("grace") if row[0] == "minutes"]
-        asked = actions.ask_correction(house["chair"], board, text="A word.")
+        asked = ask_correction(house["chair"], board, text="A word.")
         assert ("minutes", "Board meeting", until) in needs("staff")
-        actions.answer_correction(house["staff"], asked, accepted=False, answer="No.")
+        answer_correction(house["staff"], asked, accepted=False, answer="No.")
         assert not [row for row in needs("staff") if row[0] == "minutes"]
     with clock.frozen_at(AFTER + timedelta(days=11)):
         assert not [row for row in needs("owen_seat") if row[0] == "minutes"]
@@ -67,10 +72,10 @@ def test_lists_show_what_may_be_read(house, at_d):
     assembly = plan(house, body=house.assembly, title="Assembly 100%")
     closed = plan(house, body=committee, title="Committee")
     for meeting in (board, assembly, closed):
-        actions.call_meeting(house["staff"], meeting)
+        call_meeting(house["staff"], meeting)
 
     def listed(actor, **given):
-        return {meeting.title for meeting, _body in queries.list_meetings(actor, **given)}
+        return {meeting.title for meeting, _body in list_meetings(actor, **given)}
 
     everything = {planned.title, board.title, assembly.title, closed.title}
     assert listed(house["staff"]) == everything
@@ -83,9 +88,9 @@ def test_lists_show_what_may_be_read(house, at_d):
     assert listed(make.actor_of(make.user())) == set()
     assert listed(house["staff"], q="standards") == {closed.title}
     assert listed(house["staff"], q="100%") == {assembly.title}
-    assert queries.count_views(house["staff"]) == (4, 0)
+    assert count_views(house["staff"]) == (4, 0)
     with clock.frozen_at(START + timedelta(hours=2)):
-        assert queries.count_views(house["staff"]) == (0, 4)
+        assert count_views(house["staff"]) == (0, 4)
 
 
 def test_past_meetings_are_cut_by_the_year_of_the_cluster(app, house, at_d):
@@ -104,7 +109,7 @@ def test_past_meetings_are_cut_by_the_year_of_the_cluster(app, house, at_d):
 
 def test_every_coming_meeting_is_on_some_page(app, house):
     start = {"body_id": house.board.id, "created_at": clock.now()}
-    weeks = [(f"Board in week {week}", START + timedelta(weeks=week)) for week in range(queries.PAGE_SIZE + 1)]
+    weeks = [(f"Board in week {week}", START + timedelta(weeks=week)) for week in range(PAGE_SIZE + 1)]
     rows = [start | {"title": title, "starts_at": at, "ends_at": at + timedelta(hours=1)} for title, at in weeks]
     db.session.execute(db.insert(Meeting), rows)
     client = app.test_client().as_user(house.people["petra"], "staff")
@@ -116,8 +121,8 @@ def test_every_coming_meeting_is_on_some_page(app, house):
 def test_positions_hold_on_both_engines(house):
     meeting = plan(house, agenda=())
     for number in range(12):
-        actions.add_item(house["staff"], meeting, title=f"Item {number}", kind=ItemKind.DISCUSSION, purpose="P")
-    for item in list(queries.list_items(meeting.id))[::3]:
-        actions.remove_item(house["staff"], item)
+        add_item(house["staff"], meeting, title=f"Item {number}", kind=ItemKind.DISCUSSION, purpose="P")
+    for item in list(list_items(meeting.id))[::3]:
+        remove_item(house["staff"], item)
     positions = db.session.scalars(select(AgendaItem.position).order_by(AgendaItem.position)).all()
     assert positions == list(range(1, 9))

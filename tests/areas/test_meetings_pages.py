@@ -8,13 +8,19 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings import actions, queries
+from govern.meetings.actions.calling import call_meeting, cancel_meeting
+from govern.meetings.actions.minutes import circulate
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.register import mark_rest
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting
-from govern.meetings.rules import ItemKind, MinutesState, Presence, text_mark
+from govern.meetings.queries.sheets import list_attendance, list_items
+from govern.meetings.rules.course import ItemKind, MinutesState, Presence
+from govern.meetings.rules.minutes import text_mark
 from govern.tasks.models import Task
-from govern.votes import actions as votes
-from govern.votes.queries import get_vote
-from govern.votes.rules import Choice
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
+from govern.votes.queries.records import get_vote
+from govern.votes.rules.course import Choice
 from tests.areas.meetings_material import START, circulated, found, hold, plan
 from tests.areas.test_meetings import vote_on
 
@@ -112,7 +118,7 @@ def test_who_sees_a_board_meeting(house, sign_in):
     chair, holder = sign_in("irene"), sign_in("hana", seat(house, "hana_seat"))
     assert chair.get(f"/meetings/{meeting}").status_code == 200
     assert holder.get(f"/meetings/{meeting}").status_code == 403
-    actions.call_meeting(house["staff"], db.session.get(Meeting, meeting))
+    call_meeting(house["staff"], db.session.get(Meeting, meeting))
     shown = holder.get(f"/meetings/{meeting}").text
     assert "Choose between two offers." in shown
     assert "Cancel the meeting" not in shown
@@ -127,14 +133,14 @@ def test_who_sees_a_board_meeting(house, sign_in):
 def test_the_register_of_presence(house, sign_in):
     with clock.frozen_at(AFTER):
         meeting = hold(house).id
-        staff, lines = sign_in("petra"), [line.id for line in queries.list_attendance(meeting)]
+        staff, lines = sign_in("petra"), [line.id for line in list_attendance(meeting)]
         address, screen = f"/meetings/{meeting}/attendance", f"/meetings/{meeting}/minutes/edit"
         assert staff.get(address).location.endswith(f"{screen}#register")
         assert "independent chair" in staff.get(screen).text
         assert staff.post(address, data={"mark": f"{lines[0]} here"}).status_code == 303
         pressed = staff.post(address, data={"rest": "absent"}, headers=SWAP).text
         assert "1 of 3 present" in pressed
-        kept = [line.presence for line in queries.list_attendance(meeting)]
+        kept = [line.presence for line in list_attendance(meeting)]
         assert kept == [Presence.PRESENT, Presence.ABSENT, Presence.ABSENT]
         assert staff.post(address, data={"mark": f"{lines[0]} asleep"}).status_code == 422
         assert "I write the minutes" in staff.get(screen).text
@@ -151,7 +157,7 @@ def test_the_register_of_presence(house, sign_in):
         assert "I write the minutes" not in staff.get(screen).text
         assert "Minutes: Rui." in staff.get(f"/meetings/{meeting}/minutes").text
         assert staff.post(f"/meetings/attendance/{rui}/remove").status_code == 303
-        assert len(queries.list_attendance(meeting)) == 3
+        assert len(list_attendance(meeting)) == 3
         assert "Petra Lund" in staff.post(address, data={"minutes": "1"}, headers=SWAP).text
 
 
@@ -159,11 +165,11 @@ def test_two_helpers_at_the_door_see_each_others_presses(house, sign_in):
     with clock.frozen_at(START):
         meeting = hold(house).id
         first, second = sign_in("petra"), sign_in("petra")
-        lines = [line.id for line in queries.list_attendance(meeting)]
+        lines = [line.id for line in list_attendance(meeting)]
         address = f"/meetings/{meeting}/attendance"
         first.post(address, data={"mark": f"{lines[0]} here"}, headers=SWAP)
         second.post(address, data={"mark": f"{lines[1]} here"}, headers=SWAP)
-        kept = [line.presence for line in queries.list_attendance(meeting)]
+        kept = [line.presence for line in list_attendance(meeting)]
         assert kept == [Presence.PRESENT, Presence.PRESENT, Presence.INVITED]
         assert "2 of 3 present" in first.get(f"{address}/now?seen=1", headers=SWAP).text
         assert first.get(f"{address}/now?seen=2", headers=SWAP).status_code == 204
@@ -173,7 +179,7 @@ def test_a_second_writer_sees_the_first_ones_text(house, sign_in):
     """Two open the page, both write item 1, a third circulates: every sentence is found afterwards."""
     with clock.frozen_at(AFTER):
         meeting = hold(house).id
-        item = queries.list_items(meeting)[0].id
+        item = list_items(meeting)[0].id
         ana, ben = sign_in("petra"), sign_in("petra")
         address, name = f"/meetings/items/{item}", f"minute{item}"
         seen = text_mark("")
@@ -186,10 +192,10 @@ def test_a_second_writer_sees_the_first_ones_text(house, sign_in):
         assert "A spoke." in both.text
         joined = ben.post(f"{address}/minute", data=typed | {f"{name}-join": "1"}, headers=SWAP).text
         assert "A spoke.\n\nB answered." in joined.replace("\r", "")
-        actions.mark_rest(house["staff"], db.session.get(Meeting, meeting), Presence.PRESENT)
-        for other in queries.list_items(meeting)[1:]:
-            actions.write_minute(house["staff"], other, "Noted.")
-        actions.circulate(house["staff"], db.session.get(Meeting, meeting))
+        mark_rest(house["staff"], db.session.get(Meeting, meeting), Presence.PRESENT)
+        for other in list_items(meeting)[1:]:
+            write_minute(house["staff"], other, "Noted.")
+        circulate(house["staff"], db.session.get(Meeting, meeting))
         late = ana.post(
             f"{address}/typed", data={f"{name}-minute": "A spoke again.", f"{name}-seen": seen}, headers=SWAP
         )
@@ -202,7 +208,7 @@ def test_a_second_writer_sees_the_first_ones_text(house, sign_in):
 def test_minutes_on_one_screen(house, sign_in):
     with clock.frozen_at(AFTER):
         meeting = hold(house).id
-        first, second = (item.id for item in queries.list_items(meeting))
+        first, second = (item.id for item in list_items(meeting))
         staff = sign_in("petra")
         screen = staff.get(f"/meetings/{meeting}/minutes/edit").text
         assert screen.count("<textarea") == 4
@@ -289,12 +295,12 @@ def test_the_embedded_vote_says_where_it_stands_and_never_more(house, sign_in):
     with clock.frozen_at(START + timedelta(minutes=5)):
         meeting = hold(house)
         vote = vote_on(house, recusals={f"S{recused}": "competitor"})
-        item, meeting_id, vote_id = queries.list_items(meeting.id)[0].id, meeting.id, vote.id
+        item, meeting_id, vote_id = list_items(meeting.id)[0].id, meeting.id, vote.id
         staff, page = sign_in("petra"), f"/meetings/{meeting_id}"
         assert "Admit X" in staff.get(f"/meetings/items/{item}/vote").text
         assert staff.post(f"/meetings/items/{item}/vote", data={"vote": vote_id}).status_code == 303
-        votes.cast_ballot(house["chair"], get_vote(vote_id), Choice.YES)
-        votes.cast_ballot(house["owen_seat"], get_vote(vote_id), Choice.NO)
+        cast_ballot(house["chair"], get_vote(vote_id), Choice.YES)
+        cast_ballot(house["owen_seat"], get_vote(vote_id), Choice.NO)
         owen, hana = sign_in("owen", seat(house, "owen_seat")), sign_in("hana", seat(house, "hana_seat"))
         shown = owen.get(page).text
         assert "You can vote until Mon 30 Nov 2026, 15:05" in shown
@@ -308,7 +314,7 @@ def test_the_embedded_vote_says_where_it_stands_and_never_more(house, sign_in):
         shown = owen.get(page).text
         assert "The result is not declared yet" in shown
         assert "against" not in shown.lower()
-        votes.declare(house["staff"], get_vote(vote_id))
+        declare(house["staff"], get_vote(vote_id))
         shown = owen.get(page).text
         assert "50% of the votes cast, more than half needed" in shown
         assert "Decision 2026-001" in shown
@@ -326,7 +332,7 @@ def test_the_embedded_vote_says_where_it_stands_and_never_more(house, sign_in):
 
 def test_the_calendar_file(house, sign_in):
     meeting = plan(house)
-    actions.call_meeting(house["staff"], meeting)
+    call_meeting(house["staff"], meeting)
     address = f"/meetings/{meeting.id}/calendar.ics"
     answer = sign_in("irene").get(address)
     assert answer.mimetype == "text/calendar"
@@ -338,7 +344,7 @@ def test_the_calendar_file(house, sign_in):
     assert (event["SUMMARY"], event["STATUS"], event["LOCATION"]) == ("Board meeting", "CONFIRMED", "Rua do Cais 4")
     assert event.decoded("DTSTART") == START
     called = event
-    actions.cancel_meeting(house["staff"], db.session.get(Meeting, 1), reason="Storm")
+    cancel_meeting(house["staff"], db.session.get(Meeting, 1), reason="Storm")
     [event] = Calendar.from_ical(sign_in("irene").get(address).data).walk("VEVENT")
     assert event["STATUS"] == "CANCELLED"
     assert event["SEQUENCE"] > called["SEQUENCE"]

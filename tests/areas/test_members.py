@@ -5,21 +5,17 @@ from datetime import date, timedelta
 import pytest
 from sqlalchemy import select
 
-from govern.accounts.queries import list_representatives
-from govern.dues.actions import adopt_tariff, issue_invoices, open_year
+from govern.accounts.queries.people import list_representatives
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.tariffs import adopt_tariff, open_year
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.members.actions import (
-    add_category,
-    add_member,
-    appoint_representative,
-    move_member,
-    replace_representative,
-    report_units,
-)
+from govern.members.actions.people import appoint_representative, replace_representative
+from govern.members.actions.register import add_category, add_member, report_units
+from govern.members.actions.status import move_member
 from govern.members.models import Category, College, Licence, Member, Site, UnitReport
-from govern.members.queries import list_roll
+from govern.members.queries.register import list_roll
 from govern.members.rules import MemberStatus
 from tests import factories
 

@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.accounts.models import Appointment
-from govern.accounts.queries import list_representatives
+from govern.accounts.queries.people import list_representatives
 from govern.bodies.rules import BodyKind
 from govern.bylaws.actions import ProfileDraft, store_version
 from govern.extensions import db
@@ -14,10 +14,10 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.models import AgendaItem, Meeting
-from govern.members.actions import (
-    add_licence,
-    add_minimum,
-    add_site,
+from govern.members.actions.applications import add_criterion, conclude
+from govern.members.actions.composition import add_minimum
+from govern.members.actions.register import add_licence, add_site
+from govern.members.actions.status import (
     apply_due_changes,
     assign_class,
     move_member,
@@ -25,18 +25,20 @@ from govern.members.actions import (
     save_class,
     set_by_laws,
 )
-from govern.members.actions.applications import add_criterion, conclude
 from govern.members.models import Application, Category, Member
-from govern.members.queries import list_roll
 from govern.members.queries.needs import needs_you
+from govern.members.queries.register import list_roll
 from govern.members.rules import MemberStatus, why_no_vote
 from govern.members.rules.rights import ByLaws
 from govern.notifications.actions.words import day_text
 from govern.notifications.models import Mail
-from govern.votes.actions import cast_ballot, declare, draft_motion, open_vote, prepare_vote
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote, prepare_vote
 from govern.votes.models import Ballot, Elector
-from govern.votes.queries import get_vote
-from govern.votes.rules import Choice
+from govern.votes.queries.records import get_vote
+from govern.votes.rules.course import Choice
 from tests import factories
 
 TODAY = date(2026, 11, 20)

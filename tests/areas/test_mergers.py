@@ -9,21 +9,14 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.members.actions import (
-    add_licence,
-    add_site,
-    assign_class,
-    end_licence,
-    merge_member,
-    move_member,
-    save_class,
-)
+from govern.members.actions.register import add_licence, add_site, end_licence
+from govern.members.actions.status import assign_class, merge_member, move_member, save_class
 from govern.members.actions.warnings import warn_of_licences
 from govern.members.models import Licence, Member, Site
-from govern.members.queries import list_roll
 from govern.members.queries.composition import list_expiring
 from govern.members.queries.membership import list_heirs
 from govern.members.queries.needs import needs_you
+from govern.members.queries.register import list_roll
 from govern.members.rules import MemberStatus
 from govern.notifications.models import Mail
 from tests import factories

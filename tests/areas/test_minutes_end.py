@@ -7,7 +7,7 @@ import pytest
 from pypdf import PdfReader
 from sqlalchemy import select, text
 
-from govern.accounts.actions import end_appointment
+from govern.accounts.actions.people import end_appointment
 from govern.accounts.models import Appointment
 from govern.audit.models import AuditEntry
 from govern.bodies.models import Seat
@@ -15,9 +15,13 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
-from govern.meetings import actions, queries
+from govern.meetings.actions import register
+from govern.meetings.actions.ending import approve, sign
 from govern.meetings.models import Attendance
-from govern.meetings.rules import Duty, ItemKind, Mark, MinutesState, Presence
+from govern.meetings.queries.minutes import check_minutes
+from govern.meetings.queries.next_agenda import approval_title
+from govern.meetings.queries.sheets import get_meeting, list_attendance, list_items
+from govern.meetings.rules.course import Duty, ItemKind, Mark, MinutesState, Presence
 from govern.notifications.models import Mail
 from tests import factories as make
 from tests.areas.meetings_material import START, circulated, found, hold
@@ -49,17 +53,17 @@ def sent_out(house):
 def test_the_next_meeting_approves_by_one_press_before_the_window_is_over(house, petra):
     first = sent_out(house)
     with clock.frozen_at(NEXT + timedelta(minutes=5)):
-        agenda = [(queries.approval_title(queries.get_meeting(first)), ItemKind.DECISION, "Are they right?")]
+        agenda = [(approval_title(get_meeting(first)), ItemKind.DECISION, "Are they right?")]
         later = hold(house, start=NEXT, title="Board in December", agenda=agenda).id
         assert "Approved on Sat 5 Dec 2026: Board in December" in petra.get(f"/meetings/{first}/approve").text
         assert petra.post(f"/meetings/{first}/approve").status_code == 422, "silence needs its ten days"
         assert f'name="decided_in" value="{later}"' in petra.get(f"/meetings/{later}/minutes/edit").text
         assert petra.post(f"/meetings/{first}/approve", data={"decided_in": later}).status_code == 303
-        meeting = queries.get_meeting(first)
+        meeting = get_meeting(first)
         assert (meeting.minutes_state, meeting.approved_in_id) == (MinutesState.APPROVED, later)
         assert "Approved by the meeting of Sat 5 Dec 2026" in petra.get(f"/meetings/{first}/minutes").text
-        assert queries.list_items(later)[0].minute == "The minutes of Mon 30 Nov 2026 are approved."
-        assert queries.check_minutes().faults == ()
+        assert list_items(later)[0].minute == "The minutes of Mon 30 Nov 2026 are approved."
+        assert check_minutes().faults == ()
 
 
 def test_only_a_later_meeting_of_the_same_body_approves(house):
@@ -67,13 +71,13 @@ def test_only_a_later_meeting_of_the_same_body_approves(house):
     with clock.frozen_at(NEXT + timedelta(minutes=5)):
         assembly = hold(house, start=NEXT, body=house.assembly, title="Assembly")
         with pytest.raises(RuleBrokenError, match="same body"):
-            actions.approve(house["staff"], queries.get_meeting(first), decided_in=assembly)
+            approve(house["staff"], get_meeting(first), decided_in=assembly)
 
 
 def test_who_presided_is_asked_to_sign_and_nobody_else_can(app, house, petra):
     with clock.frozen_at(AFTER):
         first = circulated(house).id
-        lines = {line.name: line for line in queries.list_attendance(first)}
+        lines = {line.name: line for line in list_attendance(first)}
         lines["Irene"].presence, lines["Owen"].duty = Presence.EXCUSED, Duty.CHAIR
         db.session.flush()
     with clock.frozen_at(LATER):
@@ -91,19 +95,19 @@ def test_who_presided_is_asked_to_sign_and_nobody_else_can(app, house, petra):
             "Signed on Fri 11 Dec 2026 by Owen, chair of the meeting." in petra.get(f"/meetings/{first}/minutes").text
         )
         assert owen.post(f"/meetings/{first}/signature").status_code == 409
-        assert queries.check_minutes().faults == (), "a signature is no part of what was sealed"
+        assert check_minutes().faults == (), "a signature is no part of what was sealed"
 
 
 def test_the_next_in_line_signs_when_the_chair_was_away_and_nobody_is_noted(app, house):
     first = sent_out(house)
     with clock.frozen_at(LATER):
         db.session.execute(db.update(Attendance).where(Attendance.name == "Irene").values(presence=Presence.ABSENT))
-        actions.approve(house["staff"], queries.get_meeting(first))
+        approve(house["staff"], get_meeting(first))
         with pytest.raises(NotAllowedError):
-            actions.sign(house["chair"], queries.get_meeting(first))
+            sign(house["chair"], get_meeting(first))
         hana = app.test_client().as_user(house.people["hana"], seat(house, "hana_seat"))
         assert "Sign the minutes: Board meeting" in hana.get("/").text
-        actions.sign(house["hana_seat"], queries.get_meeting(first))
+        sign(house["hana_seat"], get_meeting(first))
 
 
 def test_the_chair_of_today_signs_for_one_that_left_the_body(app, house):
@@ -112,7 +116,7 @@ def test_the_chair_of_today_signs_for_one_that_left_the_body(app, house):
         for post in db.session.scalars(select(Appointment).where(Appointment.user_id == house.people["irene"])):
             end_appointment(house["staff"], post)
         nora = make.seat_holder(db.session.get_one(Seat, house.seats["chair"]), "Nora", Role.CHAIR).id
-        actions.approve(house["staff"], queries.get_meeting(first))
+        approve(house["staff"], get_meeting(first))
         chair = app.test_client().as_user(nora, seat(house, "chair"))
         assert chair.post(f"/meetings/{first}/signature").status_code == 303
         shown = chair.get(f"/meetings/{first}/minutes").text
@@ -122,8 +126,8 @@ def test_the_chair_of_today_signs_for_one_that_left_the_body(app, house):
 def test_a_chair_that_approves_signs_with_the_same_press(house):
     first = sent_out(house)
     with clock.frozen_at(LATER):
-        actions.approve(house["chair"], queries.get_meeting(first))
-        assert queries.get_meeting(first).signed_by == "Irene"
+        approve(house["chair"], get_meeting(first))
+        assert get_meeting(first).signed_by == "Irene"
         assert db.session.scalars(select(Mail).where(Mail.key.startswith("minutes-to-sign:"))).all() == []
 
 
@@ -135,15 +139,15 @@ def test_an_addendum_stands_beside_the_sealed_text(house, petra):
         assert refused.status_code == 422
         assert "Correct them instead" in refused.text
     with clock.frozen_at(LATER):
-        actions.approve(house["staff"], queries.get_meeting(first))
-        sealed = queries.get_meeting(first).minutes_hash
+        approve(house["staff"], get_meeting(first))
+        sealed = get_meeting(first).minutes_hash
         assert petra.post(f"/meetings/{first}/addenda", data={"text": " "}).status_code == 422
         assert petra.post(f"/meetings/{first}/addenda", data=note).status_code == 303
         page = petra.get(f"/meetings/{first}/minutes").text
         assert note["text"] in page.split('id="addenda"')[1]
         assert note["text"] not in page.split('id="addenda"')[0]
-        assert queries.get_meeting(first).minutes_hash == sealed
-        assert queries.check_minutes().faults == ()
+        assert get_meeting(first).minutes_hash == sealed
+        assert check_minutes().faults == ()
         assert "minutes.added_to" in db.session.scalars(select(AuditEntry.action)).all()
 
 
@@ -158,7 +162,7 @@ def test_an_addendum_stands_beside_the_sealed_text(house, petra):
 def test_a_page_whose_sealed_text_was_altered_says_so_itself(house, petra, change):
     first = sent_out(house)
     with clock.frozen_at(LATER):
-        actions.approve(house["staff"], queries.get_meeting(first))
+        approve(house["staff"], get_meeting(first))
         warning = "This text was changed after its approval"
         assert warning not in petra.get(f"/meetings/{first}/minutes").text
         db.session.execute(text(change))
@@ -178,7 +182,7 @@ def test_the_minutes_are_a_tagged_pdf_at_every_stage(house, petra):
         assert pdf.trailer["/Root"]["/MarkInfo"]["/Marked"], "tagged, for who listens to it"
         assert "Draft minutes: Board meeting" in pdf.pages[0].extract_text()
     with clock.frozen_at(LATER):
-        actions.approve(house["chair"], queries.get_meeting(first))
+        approve(house["chair"], get_meeting(first))
         paper = petra.get(f"/meetings/{first}/minutes/print").text
         assert "Draft" not in paper
         assert "Signed on Fri 11 Dec 2026 by Irene, chair of the meeting." in paper
@@ -187,11 +191,11 @@ def test_the_minutes_are_a_tagged_pdf_at_every_stage(house, petra):
 def test_the_document_tells_who_left_and_came_back(house, petra):
     with clock.frozen_at(START + timedelta(minutes=1)):
         meeting = hold(house).id
-        owen = next(line for line in queries.list_attendance(meeting) if line.name == "Owen")
-        actions.mark(house["staff"], owen, Mark.HERE)
+        owen = next(line for line in list_attendance(meeting) if line.name == "Owen")
+        register.mark(house["staff"], owen, Mark.HERE)
     for minutes, mark in ((70, Mark.OUT), (100, Mark.HERE)):
         with clock.frozen_at(START + timedelta(minutes=minutes)):
-            actions.mark(house["staff"], owen, mark)
+            register.mark(house["staff"], owen, mark)
     with clock.frozen_at(AFTER):
         page = petra.get(f"/meetings/{meeting}/minutes").text
         assert "left at 15:10, back at 15:40" in page

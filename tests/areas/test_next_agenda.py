@@ -14,15 +14,27 @@ from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError
-from govern.meetings import actions, queries
+from govern.meetings.actions.agenda import attach_vote, remove_item
+from govern.meetings.actions.calling import call_meeting, cancel_meeting
+from govern.meetings.actions.ending import approve
+from govern.meetings.actions.guard import release_item
+from govern.meetings.actions.minutes import assign_task, circulate
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.outcomes import note_outcome
+from govern.meetings.actions.proposals import propose_item
+from govern.meetings.actions.writing import write_agenda
 from govern.meetings.models import AgendaItem
+from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.queries.next_agenda import list_left
-from govern.meetings.rules import ItemKind, Outcome
+from govern.meetings.queries.sheets import get_meeting, list_items
 from govern.meetings.rules.agenda_text import ItemText
+from govern.meetings.rules.course import ItemKind, Outcome
 from govern.notifications.models import Mail
 from govern.papers.actions import Upload, add_papers
 from govern.papers.queries import find_place, papers_of
-from govern.votes.actions import announce_vote, declare, open_vote, withdraw_vote
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.lifetime import announce_vote, withdraw_vote
+from govern.votes.actions.opening import open_vote
 from tests.areas.meetings_material import START, found, hold, minute, plan
 from tests.areas.test_meetings import vote_on
 
@@ -54,11 +66,11 @@ def pressed(client, page, button):
 def test_the_next_meeting_is_called_in_five_presses_with_nothing_typed(house, sign_in):
     with clock.frozen_at(AFTER):
         meeting = hold(house)
-        first, second = queries.list_items(meeting.id)
+        first, second = list_items(meeting.id)
         second.outcome = Outcome.NOT_REACHED
         add_papers(house["staff"], find_place("agenda_item", second.id), [Upload("Dates.txt", b"4 May")])
         due = date(2026, 12, 15)
-        actions.assign_task(house["staff"], first, title="Send the dates", due_on=due, member_id=house.members["M03"])
+        assign_task(house["staff"], first, title="Send the dates", due_on=due, member_id=house.members["M03"])
         db.session.flush()
         key, board, staff = meeting.id, house.board.id, sign_in("petra")
         page = staff.get(f"/meetings/{key}").text
@@ -68,16 +80,16 @@ def test_the_next_meeting_is_called_in_five_presses_with_nothing_typed(house, si
         assert "The meeting is called" in page
         plan(house, body=get_body_by_id(board), start=START + timedelta(weeks=9))
         assert "is already planned" in staff.get(f"/meetings/new?after={key}").text
-        new = queries.get_meeting(key + 1)
+        new = get_meeting(key + 1)
         assert "Dates" in page, "the papers of an item that was not reached come along"
         assert (new.title, new.place, new.mode, new.body_id) == (
             "Board meeting",
             "Rua do Cais 4",
-            queries.get_meeting(key).mode,
+            get_meeting(key).mode,
             board,
         )
         assert new.starts_at == START + timedelta(weeks=8), "same weekday, same hour"
-        items = queries.list_items(new.id)
+        items = list_items(new.id)
         assert [(item.title, item.kind) for item in items] == [
             ("Approval of the minutes of Mon 30 Nov 2026", ItemKind.DECISION),
             ("What became of the tasks", ItemKind.INFORMATION),
@@ -108,16 +120,16 @@ def test_a_whole_agenda_is_typed_and_changed_on_one_page(house, sign_in):
     ).location
     assert "Left out, because it belongs to no item: Agenda" in staff.get(page).text
     key = int(page.rsplit("/", 1)[1])
-    [budget, prices] = queries.list_items(key)
+    [budget, prices] = list_items(key)
     assert (budget.minutes_planned, budget.kind, budget.purpose) == (20, ItemKind.DECISION, "Adopt the draft.")
     assert prices.held
-    actions.release_item(house["staff"], prices, reason="What the printer asks.")
+    release_item(house["staff"], prices, reason="What the printer asks.")
     keys = (prices.id, budget.id)
     shown = staff.get(f"{page}/edit").text
     seen = re.search(r'name="seen"[^>]*value="([^"]+)"', shown)[1]
     turned = "1. Prices - of our brochure\n2. Calendar - note the dates\n3. Budget 2027 - adopt it"
     assert staff.post(f"{page}/edit", data=form | {"agenda": turned, "seen": seen}).status_code == 303
-    items = queries.list_items(key)
+    items = list_items(key)
     assert [item.title for item in items] == ["Prices", "Calendar", "Budget 2027"]
     assert ((items[0].id, items[2].id), items[0].held) == (keys, False)
     paper = {"files": (BytesIO(b"The draft."), "budget.txt")}
@@ -125,7 +137,7 @@ def test_a_whole_agenda_is_typed_and_changed_on_one_page(house, sign_in):
     assert staff.post(place, data=paper, content_type="multipart/form-data").status_code == 303
     worded = "1. Prices\n2. Calendar\n3. Budget for 2027"
     assert staff.post(f"{page}/edit", data=form | {"agenda": worded}).status_code == 303
-    assert queries.list_items(key)[2].id == keys[1], "other words, the same item with its papers"
+    assert list_items(key)[2].id == keys[1], "other words, the same item with its papers"
     lost = staff.post(f"{page}/edit", data=form | {"agenda": "1. Prices\n2. Calendar"})
     assert "“Budget for 2027” has papers" in lost.text
     late = staff.post(f"{page}/edit", data=form | {"agenda": "1. Only this", "seen": seen})
@@ -151,8 +163,8 @@ def test_a_late_item_says_who_agreed(house, sign_in):
 def test_only_people_of_the_body_propose(house):
     asked = {"title": "Shared ambulance", "purpose": "Agree."}
     with pytest.raises(NotAllowedError):
-        actions.propose_item(house["grace"], house.board, **asked)
-    actions.propose_item(house["chair"], house.board, **asked)
+        propose_item(house["grace"], house.board, **asked)
+    propose_item(house["chair"], house.board, **asked)
 
 
 def test_the_secretariat_proposes_to_every_body(house, sign_in):
@@ -178,7 +190,7 @@ def test_members_propose_and_the_secretariat_takes_over_by_one_press(house, sign
     key = plan(house, body=get_body_by_id(board)).id
     assert "1 proposed item" in staff.get(f"/meetings/{key}").text
     pressed(staff, staff.get("/meetings/proposals").text, "Add to the next agenda")
-    item = queries.list_items(key)[2]
+    item = list_items(key)[2]
     assert (item.title, item.purpose) == ("Shared ambulance", "Talk.")
     item_id = item.id
     assert "<p>On an agenda</p>" in hana.get("/meetings/proposals").text, "which nobody reads before the notice"
@@ -186,7 +198,7 @@ def test_members_propose_and_the_secretariat_takes_over_by_one_press(house, sign
         select(Mail.text).where(Mail.key.startswith("proposal"))
     )
     assert "already been answered" in staff.post("/meetings/proposals/1/take").text
-    actions.remove_item(house["staff"], db.session.get_one(AgendaItem, item_id))
+    remove_item(house["staff"], db.session.get_one(AgendaItem, item_id))
     assert staff.post("/meetings/proposals/1/turn-down").status_code == 422
     long = "The region has one. " * 101
     assert long.strip() in staff.post("/meetings/proposals/1/turn-down", data={"reason": long}).text, "it stays"
@@ -197,15 +209,15 @@ def test_members_propose_and_the_secretariat_takes_over_by_one_press(house, sign
 def test_a_cancelled_meeting_is_planned_anew_with_its_whole_agenda(house, sign_in):
     """The only meeting of the board falls to a storm: nothing is typed again, and no minutes of it are approved."""
     meeting = plan(house)
-    actions.call_meeting(house["staff"], meeting)
-    actions.cancel_meeting(house["staff"], meeting, reason="Storm")
+    call_meeting(house["staff"], meeting)
+    cancel_meeting(house["staff"], meeting, reason="Storm")
     key, staff = meeting.id, sign_in("petra")
     page = staff.get(f"/meetings/{key}").text
     for button in ("Plan it again", "Plan the meeting"):
         page = pressed(staff, page, button)
-    again = queries.get_meeting(key + 1)
+    again = get_meeting(key + 1)
     assert again.starts_at == START + timedelta(weeks=1)
-    assert [item.title for item in queries.list_items(again.id)] == ["Room for the secretariat", "Calendar"]
+    assert [item.title for item in list_items(again.id)] == ["Room for the secretariat", "Calendar"]
 
 
 def test_the_month_in_a_title_moves_on_whatever_language_the_secretary_reads(house, sign_in):
@@ -220,11 +232,11 @@ def test_the_month_in_a_title_moves_on_whatever_language_the_secretary_reads(hou
 @pytest.mark.parametrize("withdrawn", [False, True])
 def test_papers_and_vote_go_along_although_the_title_is_worded_anew(house, sign_in, withdrawn):
     meeting, vote = plan(house), vote_on(house, opened=False)
-    item = queries.list_items(meeting.id)[0]
+    item = list_items(meeting.id)[0]
     add_papers(house["staff"], find_place("agenda_item", item.id), [Upload("Offers.txt", b"A and B")])
-    actions.call_meeting(house["staff"], meeting)
-    actions.attach_vote(house["staff"], item, vote.id)
-    actions.cancel_meeting(house["staff"], meeting, reason="Storm")
+    call_meeting(house["staff"], meeting)
+    attach_vote(house["staff"], item, vote.id)
+    cancel_meeting(house["staff"], meeting, reason="Storm")
     if withdrawn:
         withdraw_vote(house["staff"], vote, reason="The offer has changed.")
     key, voted, staff = meeting.id, None if withdrawn else vote.id, sign_in("petra")
@@ -233,7 +245,7 @@ def test_papers_and_vote_go_along_although_the_title_is_worded_anew(house, sign_
     )
     form.fields["agenda"] = form.fields["agenda"].replace("Room for the", "Rooms for the")
     staff.post("/meetings/new", data=dict(form.form_values()))
-    again = queries.list_items(key + 1)[0]
+    again = list_items(key + 1)[0]
     assert (again.title, again.vote_id) == ("Rooms for the secretariat", voted)
     assert [paper.title for paper in papers_of("agenda_item", again.id)] == ["Offers"]
 
@@ -251,11 +263,11 @@ def test_only_what_nobody_dealt_with_was_not_reached(house, sign_in):
     """A vote that was prepared and never held goes to the next agenda with its item."""
     with clock.frozen_at(AFTER):
         meeting, vote = hold(house), vote_on(house, opened=False)
-        first, second = queries.list_items(meeting.id)
-        actions.attach_vote(house["staff"], first, vote.id)
+        first, second = list_items(meeting.id)
+        attach_vote(house["staff"], first, vote.id)
         keys, staff = (first.id, second.id), sign_in("petra")
         assert staff.get(f"/meetings/{meeting.id}/minutes/edit").text.count("Not reached") == 2
-        actions.write_minute(house["staff"], db.session.get_one(AgendaItem, keys[1]), "Noted.")
+        write_minute(house["staff"], db.session.get_one(AgendaItem, keys[1]), "Noted.")
         marked = [staff.post(f"/meetings/items/{key}/outcome", data={"outcome": "not_reached"}) for key in keys]
         assert [answer.status_code for answer in marked] == [303, 409]
 
@@ -263,8 +275,8 @@ def test_only_what_nobody_dealt_with_was_not_reached(house, sign_in):
 def test_an_item_whose_vote_was_withdrawn_comes_on_the_next_agenda(house):
     with clock.frozen_at(AFTER):
         meeting, vote = hold(house), vote_on(house)
-        first, _second = queries.list_items(meeting.id)
-        actions.attach_vote(house["staff"], first, vote.id)
+        first, _second = list_items(meeting.id)
+        attach_vote(house["staff"], first, vote.id)
         assert list_left(meeting) == []
         withdraw_vote(house["staff"], vote, reason="The offer has changed.")
         assert list_left(meeting) == [first]
@@ -273,8 +285,8 @@ def test_an_item_whose_vote_was_withdrawn_comes_on_the_next_agenda(house):
 def test_an_item_whose_vote_expired_comes_on_the_next_agenda(house):
     with clock.frozen_at(AFTER):
         meeting, vote = hold(house), vote_on(house, opened=False)
-        first, _second = queries.list_items(meeting.id)
-        actions.attach_vote(house["staff"], first, vote.id)
+        first, _second = list_items(meeting.id)
+        attach_vote(house["staff"], first, vote.id)
         announce_vote(house["staff"], vote, expires_at=AFTER + timedelta(days=5))
         assert list_left(meeting) == []
     with clock.frozen_at(AFTER + timedelta(days=6)):
@@ -284,9 +296,9 @@ def test_an_item_whose_vote_expired_comes_on_the_next_agenda(house):
 def test_an_item_that_was_reached_after_all_says_so_although_it_has_minutes(house, sign_in):
     with clock.frozen_at(AFTER):
         meeting, staff = hold(house).id, sign_in("petra")
-        key = queries.list_items(meeting)[1].id
+        key = list_items(meeting)[1].id
         assert staff.post(f"/meetings/items/{key}/outcome", data={"outcome": "not_reached"}).status_code == 303
-        actions.write_minute(house["staff"], db.session.get_one(AgendaItem, key), "The dates are noted.")
+        write_minute(house["staff"], db.session.get_one(AgendaItem, key), "The dates are noted.")
         db.session.commit()
         pressed(staff, staff.get(f"/meetings/{meeting}/minutes/edit").text, "It was discussed after all")
         assert db.session.get_one(AgendaItem, key).outcome is None
@@ -295,13 +307,13 @@ def test_an_item_that_was_reached_after_all_says_so_although_it_has_minutes(hous
 def test_a_vote_that_went_along_stays_when_its_item_is_edited(house, sign_in):
     with clock.frozen_at(AFTER):
         meeting, vote = hold(house).id, vote_on(house, opened=False).id
-        first = queries.list_items(meeting)[0]
-        actions.attach_vote(house["staff"], first, vote)
-        actions.note_outcome(house["staff"], first, Outcome.NOT_REACHED)
+        first = list_items(meeting)[0]
+        attach_vote(house["staff"], first, vote)
+        note_outcome(house["staff"], first, Outcome.NOT_REACHED)
         db.session.commit()
         staff = sign_in("petra")
         pressed(staff, staff.get(f"/meetings/new?after={meeting}").text, "Plan the meeting")
-        again = next(item for item in queries.list_items(meeting + 1) if item.vote_id == vote)
+        again = next(item for item in list_items(meeting + 1) if item.vote_id == vote)
         [form] = (
             form
             for form in html.fromstring(staff.get(f"/meetings/items/{again.id}/edit").text).forms
@@ -314,19 +326,19 @@ def test_sealed_minutes_hold_when_a_later_meeting_decides_what_they_did_not_reac
     """The vote goes to the next agenda with its item; its result is no part of the earlier minutes."""
     with clock.frozen_at(AFTER):
         meeting, vote = hold(house), vote_on(house, opened=False)
-        first = queries.list_items(meeting.id)[0]
-        actions.attach_vote(house["staff"], first, vote.id)
-        actions.note_outcome(house["staff"], first, Outcome.NOT_REACHED)
+        first = list_items(meeting.id)[0]
+        attach_vote(house["staff"], first, vote.id)
+        note_outcome(house["staff"], first, Outcome.NOT_REACHED)
         minute(house, meeting)
         first.minute = ""
-        actions.circulate(house["staff"], meeting)
+        circulate(house["staff"], meeting)
     with clock.frozen_at(AFTER + timedelta(days=11)):
-        actions.approve(house["staff"], meeting)
+        approve(house["staff"], meeting)
         open_vote(house["staff"], vote, closes_at=clock.now() + timedelta(hours=1), recusals={})
     with clock.frozen_at(AFTER + timedelta(days=12)):
         number, staff = declare(house["staff"], vote).number, sign_in("petra")
         db.session.commit()
-        assert queries.check_minutes().faults == ()
+        assert check_minutes().faults == ()
         page = staff.get(f"/meetings/{meeting.id}/minutes").text
     assert "Not reached. It is moved to the next agenda." in page
     assert ("changed after its approval" in page, number in page) == (False, False)
@@ -338,8 +350,8 @@ def test_a_vote_stays_with_its_subject_when_the_agenda_is_written_anew(house):
     kept = []
     for title in written:
         meeting, vote = plan(house, agenda=[("Election of the treasurer", ItemKind.DECISION, "Elect.")]), vote_on(house)
-        queries.list_items(meeting.id)[0].vote_id = vote.id
+        list_items(meeting.id)[0].vote_id = vote.id
         db.session.flush()
-        actions.write_agenda(house["staff"], meeting, [ItemText(title, "Elect.", kind=ItemKind.DECISION)])
-        kept.append(queries.list_items(meeting.id)[0].vote_id == vote.id)
+        write_agenda(house["staff"], meeting, [ItemText(title, "Elect.", kind=ItemKind.DECISION)])
+        kept.append(list_items(meeting.id)[0].vote_id == vote.id)
     assert kept == [True, False, False]

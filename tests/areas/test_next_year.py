@@ -4,27 +4,24 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from govern.dues.actions import (
-    adopt_tariff,
-    cancel_invoice,
-    charge_joiner,
-    issue_invoices,
-    open_year,
-    record_payment,
-    reissue_invoice,
-)
 from govern.dues.actions.declarations import propose_relief, record_figure
-from govern.dues.actions.payments import Received, record_payments
-from govern.dues.actions.tariffs import renew_unbilled
-from govern.dues.queries import find_assessment, first_unbilled, list_assessable, needs_you, standing_of
-from govern.dues.rules import ReliefKind
+from govern.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices, reissue_invoice
+from govern.dues.actions.payments import Received, record_payment, record_payments
+from govern.dues.actions.tariffs import adopt_tariff, open_year, renew_unbilled
+from govern.dues.queries.needs import first_unbilled, needs_you
+from govern.dues.queries.payers import list_assessable
+from govern.dues.queries.standing import standing_of
+from govern.dues.queries.tariffs import find_assessment
+from govern.dues.rules.declarations import ReliefKind
 from govern.extensions import db
-from govern.invoices.queries import Invoice, get_invoice
+from govern.invoices.models import Invoice
+from govern.invoices.queries import get_invoice
 from govern.jobs.actions import run_chains
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.ledger.actions import close_period
-from govern.members.actions import move_member, report_units
+from govern.members.actions.register import report_units
+from govern.members.actions.status import move_member
 from govern.members.models import Category, Member
 from govern.members.queries.membership import list_changes
 from govern.members.rules import MemberStatus

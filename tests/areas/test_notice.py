@@ -5,10 +5,13 @@ from dataclasses import replace
 import pytest
 
 from govern.elections.actions.contests import revise_contest
-from govern.elections.queries.contests import get_contest
-from govern.elections.rules.contests import Asked, ContestDraft, Method, OptionDraft
-from govern.votes import actions, queries
-from govern.votes.rules import SubjectDraft
+from govern.elections.queries import get_contest
+from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft
+from govern.votes.actions.lifetime import announce_vote
+from govern.votes.actions.motions import revise_motion
+from govern.votes.actions.opening import change_profile
+from govern.votes.queries.records import get_motion
+from govern.votes.rules.course import SubjectDraft
 from tests.areas import contests_material as options
 from tests.areas import votes_material as story
 
@@ -35,23 +38,23 @@ def house(app, at_d):
 )
 def test_notice_of_a_motion_holds_while_it_says_the_same(house, changed, holds):
     vote = story.prepare(house, story.adopt(house, story.simple()), **MOTION)
-    actions.announce_vote(house.staff, vote)
-    actions.revise_motion(house.staff, queries.get_motion(vote.motion_id), **(MOTION | changed))
+    announce_vote(house.staff, vote)
+    revise_motion(house.staff, get_motion(vote.motion_id), **(MOTION | changed))
     assert (vote.announced_at is not None) is holds
 
 
 def test_notice_holds_under_a_new_version_of_its_rule_and_under_no_other_rule(house):
     vote = story.prepare(house, story.adopt(house, story.simple()), **MOTION)
-    actions.announce_vote(house.staff, vote)
-    actions.change_profile(house.staff, vote, story.adopt(house, story.simple("2/3")))
+    announce_vote(house.staff, vote)
+    change_profile(house.staff, vote, story.adopt(house, story.simple("2/3")))
     assert vote.announced_at is not None
-    actions.change_profile(house.staff, vote, story.adopt(house, story.simple(), code="board", body=house.board))
+    change_profile(house.staff, vote, story.adopt(house, story.simple(), code="board", body=house.board))
     assert vote.announced_at is None
 
 
 def test_notice_of_an_election_holds_when_somebody_is_nominated_and_not_when_the_seats_change(house):
     vote = options.prepare(house, options.board_election(house))
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     asked = get_contest(vote.id).draft
     asked = replace(
         asked, options=[*asked.options, OptionDraft("Iva Moll", college="II")], public_input="Lot of Friday"
@@ -66,7 +69,7 @@ def test_notice_of_a_choice_between_projects_does_not_hold_for_another_cost(hous
     projects = [OptionDraft("Ramp", cost_minor=400_00), OptionDraft("Garden", cost_minor=300_00)]
     asked = ContestDraft(Asked.PROJECTS, Method.EQUAL_SHARES, projects, budget_minor=500_00)
     vote = options.prepare(house, asked)
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     revise_contest(house.staff, vote, asked)
     assert vote.announced_at is not None
     revise_contest(house.staff, vote, replace(asked, options=[projects[0], replace(projects[1], cost_minor=1)]))

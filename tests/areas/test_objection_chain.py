@@ -6,12 +6,14 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.reviews import queries as reviews
-from govern.reviews.actions import answer
+from govern.reviews.actions.answering import answer
 from govern.reviews.rules import Answer, Ground
 from govern.tasks.queries import tasks_of
 from govern.tasks.rules import TaskState
-from govern.votes import actions
-from govern.votes.rules import SubjectDraft
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import prepare_vote
+from govern.votes.rules.course import SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.test_annulment import decide
@@ -46,13 +48,13 @@ def budget(house, tourism):
 
 def vote_again(house, tourism, earlier, choice):
     line = SubjectDraft("budget_line", "L3", "Line L3", 100, {tourism.department_id: 100})
-    motion = actions.draft_motion(
+    motion = draft_motion(
         house.staff, title="Fairs by open call", text="By open call.", mover="Board", subjects=[line], follows=earlier
     )
-    vote = story.open_now(house, actions.prepare_vote(house.staff, motion, story.adopt(house, story.simple())))
+    vote = story.open_now(house, prepare_vote(house.staff, motion, story.adopt(house, story.simple())))
     story.cast_all(house, vote, choice)
     with story.after_closing(vote):
-        return actions.declare(house.staff, vote)
+        return declare(house.staff, vote)
 
 
 @pytest.fixture

@@ -13,24 +13,28 @@ from govern.desk.queries.bundle import bundle
 from govern.desk.rules.archive import pack, unpack
 from govern.desk.rules.verification import verify
 from govern.discussion.actions.comments import write_comment
-from govern.discussion.queries import Comment, get_forum
+from govern.discussion.models import Comment
+from govern.discussion.queries import get_forum
 from govern.discussion.rules import Disposition
 from govern.extensions import db
 from govern.files.models import FileContent
 from govern.kernel import clock
 from govern.kernel.canonical import canonical_bytes
 from govern.kernel.errors import InputError
-from govern.meetings.actions import add_item, attach_vote, call_meeting
-from govern.meetings.queries import get_meeting, list_items
-from govern.meetings.rules import ItemKind
+from govern.meetings.actions.agenda import add_item, attach_vote
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.queries.sheets import get_meeting, list_items
+from govern.meetings.rules.course import ItemKind
 from govern.notifications.models import Mail
 from govern.papers.actions import Upload, add_papers
 from govern.papers.models import Paper
 from govern.papers.queries import check_papers, find_place
 from govern.papers.rules import LARGEST, check_paper
-from govern.tasks.actions import assign_task
-from govern.votes.actions import announce_vote, declare, open_vote
-from govern.votes.queries import get_vote
+from govern.tasks.actions.life import assign_task
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.lifetime import announce_vote
+from govern.votes.actions.opening import open_vote
+from govern.votes.queries.records import get_vote
 from tests.areas import meetings_material as material
 from tests.areas import votes_material as story
 from tests.areas.test_bundle import seal_all

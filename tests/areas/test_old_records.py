@@ -24,10 +24,10 @@ from govern.desk.rules.verification import verify
 from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.reviews.queries import list_asked
-from govern.standards.queries.editions import in_force
+from govern.standards.queries import in_force
 from govern.votes.actions.recounts import compare_counts
 from govern.votes.models import Vote
-from govern.votes.queries import get_decision_by_number, list_decisions
+from govern.votes.queries.decisions import get_decision_by_number, list_decisions
 from tests.conftest import running_app
 
 SAMPLE = Path(__file__).parents[1] / "samples" / "15ee3b4"

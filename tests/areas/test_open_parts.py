@@ -7,14 +7,13 @@ from random import Random
 import pytest
 from sqlalchemy import select
 
-from govern.dues.actions import cancel_invoice, record_payment
-from govern.dues.actions.invoicing import charge_costs
-from govern.dues.actions.payments import reverse_payment
-from govern.dues.queries import Payment
+from govern.dues.actions.invoicing import cancel_invoice, charge_costs
+from govern.dues.actions.payments import record_payment, reverse_payment
+from govern.dues.models import Payment
 from govern.dues.queries.invoices import instalments_on, open_on
 from govern.extensions import db
-from govern.invoices.actions.issuing import agree_plan
-from govern.invoices.queries import Invoice
+from govern.invoices.actions import agree_plan
+from govern.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.members.models import Member

@@ -9,10 +9,10 @@ import pytest
 from openpyxl import Workbook
 from sqlalchemy import func, select
 
-from govern.dues.queries import standing_of
+from govern.dues.queries.standing import standing_of
 from govern.dues.rules.opening import plan_opening, understood
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.ledger.models import Leg
 from govern.tables.sheet import read_sheet
 from tests import factories

@@ -7,8 +7,8 @@ from govern.discussion.actions.comments import write_comment
 from govern.discussion.queries import get_forum
 from govern.extensions import db
 from govern.members.models import Category
-from govern.votes import actions
-from govern.votes.rules import SubjectDraft
+from govern.votes.actions.lifetime import announce_vote
+from govern.votes.rules.course import SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.test_discussion import liaison
@@ -26,7 +26,7 @@ def house(lite_app, at_d):
 
 def test_no_vote_opens_over_a_comment_without_an_answer(lite_app, house):
     vote = story.prepare(house, story.adopt(house, story.simple()))
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     said = write_comment(liaison(), get_forum(vote.id), text="Who pays for it?")
     key, answer = vote.id, f"/votes/{vote.id}/comments/{said.id}/disposition"
     staff = sign_in(lite_app, house, "staff")

@@ -4,15 +4,17 @@ from datetime import date
 
 from flask import current_app
 
-from govern.dues.actions import issue_invoices, open_year, record_payment
 from govern.dues.actions.declarations import approve_relief, propose_relief
-from govern.dues.rules import ReliefKind
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.payments import record_payment
+from govern.dues.actions.tariffs import open_year
+from govern.dues.rules.declarations import ReliefKind
 from govern.extensions import db
-from govern.invoices.actions.billing import set_billing
+from govern.invoices.actions import set_billing
 from govern.invoices.queries import find_live_invoice
 from govern.invoices.rules import Sender, reference_of
+from govern.kernel.texts import in_fours
 from govern.members.models import Member
-from govern.web.papers import in_fours
 from tests import factories
 from tests.areas.test_dues import STAFF
 from tests.areas.test_tariffs import OTHER

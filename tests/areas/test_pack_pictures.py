@@ -12,7 +12,7 @@ from pypdfium2 import PdfDocument
 
 from govern.jobs.actions import run_chains
 from govern.kernel import clock
-from govern.meetings.queries import list_items
+from govern.meetings.queries.sheets import list_items
 from govern.papers.actions import Upload, add_papers
 from govern.papers.queries import find_place
 from tests.areas import meetings_material as material

@@ -13,12 +13,12 @@ from govern.extensions import db
 from govern.files.models import FileContent, Making, StoredFile
 from govern.jobs.actions import run_chains
 from govern.kernel import clock
-from govern.meetings.actions import attach_vote
-from govern.meetings.queries import list_items
+from govern.meetings.actions.agenda import attach_vote
+from govern.meetings.queries.sheets import list_items
 from govern.papers.actions import Upload, add_papers
 from govern.papers.queries import find_place
-from govern.votes.actions import open_vote
-from govern.votes.queries import get_vote
+from govern.votes.actions.opening import open_vote
+from govern.votes.queries.records import get_vote
 from govern.web.pdf import Document, render
 from tests.areas import meetings_material as material
 from tests.areas.test_meetings import vote_on

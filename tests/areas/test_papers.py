@@ -5,9 +5,9 @@ from datetime import date, timedelta
 import pytest
 
 from govern.bodies.rules import BodyKind
-from govern.bylaws.rules import SecondCall, Terms
+from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.elections.actions.contests import prepare_contest
-from govern.elections.rules.contests import Asked, ContestDraft, Method, OptionDraft
+from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft
 from govern.extensions import db
 from govern.interests.actions import declare, end
 from govern.interests.models import Interest
@@ -15,12 +15,21 @@ from govern.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings.actions import add_item, call_meeting, plan_meeting
-from govern.meetings.rules import ItemKind
-from govern.votes import actions, queries
+from govern.meetings.actions.agenda import add_item, plan_meeting
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.rules.course import ItemKind
+from govern.votes.actions import declaring
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.lifetime import announce_vote
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote
+from govern.votes.actions.recusals import contest, rule_on
+from govern.votes.actions.reopening import open_call
 from govern.votes.models import Vote
+from govern.votes.queries.life import find_call_after, list_recused
 from govern.votes.queries.papers import barred_for, find_ground
-from govern.votes.rules import SubjectDraft
+from govern.votes.queries.records import get_vote
+from govern.votes.rules.course import SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
 
@@ -90,7 +99,7 @@ def shown_to(client, vote_id, meeting_id):
 def test_a_proposed_recusal_hides_the_papers_on_every_page_until_the_chair_lifts_it(app, house):
     reader, staff, own = doors(app, house), house.staff, house.delegate("M17")
     vote = prepared(house)
-    actions.announce_vote(staff, vote)
+    announce_vote(staff, vote)
     key, meeting = vote.id, agenda_with(house, vote)
     everything = {"vote", "discussion", "versions", "agenda", "search"}
     assert shown_to(reader("M01"), key, meeting) == everything
@@ -104,9 +113,9 @@ def test_a_proposed_recusal_hides_the_papers_on_every_page_until_the_chair_lifts
         assert f'href="/votes/{key}/recusals"' in page
         assert client.get(f"/votes/{key}/discussion").status_code == 403
         assert "supplier for L3" in client.get(f"/votes/{key}/recusals").text
-    actions.contest_recusal(own, db.session.get(Vote, key), "M17", reason="The contract ended")
+    contest(own, db.session.get(Vote, key), "M17", reason="The contract ended")
     assert shown_to(reader("M17"), key, meeting) == set()
-    actions.rule_on_recusal(staff, db.session.get(Vote, key), "M17", lifted=True, reason="So it did")
+    rule_on(staff, db.session.get(Vote, key), "M17", lifted=True, reason="So it did")
     for free in ("M17", "seat M17"):
         assert shown_to(reader(free), key, meeting) == everything
 
@@ -119,18 +128,18 @@ def test_who_competes_with_an_applicant_sees_nothing_of_its_admission_from_the_d
     applicant = story.apply("CLI", "Bright Arch")
     vote = story.prepare(house, story.adopt(house, story.simple()), title="Admission", text=TEXT, subjects=[applicant])
     reader, staff, own = doors(app, house), house.staff, house.delegate("M07")
-    actions.announce_vote(staff, vote)
+    announce_vote(staff, vote)
     key, meeting = vote.id, agenda_with(house, vote)
     everything = {"vote", "discussion", "versions", "agenda", "search"}
     assert shown_to(reader("M01"), key, meeting) == everything
     for kept in ("M06", "M07", "M17", "seat M06"):
         assert shown_to(reader(kept), key, meeting) == set()
     assert "Reason: competitor of Bright Arch." in reader("M07").get(f"/votes/{key}").text
-    actions.contest_recusal(own, db.session.get(Vote, key), "M07", reason="It has no dentist")
-    actions.rule_on_recusal(staff, db.session.get(Vote, key), "M07", lifted=True, reason="It has none")
+    contest(own, db.session.get(Vote, key), "M07", reason="It has no dentist")
+    rule_on(staff, db.session.get(Vote, key), "M07", lifted=True, reason="It has none")
     assert shown_to(reader("M07"), key, meeting) == everything
-    actions.open_vote(staff, db.session.get(Vote, key), closes_at=clock.now() + timedelta(days=14))
-    assert queries.list_recused(key) == {
+    open_vote(staff, db.session.get(Vote, key), closes_at=clock.now() + timedelta(days=14))
+    assert list_recused(key) == {
         "M06": "competitor of Bright Arch",
         "M17": "partner of Member M06, a competitor of Bright Arch",
     }
@@ -139,14 +148,14 @@ def test_who_competes_with_an_applicant_sees_nothing_of_its_admission_from_the_d
 def test_once_opened_the_recusal_hides_them_from_delegates_and_seats_alike(app, house):
     reader, staff = doors(app, house), house.staff
     vote = prepared(house)
-    actions.announce_vote(staff, vote)
+    announce_vote(staff, vote)
     key, meeting = vote.id, agenda_with(house, vote)
     closes_at = story.open_now(house, vote).closes_at
     assert shown_to(reader("M01"), key, meeting) == {"vote", "discussion", "versions", "agenda", "search"}
     assert shown_to(reader("M17"), key, meeting) == set()
     assert shown_to(reader("seat M17"), key, meeting) == set()
     with clock.frozen_at(closes_at):
-        decided = actions.declare(staff, db.session.get(Vote, key)).number
+        decided = declaring.declare(staff, db.session.get(Vote, key)).number
         for kept in ("M17", "seat M17"):
             client = reader(kept)
             assert shown_to(client, key, meeting) == set()
@@ -161,16 +170,16 @@ def test_once_opened_the_recusal_hides_them_from_delegates_and_seats_alike(app, 
 
 def test_what_can_be_chosen_is_hidden_too(app, house):
     reader, staff = doors(app, house), house.staff
-    motion = actions.draft_motion(house.staff, title="Fairs", text=TEXT, mover="", subjects=[L3])
+    motion = draft_motion(house.staff, title="Fairs", text=TEXT, mover="", subjects=[L3])
     options = [OptionDraft("Airship hall", cost_minor=100), OptionDraft("Tent", cost_minor=50)]
     draft = ContestDraft(asked=Asked.PROPOSALS, method=Method.APPROVAL, options=options, seats=1)
     vote = prepare_contest(house.staff, motion, story.adopt(house, story.simple()), draft)
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     key = vote.id
     address = f"/votes/{key}"
     assert "Airship hall" in reader("M01").get(address).text
     assert "Airship hall" not in reader("M17").get(address).text
-    actions.open_vote(staff, db.session.get(Vote, key), closes_at=clock.now() + timedelta(days=14))
+    open_vote(staff, db.session.get(Vote, key), closes_at=clock.now() + timedelta(days=14))
     assert "Airship hall" in reader("M01").get(address).text
     assert "Airship hall" not in reader("M17").get(address).text
 
@@ -208,10 +217,10 @@ def test_the_same_text_put_to_the_vote_again_stays_hidden(house):
     profile = story.adopt(house, story.simple(quorum=[{"count": "heads", "share": "1/2"}]), terms=terms)
     vote = story.open_now(house, story.prepare(house, profile), recusals={"M17": "owns the hall"})
     with story.after_closing(vote):
-        actions.declare(house.staff, vote)
-        further = queries.find_call_after(vote.id).vote_id
+        declaring.declare(house.staff, vote)
+        further = find_call_after(vote.id).vote_id
         hidden = {code: barred_for(house.delegate(code)).hides(further) for code in ("M01", "M17")}
-        grounds = [find_ground(house.delegate(code), queries.get_vote(further)) for code in ("M01", "M17")]
+        grounds = [find_ground(house.delegate(code), get_vote(further)) for code in ("M01", "M17")]
     assert hidden == {"M01": False, "M17": True}
     assert grounds == [None, "owns the hall"]
 
@@ -221,17 +230,17 @@ def test_a_recusal_that_the_chair_lifts_does_not_come_back_with_the_second_call(
     profile = story.adopt(house, story.simple(quorum=[{"count": "heads", "share": "1/2"}]), terms=terms)
     vote = story.open_now(house, story.prepare(house, profile, subjects=[L3]))
     with story.after_closing(vote):
-        actions.declare(house.staff, vote)
-        call = queries.find_call_after(vote.id)
-        further = queries.get_vote(call.vote_id)
-        actions.contest_recusal(house.delegate("M17"), further, "M17", reason="The contract ended")
-        actions.rule_on_recusal(house.staff, further, "M17", lifted=True, reason="So it did")
+        declaring.declare(house.staff, vote)
+        call = find_call_after(vote.id)
+        further = get_vote(call.vote_id)
+        contest(house.delegate("M17"), further, "M17", reason="The contract ended")
+        rule_on(house.staff, further, "M17", lifted=True, reason="So it did")
         assert find_ground(house.delegate("M17"), further) is None
         assert not barred_for(house.delegate("M17")).hides(further.id)
     with clock.frozen_at(call.opens_at):
-        actions.open_call(further.id)
+        open_call(further.id)
     assert not call.trouble
-    assert queries.list_recused(further.id) == {}
+    assert list_recused(further.id) == {}
 
 
 @pytest.mark.usefixtures("app")
@@ -240,7 +249,7 @@ def test_nobody_votes_for_one_member_while_acting_for_a_recused_one(house):
     factories.appointment(both, HatKind.MEMBER, Role.ALTERNATE, member_id=house.members["M17"].id)
     vote = story.open_now(house, prepared(house))
     with pytest.raises(RuleBrokenError, match="You also act for somebody with a conflict of interest"):
-        actions.cast_ballot(house.delegate("M01"), vote, story.YES)
+        cast_ballot(house.delegate("M01"), vote, story.YES)
 
 
 @pytest.mark.usefixtures("app")
@@ -250,14 +259,14 @@ def test_nor_while_sitting_elsewhere_for_the_recused_one(house):
     factories.appointment(house.holders["M01"], HatKind.SEAT, Role.SEAT, seat_id=theirs.id)
     vote = story.open_now(house, prepared(house, body=house.board))
     with pytest.raises(RuleBrokenError, match="You also act for somebody with a conflict of interest"):
-        actions.cast_ballot(house.seat("M01"), vote, story.YES)
+        cast_ballot(house.seat("M01"), vote, story.YES)
 
 
 @pytest.mark.usefixtures("app")
 def test_whose_seat_it_was_before_binds_nobody_who_acts_for_another_member(house):
     factories.appointment(house.delegates["M01"], HatKind.SEAT, Role.SEAT, seat_id=house.seats["M17"].id)
     vote = story.open_now(house, prepared(house))
-    assert actions.cast_ballot(house.delegate("M01"), vote, story.YES)
+    assert cast_ballot(house.delegate("M01"), vote, story.YES)
 
 
 @pytest.mark.usefixtures("app")
@@ -266,4 +275,4 @@ def test_who_acted_for_the_recused_one_before_or_will_afterwards_votes(house):
         given = {"member_id": house.members["M17"].id} | term
         factories.appointment(house.delegates["M01"], HatKind.MEMBER, Role.ALTERNATE, **given)
     vote = story.open_now(house, prepared(house))
-    assert actions.cast_ballot(house.delegate("M01"), vote, story.YES)
+    assert cast_ballot(house.delegate("M01"), vote, story.YES)

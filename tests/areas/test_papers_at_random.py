@@ -14,7 +14,7 @@ from govern.kernel import clock
 from govern.votes.models import RecusalContest
 from govern.votes.queries.papers import find_ground
 from govern.votes.queries.recusals import get_recusals
-from govern.votes.rules import SubjectDraft
+from govern.votes.rules.course import SubjectDraft
 from tests.areas import votes_material as story
 
 MEMBERS, SEATS = ("M01", "M17", "M20"), ("chair", "M01", "M17")

@@ -12,13 +12,16 @@ from sqlalchemy import func, select
 from govern.banking.actions.past import import_past, undo_past
 from govern.banking.queries.past import last_past_import, plan_of
 from govern.cli.payments import payments, undo_payments
-from govern.dues.actions import record_payment, reverse_payment
-from govern.dues.actions.payments import Received, record_payments, reverse_payments
-from govern.dues.queries import Payment, get_payment, standing_of
+from govern.dues.actions.payments import Received, record_payment, record_payments, reverse_payment, reverse_payments
+from govern.dues.models import Payment
+from govern.dues.queries.invoices import get_payment
+from govern.dues.queries.standing import standing_of
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.ledger.queries import Entry, balance_of, check_books, get_entry, legs_of
+from govern.ledger.models import Entry
+from govern.ledger.queries.balances import balance_of, get_entry, legs_of
+from govern.ledger.queries.invariants import check_books
 from govern.ledger.rules import PREPAYMENTS
 from tests.areas.banking_material import billed
 

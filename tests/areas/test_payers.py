@@ -2,12 +2,12 @@
 
 import pytest
 
-from govern.banking.queries import count_open, list_open
+from govern.banking.queries.lines import count_open, list_open
 from govern.dues.models import Payment
 from govern.extensions import db
 from govern.invoices.queries.payers import get_payer
 from govern.kernel.errors import InputError
-from govern.members.queries import get_category
+from govern.members.queries.register import get_category
 from tests import factories
 from tests.areas.banking_material import billed, bring_in, camt, transaction
 

@@ -10,11 +10,12 @@ from govern.accounts.models import Appointment, Erasure, SignInSession, User
 from govern.audit.models import AuditEntry
 from govern.extensions import Model, db
 from govern.kernel import clock
-from govern.members.actions import add_site
+from govern.members.actions.register import add_site
 from govern.members.models import Member
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.models import Mail
-from govern.votes.actions import cast_ballot, withdraw_vote
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.lifetime import withdraw_vote
 from tests import factories
 from tests.areas import votes_material as story
 

@@ -6,8 +6,7 @@ import pytest
 
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.ledger.actions.chart import add_fund, close_fund
-from govern.ledger.actions.promises import note_delivery, record_promise
+from govern.ledger.actions import add_fund, close_fund, note_delivery, record_promise
 from govern.ledger.queries.promises import list_promises
 from govern.ledger.rules import FundKind
 from tests import factories

@@ -10,27 +10,30 @@ import pytest
 from govern.accounts.models import Appointment
 from govern.audit.actions import seal
 from govern.bodies.rules import BodyKind
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.desk.queries.bundle import bundle
 from govern.desk.queries.needs import list_needs
 from govern.desk.rules.archive import unpack
 from govern.desk.rules.proxy_verification import proxy_faults
 from govern.desk.rules.verification import verify
-from govern.elections.queries.contests import get_contest, list_named_contents
+from govern.elections.queries import get_contest, list_named_contents
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
-from govern.meetings.actions import add_item, plan_meeting
-from govern.meetings.rules import ItemKind
+from govern.meetings.actions.agenda import add_item, plan_meeting
+from govern.meetings.rules.course import ItemKind
 from govern.proxies.actions import answer_proxy, cast_by_proxy, grant_proxy, mark_by_proxy, revoke_proxy
 from govern.proxies.models import Proxy
-from govern.secret_ballots.queries.box import find_own_receipt, list_opened
-from govern.votes import queries
-from govern.votes.actions import cast_ballot, declare
+from govern.secret_ballots.queries import find_own_receipt, list_opened
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
 from govern.votes.models import Ballot, Elector
+from govern.votes.queries.ballots import count_file, turnout_of
+from govern.votes.queries.decisions import get_decision_by_number
 from govern.votes.queries.notes import list_carriers
 from govern.votes.queries.own import is_bound
+from govern.votes.queries.records import get_vote
 from govern.votes.rules.contents import read_fields
 from govern.votes.rules.precedence import PROXY, may_replace, rank_of
 from tests import factories
@@ -87,9 +90,9 @@ def test_a_holder_votes_for_each_member_separately_and_all_count():
         cast_by_proxy(house.delegate("M03"), vote.id, proxy, choice)
     cast_ballot(house.delegate("M03"), vote, YES)
     assert ballots(vote) == {"M01": NO, "M02": ABSTAIN, "M03": YES}
-    assert queries.turnout_of(vote).heads == 3
+    assert turnout_of(vote).heads == 3
     with clock.frozen_at(vote.closes_at):
-        assert [e["vote"] for e in queries.count_file(vote)["electors"]] == ["no", "abstain", "yes"]
+        assert [e["vote"] for e in count_file(vote)["electors"]] == ["no", "abstain", "yes"]
 
 
 @pytest.mark.usefixtures("app")
@@ -347,7 +350,7 @@ def test_a_secret_ballot_is_sealed_for_the_member_and_says_nothing_of_its_proxy(
         secret.give(vote, house.staff)
         assert sorted(list_opened(vote)) == ['{"choice":"no"}', '{"choice":"yes"}']
         assert [(code, holder) for code, _name, holder in list_carriers(vote.id)] == [("M03", "Delegate M01")]
-        votes = [elector["vote"] for elector in queries.count_file(vote)["electors"]]
+        votes = [elector["vote"] for elector in count_file(vote)["electors"]]
     assert sorted(votes, key=str) == [None, "no", "yes"]
 
 
@@ -362,7 +365,7 @@ def test_roll_result_dossier_certificate_and_export_say_who_carried_the_vote(app
     said = "by proxy through Delegate M02"
     assert reader.get(f"/votes/{key}/roll").text.count(said) == 1
     with clock.frozen_at(closes_at):
-        decision = declare(staff, queries.get_vote(key))
+        decision = declare(staff, get_vote(key))
         number = decision.number
         assert reader.get(f"/votes/{key}").text.count(said) == 1
         assert reader.get(f"/votes/{key}/roll").text.count(said) == 1
@@ -372,7 +375,7 @@ def test_roll_result_dossier_certificate_and_export_say_who_carried_the_vote(app
         assert "voted by Delegate M02" in reader.get(f"/votes/{key}/certificate").text
         while seal():
             db.session.commit()
-        data = bundle([queries.get_decision_by_number(number)], in_folders=False)
+        data = bundle([get_decision_by_number(number)], in_folders=False)
     assert verify(data).faults == []
     files = unpack(data)
     (told,) = loads(files["proxies.json"])["proxies"]

@@ -7,12 +7,12 @@ from datetime import timedelta
 import lxml.html
 import pytest
 
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.proxies.queries import find_elector
-from govern.votes.actions import announce_vote, withdraw_vote
+from govern.votes.actions.lifetime import announce_vote, withdraw_vote
 from govern.votes.models import Ballot, Elector, OptionBallot
 from govern.votes.rules.precedence import PROXY
 from tests.areas import contests_material as contests

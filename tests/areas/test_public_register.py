@@ -2,7 +2,7 @@
 
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
-from govern.members.actions import add_site
+from govern.members.actions.register import add_site
 from govern.members.rules import MemberStatus
 from tests import factories
 

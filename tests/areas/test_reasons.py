@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from govern.kernel.actor import SYSTEM, Role
-from govern.members.actions import assign_class, merge_member, move_member, restrict_vote, save_class
+from govern.members.actions.status import assign_class, merge_member, move_member, restrict_vote, save_class
 from govern.members.rules import MemberStatus
 from tests import factories
 

@@ -14,12 +14,13 @@ from govern.desk.queries.bundle import bundle
 from govern.desk.rules.archive import unpack
 from govern.desk.rules.verification import verify
 from govern.elections.actions.marking import cast_content
-from govern.elections.queries.contests import get_contest
-from govern.elections.rules.contests import EQUAL_RANKS, Asked, ContestDraft, Method, OptionDraft
+from govern.elections.queries import get_contest
+from govern.elections.rules import EQUAL_RANKS, Asked, ContestDraft, Method, OptionDraft
 from govern.extensions import db
-from govern.votes import actions
-from govern.votes.rules import Choice
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
 from govern.votes.rules.contents import ContentKind, blank
+from govern.votes.rules.course import Choice
 from tests.areas import contests_material
 from tests.areas import votes_material as story
 
@@ -62,7 +63,7 @@ def house(app, at_d, tmp_path):
 def recounted(house, vote, method):
     """What the command prints for the exported ballots, and what the decision keeps."""
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         while seal():
             db.session.flush()
         data = bundle([decision], in_folders=False)
@@ -85,7 +86,7 @@ def test_a_motion(house, rule, counting, choices, recused):
     vote = story.open_now(house, story.prepare(house, profile), recusals={recused: "supplier"} if recused else {})
     for code, choice in zip(CODES, choices, strict=True):
         if choice is not None and code != recused:
-            actions.cast_ballot(house.delegate(code), vote, choice)
+            cast_ballot(house.delegate(code), vote, choice)
     counted, stored = recounted(house, vote, "motion")
     assert counted == stored
 

@@ -6,18 +6,22 @@ from datetime import date
 import pytest
 
 from govern.bylaws.queries import find_newest_profile
-from govern.bylaws.rules import SecondCall, Terms
+from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.extensions import db
 from govern.interests.actions import declare
 from govern.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.notifications.models import Mail
-from govern.votes import actions, queries
+from govern.votes.actions import declaring
 from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.motions import revise_motion
+from govern.votes.actions.opening import change_profile
 from govern.votes.actions.recusals import contest, rule_on
 from govern.votes.models import Elector
+from govern.votes.queries.ballots import turnout_of
+from govern.votes.queries.records import get_motion
 from govern.votes.queries.recusals import get_recusals
-from govern.votes.rules import SubjectDraft
+from govern.votes.rules.course import SubjectDraft
 from tests.areas import votes_material as story
 from tests.areas.votes_material import NO, YES
 
@@ -48,7 +52,7 @@ def test_suppliers_are_recused_and_leave_quorum_and_majority():
         tie(house, code, InterestKind.SUPPLIER, code="L3")
     vote = story.open_now(house, prepared(house, L3, rule=story.BUDGET, counting="weight"))
     assert recused(vote) == {"M17": "supplier for L3", "M18": "supplier for L3"}
-    assert queries.turnout_of(vote).votes_entitled == 54
+    assert turnout_of(vote).votes_entitled == 54
     with pytest.raises(NotAllowedError, match="conflict of interest"):
         cast_ballot(house.delegate("M17"), vote, YES)
 
@@ -116,17 +120,17 @@ def test_who_is_proposed_later_is_told_too():
     terms = Terms(second_call=SecondCall())
     vote = prepared(house, REST, rule=story.simple(quorum=quorum), terms=terms)
     assert told() == set()
-    motion = queries.get_motion(vote.motion_id)
-    actions.revise_motion(house.staff, motion, title="Lines", text="Both.", mover="Board", subjects=[L4, L3])
+    motion = get_motion(vote.motion_id)
+    revise_motion(house.staff, motion, title="Lines", text="Both.", mover="Board", subjects=[L4, L3])
     assert told() == {house.delegates["M17"].email, house.delegates["M22"].email}
     on_board = story.adopt(house, story.simple(), code="board", body=house.board)
-    actions.change_profile(house.staff, vote, on_board)
+    change_profile(house.staff, vote, on_board)
     assert told() >= {house.holders["M17"].email}
-    actions.change_profile(house.staff, vote, find_newest_profile("rule"))
+    change_profile(house.staff, vote, find_newest_profile("rule"))
     story.open_now(house, vote)
     before = db.session.scalar(db.select(db.func.count()).select_from(Mail))
     with story.after_closing(vote):
-        actions.declare(house.staff, vote)
+        declaring.declare(house.staff, vote)
     assert db.session.scalar(db.select(db.func.count()).select_from(Mail)) == before + 2
 
 

@@ -9,16 +9,19 @@ from govern.desk.queries.register import list_register, register, states_on
 from govern.desk.queries.search import Search, search_everything
 from govern.desk.rules.register import DecisionState
 from govern.elections.actions.contests import answer_nomination
-from govern.elections.queries.contests import list_options
-from govern.elections.rules.contests import Standing
+from govern.elections.queries import list_options
+from govern.elections.rules import Standing
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.search.rules import excerpt, words_of
-from govern.votes import actions
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.motions import revise_motion
 from govern.votes.actions.register import end_act, enter_act
+from govern.votes.models import Motion
 from govern.votes.queries.register import RegisterFilter, acts_of
 from govern.votes.rules.register import ActKind
 from tests import factories
@@ -44,9 +47,9 @@ def rule(house):
 def decided(house, rule, *, title="Budget", text="The text.", choice=YES):
     vote = story.open_now(house, story.prepare(house, rule, title=title, text=text))
     for code in house.members:
-        actions.cast_ballot(house.delegate(code), vote, choice)
+        cast_ballot(house.delegate(code), vote, choice)
     with story.after_closing(vote):
-        return actions.declare(house.staff, vote)
+        return declare(house.staff, vote)
 
 
 def state(decision, day):
@@ -159,7 +162,7 @@ def test_recused_papers_are_not_found_before_and_after_closing(house, rule):
     assert [hit.title for hit in search_everything(house.delegate("M01"), Search("award"))] == ["Award"]
     assert search_everything(outsider, Search("quimera")) == []
     with story.after_closing(vote):
-        actions.declare(house.staff, vote)
+        declare(house.staff, vote)
         assert [hit.kind for hit in search_everything(outsider, Search("quimera"))] == ["decision"]
         assert search_everything(house.delegate("M01"), Search("quimera")) == []
         assert found_in(house.delegate("M01"), today(), text="quimera") == []
@@ -167,8 +170,8 @@ def test_recused_papers_are_not_found_before_and_after_closing(house, rule):
 
 def test_a_revised_text_is_found_by_its_new_words_only(house, rule):
     vote = story.prepare(house, rule, title="Award", text="alpha")
-    motion = db.session.get(actions.motions.Motion, vote.motion_id)
-    actions.revise_motion(house.staff, motion, title="Prize", text="omega", mover="Board", subjects=[])
+    motion = db.session.get(Motion, vote.motion_id)
+    revise_motion(house.staff, motion, title="Prize", text="omega", mover="Board", subjects=[])
     titles = {word: len(search_everything(house.staff, Search(word))) for word in ("alpha", "award", "omega", "prize")}
     assert titles == {"alpha": 0, "award": 0, "omega": 1, "prize": 1}
 
@@ -181,7 +184,7 @@ def test_an_election_is_found_by_those_who_stand(app, at_d):
     vote = story.open_now(house, prepared, recusals={"M18": "brother of a candidate"})
     contests.mark(house, vote, "M14", "Elena Marsh")
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         for words, found in (("marsh", True), ("college elects jonas", True), ("ruta", False)):
             assert found_in(house.delegate("M01"), today(), text=words) == ([decision.number] if found else []), words
         assert found_in(house.delegate("M18"), today(), text="marsh") == []

@@ -5,14 +5,14 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import delete, update
 
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.desk.queries.register_checks import check_register
 from govern.extensions import db
 from govern.kernel import clock
-from govern.votes import actions
+from govern.votes.actions.annulling import annul_decision
+from govern.votes.actions.declaring import declare
 from govern.votes.actions.register import end_act, enter_act
-from govern.votes.models import Annulment, Certificate, Decision, Vote
-from govern.votes.models.register import RegisterAct
+from govern.votes.models import Annulment, Certificate, Decision, RegisterAct, Vote
 from govern.votes.rules.register import ActKind
 from tests.areas import votes_material as story
 
@@ -28,12 +28,12 @@ def register():
     for vote in votes:
         story.cast_all(house, vote, story.YES)
     with story.after_closing(votes[-1]):
-        lamp, quay, boat = (actions.declare(house.staff, vote) for vote in votes)
+        lamp, quay, boat = (declare(house.staff, vote) for vote in votes)
         today = clock.now().date()
         stay = enter_act(house.staff, lamp, ActKind.STAYED, reason="No post.", effective_on=today)
         end_act(house.staff, stay, reason="A post.", effective_on=today)
         enter_act(house.staff, lamp, ActKind.RESCINDED, reason="No lamp.", effective_on=today, by=quay.number)
-        actions.annul_decision(house.staff, boat, reason="The roll left out a member.")
+        annul_decision(house.staff, boat, reason="The roll left out a member.")
 
 
 def test_it_holds(register):

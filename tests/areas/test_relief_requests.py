@@ -6,14 +6,17 @@ import pytest
 from flask import current_app
 from sqlalchemy import select
 
-from govern.accounts.queries import get_user
-from govern.dues.actions import issue_invoices, open_year, record_payment
+from govern.accounts.queries.people import get_user
 from govern.dues.actions.declarations import approve_relief, refuse_relief, take_up
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.payments import record_payment
 from govern.dues.actions.requests import ask_relief, decline_request, withdraw_request
+from govern.dues.actions.tariffs import open_year
 from govern.dues.models import DuesRequest, Relief
-from govern.dues.queries import list_instalments, standing_of
+from govern.dues.queries.invoices import list_instalments
 from govern.dues.queries.requests import find_last
-from govern.dues.rules import ReliefKind
+from govern.dues.queries.standing import standing_of
+from govern.dues.rules.declarations import ReliefKind
 from govern.dues.rules.requests import RequestState
 from govern.extensions import db
 from govern.invoices.queries import find_live_invoice

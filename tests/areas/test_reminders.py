@@ -19,9 +19,10 @@ from govern.notifications.models import Mail
 from govern.notifications.rules import MailKind
 from govern.vote_reminders.actions import remind_due
 from govern.vote_reminders.rules import Stage, due_stage
-from govern.votes import actions
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.lifetime import extend_vote, withdraw_vote
 from govern.votes.models import Ballot
-from govern.votes.queries import get_vote
+from govern.votes.queries.records import get_vote
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.votes_material import YES, simple
@@ -83,7 +84,7 @@ def test_the_opening_is_told_to_delegates_once_and_reminders_to_the_silent_only(
     assert remind_due() == 1
     assert remind_due() == 0
     assert set(mails("opened")) == {address(user) for user in house.delegates.values()}
-    actions.cast_ballot(house.delegate("M01"), vote, YES)
+    cast_ballot(house.delegate("M01"), vote, YES)
     db.session.commit()
     with clock.frozen_at(morning_before(vote, 3)):
         assert remind_due() == 1
@@ -99,7 +100,7 @@ def test_nobody_recused_is_told_and_nothing_is_told_of_ballots(house):
     vote = story.open_now(
         house, story.prepare(house, story.adopt(house, simple()), title="Award"), recusals={"M01": "supplier"}
     )
-    actions.cast_ballot(house.delegate("M02"), vote, YES)
+    cast_ballot(house.delegate("M02"), vote, YES)
     db.session.commit()
     with clock.frozen_at(morning_before(vote, 1)):
         remind_due()
@@ -113,7 +114,7 @@ def test_an_extension_is_reminded_of_anew_and_a_closed_vote_never(house, vote):
     with clock.frozen_at(morning_before(vote, 3)):
         remind_due()
         later = vote.closes_at + timedelta(days=5)
-        actions.extend_vote(house.staff, vote, closes_at=later, reason="A holiday")
+        extend_vote(house.staff, vote, closes_at=later, reason="A holiday")
         db.session.commit()
     with clock.frozen_at(morning_before(vote, 3)):
         assert remind_due() == 1
@@ -246,11 +247,11 @@ def test_a_calendar_follows_a_vote_that_is_extended_and_withdrawn(app, house, vo
     staff, key, later = house.staff, vote.id, vote.closes_at + timedelta(days=2)
     first = [entry(client, path) for path in paths]
     with clock.frozen_at(clock.now() + timedelta(hours=1)):
-        actions.extend_vote(staff, get_vote(key), closes_at=later, reason="A holiday")
+        extend_vote(staff, get_vote(key), closes_at=later, reason="A holiday")
         db.session.commit()
         extended = [entry(client, path) for path in paths]
     with clock.frozen_at(clock.now() + timedelta(hours=2)):
-        actions.withdraw_vote(staff, get_vote(key))
+        withdraw_vote(staff, get_vote(key))
         db.session.commit()
         withdrawn = [entry(client, path) for path in paths]
     for course in zip(first, extended, withdrawn, strict=True):

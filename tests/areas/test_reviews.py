@@ -15,14 +15,15 @@ from govern.kernel.clock import at_local
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.findings import Finding
 from govern.notifications.models import Mail
-from govern.reviews import actions, queries
+from govern.reviews import queries
+from govern.reviews.actions.answering import answer, ask, reply
+from govern.reviews.actions.starting import record_deemings, start_reviews
 from govern.reviews.models import Review
-from govern.reviews.queries import ReviewFilter, Show
-from govern.reviews.queries.needs import needs_you
-from govern.reviews.rules import Answer, EffectState, Ground, ReviewState
+from govern.reviews.queries import ReviewFilter, Show, needs_you
+from govern.reviews.rules import Answer, EffectState, Ground, ReviewState, clock_of
 from govern.tasks.queries import tasks_of
 from govern.votes.models import Decision, Motion, Vote
-from govern.votes.rules import SubjectDraft
+from govern.votes.rules.course import SubjectDraft
 from tests import factories as make
 
 ZONE = "Europe/Lisbon"
@@ -105,7 +106,7 @@ def _world():
     helena, tomas = make.liaison(tourism, "Helena Voss"), make.liaison(health, "Tomas Arden")
     petra = make.staff()
     decision, vote, profile = decide()
-    actions.start_reviews(decision, vote, profile, budget(tourism.id, health.id))
+    start_reviews(decision, vote, profile, budget(tourism.id, health.id))
     return {
         "decision": decision.id,
         "tourism": make.actor_of(
@@ -153,19 +154,19 @@ def test_the_liaisons_are_told_once(world):
 def test_a_rejected_motion_starts_nothing(world):
     decision, vote, profile = decide("2026-002", outcome="rejected")
     drafts = budget(world["tourism"].department_id, world["health"].department_id)
-    assert actions.start_reviews(decision, vote, profile, drafts) == []
+    assert start_reviews(decision, vote, profile, drafts) == []
 
 
 def test_a_standard_counts_with_a_share_of_nothing(world):
     decision, vote, profile = decide("2026-003")
     standard = SubjectDraft("standard", "CARE-1.0", "Care Standard", 0, {world["health"].department_id: 0})
-    started = actions.start_reviews(decision, vote, profile, [standard])
+    started = start_reviews(decision, vote, profile, [standard])
     assert [(r.subject_code, r.minor, r.days) for r in started] == [("CARE-1.0", 0, 15)]
 
 
 def test_an_objection_freezes_its_own_line_only(world):
     with on_day(9):
-        actions.answer(
+        answer(
             world["tourism"],
             review(world, "tourism", "L3"),
             answer=Answer.OBJECTED,
@@ -190,16 +191,16 @@ def test_a_question_stops_the_clock_and_moves_its_end(world):
     line = review(world, "health", "L6")
     before = line.ends_at
     with on_day(6):
-        pause = actions.ask(world["health"], line, "Which nurses staff the line?")
+        pause = ask(world["health"], line, "Which nurses staff the line?")
         assert state(world, "health", "L6") is ReviewState.PAUSED
         with pytest.raises(RuleBrokenError, match="not answered yet"):
-            actions.ask(world["health"], line, "And on which licence?")
+            ask(world["health"], line, "And on which licence?")
     with on_day(13):
         with pytest.raises(NotAllowedError):
-            actions.reply(world["health"], pause, "Ours")
-        actions.reply(world["staff"], pause, "Those of M12, licence PB-0014.")
+            reply(world["health"], pause, "Ours")
+        reply(world["staff"], pause, "Those of M12, licence PB-0014.")
         assert line.ends_at - before == timedelta(days=7)
-        reading = queries.rules.clock_of(line, queries.pauses_of(line.id), clock.now(), ZONE)
+        reading = clock_of(line, queries.pauses_of(line.id), clock.now(), ZONE)
         assert (reading.used, reading.left, reading.moved) == (6, 9, 7)
         assert [(p.question, p.reply) for p in queries.pauses_of(line.id)] == [
             ("Which nurses staff the line?", "Those of M12, licence PB-0014.")
@@ -222,7 +223,7 @@ def test_silence_is_deemed_whatever_any_job_does_and_late_reactions_change_nothi
         assert state(world, "tourism", "L4") is ReviewState.DEEMED
         certificate = queries.get_certificate(queries.get_line(line.id), ZONE)
         assert certificate.reading.used == 15
-        late = actions.answer(
+        late = answer(
             world["tourism"], line, answer=Answer.OBJECTED, ground=Ground.PROCEDURE, remedy="Too late", remark="no"
         )
         assert late is not None
@@ -230,27 +231,27 @@ def test_silence_is_deemed_whatever_any_job_does_and_late_reactions_change_nothi
         assert [kept.remark for kept in queries.late_of(line.id)] == ["Too late\n\nno"]
         assert queries.get_certificate(queries.get_line(line.id), ZONE).fingerprint == certificate.fingerprint
         assert tasks_of("review", line.id) == []
-        assert actions.record_deemings() == 7
-        assert actions.record_deemings() == 0
+        assert record_deemings() == 7
+        assert record_deemings() == 0
         told = db.session.scalars(select(Mail).where(Mail.key.startswith(f"review-deemed:{line.id}:"))).all()
         assert {mail.user_id for mail in told} == {world["helena"], world["petra"]}
 
 
 def test_a_liaison_acts_for_its_own_department_only(world):
     with pytest.raises(NotAllowedError):
-        actions.answer(world["tourism"], review(world, "health", "L6"), answer=Answer.NO_OBJECTION)
+        answer(world["tourism"], review(world, "health", "L6"), answer=Answer.NO_OBJECTION)
     with pytest.raises(NotAllowedError):
-        actions.ask(world["staff"], review(world, "health", "L6"), "May I?")
+        ask(world["staff"], review(world, "health", "L6"), "May I?")
 
 
 def test_an_explicit_answer_makes_the_line_effective_and_later_words_are_late(world):
     line = review(world, "tourism", "L2")
     with on_day(4):
-        assert actions.answer(world["tourism"], line, answer=Answer.NO_OBJECTION, remark="Good plan") is None
+        assert answer(world["tourism"], line, answer=Answer.NO_OBJECTION, remark="Good plan") is None
         effect = queries.states_of([world["decision"]])[world["decision"]]
         assert (effect.of("L2").state, effect.of("L2").at) == (EffectState.EFFECTIVE, clock.now())
     with on_day(5):
-        again = actions.answer(world["tourism"], line, answer=Answer.OBJECTED, ground=Ground.PROCEDURE, remedy="x")
+        again = answer(world["tourism"], line, answer=Answer.OBJECTED, ground=Ground.PROCEDURE, remedy="x")
         assert again is not None
         assert line.answer is Answer.NO_OBJECTION
 
@@ -261,7 +262,7 @@ def test_needs_you_and_lists(world):
         return [(row.kind, row.title) for row in db.session.execute(statement.order_by("object_id"))]
 
     assert [title for _kind, title in needs("tourism")] == ["Line L2", "Line L3", "Line L4", "Line L6"]
-    actions.ask(world["tourism"], review(world, "tourism", "L2"), "Why?")
+    ask(world["tourism"], review(world, "tourism", "L2"), "Why?")
     assert ("review", "Line L2") not in needs("tourism")
     assert needs("staff") == [("question", "Line L2")]
     assert needs_you(make.actor_of(make.user(), HatKind.MEMBER, Role.DELEGATE, member_id=1)) is None
@@ -318,7 +319,7 @@ def test_pages_of_the_liaison(world, app):
 
 def test_pages_of_the_secretariat_and_the_certificate(world, app):
     l2 = review(world, "tourism", "L2").id
-    actions.ask(world["tourism"], db.session.get(Review, l2), "Who bids?")
+    ask(world["tourism"], db.session.get(Review, l2), "Who bids?")
     client = app.test_client().as_user(world["petra"])
     assert "Waiting for a reply" in client.get("/reviews/").text
     assert "Who bids?" in client.get(f"/reviews/{l2}").text

@@ -10,7 +10,9 @@ from sqlalchemy import select, text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
-from govern.reviews import actions, queries
+from govern.reviews import queries
+from govern.reviews.actions.answering import answer, ask, reply
+from govern.reviews.actions.starting import record_deemings
 from govern.reviews.models import Review, ReviewPause
 from govern.reviews.rules import Answer, Ground
 from tests.areas.test_reviews import _world, on_day, review
@@ -33,7 +35,7 @@ def world(app):
 
 def test_a_reply_does_not_overwrite_the_one_sent_meanwhile(world):
     with on_day(2):
-        pause = actions.ask(world["tourism"], review(world, "tourism", "L2"), "Which nights?")
+        pause = ask(world["tourism"], review(world, "tourism", "L2"), "Which nights?")
         db.session.commit()
         pause = db.session.get(ReviewPause, pause.id)
         with db.engine.begin() as other:
@@ -42,7 +44,7 @@ def test_a_reply_does_not_overwrite_the_one_sent_meanwhile(world):
                 {"at": clock.now(), "id": pause.id},
             )
         with pytest.raises(RuleBrokenError, match="No question is waiting"):
-            actions.reply(world["staff"], pause, "The second")
+            reply(world["staff"], pause, "The second")
         db.session.rollback()
     assert db.session.scalars(select(ReviewPause.reply)).one() == "The first"
 
@@ -54,7 +56,7 @@ def during_deeming(world, act):
 
     def work():
         with world["app"].app_context(), clock.frozen_at(end):
-            deemed.append(actions.record_deemings())
+            deemed.append(record_deemings())
             db.session.commit()
             db.session.remove()
 
@@ -73,13 +75,11 @@ def during_deeming(world, act):
 
 def test_an_objection_of_the_last_moment_is_not_told_as_silence(world):
     def objects(line):
-        actions.answer(
-            world["tourism"], line, answer=Answer.OBJECTED, ground=Ground.PROCEDURE, remedy="Ask the assembly."
-        )
+        answer(world["tourism"], line, answer=Answer.OBJECTED, ground=Ground.PROCEDURE, remedy="Ask the assembly.")
 
     assert during_deeming(world, objects) == [6]
 
 
 def test_a_question_of_the_last_moment_is_not_told_as_silence(world):
-    assert during_deeming(world, lambda line: actions.ask(world["tourism"], line, "Which nights?")) == [6]
+    assert during_deeming(world, lambda line: ask(world["tourism"], line, "Which nights?")) == [6]
     assert queries.list_unrecorded_deemings() == []

@@ -7,8 +7,8 @@ from govern.kernel import clock
 from govern.reviews import queries
 from govern.reviews.models import Review
 from govern.reviews.rules import EffectState
-from govern.votes import actions
-from govern.votes.rules import SubjectDraft
+from govern.votes.actions.declaring import declare
+from govern.votes.rules.course import SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
 
@@ -23,7 +23,7 @@ def declared(house, tourism, choice):
     vote = story.open_now(house, story.prepare(house, story.adopt(house, story.simple()), subjects=subjects))
     story.cast_all(house, vote, choice)
     with story.after_closing(vote):
-        return actions.declare(house.staff, vote)
+        return declare(house.staff, vote)
 
 
 def test_declaring_an_adopted_motion_starts_the_clocks():

@@ -7,15 +7,15 @@ import pytest
 from govern.desk.queries.bundle import bundle
 from govern.desk.rules.archive import pack, unpack
 from govern.discussion.models import Comment
-from govern.discussion.queries.checks import check_comments
+from govern.discussion.queries import check_comments
 from govern.discussion.rules import Disposition
 from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes
-from govern.reviews import actions
+from govern.reviews.actions.answering import answer, ask, reply
 from govern.reviews.models import LateReaction, Review, ReviewPause
-from govern.reviews.queries.record import check_record
+from govern.reviews.queries import check_record
 from govern.reviews.rules import Answer, Ground
-from govern.votes.queries import list_decisions
+from govern.votes.queries.decisions import list_decisions
 from tests.areas.test_bundle import refusal, seal_all
 from tests.areas.test_reviews import _world, on_day, review
 
@@ -27,14 +27,14 @@ def world(app):
         world = _world()
     with on_day(3):
         objection = {"answer": Answer.OBJECTED, "ground": Ground.EQUAL_ACCESS, "remedy": "An open call."}
-        actions.answer(world["tourism"], review(world, "tourism", "L3"), **objection, remark="Two members supply it.")
-        actions.answer(world["health"], review(world, "health", "L7"), answer=Answer.NO_OBJECTION)
-        asked = actions.ask(world["health"], review(world, "health", "L6"), "Which nurses?")
-        actions.ask(world["health"], review(world, "health", "L5"), "Which doctors?")
+        answer(world["tourism"], review(world, "tourism", "L3"), **objection, remark="Two members supply it.")
+        answer(world["health"], review(world, "health", "L7"), answer=Answer.NO_OBJECTION)
+        asked = ask(world["health"], review(world, "health", "L6"), "Which nurses?")
+        ask(world["health"], review(world, "health", "L5"), "Which doctors?")
     with on_day(5):
-        actions.reply(world["staff"], asked, "Those of the clinic.")
+        reply(world["staff"], asked, "Those of the clinic.")
     with on_day(20):
-        actions.answer(world["tourism"], review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION, remark="Fine.")
+        answer(world["tourism"], review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION, remark="Fine.")
         yield world
 
 

@@ -13,16 +13,17 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from govern.bylaws.queries import find_newest_profile
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.proxies.actions import answer_proxy, cast_by_proxy, grant_proxy, revoke_proxy
 from govern.proxies.models import Proxy
-from govern.votes import queries, rules
 from govern.votes.actions.casting import cast_ballot
 from govern.votes.models import Ballot, Elector
+from govern.votes.queries.ballots import count_file, result_of, turnout_of
+from govern.votes.rules.course import Choice
 from govern.votes.rules.precedence import PROXY
 from tests import factories
 from tests.areas import votes_material as story
@@ -33,7 +34,7 @@ SHARED = ("M02", "M03")
 HOURS = 24 * 14
 members = st.sampled_from(CODES)
 kinds = st.sampled_from(("vote",) * 8 + ("give", "give", "carry", "carry", "carry", "revoke", "wait"))
-steps = st.tuples(kinds, members, members, st.integers(0, 2), st.sampled_from(rules.Choice), st.integers(1, HOURS // 3))
+steps = st.tuples(kinds, members, members, st.integers(0, 2), st.sampled_from(Choice), st.integers(1, HOURS // 3))
 """(what, whose vote, who carries it, at which rank, the answer, how many hours pass)."""
 
 
@@ -200,11 +201,11 @@ def test_whatever_the_order(house, recused, cap, final, taken):
     assert {row[0]: tuple(row[1:]) for row in rows} == standing
     assert len(rows) == len({row.user_id for row in rows})
     with story.after_closing(vote):
-        result, turnout = queries.result_of(vote), queries.turnout_of(vote)
+        result, turnout = result_of(vote), turnout_of(vote)
         cast = [choice for _rank, _person, choice in standing.values()]
         assert (turnout.heads, turnout.heads_entitled) == (len(standing), len(CODES) - len(recused))
         assert (result.criteria[0].yes, result.criteria[0].no) == (cast.count(story.YES), cast.count(story.NO))
-        electors = {each["id"]: each for each in queries.count_file(vote)["electors"]}
+        electors = {each["id"]: each for each in count_file(vote)["electors"]}
     assert {code for code, each in electors.items() if each.get("recused")} == recused
     assert {code: each["vote"] for code, each in electors.items() if each.get("vote")} == {
         code: choice.value for code, (_rank, _person, choice) in standing.items()

@@ -5,17 +5,19 @@ from datetime import timedelta
 import pytest
 
 from govern.bylaws.actions import adopt_ordinary
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings import actions
-from govern.meetings.queries import get_meeting, list_attendance, list_items, votes_here
+from govern.meetings.actions.corrections import rename_attendee
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.register import add_attendee, mark, mark_rest, record_attendance, take_minutes
 from govern.meetings.queries.participation import attendance
-from govern.meetings.queries.sheets import get_sheet
-from govern.meetings.rules import Duty, Mark, Presence
+from govern.meetings.queries.register import votes_here
+from govern.meetings.queries.sheets import get_meeting, get_sheet, list_attendance, list_items
+from govern.meetings.rules.course import Duty, Mark, Presence
 from govern.meetings.rules.ending import who_presided
 from govern.meetings.rules.quorum import stored
 from govern.members.models import Member
@@ -42,12 +44,12 @@ def test_the_room_is_counted_from_one_register(house):
     people = lines(meeting)
     with clock.frozen_at(START):
         for name in ("Hana", "Owen"):
-            actions.mark(house["staff"], people[name], Mark.HERE)
+            mark(house["staff"], people[name], Mark.HERE)
     with clock.frozen_at(START + timedelta(minutes=40)):
-        actions.mark(house["staff"], people["Owen"], Mark.OUT)
+        mark(house["staff"], people["Owen"], Mark.OUT)
         assert votes_here(get_sheet(meeting.id)) == {house.seats["hana_seat"]}
         assert stored(meeting.quorum)[0][2:4] == (1, 3)
-        actions.mark(house["staff"], people["Owen"], Mark.ONLINE)
+        mark(house["staff"], people["Owen"], Mark.ONLINE)
         assert stored(meeting.quorum)[0][2:4] == (2, 3)
     assert people["Owen"].presence is Presence.ONLINE
 
@@ -56,9 +58,9 @@ def test_the_register_opens_when_people_arrive(house):
     meeting = material.hold(house)
     hana = lines(meeting)["Hana"]
     with clock.frozen_at(START - timedelta(hours=2)), pytest.raises(RuleBrokenError, match="once the meeting"):
-        actions.mark(house["staff"], hana, Mark.HERE)
+        mark(house["staff"], hana, Mark.HERE)
     with clock.frozen_at(START - timedelta(minutes=50)):
-        actions.mark(house["staff"], hana, Mark.HERE)
+        mark(house["staff"], hana, Mark.HERE)
     assert hana.presence is Presence.PRESENT
 
 
@@ -94,7 +96,7 @@ def test_a_proxy_for_the_meeting_brings_a_vote_into_the_room(house):
     )
     db.session.add(paper)
     with clock.frozen_at(START):
-        actions.mark(house["staff"], lines(meeting)["Hana"], Mark.HERE)
+        mark(house["staff"], lines(meeting)["Hana"], Mark.HERE)
         assert votes_here(get_sheet(meeting.id)) == {house.members["M01"]}
         rule.terms = canonical_text(Terms(proxies=1).to_dict())
         assert votes_here(get_sheet(meeting.id)) == {house.members["M01"], house.members["M03"]}
@@ -106,14 +108,14 @@ def test_what_is_put_right_on_the_list_counts_at_once(house, app):
     """Hana was noted by mistake, and whoever came for Clinic M01 with a misspelt name."""
     meeting = material.hold(house, body=house.assembly)
     with clock.frozen_at(START):
-        actions.mark(house["staff"], lines(meeting)["Hana"], Mark.HERE)
+        mark(house["staff"], lines(meeting)["Hana"], Mark.HERE)
     with clock.frozen_at(START + timedelta(minutes=40)):
-        actions.mark(house["staff"], lines(meeting)["Hana"], Mark.OUT)
-        actions.record_attendance(house["staff"], meeting, {lines(meeting)["Hana"].id: Presence.ABSENT})
+        mark(house["staff"], lines(meeting)["Hana"], Mark.OUT)
+        record_attendance(house["staff"], meeting, {lines(meeting)["Hana"].id: Presence.ABSENT})
         guest = {"name": "Ada", "organisation": "Clinic MO1", "presence": Presence.PRESENT}
-        ada = actions.add_attendee(house["staff"], meeting, **guest)
+        ada = add_attendee(house["staff"], meeting, **guest)
         assert stored(meeting.quorum)[0].here == 0
-        actions.rename_attendee(house["staff"], ada, name="Ada", organisation="Clinic M01")
+        rename_attendee(house["staff"], ada, name="Ada", organisation="Clinic M01")
         assert stored(meeting.quorum)[0].here == 1
         shown = app.test_client().as_user(house.people["petra"]).get(f"/meetings/{meeting.id}/minutes").text
     assert "left at" not in shown
@@ -122,8 +124,8 @@ def test_what_is_put_right_on_the_list_counts_at_once(house, app):
 def test_whoever_was_put_on_the_list_by_hand_can_take_the_minutes(house):
     meeting, staff = material.hold(house), house["staff"]
     with clock.frozen_at(START):
-        actions.add_attendee(staff, meeting, name=staff.name, organisation=staff.label, presence=Presence.PRESENT)
-        actions.take_minutes(staff, meeting)
+        add_attendee(staff, meeting, name=staff.name, organisation=staff.label, presence=Presence.PRESENT)
+        take_minutes(staff, meeting)
     assert lines(meeting)[staff.name].duty is Duty.MINUTES
 
 
@@ -131,11 +133,11 @@ def test_the_minutes_name_guests_apart(house, app):
     """Three seats: a reader who compares the list with the quorum finds the same number. A chair is no guest."""
     assembly, meeting = material.hold(house, body=house.assembly).id, material.hold(house)
     with clock.frozen_at(START):
-        actions.mark_rest(house["staff"], meeting, Presence.PRESENT)
+        mark_rest(house["staff"], meeting, Presence.PRESENT)
         guest = {"name": "Ada", "organisation": "Bank", "presence": Presence.ONLINE}
-        actions.add_attendee(house["staff"], meeting, **guest)
+        add_attendee(house["staff"], meeting, **guest)
         shown = app.test_client().as_user(house.people["petra"]).get(f"/meetings/{meeting.id}/minutes").text
-        actions.mark_rest(house["staff"], get_meeting(assembly), Presence.PRESENT)
+        mark_rest(house["staff"], get_meeting(assembly), Presence.PRESENT)
         all_there = app.test_client().as_user(house.people["petra"]).get(f"/meetings/{assembly}/minutes").text
     assert ("Present (3):" in shown, "Guests (1):" in shown, "Online (" in shown) == (True, True, False)
     assert "Present (4):" in all_there
@@ -165,11 +167,11 @@ def test_circulating_shows_what_goes_out_and_what_does_not_fit(house, app):
     meeting = material.hold(house)
     with clock.frozen_at(START + timedelta(hours=3)):
         people = lines(meeting)
-        actions.mark(house["staff"], people["Irene"], Mark.EXCUSED)
+        mark(house["staff"], people["Irene"], Mark.EXCUSED)
         for name in ("Hana", "Owen"):
-            actions.mark(house["staff"], people[name], Mark.HERE)
+            mark(house["staff"], people[name], Mark.HERE)
         for item in list_items(meeting.id):
-            actions.write_minute(house["staff"], item, "Irene left the room for this item.")
+            write_minute(house["staff"], item, "Irene left the room for this item.")
         shown = app.test_client().as_user(house.people["petra"]).get(f"/meetings/{meeting.id}/circulate").text
     assert "Item 1 mentions Irene, who is recorded as absent." in shown
     assert "Irene left the room for this item." in shown.split("<article")[1]
@@ -182,7 +184,7 @@ def test_an_excuse_is_no_truancy(house):
         start = START + timedelta(weeks=week)
         meeting = material.hold(house, body=house.assembly, start=start)
         with clock.frozen_at(start):
-            actions.mark(house["staff"], lines(meeting)["Grace"], made)
+            mark(house["staff"], lines(meeting)["Grace"], made)
         held.append(start)
     with clock.frozen_at(held[-1] + timedelta(days=1)):
         row = db.session.execute(attendance(house.members["M03"], START, held[-1] + timedelta(days=1))).one()
@@ -196,7 +198,7 @@ def test_the_chair_of_the_board_presides_over_the_assembly(house):
     assert list(people) == ["Irene", "Hana", "Owen", "Grace"]
     with clock.frozen_at(START):
         for name in ("Irene", "Hana"):
-            actions.mark(house["staff"], people[name], Mark.HERE)
+            mark(house["staff"], people[name], Mark.HERE)
     assert stored(meeting.quorum)[0][2:4] == (1, 3)
     assert who_presided(people.values()).name == "Irene"
 

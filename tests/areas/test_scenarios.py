@@ -7,7 +7,8 @@ from sqlalchemy import func, select
 
 from govern.audit.models import AuditEntry
 from govern.dues.actions.documents import save_draft
-from govern.dues.queries import document_of, find_tariff
+from govern.dues.queries.payers import document_of
+from govern.dues.queries.tariffs import find_tariff
 from govern.extensions import db
 from govern.members.models import Member
 from tests import factories

@@ -4,24 +4,25 @@ from datetime import timedelta
 
 import pytest
 
-from govern.accounts import actions as accounts
+from govern.accounts.actions import people
+from govern.accounts.actions.people import appoint
 from govern.accounts.models import Appointment, User
-from govern.accounts.queries import list_seat_holders
+from govern.accounts.queries.people import list_seat_holders
 from govern.bodies.actions import change_rules
 from govern.bodies.queries import list_seats
 from govern.bodies.rules import BodyKind
 from govern.elections.actions.marking import seat_elected
-from govern.elections.queries.contests import get_contest
-from govern.elections.queries.seats import plan_seats
-from govern.elections.rules.contests import Asked, ContestDraft, Method, OptionDraft
+from govern.elections.queries import get_contest, plan_seats
+from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.votes import actions
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
 from govern.votes.models import Elector
 from govern.votes.queries.papers import barred_for
-from govern.votes.rules import Choice
+from govern.votes.rules.course import Choice
 from tests import factories
 from tests.areas import contests_material as material
 from tests.areas import votes_material as story
@@ -72,7 +73,7 @@ def test_who_competes_is_asked_of_the_person_who_sits_there(house, category, rec
     assert (line.label, line.member_id) == (f"Board: Member {HOTEL}", house.members[HOTEL].id)
     assert line.recused == recused
     if not recused:
-        actions.cast_ballot(sits_there, vote, Choice.YES)
+        cast_ballot(sits_there, vote, Choice.YES)
 
 
 def test_a_recused_seat_is_not_waited_for_in_the_quorum(house):
@@ -80,9 +81,9 @@ def test_a_recused_seat_is_not_waited_for_in_the_quorum(house):
     voting = db.select(Elector.seat_id).where(Elector.vote_id == vote.id, Elector.recused.is_(False))
     for post, user in list_seat_holders(db.session.scalars(voting).all(), clock.now().date()):
         who = factories.actor_of(user, HatKind.SEAT, Role.SEAT, seat_id=post.seat_id, body_id=house.board.id)
-        actions.cast_ballot(who, vote, Choice.YES)
+        cast_ballot(who, vote, Choice.YES)
     with story.after_closing(vote):
-        assert actions.declare(house.staff, vote).outcome == "adopted"
+        assert declare(house.staff, vote).outcome == "adopted"
 
 
 def test_a_seat_of_one_member_is_not_given_to_the_person_of_another(house):
@@ -93,7 +94,7 @@ def test_a_seat_of_one_member_is_not_given_to_the_person_of_another(house):
     for code in ("M01", "M05"):
         material.mark(house, vote, code, "Ada")
     with story.after_closing(vote):
-        decision, day = actions.declare(house.staff, vote), clock.now().date()
+        decision, day = declare(house.staff, vote), clock.now().date()
         (place,) = plan_seats(decision, get_contest(vote.id), day)
         assert (place.seat, place.kept) == (None, (own,))
         with pytest.raises(RuleBrokenError, match="no vacant seat"):
@@ -120,7 +121,7 @@ def test_elected_persons_begin_when_the_last_term_ends(house):
     for code in ("M01", "M05"):
         material.mark(house, vote, code, "New", "Again")
     with story.after_closing(vote):
-        decision, day = actions.declare(house.staff, vote), clock.now().date()
+        decision, day = declare(house.staff, vote), clock.now().date()
         seat_elected(house.staff, decision, on=day)
         places = plan_seats(decision, get_contest(vote.id), day)
         assert all(place.sits_already for place in places), "done once"
@@ -135,7 +136,7 @@ def test_inviting_to_a_seat_says_to_whom_it_belongs(house):
     seat = factories.seat(house.board, 4, "Operators", member_id=house.members[OPERATOR].id)
 
     def invite(user):
-        return accounts.invite(
+        return people.invite(
             house.staff,
             email=user.email,
             name=user.name,
@@ -180,7 +181,7 @@ def test_one_organisation_has_no_more_seats_than_the_body_allows(house, lite_app
         assert (refused.status_code, why in refused.text) == (422, True)
     person, day = db.session.get(User, first), clock.now().date()
     with pytest.raises(RuleBrokenError, match=f"{person.name} cannot take this seat[.] {why}"):
-        accounts.appoint(SYSTEM, person, HatKind.SEAT, Role.SEAT, valid_from=day, seat_id=seat)
+        appoint(SYSTEM, person, HatKind.SEAT, Role.SEAT, valid_from=day, seat_id=seat)
 
 
 def test_who_is_elected_from_an_organisation_with_its_seats_is_refused_by_name(house):
@@ -192,6 +193,6 @@ def test_who_is_elected_from_an_organisation_with_its_seats_is_refused_by_name(h
     for code in ("M01", "M05"):
         material.mark(house, vote, code, "Ada")
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         with pytest.raises(RuleBrokenError, match="Member M01 has Board: Member M01 already"):
             seat_elected(house.staff, decision, on=clock.now().date())

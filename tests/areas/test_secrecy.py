@@ -11,19 +11,27 @@ from govern.desk.queries.bundle import bundle
 from govern.desk.rules.archive import unpack
 from govern.desk.rules.secret_verification import secret_faults
 from govern.desk.rules.verification import verify
-from govern.elections.queries.counts import contest_result_of
+from govern.elections.queries import contest_result_of
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
-from govern.secret_ballots.actions import sealing as sealed
-from govern.secret_ballots.actions.destroying import destroy_remains
+from govern.secret_ballots.actions import (
+    SystemRandom,
+    destroy_remains,
+    give_share,
+    locked_by,
+    name_holders,
+    seal_ballot,
+    set_passphrase,
+)
 from govern.secret_ballots.models import KeyHolder, OpenedBallot, SealedBallot
-from govern.secret_ballots.queries.box import find_box, list_commitments, list_holders
-from govern.secret_ballots.queries.checks import check_boxes
-from govern.votes import actions, queries
-from govern.votes.actions.declaring import declare_due
-from govern.votes.queries import count_bytes
-from govern.votes.rules import Choice
+from govern.secret_ballots.queries import check_boxes, find_box, list_commitments, list_holders
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare, declare_due
+from govern.votes.actions.lifetime import withdraw_vote
+from govern.votes.queries.ballots import count_file, groups_of, result_of, turnout_of
+from govern.votes.queries.verdicts import count_bytes
+from govern.votes.rules.course import Choice
 from tests.areas import contests_material
 from tests.areas import secrecy_material as secret
 from tests.areas import votes_material as story
@@ -47,13 +55,13 @@ def cast_all(house, vote, answers=ANSWERS):
 def test_a_secret_motion_is_cast_opened_and_counted(house, tmp_path):
     vote = secret.opened(house, story.simple(quorum=[{"count": "heads", "number": 6}]))
     cast_all(house, vote)
-    assert queries.turnout_of(vote).heads == 6
+    assert turnout_of(vote).heads == 6
     with story.after_closing(vote):
         assert give(vote, house.staff)
-        result = queries.result_of(vote)
+        result = result_of(vote)
         assert (result.criteria[0].yes, result.criteria[0].no, result.criteria[0].abstain) == (4, 1, 1)
         assert result.outcome == "adopted"
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         path = tmp_path / "vote.json"
         path.write_bytes(count_bytes(vote))
         status, out, told = run(str(path), "motion", as_json=True)
@@ -72,7 +80,7 @@ def test_a_ballot_is_replaced_until_closing_and_counted_once(house):
         with pytest.raises(RuleBrokenError, match="closed"):
             cast(house, vote, "M03", "yes")
         give(vote, house.staff)
-        assert queries.result_of(vote).criteria[0].yes == 2
+        assert result_of(vote).criteria[0].yes == 2
 
 
 def test_nothing_can_be_counted_or_declared_while_the_box_is_sealed(house):
@@ -82,11 +90,11 @@ def test_nothing_can_be_counted_or_declared_while_the_box_is_sealed(house):
         give(vote, house.staff)
     with story.after_closing(vote):
         assert declare_due() == 0
-        for read in (queries.result_of, queries.count_file, queries.groups_of):
+        for read in (result_of, count_file, groups_of):
             with pytest.raises(RuleBrokenError, match="not open yet"):
                 read(vote)
         with pytest.raises(RuleBrokenError, match="not open yet"):
-            actions.declare(house.staff, vote)
+            declare(house.staff, vote)
 
 
 def test_before_closing_no_column_of_the_database_holds_an_answer(house):
@@ -108,7 +116,7 @@ def test_a_wrong_passphrase_changes_nothing(house):
         with pytest.raises(InputError, match="not the passphrase"):
             give(vote, house.staff, f"{PASSPHRASE} 1")
         with pytest.raises(NotAllowedError, match="not a key holder"):
-            sealed.give_share(house.delegate("M01"), vote, b"k" * 32)
+            give_share(house.delegate("M01"), vote, b"k" * 32)
         assert find_box(vote.id).opened_at is None
         assert db.session.scalars(db.select(db.func.count()).select_from(SealedBallot)).one() == len(ANSWERS)
 
@@ -122,7 +130,7 @@ def test_two_of_three_trustees_open_and_one_cannot(house):
         assert not give(vote, holders[2], f"{PASSPHRASE} 2")
         assert find_box(vote.id).opened_at is None
         assert give(vote, holders[0], f"{PASSPHRASE} 0")
-        assert queries.result_of(vote).criteria[0].yes == 4
+        assert result_of(vote).criteria[0].yes == 4
         kept = db.session.scalars(db.select(KeyHolder)).all()
         assert {(each.salt, each.public_key, each.share, each.given) for each in kept} == {("", "", "", "")}
 
@@ -133,8 +141,8 @@ def test_without_its_passphrases_a_vote_is_withdrawn_until_its_ballots_are_opene
     with story.after_closing(lost):
         give(known, house.staff)
         with pytest.raises(RuleBrokenError, match="can no longer be withdrawn"):
-            actions.withdraw_vote(house.staff, known, reason="The result is not liked.")
-        actions.withdraw_vote(house.staff, lost, reason="The passphrase is lost.")
+            withdraw_vote(house.staff, known, reason="The result is not liked.")
+        withdraw_vote(house.staff, lost, reason="The passphrase is lost.")
         with pytest.raises(RuleBrokenError, match="can be opened once it has closed"):
             give(lost, house.staff)
         db.session.commit()
@@ -148,27 +156,27 @@ def test_opening_asks_for_the_key_first(house):
     vote = secret.prepared(house)
     with pytest.raises(RuleBrokenError, match="Choose the key holders first"):
         story.open_now(house, vote)
-    sealed.name_holders(house.staff, vote, [house.staff.user_id], needed=1)
+    name_holders(house.staff, vote, [house.staff.user_id], needed=1)
     with pytest.raises(RuleBrokenError, match="a passphrase is needed from"):
         story.open_now(house, vote)
-    sealed.set_passphrase(house.staff, vote, sealed.locked_by(PASSPHRASE))
+    set_passphrase(house.staff, vote, locked_by(PASSPHRASE))
     story.open_now(house, vote)
     assert find_box(vote.id).public_key
     with pytest.raises(RuleBrokenError, match="is open"):
-        sealed.name_holders(house.staff, vote, [house.staff.user_id], needed=1)
+        name_holders(house.staff, vote, [house.staff.user_id], needed=1)
 
 
 def test_naming_holders_again_keeps_who_is_ready(house):
     ann, ben = secret.trustees("Ann", "Ben")
     vote = secret.locked_up(house, secret.prepared(house), [ann])
-    sealed.name_holders(house.staff, vote, [ann.user_id, ben.user_id], needed=2)
+    name_holders(house.staff, vote, [ann.user_id, ben.user_id], needed=2)
     assert [(line.name, line.holder.ready_at is None) for line in list_holders(vote.id)] == [
         ("Ann", False),
         ("Ben", True),
     ]
     for people, needed in (([], 1), ([ann.user_id, ann.user_id], 1), ([ann.user_id], 2)):
         with pytest.raises(InputError):
-            sealed.name_holders(house.staff, vote, people, needed=needed)
+            name_holders(house.staff, vote, people, needed=needed)
 
 
 @pytest.mark.parametrize(
@@ -189,7 +197,7 @@ def test_what_a_secret_ballot_cannot_say_is_refused_at_opening(house, rule, give
 def test_a_named_ballot_cannot_be_cast_in_a_secret_vote(house):
     vote = secret.opened(house)
     with pytest.raises(RuleBrokenError, match="is secret"):
-        actions.cast_ballot(house.delegate("M01"), vote, Choice.YES)
+        cast_ballot(house.delegate("M01"), vote, Choice.YES)
 
 
 def test_one_person_does_not_vote_for_two_electors_and_who_has_no_vote_is_told(house):
@@ -199,7 +207,7 @@ def test_one_person_does_not_vote_for_two_electors_and_who_has_no_vote_is_told(h
     with pytest.raises(RuleBrokenError, match="One person can vote only once"):
         cast(house, vote, "M03", "yes")
     with pytest.raises(NotAllowedError):
-        sealed.seal_ballot(house.delegate("M20"), vote.id, {"choice": "yes"})
+        seal_ballot(house.delegate("M20"), vote.id, {"choice": "yes"})
 
 
 def test_what_cannot_be_read_is_counted_as_invalid(house):
@@ -211,7 +219,7 @@ def test_what_cannot_be_read_is_counted_as_invalid(house):
     db.session.flush()
     with story.after_closing(vote):
         give(vote, house.staff)
-        box, result = find_box(vote.id), queries.result_of(vote)
+        box, result = find_box(vote.id), result_of(vote)
         assert box.invalid == 1
         assert (result.criteria[0].yes, result.quorum[0].took_part) == (2, 3)
 
@@ -228,12 +236,12 @@ def test_two_board_seats_elected_secretly(house):
         result = contest_result_of(vote)
         assert result.count.figures["totals"] == {"Elena Marsh": "2", "Jonas Feld": "2", "Ruta Vale": "0"}
         assert result.outcome == "elected"
-        assert actions.declare(house.staff, vote).outcome == "elected"
+        assert declare(house.staff, vote).outcome == "elected"
 
 
 def test_opened_ballots_stand_in_an_order_by_lot_and_never_change(house, monkeypatch):
     shuffled = []
-    monkeypatch.setattr(sealed.SystemRandom, "shuffle", lambda _self, found: shuffled.append(list(found)))
+    monkeypatch.setattr(SystemRandom, "shuffle", lambda _self, found: shuffled.append(list(found)))
     vote = secret.opened(house)
     cast_all(house, vote)
     with story.after_closing(vote):
@@ -270,7 +278,7 @@ def test_the_export_of_a_secret_vote_is_recomputed_and_an_altered_content_found(
         secret.mark(house, vote, "M14", "Elena Marsh")
     with story.after_closing(vote):
         give(vote, house.staff)
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         seal()
         data = bundle([decision], in_folders=False)
         report = verify(data)

@@ -5,13 +5,14 @@ from datetime import timedelta
 import pytest
 
 from govern.audit.actions import record
-from govern.cli.health import WARN, secret_signs
+from govern.cli.health import secret_signs
 from govern.extensions import db
+from govern.installation.rules import WARN
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.secret_ballots.actions.destroying import destroy_remains
+from govern.secret_ballots.actions import destroy_remains
 from govern.secret_ballots.models import KeyHolder, SealedBallot
-from govern.secret_ballots.queries import checks as secrecy_checks
+from govern.secret_ballots.queries import CHECKS
 from govern.votes.models import BallotReceipt
 from tests.areas import secrecy_material as secret
 from tests.areas import votes_material as story
@@ -31,12 +32,12 @@ def held(house):
 
 
 def faults():
-    return [fault for check in secrecy_checks.CHECKS for fault in check().faults]
+    return [fault for check in CHECKS for fault in check().faults]
 
 
 def test_sealed_and_opened_votes_pass(house):
     vote = held(house)
-    assert ([check().count for check in secrecy_checks.CHECKS], faults()) == ([2, 1, 3], [])
+    assert ([check().count for check in CHECKS], faults()) == ([2, 1, 3], [])
     with story.after_closing(vote):
         secret.give(vote, house.staff)
         assert faults() == []

@@ -8,12 +8,14 @@ import pytest
 
 from govern.audit.actions import seal
 from govern.audit.rules.merkle import includes, leaf_hash
-from govern.bylaws.rules import SecondCall
+from govern.bylaws.rules.terms import SecondCall
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
-from govern.secret_ballots.queries.box import find_box
-from govern.votes import actions, queries
+from govern.secret_ballots.queries import find_box
+from govern.votes.actions.declaring import declare
+from govern.votes.queries.life import find_call_after
+from govern.votes.queries.records import get_vote
 from tests import factories
 from tests.areas import contests_material
 from tests.areas import secrecy_material as secret
@@ -77,7 +79,7 @@ def test_secret_motion_from_the_key_to_the_result_through_the_pages(lite_app, ho
     assert "checked" not in after_no
     assert TOKEN.sub("", voter.get(here).text) == after_no
     at(303, member(lite_app, doors, "M02").post(f"{here}/sealed-ballots", data={"choice": "yes"}))
-    with clock.frozen_at(queries.get_vote(vote_id).closes_at):
+    with clock.frozen_at(get_vote(vote_id).closes_at):
         assert "not open yet" in voter.get(here).text
         assert "Open the ballots" in staff.get("/").text
         at(403, voter.get(f"{here}/ceremony"))
@@ -147,7 +149,7 @@ def test_an_election_is_marked_looked_back_at_and_sealed(lite_app, house, doors,
     page = voter.get(here).text
     assert "Your vote is recorded" in page
     assert "checked" not in page
-    vote = queries.get_vote(vote_id)
+    vote = get_vote(vote_id)
     holder = db.session.merge(house.staff_user)
     with clock.frozen_at(vote.closes_at):
         secret.give(vote, factories.actor_of(holder, HatKind.STAFF, Role.SECRETARIAT))
@@ -162,8 +164,8 @@ def test_whoever_prepares_is_told_that_a_second_secret_vote_needs_its_key_holder
     vote = secret.opened(house, half, terms=replace(SECRET, second_call=SecondCall(after_days=7)))
     with story.after_closing(vote):
         secret.give(vote, house.staff)
-        assert actions.declare(house.staff, vote).outcome == "no_quorum"
-        further = f"/votes/{queries.find_call_after(vote.id).vote_id}"
+        assert declare(house.staff, vote).outcome == "no_quorum"
+        further = f"/votes/{find_call_after(vote.id).vote_id}"
         db.session.commit()
         told = [
             "Its key holders must be ready by then" in who.get(further).text

@@ -8,10 +8,11 @@ import pytest
 from govern.database import queues
 from govern.extensions import db
 from govern.kernel import clock
-from govern.secret_ballots.actions import sealing as sealed
-from govern.secret_ballots.actions.destroying import destroy_remains
+from govern.secret_ballots import actions as sealed
+from govern.secret_ballots.actions import SystemRandom, destroy_remains
 from govern.secret_ballots.models import KeyHolder, OpenedBallot, SealedBallot
-from govern.secret_ballots.queries.box import list_sealed
+from govern.secret_ballots.queries import list_sealed
+from govern.secret_ballots.rules import commitment_to
 from govern.votes.models import BallotReceipt, Elector
 from tests.areas import secrecy_material as secret
 from tests.areas import votes_material as story
@@ -67,7 +68,7 @@ def test_the_order_of_the_opened_ballots_says_nothing_of_who_cast_them(house, mo
     found = [f"{number}" for number in range(5)]
     for _round in range(500):
         shuffled = list(found)
-        sealed.SystemRandom().shuffle(shuffled)
+        SystemRandom().shuffle(shuffled)
         places.append(shuffled.index("0"))
     assert all(60 <= places.count(place) <= 140 for place in range(5))
     answers = {code: "no" if code == "M01" else "yes" for code in CODES}
@@ -86,7 +87,7 @@ def test_receipts_and_log_fit_every_answer_equally(house):
             db.select(Elector.code, BallotReceipt.commitment).join(Elector, Elector.id == BallotReceipt.elector_id)
         ).all()
     )
-    guesses = {sealed.secrecy.commitment_to(f'{{"choice":"{answer}"}}'.encode()) for answer in ("yes", "no", "abstain")}
+    guesses = {commitment_to(f'{{"choice":"{answer}"}}'.encode()) for answer in ("yes", "no", "abstain")}
     assert not guesses & set(receipts.values())
     assert len(set(receipts.values())) == len(CODES)  # ten equal answers, ten different receipts
     assert {len(box) for box in kept.values()} == {len(next(iter(kept.values())))}

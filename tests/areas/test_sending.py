@@ -11,17 +11,17 @@ from sqlalchemy import select, update
 from govern.accounts.actions.privacy import confirm_erasure, request_erasure
 from govern.accounts.models import Appointment, User
 from govern.accounts.queries.privacy import collect
-from govern.dues.actions import record_payment
+from govern.dues.actions.payments import record_payment
 from govern.dues.queries.invoices import list_unsent
 from govern.dues.queries.years import get_year
 from govern.extensions import Model, db
-from govern.invoices.actions.sending import send_invoice, send_invoices
-from govern.invoices.queries import Invoice
+from govern.invoices.actions import send_invoice, send_invoices
+from govern.invoices.models import Invoice
 from govern.jobs.actions import run_chains
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.members.models import Member
-from govern.notifications.actions import send_due
+from govern.notifications.actions.sending import send_due
 from govern.notifications.models import Mail
 from tests import factories
 from tests.areas.test_dues_pages import billed

@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 from sqlalchemy import text
 
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.cluster.actions import record_stage
 from govern.cluster.queries import find_stage, list_stages
 from govern.cluster.rules import Stage, StageDraft, check_binding

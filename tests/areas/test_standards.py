@@ -7,26 +7,26 @@ import pytest
 
 from govern.accounts.models import Appointment, User
 from govern.bodies.models import Body, Seat
-from govern.bylaws.queries.profiles import find_newest_profile
+from govern.bylaws.queries import find_newest_profile
 from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
-from govern.members.queries import Member
+from govern.members.models import Member
 from govern.reviews.models import Review
 from govern.reviews.rules import Answer, Ground
 from govern.standards.actions.editions import draft_edition, move_edition
 from govern.standards.models import Standard, StandardReviewer
-from govern.standards.queries.editions import get_by_code, in_force, list_courses
-from govern.standards.queries.sources import CHANGED
+from govern.standards.queries import CHANGED, get_by_code, in_force, list_courses
 from govern.standards.rules import read_clauses
-from govern.tasks.actions import complete
+from govern.tasks.actions.life import complete
 from govern.tasks.queries import tasks_of
-from govern.votes.actions import prepare_vote, revise_motion
+from govern.votes.actions.motions import revise_motion
+from govern.votes.actions.opening import prepare_vote
 from govern.votes.actions.register import enter_act
 from govern.votes.models import Decision, Motion, Vote
-from govern.votes.queries import get_motion, subjects_of
-from govern.votes.rules import SubjectDraft
+from govern.votes.queries.records import get_motion, subjects_of
+from govern.votes.rules.course import SubjectDraft
 from govern.votes.rules.register import ActKind
 from tests import factories as make
 from tests.areas.test_budgets import adopt, house  # noqa: F401 - a fixture

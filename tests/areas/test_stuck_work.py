@@ -11,9 +11,10 @@ from govern.jobs.models import StuckWork
 from govern.jobs.queries import list_faults
 from govern.kernel import clock
 from govern.reviews import queries as review_queries
-from govern.reviews.actions import record_deemings, starting
-from govern.votes import actions
+from govern.reviews.actions import starting
+from govern.reviews.actions.starting import record_deemings
 from govern.votes.actions import declaring
+from govern.votes.actions.declaring import declare, declare_due
 from govern.votes.models import Decision, Vote
 from tests.areas import votes_material as story
 from tests.areas.test_reviews import _world, on_day
@@ -42,8 +43,8 @@ def test_a_vote_that_cannot_be_declared_does_not_stop_the_others(app, house, mon
     with clock.frozen_at(clock.now() + timedelta(days=5)):
         with monkeypatch.context() as patched:
             patched.setitem(declaring.reactions, "test", fails_for(broken))
-            assert actions.declare_due() == 1
-            assert actions.declare_due() == 0
+            assert declare_due() == 1
+            assert declare_due() == 0
         decision = db.session.scalars(select(Decision)).one()
         assert (decision.vote_id, decision.sequence) == (sound, 1)
         stuck = db.session.scalars(select(StuckWork)).one()
@@ -52,7 +53,7 @@ def test_a_vote_that_cannot_be_declared_does_not_stop_the_others(app, house, mon
         db.session.rollback()
         signs = [sign for sign in examine(app.config["GOVERN"]) if "no department answers" in sign.text]
         assert [sign.level for sign in signs] == ["bad"]
-        assert actions.declare_due() == 1
+        assert declare_due() == 1
         assert not list_faults()
 
 
@@ -62,11 +63,11 @@ def test_what_somebody_else_did_is_no_longer_stuck(app, house, monkeypatch):
     with clock.frozen_at(clock.now() + timedelta(days=5)):
         with monkeypatch.context() as patched:
             patched.setitem(declaring.reactions, "test", fails_for(vote))
-            assert actions.declare_due() == 0
-        actions.declare(house.staff, db.session.get_one(Vote, vote))
+            assert declare_due() == 0
+        declare(house.staff, db.session.get_one(Vote, vote))
         db.session.commit()
         assert list_faults()
-        assert actions.declare_due() == 0
+        assert declare_due() == 0
         assert not list_faults()
 
 

@@ -9,8 +9,8 @@ from lxml import html
 
 from govern.dues.actions.documents import save_draft
 from govern.dues.models import TariffDraft
-from govern.dues.queries import document_of, find_tariff
-from govern.dues.queries.payers import read_document
+from govern.dues.queries.payers import document_of, read_document
+from govern.dues.queries.tariffs import find_tariff
 from govern.extensions import db
 from govern.tariffs import read_tariff
 from tests import factories

@@ -8,33 +8,27 @@ import pytest
 from flask import current_app
 from sqlalchemy import select
 
-from govern.dues.actions import issue_invoices, open_year, reassess, record_payment
 from govern.dues.actions.declarations import approve_relief, approve_units, declare_units, propose_relief, query_units
 from govern.dues.actions.documents import adopt_document, put_in_force, save_draft
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.payments import record_payment
+from govern.dues.actions.tariffs import open_year, reassess
 from govern.dues.handlers import adopt_tariffs, withdraw_tariffs
 from govern.dues.models import Tariff, UnitDeclaration
-from govern.dues.queries import (
-    document_of,
-    engine_of,
-    find_assessment,
-    find_tariff,
-    get_year,
-    list_instalments,
-    list_late,
-    list_standing,
-    open_figures,
-    standing_of,
-    weights,
-)
 from govern.dues.queries.declarations import list_declarable
-from govern.dues.queries.payers import find_payer
+from govern.dues.queries.invoices import list_instalments, list_late
+from govern.dues.queries.overview import open_figures
+from govern.dues.queries.payers import document_of, engine_of, find_payer
+from govern.dues.queries.standing import list_standing, standing_of
+from govern.dues.queries.tariffs import find_assessment, find_tariff, weights
 from govern.dues.queries.trials import try_draft
-from govern.dues.rules import DeclarationState, ReliefKind
+from govern.dues.queries.years import get_year
+from govern.dues.rules.declarations import DeclarationState, ReliefKind
 from govern.extensions import db
 from govern.invoices.queries import find_live_invoice
 from govern.kernel.actor import SYSTEM, Actor, HatKind, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
-from govern.members.actions import merge_member
+from govern.members.actions.status import merge_member
 from tests import factories
 from tests.areas.test_dues import STAFF
 

@@ -12,7 +12,8 @@ from govern.extensions import db
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
 from govern.notifications.models import Mail
-from govern.tasks import actions, queries
+from govern.tasks import queries
+from govern.tasks.actions.life import accept, assign_task, cancel, complete, decline, reassign, reopen
 from govern.tasks.models import Task
 from govern.tasks.queries import Show, TaskFilter
 from govern.tasks.routes import SOURCE_LINKS
@@ -49,13 +50,13 @@ def _world():
 
 def assign(world, days=7, **given):
     values = {"title": "Send the hygiene report", "due_on": TODAY + timedelta(days=days), "member_id": world["lumen"]}
-    return actions.assign_task(world["staff"], **values | given)
+    return assign_task(world["staff"], **values | given)
 
 
 def test_the_life_of_a_task_is_told_by_its_history(world):
     task = assign(world, source_kind="agenda_item", source_id=3, source_label="Board, item 2")
-    actions.accept(world["owner"], task)
-    actions.complete(world["owner"], task, note="Filed as document 14")
+    accept(world["owner"], task)
+    complete(world["owner"], task, note="Filed as document 14")
     assert task.state is TaskState.DONE
     told = [(event.what, event.by, event.note) for event in queries.read_task(task)[0]]
     assert told == [
@@ -73,12 +74,12 @@ def test_the_life_of_a_task_is_told_by_its_history(world):
 def test_a_declined_task_is_given_to_another_owner(world):
     task = assign(world)
     with pytest.raises(NotAllowedError):
-        actions.decline(world["other"], task, reason="not ours")
-    actions.decline(world["owner"], task, reason="We hold no such data")
+        decline(world["other"], task, reason="not ours")
+    decline(world["owner"], task, reason="We hold no such data")
     assert task.state is TaskState.DECLINED
-    actions.reassign(world["staff"], task, member_id=world["chamber"], due_on=TODAY + timedelta(days=20))
+    reassign(world["staff"], task, member_id=world["chamber"], due_on=TODAY + timedelta(days=20))
     assert (task.state, task.member_id) == (TaskState.OPEN, world["chamber"])
-    actions.accept(world["other"], task)
+    accept(world["other"], task)
 
 
 def test_lists_are_cut_by_owner_state_words_and_cursor(world):
@@ -86,7 +87,7 @@ def test_lists_are_cut_by_owner_state_words_and_cursor(world):
         assign(world, days=days, title=f"Task due in {days}")
     assign(world, member_id=None, title="File the minutes")
     done = assign(world, days=1, title="Old business")
-    actions.complete(world["owner"], done)
+    complete(world["owner"], done)
 
     def titles(actor, size=50, **given):
         rows = queries.list_tasks(world[actor], TaskFilter(**given), today=TODAY, size=size)
@@ -108,7 +109,7 @@ def test_lists_are_cut_by_owner_state_words_and_cursor(world):
 
 def test_after_years_the_latest_task_stands_first(world, app):
     for year in (2026, 2029, 2031):
-        actions.complete(world["staff"], assign(world, title=f"Report {year}", due_on=date(year, 3, 1)))
+        complete(world["staff"], assign(world, title=f"Report {year}", due_on=date(year, 3, 1)))
     db.session.commit()
     client = app.test_client().as_user(world["petra"])
 
@@ -133,7 +134,7 @@ def test_needs_you(world):
     assert needs("owner") == [("task", "Send the hygiene report", TODAY + timedelta(days=7))]
     assert needs("other") == []
     assert needs("staff") == [("task", "File the minutes", TODAY + timedelta(days=7))]
-    actions.decline(world["owner"], task, reason="no")
+    decline(world["owner"], task, reason="no")
     assert sorted(row[0] for row in needs("staff")) == ["task", "task_declined"]
     assert queries.needs_you(make.actor_of(make.user(), HatKind.OFFICE, Role.AUDITOR)) is None
 
@@ -191,11 +192,11 @@ def test_the_list_costs_the_same_at_any_size(lite_app, at_d):
 
 def test_a_member_does_not_reopen_what_the_secretariat_cancelled(world):
     task = assign(world)
-    actions.cancel(world["staff"], task, reason="Not needed any more")
+    cancel(world["staff"], task, reason="Not needed any more")
     assert Deed.REOPEN not in open_deeds(world["owner"], task, task.state)
     with pytest.raises(RuleBrokenError, match="The secretariat cancelled this task"):
-        actions.reopen(world["owner"], task, reason="It is")
-    actions.reopen(world["staff"], task, reason="It is needed after all")
+        reopen(world["owner"], task, reason="It is")
+    reopen(world["staff"], task, reason="It is needed after all")
     assert task.state is TaskState.OPEN
 
 
@@ -210,9 +211,9 @@ def test_who_answers_for_a_task_is_told_by_mail_once_per_assignment(world):
     mail = db.session.scalars(select(Mail)).one()
     assert mail.subject == "Task until Fri 27 Nov 2026: Send the hygiene report"
     assert f"/tasks/{task.id}" in mail.text
-    actions.reassign(world["staff"], task, member_id=world["chamber"], due_on=TODAY + timedelta(days=9))
+    reassign(world["staff"], task, member_id=world["chamber"], due_on=TODAY + timedelta(days=9))
     assert told(task) == [hana, sofia]
-    actions.reassign(world["staff"], task, member_id=None, due_on=TODAY + timedelta(days=9))
+    reassign(world["staff"], task, member_id=None, due_on=TODAY + timedelta(days=9))
     assert told(task) == [hana, sofia]  # the secretariat gave it to itself
 
 

@@ -12,6 +12,9 @@ from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import NotAllowedError
 from govern.notifications.models import Mail
 from govern.tasks import actions, queries
+from govern.tasks.actions.life import complete
+from govern.tasks.actions.reminding import remind_of_tasks
+from govern.tasks.actions.waiting import ask_longer
 from govern.tasks.models import Task
 from govern.tasks.rules import TaskState
 from tests import factories as make
@@ -27,8 +30,8 @@ def reminded(world, day):
     """Who is reminded on this day of how many tasks; the worker may well run twice."""
     before = set(db.session.scalars(select(Mail.id)))
     with clock.frozen_at(clock.at_local(day, clock.now().time().replace(hour=9), "Europe/Lisbon")):
-        actions.remind_of_tasks()
-        actions.remind_of_tasks()
+        remind_of_tasks()
+        remind_of_tasks()
     names = {world[name]: name for name in ("petra", "hana", "sofia")}
     mails = db.session.scalars(select(Mail).where(Mail.id.not_in(before)).order_by(Mail.id))
     return {names[mail.user_id]: mail.subject for mail in mails}
@@ -63,7 +66,7 @@ def test_a_day_on_which_the_worker_did_not_run_is_made_up_for(world):
 
 
 def test_what_is_done_or_was_just_given_reminds_nobody(world):
-    actions.complete(world["owner"], assign(world, days=1))
+    complete(world["owner"], assign(world, days=1))
     assign(world, days=2, title="The mail about it is an hour old")
     assert reminded(world, TODAY + timedelta(days=1)) == {}
 
@@ -91,7 +94,7 @@ def test_more_time_is_asked_for_and_given_by_one_press(world, app):
 
 def test_keeping_the_day_needs_a_reason(world, app):
     task = assign(world)
-    actions.ask_longer(world["owner"], task, until=TODAY + timedelta(days=30), reason="Holidays")
+    ask_longer(world["owner"], task, until=TODAY + timedelta(days=30), reason="Holidays")
     petra, key = app.test_client().as_user(world["petra"]), task.id
     assert "Say why the due day does not change" in petra.post(f"/tasks/{key}/longer/answer").text
     assert petra.post(f"/tasks/{key}/longer/answer", data={"answer-note": "The fair opens then"}).status_code == 303
@@ -101,7 +104,7 @@ def test_keeping_the_day_needs_a_reason(world, app):
 @pytest.mark.parametrize("deed", ["complete", "decline", "cancel"])
 def test_nobody_waits_for_more_time_once_a_task_has_ended(world, app, deed):
     task = assign(world)
-    actions.ask_longer(world["owner"], task, until=TODAY + timedelta(days=30), reason="Holidays")
+    ask_longer(world["owner"], task, until=TODAY + timedelta(days=30), reason="Holidays")
     who, said = world["staff" if deed == "cancel" else "owner"], "note" if deed == "complete" else "reason"
     getattr(actions, deed)(who, task, **{said: "It is over."})
     db.session.commit()
@@ -135,7 +138,7 @@ def test_a_body_answers_for_its_task(world, app):
     assert [row.title for row in db.session.execute(queries.needs_you(holder))] == ["Name a mentor"]
     task = db.session.scalars(select(Task)).one()
     with pytest.raises(NotAllowedError):
-        actions.complete(world["owner"], task)
+        complete(world["owner"], task)
     client, task = app.test_client().as_user(key, role), task.id
     assert client.post(f"/tasks/{task}/complete", data={"complete-note": "Dr. Sol"}).status_code == 303
     assert db.session.get(Task, task).state is TaskState.DONE

@@ -6,9 +6,10 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings import actions, queries
-from govern.meetings.queries.sheets import SOURCE
-from govern.tasks.actions import assign_task, decline
+from govern.meetings.actions.agenda import attach_vote
+from govern.meetings.queries.reading import SOURCE
+from govern.meetings.queries.sheets import list_items
+from govern.tasks.actions.life import assign_task, decline
 from tests.areas import meetings_material as story
 from tests.areas.test_meetings import vote_on
 
@@ -32,8 +33,8 @@ def house(app, at_d):
     with clock.frozen_at(story.START + timedelta(minutes=5)):
         meeting = story.hold(house)
         vote = vote_on(house, recusals={f"S{house.seats['hana_seat']}": "competitor"})
-        offers, calendar = queries.list_items(meeting.id)
-        actions.attach_vote(house["staff"], offers, vote.id)
+        offers, calendar = list_items(meeting.id)
+        attach_vote(house["staff"], offers, vote.id)
         house.tasks = {}
         for item, title in ((offers, "Compare the offers"), (calendar, "Print the calendar")):
             came = {"source_kind": SOURCE, "source_id": item.id, "source_label": f"Board meeting: {item.title}"}

@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.notifications.models import Mail
-from govern.tasks import actions
+from govern.tasks.actions.life import cancel, complete, decline, reassign, reopen
 from tests.areas.test_tasks import TODAY, _world, assign
 
 
@@ -23,8 +23,8 @@ def told(world):
 
 
 def test_whoever_gave_a_task_hears_that_it_is_done_or_declined(world):
-    actions.complete(world["owner"], assign(world), note="Filed as document 14")
-    actions.decline(world["owner"], assign(world), reason="We hold no such data")
+    complete(world["owner"], assign(world), note="Filed as document 14")
+    decline(world["owner"], assign(world), reason="We hold no such data")
     assert told(world) == [
         ("petra", "Task done: Send the hygiene report"),
         ("petra", "Task declined: Send the hygiene report"),
@@ -36,9 +36,9 @@ def test_whoever_gave_a_task_hears_that_it_is_done_or_declined(world):
 
 def test_the_owner_hears_what_the_secretariat_does_to_its_task(world):
     task = assign(world)
-    actions.cancel(world["staff"], task, reason="Entered by mistake")
-    actions.reopen(world["staff"], task, reason="It is needed")
-    actions.reassign(world["staff"], task, member_id=world["chamber"], due_on=TODAY + timedelta(days=9))
+    cancel(world["staff"], task, reason="Entered by mistake")
+    reopen(world["staff"], task, reason="It is needed")
+    reassign(world["staff"], task, member_id=world["chamber"], due_on=TODAY + timedelta(days=9))
     assert told(world) == [
         ("hana", "Task cancelled: Send the hygiene report"),
         ("hana", "Task open again: Send the hygiene report"),

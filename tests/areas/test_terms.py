@@ -6,17 +6,17 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from govern.accounts.actions import end_appointment
+from govern.accounts.actions.people import end_appointment
 from govern.accounts.models import Appointment, User
 from govern.bodies.models import Seat
 from govern.bodies.rules import BodyKind
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, HatKind, Role
-from govern.members.actions import move_member
-from govern.members.queries import get_member
+from govern.members.actions.status import move_member
+from govern.members.queries.register import get_member
 from govern.members.rules import MemberStatus
-from govern.tasks.actions import assign_task
+from govern.tasks.actions.life import assign_task
 from tests import factories
 
 

@@ -9,7 +9,7 @@ import pytest
 from flask.testing import FlaskClient
 
 from govern import config, database
-from govern.banking.actions import add_account
+from govern.banking.actions.accounts import add_account
 from govern.jobs.actions import run_chains
 from govern.kernel.writing import MEGABYTE
 from govern.ledger.actions import seed_chart

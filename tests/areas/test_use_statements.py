@@ -10,7 +10,7 @@ from govern.budgets.actions import add_limit
 from govern.budgets.queries.spending_checks import check_spending
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
-from govern.ledger.actions.promises import note_delivery, record_promise
+from govern.ledger.actions import note_delivery, record_promise
 from govern.notifications.models import Mail
 from tests.areas import spending_material as story
 from tests.areas.spending_material import FREE, booked

@@ -9,9 +9,9 @@ from govern.accounts.models import Appointment, User
 from govern.bylaws.actions import adopt_ordinary
 from govern.extensions import db
 from govern.kernel.actor import HatKind, Role
-from govern.meetings import actions
+from govern.meetings.actions.register import mark_rest
 from govern.meetings.models import Meeting
-from govern.meetings.rules import Mark, Presence
+from govern.meetings.rules.course import Mark, Presence
 from govern.vote_reminders.queries import list_closings
 from tests import factories as make
 from tests.areas.meetings_material import found
@@ -43,7 +43,7 @@ def test_one_person_raises_one_hand(app, house):
     )
     room = Room(app, house, body=house.assembly, title="Assembly")
     with room.at():
-        actions.mark_rest(house["staff"], db.session.get(Meeting, room.meeting), Presence.PRESENT)
+        mark_rest(house["staff"], db.session.get(Meeting, room.meeting), Presence.PRESENT)
         db.session.commit()
     hands = room.opened()
     assert "Hana already votes for Clinic M01. Somebody else must vote here" in hands

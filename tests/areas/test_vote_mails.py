@@ -5,10 +5,9 @@ from datetime import date, timedelta
 
 import pytest
 
-from govern.accounts.models import User
-from govern.bylaws.queries import find_newest_profile
-from govern.bylaws.queries.roll import draw_up_roll
-from govern.bylaws.rules import Terms
+from govern.accounts.models import Appointment, User
+from govern.bylaws.queries import draw_up_roll, find_newest_profile
+from govern.bylaws.rules.terms import Terms
 from govern.discussion import queries as read
 from govern.discussion.actions import comments as discussion
 from govern.discussion.rules import Disposition
@@ -17,12 +16,17 @@ from govern.interests.rules import InterestKind
 from govern.jobs.actions import run_due
 from govern.kernel import clock
 from govern.kernel.actor import Role
-from govern.members import actions as members
+from govern.members.actions.people import appoint_representative, replace_representative
 from govern.notifications.models import Mail
 from govern.proxies import actions as proxies
 from govern.vote_reminders.actions import remind_due
-from govern.votes import actions, queries
-from govern.votes.rules import SubjectDraft
+from govern.votes.actions.annulling import annul_decision
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.lifetime import announce_vote, extend_vote, withdraw_vote
+from govern.votes.actions.recusals import contest, rule_on
+from govern.votes.queries.records import get_vote
+from govern.votes.rules.course import SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.test_recusals import tie
@@ -53,7 +57,7 @@ def test_every_mail_about_a_vote_names_the_question_and_has_a_button(house):
     subject = SubjectDraft("budget_line", "L3", "Fairs", 12_000_00, {})
     tie(house, "M17", InterestKind.SUPPLIER, code="L3")
     vote = prepare(house, subjects=[subject])
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     forum = read.get_forum(vote.id)
     comment = discussion.write_comment(house.delegate("M02"), forum, text="Who pays?")
     discussion.dispose_comment(
@@ -64,15 +68,15 @@ def test_every_mail_about_a_vote_names_the_question_and_has_a_button(house):
     proxies.grant_proxy(
         house.delegate("M01"), vote, member_id=house.members["M01"].id, holder=house.delegates["M02"], document="Letter"
     )
-    actions.extend_vote(house.staff, vote, closes_at=vote.closes_at + timedelta(days=2), reason="A storm")
+    extend_vote(house.staff, vote, closes_at=vote.closes_at + timedelta(days=2), reason="A storm")
     open_until = "Sun 6 Dec 2026, 09:00 (Lisbon)"
     story.cast_all(house, vote, YES, M17=None)
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
-        actions.annul_decision(house.staff, decision, reason="The notice was too short")
+        decision = declare(house.staff, vote)
+        annul_decision(house.staff, decision, reason="The notice was too short")
     withdrawn = story.prepare(house, find_newest_profile("rule"), title=TITLE)
     story.open_now(house, withdrawn)
-    actions.withdraw_vote(house.staff, withdrawn, reason="A slip")
+    withdraw_vote(house.staff, withdrawn, reason="A slip")
     mails = db.session.scalars(db.select(Mail)).all()
     kinds = {mail.subject.partition(":")[0] for mail in mails}
     assert kinds == {
@@ -100,7 +104,7 @@ def test_every_mail_about_a_vote_names_the_question_and_has_a_button(house):
 
 def test_the_author_of_a_comment_hears_what_became_of_it_once(house):
     vote = prepare(house)
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     forum, author = read.get_forum(vote.id), house.delegates["M02"]
     comment = discussion.write_comment(house.delegate("M02"), forum, text="Who pays?")
     for reason in ("The budget says it.", "The budget says it.", "Line L3 says it."):
@@ -114,17 +118,17 @@ def test_the_author_of_a_comment_hears_what_became_of_it_once(house):
 
 def appoint(house, user, **given):
     values = {"role": Role.DELEGATE, "valid_from": clock.now().date(), "document": "Letter"}
-    return members.appoint_representative(house.staff, house.members["M02"], user, **values | given)
+    return appoint_representative(house.staff, house.members["M02"], user, **values | given)
 
 
 def test_who_takes_over_is_told_for_whom_and_gets_its_ballots(app, house):
     open_vote, cast, closed = (story.open_now(house, prepare(house), days=days) for days in (14, 14, 1))
-    actions.cast_ballot(house.delegate("M02"), cast, YES)
+    cast_ballot(house.delegate("M02"), cast, YES)
     old, new, member = house.delegates["M02"], factories.user("Nia Brook"), house.members["M02"]
-    (held,) = db.session.scalars(db.select(members.people.Appointment).filter_by(user_id=old.id))
+    (held,) = db.session.scalars(db.select(Appointment).filter_by(user_id=old.id))
     with clock.frozen_at(closed.closes_at):
         day = clock.now().date()
-        members.replace_representative(house.staff, member, held, new, document="Letter", valid_from=day)
+        replace_representative(house.staff, member, held, new, document="Letter", valid_from=day)
         db.session.commit()
         (asked,) = to(new)
         assert "as delegate (Member M02)" in asked.text
@@ -167,7 +171,7 @@ def test_who_is_recused_by_hand_can_be_told_before_the_vote_opens(app, house):
     (mail,) = db.session.scalars(db.select(Mail).where(Mail.to == user))
     assert "before the vote opens: help@example.org" in mail.text
     assert ORIGIN not in mail.text, "before its notice nobody but the secretariat can see a vote"
-    assert queries.get_vote(vote).opens_at is None
+    assert get_vote(vote).opens_at is None
     client.post(f"/votes/{vote}/open", data=filled)
     assert db.session.scalars(db.select(Mail.subject).where(Mail.to == user)).all() == [
         f"You cannot vote (conflict of interest): {TITLE}"
@@ -189,10 +193,10 @@ def test_who_is_recused_by_hand_is_told_and_who_knew_is_not_told_again(house):
 def test_who_objects_to_a_recusal_hears_the_ruling_once(house):
     tie(house, "M17", InterestKind.SUPPLIER, code="L3")
     vote = prepare(house, subjects=[SubjectDraft("budget_line", "L3", "Fairs", 12_000_00, {})])
-    actions.announce_vote(house.staff, vote)
-    actions.contest_recusal(house.delegate("M17"), vote, "M17", reason="We sold the firm")
+    announce_vote(house.staff, vote)
+    contest(house.delegate("M17"), vote, "M17", reason="We sold the firm")
     for lifted in (False, False, True):
-        actions.rule_on_recusal(house.staff, vote, "M17", lifted=lifted, reason="The register says so")
+        rule_on(house.staff, vote, "M17", lifted=lifted, reason="The register says so")
     stays, lifted = to(house.delegates["M17"], "objection is answered")
     assert "Member M17 may not vote" in stays.text
     assert "has decided that Member M17 may vote" in lifted.text
@@ -236,7 +240,7 @@ def test_a_delegate_hears_once_who_else_has_cast_its_vote(app, house):
 def test_notice_goes_to_those_who_will_vote(house):
     terms = Terms(electorate="college:I")
     vote = story.prepare(house, story.adopt(house, story.simple(), terms=terms), title=TITLE)
-    actions.announce_vote(house.staff, vote)
+    announce_vote(house.staff, vote)
     told = {code for code, user in house.delegates.items() if to(user, "Notice")}
     assert told == {
         line.code for line in draw_up_roll(house.assembly, "heads", terms, date(2026, 12, 18)) if line.entitled

@@ -6,13 +6,13 @@ from datetime import timedelta
 
 import pytest
 
-from govern.bylaws.rules import Terms
-from govern.elections.queries.contests import list_options
-from govern.elections.rules.contests import OptionDraft
+from govern.bylaws.rules.terms import Terms
+from govern.elections.queries import list_options
+from govern.elections.rules import OptionDraft
 from govern.kernel import clock
 from govern.proxies.actions import cast_by_proxy
-from govern.votes import actions
-from govern.votes.rules import Choice
+from govern.votes.actions.opening import open_vote
+from govern.votes.rules.course import Choice
 from tests.areas import contests_material as contests
 from tests.areas import secrecy_material as sealing
 from tests.areas import votes_material as story
@@ -73,7 +73,7 @@ def test_home_lists_what_closes_first_above_the_rest(lite_app, house):
     profile = story.adopt(house, story.simple())
     for hours, title in ((5, "Closes later"), (3, "Closes earlier")):
         vote = story.prepare(house, profile, title=title)
-        actions.open_vote(house.staff, vote, closes_at=clock.now() + timedelta(hours=hours))
+        open_vote(house.staff, vote, closes_at=clock.now() + timedelta(hours=hours))
     home = browsers(lite_app, house)[1].get("/").text
     assert home.index("Closes earlier") < home.index("Closes later")
 

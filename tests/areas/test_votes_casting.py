@@ -7,7 +7,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from govern import database
-from govern.accounts.actions import end_appointment
+from govern.accounts.actions.people import end_appointment
 from govern.accounts.models import Appointment
 from govern.audit.models import AuditEntry
 from govern.bodies.rules import BodyKind
@@ -16,9 +16,12 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
 from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
 from govern.members.rules import MemberStatus
-from govern.votes import actions, queries, rules
+from govern.votes.actions.casting import cast_ballot, cast_by_key
 from govern.votes.models import Ballot, Elector
-from govern.votes.rules import VoteState
+from govern.votes.queries.ballots import count_file, find_paper, groups_of, list_named_ballots, result_of, turnout_of
+from govern.votes.queries.lists import needs_you
+from govern.votes.rules import course
+from govern.votes.rules.course import VoteState, commitment, state_of
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.votes_material import ABSTAIN, NO, YES
@@ -42,13 +45,13 @@ def test_the_last_microsecond_counts_and_the_next_does_not():
     house = story.found(members=["M01", "M02"], weights=False)
     vote = opened(house)
     with clock.frozen_at(vote.closes_at - TICK):
-        actions.cast_ballot(house.delegate("M01"), vote, YES)
+        cast_ballot(house.delegate("M01"), vote, YES)
     for instant in (vote.closes_at, vote.closes_at + TICK):
         with clock.frozen_at(instant):
-            assert rules.state_of(vote, clock.now()) is VoteState.CLOSED
+            assert state_of(vote, clock.now()) is VoteState.CLOSED
             for code in ("M01", "M02"):
                 with pytest.raises(RuleBrokenError, match="has closed"):
-                    actions.cast_ballot(house.delegate(code), vote, NO)
+                    cast_ballot(house.delegate(code), vote, NO)
     assert ballots(vote) == {"M01": YES}
 
 
@@ -56,11 +59,11 @@ def test_the_last_microsecond_counts_and_the_next_does_not():
 def test_changing_replaces_the_one_ballot_and_leaves_two_entries_without_the_choice():
     house = story.found(members=["M01", "M02"], weights=False)
     vote = opened(house)
-    receipts = [actions.cast_ballot(house.delegate("M01"), vote, choice) for choice in (YES, NO)]
+    receipts = [cast_ballot(house.delegate("M01"), vote, choice) for choice in (YES, NO)]
     ballot = db.session.scalars(db.select(Ballot)).one()
     assert (ballot.choice, ballot.receipt) == (NO, receipts[1])
-    committed = rules.commitment(vote.id, "M01", NO, ballot.salt)
-    assert rules.receipt(committed) == ballot.receipt
+    committed = commitment(vote.id, "M01", NO, ballot.salt)
+    assert course.receipt(committed) == ballot.receipt
     entries = db.session.scalars(db.select(AuditEntry).where(AuditEntry.action.like("ballot.%"))).all()
     assert [entry.action for entry in entries] == ["ballot.cast", "ballot.replaced"]
     assert committed.encode() in entries[1].payload
@@ -71,10 +74,10 @@ def test_changing_replaces_the_one_ballot_and_leaves_two_entries_without_the_cho
 def test_an_alternate_never_replaces_the_delegates_ballot():
     house = story.found(members=["M01"], weights=False)
     vote = opened(house)
-    actions.cast_ballot(house.delegate("M01"), vote, YES)
+    cast_ballot(house.delegate("M01"), vote, YES)
     house.delegates["M01"] = factories.delegate(house.members["M01"], role=Role.ALTERNATE)
     with pytest.raises(RuleBrokenError, match="Your delegate has already voted"):
-        actions.cast_ballot(house.delegate("M01", Role.ALTERNATE), vote, ABSTAIN)
+        cast_ballot(house.delegate("M01", Role.ALTERNATE), vote, ABSTAIN)
     assert ballots(vote) == {"M01": YES}
 
 
@@ -82,11 +85,11 @@ def test_an_alternate_never_replaces_the_delegates_ballot():
 def test_one_person_votes_for_one_member():
     house = story.found(members=["M01", "M02"], weights=False)
     vote = opened(house)
-    actions.cast_ballot(house.delegate("M01"), vote, YES)
+    cast_ballot(house.delegate("M01"), vote, YES)
     house.delegates["M02"] = house.delegates["M01"]
     with pytest.raises(RuleBrokenError, match="already voted for Member M01"):
-        actions.cast_ballot(house.delegate("M02"), vote, YES)
-    actions.cast_ballot(house.delegate("M01"), vote, NO)
+        cast_ballot(house.delegate("M02"), vote, YES)
+    cast_ballot(house.delegate("M01"), vote, NO)
     assert ballots(vote) == {"M01": NO}
 
 
@@ -105,11 +108,11 @@ def test_those_without_a_vote_are_told_why():
     }
     for message, actor in refusals.items():
         with pytest.raises(NotAllowedError, match=message):
-            actions.cast_ballot(actor, vote, YES)
+            cast_ballot(actor, vote, YES)
     joined = factories.member(factories.category("NEW", "New", None), "M31")
     house.members["M31"], house.delegates["M31"] = joined, factories.delegate(joined)
     with pytest.raises(NotAllowedError, match="on the day this vote opened"):
-        actions.cast_ballot(house.delegate("M31"), vote, YES)
+        cast_ballot(house.delegate("M31"), vote, YES)
     assert ballots(vote) == {}
 
 
@@ -118,20 +121,20 @@ def test_before_opening_and_unknown_votes():
     house = story.found(members=["M01"], weights=False)
     vote = story.prepare(house, story.adopt(house, story.simple()))
     with pytest.raises(RuleBrokenError, match="not opened yet"):
-        actions.cast_ballot(house.delegate("M01"), vote, YES)
+        cast_ballot(house.delegate("M01"), vote, YES)
     with pytest.raises(NotFoundError):
-        actions.cast_by_key(house.delegate("M01"), vote.id + 1, YES)
+        cast_by_key(house.delegate("M01"), vote.id + 1, YES)
 
 
 @pytest.mark.usefixtures("app")
 def test_no_figure_by_answer_before_closing():
     house = story.found(members=["M01", "M02"], weights=False)
     vote = opened(house)
-    actions.cast_ballot(house.delegate("M01"), vote, YES)
-    for read in (queries.result_of, queries.groups_of, queries.count_file, queries.list_named_ballots):
+    cast_ballot(house.delegate("M01"), vote, YES)
+    for read in (result_of, groups_of, count_file, list_named_ballots):
         with pytest.raises(RuleBrokenError, match="hidden until the vote closes"):
             read(vote)
-    turnout = queries.turnout_of(vote)
+    turnout = turnout_of(vote)
     assert (turnout.heads, turnout.heads_entitled, turnout.votes, turnout.votes_entitled) == (1, 2, 1, 2)
 
 
@@ -142,7 +145,7 @@ def test_casting_takes_three_statements_beside_the_sign_in():
     actor, vote_id = house.delegate("M01"), vote.id
     for choice in (YES, NO):
         with counted_statements() as seen:
-            actions.cast_by_key(actor, vote_id, choice)
+            cast_by_key(actor, vote_id, choice)
         assert len(seen) == 3, "\n".join(seen)
 
 
@@ -154,9 +157,9 @@ def test_f04a_paying_after_opening_counts_for_the_next_vote():
     with clock.frozen_at(clock.now() + timedelta(days=1)):
         house.members["M19"].status = MemberStatus.ACTIVE
         with pytest.raises(NotAllowedError):
-            actions.cast_ballot(house.delegate("M19"), first, YES)
+            cast_ballot(house.delegate("M19"), first, YES)
         second = story.open_now(house, story.prepare(house, profile, title="The next"))
-        actions.cast_ballot(house.delegate("M19"), second, YES)
+        cast_ballot(house.delegate("M19"), second, YES)
     assert ballots(second) == {"M19": YES}
 
 
@@ -237,7 +240,7 @@ def test_sixteen_at_once_leave_one_ballot_for_each_elector(app):
             barrier.wait()
             for choice in (YES, NO, ABSTAIN):
                 try:
-                    actions.cast_by_key(actor, vote_id, choice)
+                    cast_by_key(actor, vote_id, choice)
                     db.session.commit()
                 except Exception as error:
                     failures.append(error)
@@ -263,26 +266,26 @@ def test_a_ballot_that_waited_beyond_the_deadline_is_too_late(monkeypatch):
     house = story.found(members=["M01"], weights=False)
     vote = opened(house)
     late = vote.closes_at
-    found = queries.find_paper
+    found = find_paper
 
     def slow(actor, vote_id, work):
         paper = found(actor, vote_id, work)
         monkeypatch.setattr(clock, "now", lambda: late)
         return paper
 
-    monkeypatch.setattr(queries, "find_paper", slow)
+    monkeypatch.setattr("govern.votes.actions.casting.find_paper", slow)
     with pytest.raises(RuleBrokenError, match="has closed"):
-        actions.cast_ballot(house.delegate("M01"), vote, YES)
+        cast_ballot(house.delegate("M01"), vote, YES)
 
 
 @pytest.mark.usefixtures("app")
 def test_needs_you_lists_what_waits_for_this_hat():
     house = story.found(members=["M01", "M02", "M03"], weights=False)
     vote = opened(house, recusals={"M03": "supplier"})
-    actions.cast_ballot(house.delegate("M02"), vote, YES)
+    cast_ballot(house.delegate("M02"), vote, YES)
 
     def waiting(actor):
-        statement = queries.needs_you(actor)
+        statement = needs_you(actor)
         return [] if statement is None else [tuple(row) for row in db.session.execute(statement)]
 
     assert waiting(house.delegate("M01")) == [("vote", vote.id, "A motion", "Member M01", vote.closes_at, None)]

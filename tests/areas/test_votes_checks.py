@@ -6,7 +6,8 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel.canonical import sha256_hex
-from govern.votes import actions
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
 from govern.votes.models import Ballot, Decision, Elector, Vote
 from govern.votes.queries import invariants
 from tests.areas import votes_material as story
@@ -22,10 +23,10 @@ def decided(app, at_d):
     profile = story.adopt(house, story.simple(), counting="heads")
     vote = story.open_now(house, story.prepare(house, profile, title="First"), recusals={"M20": "supplier"})
     for code, choice in (("M01", NO), ("M02", YES), ("M03", NO), ("M01", YES)):
-        actions.cast_ballot(house.delegate(code), vote, choice)
+        cast_ballot(house.delegate(code), vote, choice)
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
-    actions.cast_ballot(house.delegate("M10"), story.open_now(house, story.prepare(house, profile)), YES)
+        decision = declare(house.staff, vote)
+    cast_ballot(house.delegate("M10"), story.open_now(house, story.prepare(house, profile)), YES)
     db.session.flush()
     return house, vote, decision
 

@@ -15,10 +15,18 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.members.models import Category, Member
 from govern.notifications.models import Mail
-from govern.votes import actions, handlers, queries
+from govern.votes import handlers
 from govern.votes.actions import declaring
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare, declare_due
+from govern.votes.actions.lifetime import withdraw_vote
+from govern.votes.actions.motions import revise_motion
+from govern.votes.actions.opening import open_vote, prepare_vote
 from govern.votes.models import Elector
-from govern.votes.rules import SubjectDraft
+from govern.votes.queries.ballots import count_file, result_of
+from govern.votes.queries.decisions import list_decisions
+from govern.votes.queries.records import get_motion
+from govern.votes.rules.course import SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.votes_material import ABSTAIN, ADMISSION, BUDGET, NO, STANDARD, STATUTES, YES
@@ -34,7 +42,7 @@ def held(house, rule, counting="heads", *, recusals=None, default=YES, **votes):
 
 def result(vote):
     with story.after_closing(vote):
-        return queries.result_of(vote).to_dict()
+        return result_of(vote).to_dict()
 
 
 def colleges(found):
@@ -87,9 +95,9 @@ def test_v4_admission_by_the_board(recused, outcome):
     vote = story.prepare(house, story.adopt(house, ADMISSION, body=house.board))
     story.open_now(house, vote, days=1, recusals=grounds)
     for name in ("chair", "M01", "M10", "M20", "M23"):
-        actions.cast_ballot(house.seat(name), vote, YES)
+        cast_ballot(house.seat(name), vote, YES)
     for name in ("M03", "M13") if recused else ("M03", "M13", "M06", "M17"):
-        actions.cast_ballot(house.seat(name), vote, NO)
+        cast_ballot(house.seat(name), vote, NO)
     found = result(vote)
     (seats_vote,) = found["criteria"]
     assert (seats_vote["yes"], seats_vote["no"]) == ("5", "2" if recused else "4")
@@ -139,8 +147,8 @@ def test_s45_the_count_file_alone_gives_the_stored_result():
     house = story.found()
     vote = held(house, BUDGET, "weight", recusals={"M17": "supplier"}, M17=None, M02=NO, M03=ABSTAIN, M24=None)
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
-        file = loads(canonical_text(queries.count_file(vote)))
+        decision = declare(house.staff, vote)
+        file = loads(canonical_text(count_file(vote)))
     read = parse_motion(file)
     recounted = count_motion(read.rule, read.electors).to_dict()
     assert recounted == loads(decision.result)
@@ -188,7 +196,7 @@ def test_where_nobody_is_in_a_college_the_members_vote_together():
     vote = story.open_now(house, story.prepare(house, story.adopt(house, story.simple())))
     story.cast_all(house, vote, story.YES)
     with story.after_closing(vote):
-        assert actions.declare(house.staff, vote).outcome == "adopted"
+        assert declare(house.staff, vote).outcome == "adopted"
 
 
 def test_the_roll_freezes_who_may_vote_and_why_not():
@@ -240,7 +248,7 @@ def test_f04d_a_public_member_needs_time_for_its_mandate():
     story.open_now(house, vote, days=30)
     again = clock.now() + timedelta(days=40)
     with clock.frozen_at(again):
-        motion = queries.get_motion(vote.motion_id)
+        motion = get_motion(vote.motion_id)
         same_text = story.prepare(house, profile, follows=motion)
         story.open_now(house, same_text, days=12)
         other = story.prepare(house, profile, follows=motion, text="The assembly decides.\n\nAt once!")
@@ -266,7 +274,7 @@ def test_the_chair_breaks_a_tie():
         house, story.prepare(house, story.adopt(house, story.simple(tie="casting_vote"), body=house.board))
     )
     for name, choice in (("chair", YES), ("M01", NO)):
-        actions.cast_ballot(house.seat(name), vote, choice)
+        cast_ballot(house.seat(name), vote, choice)
     assert result(vote)["outcome"] == "adopted"
 
 
@@ -279,12 +287,12 @@ def test_declaring_draws_the_number_of_the_last_day_of_voting_and_tells_others_o
     try:
         vote = story.prepare(house, profile, subjects=[subject])
         with clock.frozen_at(datetime(2026, 12, 30, 9, tzinfo=UTC)):
-            actions.open_vote(house.staff, vote, closes_at=datetime(2027, 1, 1, tzinfo=UTC))
+            open_vote(house.staff, vote, closes_at=datetime(2027, 1, 1, tzinfo=UTC))
             with pytest.raises(RuleBrokenError, match="still open"):
-                actions.declare(house.staff, vote)
+                declare(house.staff, vote)
         with clock.frozen_at(datetime(2027, 1, 1, 0, 30, tzinfo=UTC)):
-            decision = actions.declare(house.staff, vote)
-            assert actions.declare(house.staff, vote) is decision
+            decision = declare(house.staff, vote)
+            assert declare(house.staff, vote) is decision
     finally:
         del declaring.reactions["test"]
     # What closes at 24:00 on 31 December was decided on that day, and in that year.
@@ -299,9 +307,9 @@ def test_the_clock_declares_in_the_order_of_closing():
     sooner = story.open_now(house, story.prepare(house, profile, title="Sooner"), days=2)
     still_open = story.open_now(house, story.prepare(house, profile, title="Open"), days=9)
     with clock.frozen_at(clock.now() + timedelta(days=5)):
-        assert actions.declare_due() == 2
-        assert actions.declare_due() == 0
-    numbers = {d.vote_id: d.number for d in (row.Decision for row in queries.list_decisions())}
+        assert declare_due() == 2
+        assert declare_due() == 0
+    numbers = {d.vote_id: d.number for d in (row.Decision for row in list_decisions())}
     assert numbers == {sooner.id: "2026-001", later.id: "2026-002"}
     assert still_open.declared_at is None
 
@@ -309,31 +317,31 @@ def test_the_clock_declares_in_the_order_of_closing():
 def test_a_withdrawn_vote_is_never_counted():
     house = story.found(members=["M01", "M02"], weights=False)
     vote = story.open_now(house, story.prepare(house, story.adopt(house, story.simple())))
-    actions.cast_ballot(house.delegate("M01"), vote, YES)
-    actions.withdraw_vote(house.staff, vote, reason="The text names the wrong year.")
+    cast_ballot(house.delegate("M01"), vote, YES)
+    withdraw_vote(house.staff, vote, reason="The text names the wrong year.")
     told = db.session.scalars(db.select(Mail).where(Mail.subject == "Vote withdrawn: A motion")).all()
     assert {mail.to for mail in told} == {user.email for user in house.delegates.values()}
     assert all("The text names the wrong year." in mail.text for mail in told)
     with pytest.raises(RuleBrokenError, match="withdrawn"):
-        actions.cast_ballot(house.delegate("M02"), vote, YES)
+        cast_ballot(house.delegate("M02"), vote, YES)
     with story.after_closing(vote):
         with pytest.raises(RuleBrokenError):
-            queries.result_of(vote)
+            result_of(vote)
         with pytest.raises(RuleBrokenError):
-            actions.declare(house.staff, vote)
-    actions.prepare_vote(house.staff, queries.get_motion(vote.motion_id), get_profile(vote.profile_id))
+            declare(house.staff, vote)
+    prepare_vote(house.staff, get_motion(vote.motion_id), get_profile(vote.profile_id))
 
 
 def test_text_is_fixed_once_a_vote_on_it_has_opened():
     house = story.found(members=["M01"], weights=False)
     vote = story.prepare(house, story.adopt(house, story.simple()))
-    motion = queries.get_motion(vote.motion_id)
-    actions.revise_motion(house.staff, motion, title="A motion", text="Line\r\nend", mover="Board", subjects=[])
+    motion = get_motion(vote.motion_id)
+    revise_motion(house.staff, motion, title="A motion", text="Line\r\nend", mover="Board", subjects=[])
     assert motion.text == "Line\nend"
     story.open_now(house, vote)
     assert (vote.text, vote.text_hash) == (motion.text, sha256_hex(b"Line\nend"))
     with pytest.raises(RuleBrokenError, match="can no longer change"):
-        actions.revise_motion(house.staff, motion, title="A", text="B", mover="C", subjects=[])
+        revise_motion(house.staff, motion, title="A", text="B", mover="C", subjects=[])
 
 
 def test_a_rule_that_cannot_be_counted_is_refused_with_every_fault():

@@ -12,7 +12,8 @@ from govern.bodies.rules import BodyKind
 from govern.bylaws.actions import adopt_ordinary
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import bylaw_of
-from govern.bylaws.rules import SecondCall, Terms, sentences
+from govern.bylaws.rules.sentences import sentences
+from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.counting.command import run
 from govern.desk.queries.bundle import bundle
 from govern.desk.rules.archive import unpack
@@ -23,12 +24,17 @@ from govern.interests.actions import ask_yearly, confirm
 from govern.kernel import clock
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings import actions, queries
+from govern.meetings.actions.agenda import attach_vote
+from govern.meetings.actions.outcomes import note_outcome
 from govern.meetings.models import AgendaItem
-from govern.meetings.rules import Mark, Outcome
+from govern.meetings.queries.sheets import list_items
+from govern.meetings.rules.course import Mark, Outcome
 from govern.proxies.actions import answer_proxy, grant_proxy
 from govern.room_votes.queries import check_present
-from govern.votes.actions import declare_due, draft_motion, open_due_calls, open_vote, prepare_vote
+from govern.votes.actions.declaring import declare_due
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote, prepare_vote
+from govern.votes.actions.reopening import open_due_calls
 from govern.votes.models import Vote
 from govern.votes.queries.notes import list_carriers
 from tests.areas.meetings_material import START, found, hold
@@ -71,7 +77,7 @@ def test_four_presses_from_item_to_decision(room):
 
 def test_what_is_put_to_the_vote_was_reached(room):
     with room.at():
-        actions.note_outcome(room.house["staff"], db.session.get_one(AgendaItem, room.item), Outcome.NOT_REACHED)
+        note_outcome(room.house["staff"], db.session.get_one(AgendaItem, room.item), Outcome.NOT_REACHED)
         db.session.commit()
     room.opened()
     assert db.session.get_one(AgendaItem, room.item).outcome is None
@@ -259,10 +265,10 @@ class Assembly(Room):
     def prepare(self, meeting):
         profile = db.session.scalar(db.select(RuleProfile).where(RuleProfile.body_id == self.house.assembly.id))
         profile.terms = canonical_text(Terms(proxies=1).to_dict())
-        staff, item = self.house["staff"], queries.list_items(meeting.id)[0]
+        staff, item = self.house["staff"], list_items(meeting.id)[0]
         motion = draft_motion(staff, title="Dues of 2027", text="As proposed.", mover="", subjects=())
         vote = prepare_vote(staff, motion, profile)
-        actions.attach_vote(staff, item, vote.id)
+        attach_vote(staff, item, vote.id)
         paper = {"member_id": self.house.members["M03"], "document": "Letter"}
         hana = db.session.get(User, self.house.people["hana"])
         answer_proxy(self.house["hana"], grant_proxy(self.house["grace"], vote, holder=hana, **paper), accept=True)
@@ -303,7 +309,7 @@ def test_a_vote_is_offered_to_one_meeting_alone_and_never_chosen_beforehand(app,
     with clock.frozen_at(START + timedelta(minutes=5)):
         first, second = hold(house), hold(house, title="Another meeting")
         taken, free = vote_on(house).id, vote_on(house).id
-        items = [queries.list_items(meeting.id)[0].id for meeting in (first, second)]
+        items = [list_items(meeting.id)[0].id for meeting in (first, second)]
         db.session.commit()
         staff = app.test_client().as_user(house.people["petra"])
         assert staff.post(f"/meetings/items/{items[0]}/vote", data={"vote": taken}).status_code == 303
@@ -315,7 +321,7 @@ def test_a_vote_is_offered_to_one_meeting_alone_and_never_chosen_beforehand(app,
         assert (nothing.status_code, "Choose the vote on this item." in nothing.text) == (422, True)
         assert staff.post(f"/meetings/items/{items[1]}/vote", data={"vote": taken}).status_code == 422
         with pytest.raises(RuleBrokenError, match="belongs to another agenda item"):
-            actions.attach_vote(house["staff"], db.session.get(AgendaItem, items[1]), taken)
+            attach_vote(house["staff"], db.session.get(AgendaItem, items[1]), taken)
 
 
 def half_an_hour_later(room):

@@ -10,18 +10,28 @@ from sqlalchemy.exc import DBAPIError
 
 from govern.audit.queries.payloads import read_afterwards
 from govern.bylaws.queries import get_profile
-from govern.bylaws.rules import SecondCall, Terms
+from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.counting.rule import Quorum
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.notifications.models import Mail
-from govern.votes import actions, queries
+from govern.votes.actions.annulling import annul_decision
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare, declare_due
+from govern.votes.actions.lifetime import announce_vote, extend_vote
+from govern.votes.actions.motions import draft_motion, revise_motion
+from govern.votes.actions.opening import prepare_vote
+from govern.votes.actions.reopening import open_due_calls
 from govern.votes.models import Elector, Vote
 from govern.votes.queries import invariants
+from govern.votes.queries.ballots import turnout_of
+from govern.votes.queries.decisions import find_decision_of
+from govern.votes.queries.life import find_call, find_certificate, list_extensions, list_mandates, list_waiting_calls
 from govern.votes.queries.notes import find_withdrawal
-from govern.votes.rules import Stage, stage_of
+from govern.votes.queries.records import get_motion, get_vote
+from govern.votes.rules.course import Stage, stage_of
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.votes_material import ABSTAIN, NO, STATUTES, YES
@@ -46,14 +56,14 @@ def failed_first_call(house, present=15, **given):
     vote = story.open_now(house, story.prepare(house, profile, title="Associate class"))
     voting = [code for code in house.members if code != "M19"][:present]
     for code in voting:
-        actions.cast_ballot(house.delegate(code), vote, YES)
+        cast_ballot(house.delegate(code), vote, YES)
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
     return vote, decision
 
 
 def further_call(vote):
-    return next(call for call in queries.list_waiting_calls() if call.earlier_id == vote.id)
+    return next(call for call in list_waiting_calls() if call.earlier_id == vote.id)
 
 
 def test_a_first_call_that_fails_by_15_of_16_is_followed_by_a_second_after_14_days(house):
@@ -61,45 +71,45 @@ def test_a_first_call_that_fails_by_15_of_16_is_followed_by_a_second_after_14_da
     assert decision.outcome == "no_quorum"
     call = further_call(vote)
     assert call.opens_at == vote.closes_at + timedelta(days=14)
-    second = queries.get_vote(call.vote_id)
-    assert queries.get_motion(second.motion_id).title == "Associate class, second call"
+    second = get_vote(call.vote_id)
+    assert get_motion(second.motion_id).title == "Associate class, second call"
 
     with clock.frozen_at(call.opens_at - timedelta(seconds=1)):
-        assert actions.open_due_calls() == 0
+        assert open_due_calls() == 0
     house.members["M11"].status = "suspended"
     with clock.frozen_at(call.opens_at):
-        assert actions.open_due_calls() == 1
-        opened = queries.get_vote(call.vote_id)
+        assert open_due_calls() == 1
+        opened = get_vote(call.vote_id)
         assert (opened.text, opened.text_hash) == (vote.text, vote.text_hash)
         assert opened.closes_at == call.opens_at + timedelta(days=12)
         assert opened.record_date == clock.local_day(call.opens_at, "Europe/Lisbon")
-        assert queries.turnout_of(opened).heads_entitled == 22  # the roll is that of the new record date
+        assert turnout_of(opened).heads_entitled == 22  # the roll is that of the new record date
         assert json.loads(opened.rule)["quorum"][0]["share"] == "1/3"
         for code in ("M01", "M02", "M03", "M04", "M05", "M06", "M07", "M08"):
-            actions.cast_ballot(house.delegate(code), opened, YES)
+            cast_ballot(house.delegate(code), opened, YES)
     with story.after_closing(opened):
-        assert actions.declare(house.staff, opened).outcome == "adopted"
+        assert declare(house.staff, opened).outcome == "adopted"
 
 
 def test_one_changed_character_makes_it_a_new_first_call(house):
     vote, _decision = failed_first_call(house)
-    first = queries.get_motion(vote.motion_id)
+    first = get_motion(vote.motion_id)
     again = {"mover": "Board", "subjects": [], "follows": first, "title": "Associate class"}
     profile = get_profile(vote.profile_id)
     with clock.frozen_at(vote.closes_at + timedelta(days=14)):
         planned = further_call(vote).vote_id
-        same = actions.draft_motion(house.staff, text=first.text, **again)
-        opened = story.open_now(house, actions.prepare_vote(house.staff, same, profile))
+        same = draft_motion(house.staff, text=first.text, **again)
+        opened = story.open_now(house, prepare_vote(house.staff, same, profile))
         assert find_withdrawal(planned) == f"It was opened by hand as vote {opened.id}."
         assert json.loads(opened.rule)["quorum"][0]["share"] == "1/3"
-        other = actions.draft_motion(house.staff, text=first.text + "!", **again)
-        opened = story.open_now(house, actions.prepare_vote(house.staff, other, profile))
+        other = draft_motion(house.staff, text=first.text + "!", **again)
+        opened = story.open_now(house, prepare_vote(house.staff, other, profile))
         assert json.loads(opened.rule)["quorum"][0]["share"] == "2/3"
 
 
 def test_a_second_call_by_hand_waits_for_its_day(house):
     vote, _decision = failed_first_call(house)
-    second = queries.get_vote(further_call(vote).vote_id)
+    second = get_vote(further_call(vote).vote_id)
     with (
         clock.frozen_at(vote.closes_at + timedelta(days=13)),
         pytest.raises(RuleBrokenError, match="can be repeated from Fri 18 Dec 2026"),
@@ -110,13 +120,13 @@ def test_a_second_call_by_hand_waits_for_its_day(house):
 def test_a_planned_call_whose_words_were_changed_waits_for_the_secretariat(house):
     vote, _decision = failed_first_call(house)
     call = further_call(vote)
-    second = queries.get_motion(queries.get_vote(call.vote_id).motion_id)
+    second = get_motion(get_vote(call.vote_id).motion_id)
     changed = {"title": second.title, "text": second.text + ".", "mover": "Board", "subjects": []}
-    actions.revise_motion(house.staff, second, **changed)
+    revise_motion(house.staff, second, **changed)
     with clock.frozen_at(call.opens_at):
-        actions.open_due_calls()
-        assert "The text was changed" in queries.find_call(call.vote_id).trouble
-        opened = story.open_now(house, queries.get_vote(call.vote_id))
+        open_due_calls()
+        assert "The text was changed" in find_call(call.vote_id).trouble
+        opened = story.open_now(house, get_vote(call.vote_id))
         assert json.loads(opened.rule)["quorum"][0]["share"] == "2/3"
 
 
@@ -124,11 +134,11 @@ def test_after_the_last_call_nothing_follows(house):
     vote, _decision = failed_first_call(house)
     call = further_call(vote)
     with clock.frozen_at(call.opens_at):
-        actions.open_due_calls()
-    second = queries.get_vote(call.vote_id)
+        open_due_calls()
+    second = get_vote(call.vote_id)
     with story.after_closing(second):
-        assert actions.declare(house.staff, second).outcome == "no_quorum"
-    assert queries.list_waiting_calls() == []
+        assert declare(house.staff, second).outcome == "no_quorum"
+    assert list_waiting_calls() == []
 
 
 def mandated(house, **given):
@@ -148,24 +158,24 @@ def test_a_statutes_vote_of_ten_days_is_refused_because_M20_needs_thirty(house):
 def test_its_ballot_needs_the_number_of_the_resolution(house):
     vote = story.open_now(house, story.prepare(house, mandated(house)), days=30)
     with pytest.raises(InputError, match="resolution of its own organ"):
-        actions.cast_ballot(house.delegate("M20"), vote, YES)
-    actions.cast_ballot(house.delegate("M20"), vote, YES, mandate="2026/118")
-    actions.cast_ballot(house.delegate("M20"), vote, NO)  # replacing keeps the number
-    actions.cast_ballot(house.delegate("M01"), vote, YES)
-    assert [tuple(row) for row in queries.list_mandates(vote.id)] == [("M20", "Member M20", "2026/118")]
+        cast_ballot(house.delegate("M20"), vote, YES)
+    cast_ballot(house.delegate("M20"), vote, YES, mandate="2026/118")
+    cast_ballot(house.delegate("M20"), vote, NO)  # replacing keeps the number
+    cast_ballot(house.delegate("M01"), vote, YES)
+    assert [tuple(row) for row in list_mandates(vote.id)] == [("M20", "Member M20", "2026/118")]
     assert [finding.faults for finding in (invariants.check_commitments(),)] == [[]]
 
 
 def test_the_second_call_keeps_the_resolution_of_the_first(house):
     profile = mandated(house, second_call=SECOND)
     vote = story.open_now(house, story.prepare(house, profile), days=30)
-    actions.cast_ballot(house.delegate("M20"), vote, YES, mandate="2026/118")
+    cast_ballot(house.delegate("M20"), vote, YES, mandate="2026/118")
     with story.after_closing(vote):
-        actions.declare(house.staff, vote)
+        declare(house.staff, vote)
     call = further_call(vote)
     with clock.frozen_at(call.opens_at):
-        assert actions.open_due_calls() == 1  # twelve days are enough, the resolution exists
-        actions.cast_ballot(house.delegate("M20"), queries.get_vote(call.vote_id), YES)
+        assert open_due_calls() == 1  # twelve days are enough, the resolution exists
+        cast_ballot(house.delegate("M20"), get_vote(call.vote_id), YES)
 
 
 def test_a_vote_opened_before_the_amendment_is_counted_by_the_rule_it_froze(house):
@@ -175,34 +185,34 @@ def test_a_vote_opened_before_the_amendment_is_counted_by_the_rule_it_froze(hous
         vote = story.open_now(house, story.prepare(house, profile), days=16)
         story.adopt(house, story.simple("3/4", "at_least"), code="statutes", in_force_from=date(at.year + 1, 1, 1))
         for code, choice in (("M01", YES), ("M02", YES), ("M03", NO)):
-            actions.cast_ballot(house.delegate(code), vote, choice)
+            cast_ballot(house.delegate(code), vote, choice)
     with story.after_closing(vote):
-        assert actions.declare(house.staff, vote).outcome == "adopted"
+        assert declare(house.staff, vote).outcome == "adopted"
 
 
 def test_an_extension_is_logged_and_everybody_is_told(house):
     vote = story.open_now(house, story.prepare(house, story.adopt(house, story.simple())))
     before, later = vote.closes_at, vote.closes_at + timedelta(days=3)
     with pytest.raises(InputError, match="Choose a later time"):
-        actions.extend_vote(house.staff, vote, closes_at=before, reason="Storm")
+        extend_vote(house.staff, vote, closes_at=before, reason="Storm")
     with pytest.raises(InputError, match="reason"):
-        actions.extend_vote(house.staff, vote, closes_at=later, reason=" ")
-    actions.extend_vote(house.staff, vote, closes_at=later, reason="The network was down for a day.")
+        extend_vote(house.staff, vote, closes_at=later, reason=" ")
+    extend_vote(house.staff, vote, closes_at=later, reason="The network was down for a day.")
     told = set(db.session.scalars(db.select(Mail.to)))
     assert {house.delegates[code].email for code in house.members if code != "M19"} == told
-    assert [e.reason for e in queries.list_extensions(vote.id)] == ["The network was down for a day."]
+    assert [e.reason for e in list_extensions(vote.id)] == ["The network was down for a day."]
     with clock.frozen_at(before):
-        actions.cast_ballot(house.delegate("M01"), vote, YES)
+        cast_ballot(house.delegate("M01"), vote, YES)
     with clock.frozen_at(later), pytest.raises(RuleBrokenError, match="Only an open vote"):
-        actions.extend_vote(house.staff, vote, closes_at=later + timedelta(days=1), reason="Again")
+        extend_vote(house.staff, vote, closes_at=later + timedelta(days=1), reason="Again")
     with clock.frozen_at(later), pytest.raises(RuleBrokenError, match="has closed"):
-        actions.cast_ballot(house.delegate("M02"), vote, YES)
+        cast_ballot(house.delegate("M02"), vote, YES)
 
 
 def test_a_vote_not_opened_in_time_expires(house):
     vote = story.prepare(house, story.adopt(house, story.simple()))
     now = clock.now()
-    actions.announce_vote(house.staff, vote, expires_at=now + timedelta(days=5))
+    announce_vote(house.staff, vote, expires_at=now + timedelta(days=5))
     assert stage_of(vote, now) is Stage.DISCUSSION
     with clock.frozen_at(now + timedelta(days=5)):
         assert stage_of(vote, clock.now()) is Stage.EXPIRED
@@ -215,7 +225,7 @@ def test_notice_and_bounds_count_the_days_the_rule_names(house):
     vote = story.prepare(house, story.adopt(house, story.simple(), terms=days))
     with pytest.raises(RuleBrokenError, match="needs notice"):
         story.open_now(house, vote)
-    actions.announce_vote(house.staff, vote)  # a Friday
+    announce_vote(house.staff, vote)  # a Friday
     now = clock.now()
     with clock.frozen_at(now + timedelta(days=6)), pytest.raises(RuleBrokenError, match="4 working days ago"):
         story.open_now(house, vote)
@@ -229,18 +239,18 @@ def test_notice_and_bounds_count_the_days_the_rule_names(house):
 
 def test_a_changed_text_needs_a_new_notice(house):
     vote = story.prepare(house, story.adopt(house, story.simple(), terms=terms(notice_days=1)))
-    actions.announce_vote(house.staff, vote)
-    motion = queries.get_motion(vote.motion_id)
-    actions.revise_motion(house.staff, motion, title=motion.title, text="Other words.", mover="Board", subjects=[])
+    announce_vote(house.staff, vote)
+    motion = get_motion(vote.motion_id)
+    revise_motion(house.staff, motion, title=motion.title, text="Other words.", mover="Board", subjects=[])
     assert vote.announced_at is None
 
 
 def test_the_electorate_can_be_a_college_or_a_category(house):
     profile = story.adopt(house, story.simple(), terms=terms(electorate="college:II"))
     vote = story.open_now(house, story.prepare(house, profile))
-    assert queries.turnout_of(vote).heads_entitled == 6
+    assert turnout_of(vote).heads_entitled == 6
     with pytest.raises(NotAllowedError, match="only members of college II vote"):
-        actions.cast_ballot(house.delegate("M01"), vote, YES)
+        cast_ballot(house.delegate("M01"), vote, YES)
 
 
 def test_no_single_member_above_its_cap(house):
@@ -254,9 +264,9 @@ def test_a_ballot_can_be_final(house):
     vote = story.open_now(
         house, story.prepare(house, story.adopt(house, story.simple(), terms=terms(may_change=False)))
     )
-    actions.cast_ballot(house.delegate("M01"), vote, YES)
+    cast_ballot(house.delegate("M01"), vote, YES)
     with pytest.raises(RuleBrokenError, match="does not allow changes"):
-        actions.cast_ballot(house.delegate("M01"), vote, NO)
+        cast_ballot(house.delegate("M01"), vote, NO)
 
 
 @pytest.mark.parametrize(
@@ -266,10 +276,10 @@ def test_silence_counts_as_the_rule_says(house, silence, outcome):
     rule = story.simple(silence=silence) if silence != "none" else story.simple()
     vote = story.open_now(house, story.prepare(house, story.adopt(house, rule)))
     for code in ("M01", "M02", "M03"):
-        actions.cast_ballot(house.delegate(code), vote, NO)
-    actions.cast_ballot(house.delegate("M04"), vote, ABSTAIN)
+        cast_ballot(house.delegate(code), vote, NO)
+    cast_ballot(house.delegate("M04"), vote, ABSTAIN)
     with story.after_closing(vote):
-        assert actions.declare(house.staff, vote).outcome == outcome
+        assert declare(house.staff, vote).outcome == outcome
 
 
 def test_an_officer_certifies_and_the_clock_does_not(house):
@@ -278,14 +288,14 @@ def test_an_officer_certifies_and_the_clock_does_not(house):
     )
     story.cast_all(house, vote, YES)
     with story.after_closing(vote):
-        assert actions.declare_due() == 1
-        assert queries.find_decision_of(vote.id) is None
-        assert stage_of(queries.get_vote(vote.id), clock.now()) is Stage.TALLIED
-        assert actions.declare_due() == 0
+        assert declare_due() == 1
+        assert find_decision_of(vote.id) is None
+        assert stage_of(get_vote(vote.id), clock.now()) is Stage.TALLIED
+        assert declare_due() == 0
         with pytest.raises(RuleBrokenError, match="has changed since you saw it"):
-            actions.declare(house.staff, vote, seen="0" * 64)
-        decision = actions.declare(house.staff, vote)
-    certificate = queries.find_certificate(decision.id)
+            declare(house.staff, vote, seen="0" * 64)
+        decision = declare(house.staff, vote)
+    certificate = find_certificate(decision.id)
     document = json.loads(certificate.document)
     assert document["number"] == decision.number
     assert document["result_hash"] == decision.result_hash
@@ -298,19 +308,19 @@ def test_a_decision_is_annulled_only_by_whom_the_rule_names_and_its_number_stays
     )
     story.cast_all(house, vote, YES)
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
         with pytest.raises(NotAllowedError):
-            actions.annul_decision(house.staff, decision, reason="A mistake")
+            annul_decision(house.staff, decision, reason="A mistake")
         board = factories.body("BOARD", "Board", "board")
         chair = factories.seat_holder(factories.seat(board, 1, "Chair", is_chair=True), role=Role.CHAIR)
         presiding = factories.actor_of(chair, HatKind.SEAT, Role.CHAIR, body_id=board.id)
-        actions.annul_decision(presiding, decision, reason="The roll left out a member.")
-        assert stage_of(queries.get_vote(vote.id), clock.now()) is Stage.ANNULLED
+        annul_decision(presiding, decision, reason="The roll left out a member.")
+        assert stage_of(get_vote(vote.id), clock.now()) is Stage.ANNULLED
         with pytest.raises(RuleBrokenError, match="already been annulled"):
-            actions.annul_decision(presiding, decision, reason="Again")
+            annul_decision(presiding, decision, reason="Again")
         again = story.open_now(house, story.prepare(house, get_profile(vote.profile_id)))
     with story.after_closing(again):
-        number = actions.declare(house.staff, again).number
+        number = declare(house.staff, again).number
     assert number != decision.number
     assert not invariants.check_numbers().faults
 

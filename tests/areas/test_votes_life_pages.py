@@ -6,14 +6,19 @@ from datetime import timedelta
 
 import pytest
 
-from govern.bylaws.rules import SecondCall, Terms
+from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.elections.actions.contests import revise_contest
-from govern.elections.queries.contests import get_contest
+from govern.elections.queries import get_contest
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.errors import RuleBrokenError
-from govern.votes import actions, queries
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.reopening import open_due_calls
+from govern.votes.queries.ballots import turnout_of
+from govern.votes.queries.life import find_call_after, list_mandates
+from govern.votes.queries.records import get_vote
 from tests import factories
 from tests.areas import contests_material as contests
 from tests.areas import secrecy_material as material
@@ -134,7 +139,7 @@ def test_an_annulled_result_says_so_and_keeps_its_number(lite_app, house):
     story.cast_all(house, vote, YES)
     client, closes_at, key = sign_in(lite_app, house, "staff"), vote.closes_at, vote.id
     with clock.frozen_at(closes_at):
-        number = actions.declare(attached(house).staff, queries.get_vote(key)).number
+        number = declare(attached(house).staff, get_vote(key)).number
         assert client.get(f"/votes/{key}/annulment").status_code == 200
         assert client.post(f"/votes/{key}/annulment", data={"reason": "A member was left out."}).status_code == 303
         page = client.get(f"/votes/{key}").text
@@ -150,7 +155,7 @@ def test_no_figure_of_an_open_vote_leaves_in_any_page_or_file(lite_app, house):
     story.seat_board(house)
     vote = opened(house)
     for place, code in enumerate(c for c in house.members if c != "M19"):
-        actions.cast_ballot(house.delegate(code), vote, YES if place < 17 else NO if place < 22 else ABSTAIN)
+        cast_ballot(house.delegate(code), vote, YES if place < 17 else NO if place < 22 else ABSTAIN)
     key = vote.id
     auditor = factories.officer(Role.AUDITOR)
     chair, seat = house.holders["chair"], house.seats["chair"].id
@@ -211,34 +216,34 @@ def test_an_election_without_quorum_is_held_again_and_what_hinders_it_is_told(li
     assert f'href="/votes/{key}/notice"' in staff.get(f"/votes/{key}").text
     assert staff.post(f"/votes/{key}/notice", data={}).status_code == 303
     with clock.frozen_at(clock.now() + timedelta(days=1)):
-        vote = story.open_now(attached(house), queries.get_vote(key))
+        vote = story.open_now(attached(house), get_vote(key))
         contests.mark(house, vote, "M13", "Elena Marsh")
         db.session.commit()
         assert f'href="/votes/{key}/extension"' in staff.get(f"/votes/{key}").text
         later = {"closes_on": "2026-12-24", "reason": "The network was down."}
         assert staff.post(f"/votes/{key}/extension", data=later).status_code == 303
         assert "The network was down." in staff.get(f"/votes/{key}").text
-    vote = queries.get_vote(key)
+    vote = get_vote(key)
     with story.after_closing(vote):
-        assert actions.declare(office, vote).outcome == "no_quorum"
-        call = queries.find_call_after(vote.id)
+        assert declare(office, vote).outcome == "no_quorum"
+        call = find_call_after(vote.id)
         further, opens_at = call.vote_id, call.opens_at
         assert "It opens automatically" in staff.get(f"/votes/{further}").text
     draft = get_contest(further).draft
     assert [option.label for option in draft.options] == list(contests.CANDIDATES)
-    revise_contest(office, queries.get_vote(further), replace(draft, seats=1))
+    revise_contest(office, get_vote(further), replace(draft, seats=1))
     db.session.commit()
     with clock.frozen_at(opens_at):
-        actions.open_due_calls()
+        open_due_calls()
         assert "The options were changed" in staff.get(f"/votes/{further}").text
         assert "This vote could not open: " in staff.get("/").text
         with pytest.raises(RuleBrokenError, match="needs notice"):
-            story.open_now(attached(house), queries.get_vote(further))
-        revise_contest(office, queries.get_vote(further), draft)
-        opened = story.open_now(attached(house), queries.get_vote(further))
+            story.open_now(attached(house), get_vote(further))
+        revise_contest(office, get_vote(further), draft)
+        opened = story.open_now(attached(house), get_vote(further))
         contests.mark(house, opened, "M13", "Elena Marsh")
     with story.after_closing(opened):
-        assert actions.declare(office, opened).outcome == "elected"
+        assert declare(office, opened).outcome == "elected"
 
 
 @pytest.mark.parametrize("kind", ["options", "secret"])
@@ -260,10 +265,10 @@ def test_ballots_of_every_kind_name_the_resolution_they_stand_on(lite_app, monke
         refused = client.post(f"{address}/{step}", data=sent)
         assert refused.status_code == 422
         assert "resolution" in refused.text
-    assert queries.turnout_of(queries.get_vote(key)).heads == 0
+    assert turnout_of(get_vote(key)).heads == 0
     named = sent | {"mandate": "2026/118"}
     if kind == "options":
         assert 'name="mandate" value="2026/118"' in client.post(f"{address}/marks/check", data=named).text
     assert client.post(f"{address}/{steps[-1]}", data=named).status_code == 303
     assert client.post(f"{address}/{steps[-1]}", data=sent).status_code == 303  # replacing keeps the number
-    assert [row.number for row in queries.list_mandates(key)] == ["2026/118"]
+    assert [row.number for row in list_mandates(key)] == ["2026/118"]

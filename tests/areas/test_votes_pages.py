@@ -9,16 +9,19 @@ import pytest
 
 from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleProfile
-from govern.bylaws.rules import ElectorKind
+from govern.bylaws.rules.roll import ElectorKind
 from govern.counting.electors import parse_motion
 from govern.counting.motion import count_motion
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.members.models import Member
-from govern.votes import actions, queries
+from govern.votes.actions.casting import cast_ballot, cast_by_key
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.opening import open_vote
 from govern.votes.models import Ballot, Decision, Elector, Motion, RollBlock, Vote
-from govern.votes.rules import Choice, SubjectDraft
+from govern.votes.queries.records import get_vote, subjects_of
+from govern.votes.rules.course import Choice, SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.votes_material import ABSTAIN, BUDGET, NO, YES
@@ -70,7 +73,7 @@ def test_pages_of_an_open_vote_do_not_depend_on_how_the_votes_fall(lite_app, hou
     vote_id, seen = vote.id, []
     for choice in (YES, NO, ABSTAIN):
         for voter in voters:
-            actions.cast_by_key(voter, vote_id, choice)
+            cast_by_key(voter, vote_id, choice)
         answers = [reader(lite_app, who).get(page) for who in readers.values() for page in pages]
         assert {answer.status_code for answer in answers} == {200}
         seen.append([shown(answer) for answer in answers])
@@ -188,7 +191,7 @@ def test_a_result_is_counted_again_in_the_page(lite_app, house):
     story.cast_all(house, vote, YES, M02=NO)
     vote_id, who = vote.id, door(house, "M02")
     with story.after_closing(vote):
-        number = actions.declare(house.staff, vote).number
+        number = declare(house.staff, vote).number
         client = reader(lite_app, who)
         assert "You voted Against" in client.get(f"/decisions/{number}").text
         assert client.get("/decisions").status_code == 200
@@ -200,7 +203,7 @@ def test_a_result_is_counted_again_in_the_page(lite_app, house):
 def test_where_silence_agrees_nobody_is_counted_twice(lite_app, house):
     entitled = {"name": "Members", "count": "heads", "base": "entitled", "threshold": "2/3", "comparison": "at_least"}
     vote = story.open_now(house, the_vote(house, {"criteria": [entitled], "quorum": [], "silence": "consent"}))
-    actions.cast_ballot(house.delegate("M01"), vote, NO)
+    cast_ballot(house.delegate("M01"), vote, NO)
     address = f"/votes/{vote.id}"
     with story.after_closing(vote):
         page = lxml.html.fromstring(reader(lite_app, door(house, "M01")).get(address).text)
@@ -224,7 +227,7 @@ def test_who_may_see_which_vote(lite_app, house):
 
     assert {name: codes(name) for name in people} == open_to | {"M01": (403, 403), "holder": (403, 403)}
     for key in ids:
-        actions.open_vote(factories.actor_of(factories.user()), queries.get_vote(key), closes_at=closes_at)
+        open_vote(factories.actor_of(factories.user()), get_vote(key), closes_at=closes_at)
     assert {name: codes(name) for name in people} == open_to | {"M01": (200, 403), "holder": (403, 200)}
     listed = reader(lite_app, people["M01"]).get("/votes/").text
     assert "Line L3" in listed
@@ -259,7 +262,7 @@ def test_from_draft_to_decision(lite_app, house):
     assert "more decimals than EUR has" in refused.text
     assert refused.status_code == 422
     address = client.post("/votes/new", data=form).location
-    (subject,) = queries.subjects_of(db.session.scalars(db.select(Motion.id)).one())
+    (subject,) = subjects_of(db.session.scalars(db.select(Motion.id)).one())
     assert (subject.own_minor, list(subject.shares.values())) == (100_00, [50_00])
     assert "Shall we?" in client.get(f"{address}/edit").text
     assert client.post(f"{address}/edit", data=form | {"title": "Shall we now?"}).status_code == 303
@@ -310,7 +313,7 @@ def test_a_standard_is_reviewed_by_the_departments_that_are_ticked(lite_app, hou
     }
     address = client.post("/votes/new", data=form).location
     key, text = db.session.execute(db.select(Motion.id, Motion.text)).one()
-    assert [subject.shares for subject in queries.subjects_of(key)] == [{health: 0}, {}]
+    assert [subject.shares for subject in subjects_of(key)] == [{health: 0}, {}]
     assert "reviewed by health" in text
     # Who reviewed one standard is ticked for the next.
     assert lxml.html.fromstring(client.get("/votes/new").text).xpath(ticked) == [str(health)]
@@ -318,7 +321,7 @@ def test_a_standard_is_reviewed_by_the_departments_that_are_ticked(lite_app, hou
     assert page.xpath(ticked) == [str(health)]
     assert page.xpath("//textarea[@name='text']")[0].text.strip() == "We shall."
     client.post(f"{address}/edit", data=form | {"subjects-0-reviewers": []})
-    assert [subject.shares for subject in queries.subjects_of(key)] == [{}, {}]
+    assert [subject.shares for subject in subjects_of(key)] == [{}, {}]
 
 
 def test_withdrawing_asks_for_a_reason(lite_app, house):

@@ -3,7 +3,7 @@
 import pytest
 
 from govern.kernel.errors import RuleBrokenError
-from govern.votes import actions
+from govern.votes.actions.declaring import declare
 from tests.areas import votes_material as story
 from tests.areas.votes_material import NO, YES
 
@@ -16,7 +16,7 @@ def declared(house, rule, counting, **votes):
     vote = story.open_now(house, story.prepare(house, story.adopt(house, rule, counting=counting)))
     story.cast_all(house, vote, NO, **votes)
     with story.after_closing(vote):
-        return actions.declare(house.staff, vote)
+        return declare(house.staff, vote)
 
 
 def test_a_majority_of_all_is_not_enough_when_the_bound_college_does_not_agree():

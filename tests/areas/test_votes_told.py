@@ -7,10 +7,13 @@ import pytest
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.meetings import actions as meetings
-from govern.meetings.rules import ItemKind
+from govern.meetings.actions.agenda import add_item, attach_vote, plan_meeting
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.rules.course import ItemKind
 from govern.members.models import Category
-from govern.votes import actions
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.opening import open_vote
 from govern.votes.models import Ballot, BallotReason, Elector
 from govern.votes.queries.participation import participation, turnout_lately
 from govern.votes.queries.texts import list_statements
@@ -26,12 +29,12 @@ def on_the_agenda(app, house, vote):
     """The page of a meeting on the day on which a vote was declared that stands on its agenda."""
     begins, staff = vote.closes_at, house.staff
     times = {"starts_at": begins, "ends_at": begins + timedelta(hours=2)}
-    meeting = meetings.plan_meeting(staff, house.assembly, title="Assembly", place="Quay 1", **times)
-    item = meetings.add_item(staff, meeting, title="Result", kind=ItemKind.DECISION, purpose="Take note.")
-    meetings.attach_vote(staff, item, vote.id)
-    meetings.call_meeting(staff, meeting)
+    meeting = plan_meeting(staff, house.assembly, title="Assembly", place="Quay 1", **times)
+    item = add_item(staff, meeting, title="Result", kind=ItemKind.DECISION, purpose="Take note.")
+    attach_vote(staff, item, vote.id)
+    call_meeting(staff, meeting)
     with clock.frozen_at(begins):
-        actions.declare(SYSTEM, vote)
+        declare(SYSTEM, vote)
         db.session.commit()
         return app.test_client().as_user(house.staff_user.id, "staff").get(f"/meetings/{meeting.id}").text
 
@@ -47,7 +50,7 @@ def test_an_agenda_names_the_quorum_that_was_missed(app):
     house = story.found(members={"M01", "M02", "M03", "M04"})
     rule = story.simple(quorum=[{"count": "heads", "share": "1/2", "comparison": "more_than"}])
     vote = story.open_now(house, story.prepare(house, story.adopt(house, rule)))
-    actions.cast_ballot(house.delegate("M01"), vote, YES)
+    cast_ballot(house.delegate("M01"), vote, YES)
     assert "No quorum: 1 of 4 took part, 3 needed" in on_the_agenda(app, house, vote)
 
 
@@ -63,11 +66,11 @@ def test_who_could_not_vote_missed_nothing_and_midnight_belongs_to_the_year_that
     house = story.found(members={"M01", "M02", "M03"})
     ends = clock.end_of_day(date(2026, 12, 31), "Europe/Lisbon")
     vote = story.prepare(house, story.adopt(house, story.simple()))
-    actions.open_vote(house.staff, vote, closes_at=ends, recusals={"M02": "supplier"})
-    actions.cast_ballot(house.delegate("M01"), vote, YES)
+    open_vote(house.staff, vote, closes_at=ends, recusals={"M02": "supplier"})
+    cast_ballot(house.delegate("M01"), vote, YES)
     begins, later = clock.start_of_day(date(2026, 1, 1), "Europe/Lisbon"), ends + timedelta(days=365)
     with clock.frozen_at(ends + timedelta(days=1)):
-        assert actions.declare(SYSTEM, vote).year == 2026
+        assert declare(SYSTEM, vote).year == 2026
         told = {
             code: [tuple(db.session.execute(participation(member.id, *span)).one()) for span in years]
             for years in [((begins, ends), (ends, later))]

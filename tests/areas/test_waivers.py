@@ -8,14 +8,18 @@ from flask import current_app
 from govern.direct_debits.actions import add_mandate
 from govern.direct_debits.queries import list_collectable
 from govern.direct_debits.rules import Scheme
-from govern.dues.actions import issue_invoices, open_year, record_payment
 from govern.dues.actions.declarations import approve_relief, propose_relief
-from govern.dues.queries import list_late, open_figures, standing_of, year_figures
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.payments import record_payment
+from govern.dues.actions.tariffs import open_year
+from govern.dues.queries.invoices import list_late
+from govern.dues.queries.overview import open_figures, year_figures
+from govern.dues.queries.standing import standing_of
 from govern.dues.queries.totals import list_year_totals
 from govern.dues.queries.waivers import list_waived
-from govern.dues.rules import ReliefKind
+from govern.dues.rules.declarations import ReliefKind
 from govern.dunning.queries import preview
-from govern.invoices.actions.billing import set_billing
+from govern.invoices.actions import set_billing
 from tests import factories
 from tests.areas.test_documents import SENDER
 from tests.areas.test_dues import STAFF

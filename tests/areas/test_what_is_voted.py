@@ -11,13 +11,13 @@ import pytest
 from govern.accounts.actions.privacy import confirm_erasure, request_erasure
 from govern.bylaws.models import PaperVote
 from govern.bylaws.queries import find_profile_in_force, rule_data
-from govern.bylaws.rules import SecondCall, Terms
+from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.counting.rule import Quorum
 from govern.discussion.actions.amendments import propose_amendment
 from govern.discussion.queries import get_forum
 from govern.dues.actions.documents import save_draft
 from govern.dues.models import Tariff, TariffDraft
-from govern.dues.queries import document_of
+from govern.dues.queries.payers import document_of
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
@@ -25,10 +25,15 @@ from govern.members.actions.applications import complete, propose
 from govern.members.models import Application, Member
 from govern.notifications.models import Mail
 from govern.papers.models import Paper
-from govern.secret_ballots.queries.box import get_box
-from govern.votes import actions, queries
+from govern.secret_ballots.queries import get_box
+from govern.votes.actions.declaring import declare
+from govern.votes.actions.lifetime import announce_vote, withdraw_vote
+from govern.votes.actions.motions import revise_motion
+from govern.votes.actions.opening import change_profile
 from govern.votes.actions.versions import keep_version
 from govern.votes.models import Vote
+from govern.votes.queries.life import list_recused, list_waiting_calls
+from govern.votes.queries.records import get_sheet, get_vote, subjects_of
 from tests.areas import contests_material as elections
 from tests.areas import secrecy_material as secrets
 from tests.areas import votes_material as story
@@ -71,7 +76,7 @@ def adopted(house, vote):
     reread(house)
     story.cast_all(house, story.open_now(house, vote), YES)
     with story.after_closing(vote):
-        decision = actions.declare(house.staff, vote)
+        decision = declare(house.staff, vote)
     assert decision.outcome == "adopted"
 
 
@@ -89,18 +94,18 @@ def majority(code="ordinary"):
 
 def test_the_words_on_a_rule_cannot_be_edited_nor_its_majority_lowered(house, clerk):
     send_rule(clerk, "1/10", "motion")
-    key, words = newest(Vote).id, queries.get_sheet(newest(Vote).id).motion.text
+    key, words = newest(Vote).id, get_sheet(newest(Vote).id).motion.text
     form = lxml.html.fromstring(clerk.get(f"/votes/{key}/edit").text).get_element_by_id("vote-form")
     assert set(form.fields) - {"csrf_token", "as"} == {"follows", "mover", "profile"}
     other = {"title": "By-laws", "text": "The assembly decides by three quarters.", "mover": "Board"}
     assert clerk.post(f"/votes/{key}/edit", data=other | {"profile": "ordinary"}).status_code == 422
     assert clerk.post(f"/votes/{key}/edit", data=other | {"profile": "statutes"}).status_code == 303
-    sheet = queries.get_sheet(key)
+    sheet = get_sheet(key)
     assert (sheet.motion.text, sheet.motion.mover, sheet.profile.code) == (words, "Board", "statutes")
     reread(house)
     with pytest.raises(RuleBrokenError, match="cannot be changed"):
-        actions.revise_motion(house.staff, sheet.motion, **other, subjects=[])
-    actions.announce_vote(house.staff, sheet.vote)
+        revise_motion(house.staff, sheet.motion, **other, subjects=[])
+    announce_vote(house.staff, sheet.vote)
     with pytest.raises(RuleBrokenError, match="cannot be changed"):
         propose_amendment(house.staff, get_forum(key), clause_key="p1", new_text="Three quarters.", reason="Safer")
 
@@ -108,12 +113,12 @@ def test_the_words_on_a_rule_cannot_be_edited_nor_its_majority_lowered(house, cl
 def test_a_vote_prepared_by_an_earlier_version_does_not_open_where_it_has_drifted(house, clerk):
     send_rule(clerk, "1/10", "motion")
     reread(house)
-    sheet = queries.get_sheet(newest(Vote).id)
+    sheet = get_sheet(newest(Vote).id)
     words, sheet.motion.text = sheet.motion.text, "The assembly decides by three quarters."
     with pytest.raises(RuleBrokenError, match="not what would come into force"):
         story.open_now(house, sheet.vote)
     sheet.motion.text = words
-    actions.change_profile(house.staff, sheet.vote, find_profile_in_force("ordinary", LATER))
+    change_profile(house.staff, sheet.vote, find_profile_in_force("ordinary", LATER))
     with pytest.raises(RuleBrokenError, match="Rule statutes"):
         story.open_now(house, sheet.vote)
 
@@ -125,7 +130,7 @@ def test_a_withdrawn_vote_on_a_rule_is_repeated_once_with_the_same_words(house, 
     assert clerk.post("/votes/new", data=again).status_code == 422
     clerk.post(f"/votes/{first}/withdraw", data={"reason": "Too early"})
     assert [clerk.post("/votes/new", data=again).status_code for _ in range(2)] == [303, 422]
-    assert queries.get_sheet(newest(Vote).id).motion.text == queries.get_sheet(first).motion.text
+    assert get_sheet(newest(Vote).id).motion.text == get_sheet(first).motion.text
     adopted(house, newest(Vote))
     assert majority() == "2/3"
 
@@ -229,19 +234,19 @@ def tariff_vote(house, clerk):
 
 
 def test_the_tariff_that_was_voted_on_comes_into_force_whatever_is_done_to_its_draft(house, clerk, tariff_vote):
-    assert "1,200" in queries.get_sheet(tariff_vote).motion.text
+    assert "1,200" in get_sheet(tariff_vote).motion.text
     draft = f"/dues/tariffs/drafts/{newest(TariffDraft).id}"
     changed = clerk.post(f"{draft}/text", data={"document": tariff(9000), "from_year": "2027"})
     assert (changed.status_code, changed.location == draft) == (303, False)
     assert clerk.post(f"{draft}/adopt", data={"adopted_by": "Me"}).status_code == 422
     clerk.post(f"{draft}/edit", data={"do": "discard"})
-    adopted(house, queries.get_vote(tariff_vote))
+    adopted(house, get_vote(tariff_vote))
     assert dues_in_force() == [1200]
 
 
 @pytest.mark.parametrize("year", [2027, 2028])
 def test_only_a_vote_replaces_a_voted_tariff_also_from_a_later_year(house, clerk, second, tariff_vote, year):
-    adopted(house, queries.get_vote(tariff_vote))
+    adopted(house, get_vote(tariff_vote))
     key = save_draft(house.staff, tariff(9000), from_year=year).id
     assert clerk.post(f"/dues/tariffs/drafts/{key}/adopt", data={"adopted_by": "3 May"}).status_code == 422
     assert f'action="/votes/on-paper/tariffs/{key}' in clerk.get(f"/dues/tariffs/drafts/{key}").text
@@ -253,18 +258,18 @@ def test_only_a_vote_replaces_a_voted_tariff_also_from_a_later_year(house, clerk
 
 
 def test_the_board_does_not_replace_the_tariff_that_the_assembly_adopted(house, clerk, tariff_vote):
-    adopted(house, queries.get_vote(tariff_vote))
+    adopted(house, get_vote(tariff_vote))
     story.seat_board(house)
     story.adopt(house, story.simple(), code="ordinary-board", body=house.board)
     clerk.post(f"/votes/tariffs/{save_draft(house.staff, tariff(5000), from_year=2027).id}")
     reread(house)
-    actions.change_profile(house.staff, newest(Vote), find_profile_in_force("ordinary-board", LATER))
+    change_profile(house.staff, newest(Vote), find_profile_in_force("ordinary-board", LATER))
     with pytest.raises(RuleBrokenError, match="Only the same body"):
         story.open_now(house, newest(Vote))
 
 
 def test_a_new_vote_on_an_adopted_tariff_does_not_pass_for_one_that_changes_it(house, clerk, tariff_vote):
-    adopted(house, queries.get_vote(tariff_vote))
+    adopted(house, get_vote(tariff_vote))
     assert ["1,200" in clerk.get(f"{at}{tariff_vote}").text for at in ("/votes/", "/votes/new?follows=")] == [
         True,
         False,
@@ -290,13 +295,13 @@ def admission(house):
 
 
 def test_an_admission_is_not_reworded_into_another(house, admission):
-    motion = queries.get_sheet(admission).motion
+    motion = get_sheet(admission).motion
     other = {"title": motion.title, "text": "Nobody is admitted.", "mover": ""}
     with pytest.raises(RuleBrokenError, match="cannot be changed"):
-        actions.revise_motion(house.staff, motion, **other, subjects=queries.subjects_of(motion.id))
+        revise_motion(house.staff, motion, **other, subjects=subjects_of(motion.id))
     keep_version(house.staff, motion, other["text"], reason="By an earlier version of Govern")
     with pytest.raises(RuleBrokenError, match="not what would come into force"):
-        story.open_now(house, queries.get_vote(admission))
+        story.open_now(house, get_vote(admission))
 
 
 def test_a_repeated_vote_admits_the_applicant(house, admission, clerk):
@@ -307,10 +312,10 @@ def test_a_repeated_vote_admits_the_applicant(house, admission, clerk):
 
 
 def test_a_second_call_admits_the_applicant(house, admission):
-    vote = story.open_now(house, queries.get_vote(admission))
+    vote = story.open_now(house, get_vote(admission))
     with story.after_closing(vote):
-        assert actions.declare(house.staff, vote).outcome == "no_quorum"
-    with clock.frozen_at(queries.list_waiting_calls()[0].opens_at):
+        assert declare(house.staff, vote).outcome == "no_quorum"
+    with clock.frozen_at(list_waiting_calls()[0].opens_at):
         adopted(house, newest(Vote))
     assert newest(Member).name == "Bright Arch"
 
@@ -370,13 +375,13 @@ def test_a_vote_does_not_open_with_a_key_holder_who_has_left(house, election, cl
     clerk.post(f"/people/{holder.user_id}/leaving", data={"document": "Letter"})
     reread(house)
     with pytest.raises(RuleBrokenError, match="Delegate M01"):
-        story.open_now(house, queries.get_vote(key))
+        story.open_now(house, get_vote(key))
 
 
 def test_why_a_vote_was_withdrawn_is_not_told_to_the_recused(app, house):
     vote = story.prepare(house, find_profile_in_force("ordinary", LATER))
     story.open_now(house, vote, recusals={"M01": "supplier"})
-    actions.withdraw_vote(house.staff, vote, reason="The offer of 9,000 is too high")
+    withdraw_vote(house.staff, vote, reason="The offer of 9,000 is too high")
     address, people = f"/votes/{vote.id}", [(house.delegates[one].id, house.members[one].id) for one in ("M01", "M02")]
     mails = [
         db.session.scalar(db.select(Mail.text).where(Mail.key == f"vote-{vote.id}-withdrawn-{key}"))
@@ -389,11 +394,11 @@ def test_why_a_vote_was_withdrawn_is_not_told_to_the_recused(app, house):
 def test_the_copy_of_a_withdrawn_vote_keeps_who_was_recused_by_hand(house, clerk):
     reread(house)
     vote = story.prepare(house, find_profile_in_force("ordinary", LATER))
-    actions.withdraw_vote(house.staff, story.open_now(house, vote, recusals={"M01": "supplier"}))
+    withdraw_vote(house.staff, story.open_now(house, vote, recusals={"M01": "supplier"}))
     clerk.post("/votes/new", data={"follows": vote.id, "profile": "ordinary", "title": "Again", "text": "The same."})
     key = newest(Vote).id
     form = next(
         one for one in lxml.html.fromstring(clerk.get(f"/votes/{key}/opening").text).forms if "recusals" in one.fields
     )
     clerk.post(f"/votes/{key}/open", data=dict(form.form_values()))
-    assert queries.list_recused(key) == {"M01": "supplier"}
+    assert list_recused(key) == {"M01": "supplier"}

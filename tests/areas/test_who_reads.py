@@ -16,14 +16,17 @@ from govern.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings import actions, queries
+from govern.meetings.actions.ending import approve
+from govern.meetings.queries.minutes import content_of
+from govern.meetings.queries.sheets import get_meeting, get_sheet, list_items
 from govern.meetings.queries.voting import rules_of
-from govern.meetings.rules import Mark, minutes_hash
-from govern.meetings.rules.minutes import without_access
-from govern.votes import actions as votes
-from govern.votes.actions.opening import set_confidential
-from govern.votes.queries import find_certificate, list_recused
-from govern.votes.rules import SubjectDraft
+from govern.meetings.rules.course import Mark
+from govern.meetings.rules.minutes import minutes_hash, without_access
+from govern.votes.actions.lifetime import withdraw_vote
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote, prepare_vote, set_confidential
+from govern.votes.queries.life import find_certificate, list_recused
+from govern.votes.rules.course import SubjectDraft
 from tests import factories as make
 from tests.areas.meetings_material import START, circulated, found, plan
 from tests.areas.room_material import Room, fields
@@ -88,7 +91,7 @@ def test_an_item_is_closed_and_opened_again_in_the_text_of_the_agenda(app, house
         )
         assert old in form.fields["agenda"]
         staff.post(form.action, data=dict(form.form_values()) | {"agenda": form.fields["agenda"].replace(old, new)})
-        _meeting, chapters = read_pack(ask_pack(observer, queries.get_sheet(key)))
+        _meeting, chapters = read_pack(ask_pack(observer, get_sheet(key)))
         return [chapter.item.title for chapter in chapters]
 
     assert write("decision)", "decision) (closed)") == ["Calendar"]
@@ -97,8 +100,8 @@ def test_an_item_is_closed_and_opened_again_in_the_text_of_the_agenda(app, house
 
 def test_what_binds_members_cannot_be_closed(house):
     line = SubjectDraft("budget_line", "L3", "Fairs", 100, {})
-    motion = votes.draft_motion(house["staff"], title="Fairs", text="We go.", mover="", subjects=[line])
-    vote = votes.prepare_vote(house["staff"], motion, rules_of(house.board.id)[0])
+    motion = draft_motion(house["staff"], title="Fairs", text="We go.", mover="", subjects=[line])
+    vote = prepare_vote(house["staff"], motion, rules_of(house.board.id)[0])
     with pytest.raises(RuleBrokenError, match="cannot be closed"):
         set_confidential(house["staff"], vote, confidential=True)
 
@@ -113,7 +116,7 @@ def test_a_recusal_follows_its_item_to_the_next_meeting_and_into_the_vote_there(
         for button in ("Plan the next meeting", "Plan the meeting", "Call the meeting", "Send the notice"):
             page = pressed(room.staff, page, button)
     room.meeting += 1
-    room.item, room.now = queries.list_items(room.meeting)[-1].id, queries.get_meeting(room.meeting).starts_at
+    room.item, room.now = list_items(room.meeting)[-1].id, get_meeting(room.meeting).starts_at
     for name in ("Irene", "Owen"):
         room.mark(name, Mark.HERE)
     with room.at():
@@ -130,7 +133,7 @@ def test_a_vote_that_is_started_again_proposes_its_recusals_and_a_wrong_one_can_
     room = Room(app, house)
     room.post("", room.get().text, room="hands", **RECUSED)
     with room.at():
-        votes.withdraw_vote(house["staff"], room.vote(), reason="The lease has ended.")
+        withdraw_vote(house["staff"], room.vote(), reason="The lease has ended.")
     assert fields(room.get().text)["b1-recusals"].strip() == RECUSED["b1-recusals"]
     decide(room, **{"b1-recusals": ""})
     assert list_recused(room.vote().id) == {}
@@ -140,9 +143,9 @@ def test_a_supplier_without_a_seat_stays_out_of_the_decision_when_its_interest_h
     supplies = InterestDraft(InterestKind.SUPPLIER, Counterparty.SUBJECT, name="", code="L3", since=date(2026, 1, 1))
     interest = declare_interest(house["staff"], supplies, member_id=house.members["M03"])
     about = [SubjectDraft("other", "L3", "Fairs")]
-    motion = votes.draft_motion(house["staff"], title="Fairs", text="A zeppelin is rented.", mover="", subjects=about)
-    vote = votes.prepare_vote(house["staff"], motion, rules_of(house.board.id)[0])
-    votes.open_vote(house["staff"], vote, closes_at=clock.now() + timedelta(days=7))
+    motion = draft_motion(house["staff"], title="Fairs", text="A zeppelin is rented.", mover="", subjects=about)
+    vote = prepare_vote(house["staff"], motion, rules_of(house.board.id)[0])
+    open_vote(house["staff"], vote, closes_at=clock.now() + timedelta(days=7))
     end_interest(house["staff"], interest)
     address = f"/votes/{vote.id}"
     with clock.frozen_at(vote.closes_at):
@@ -171,17 +174,17 @@ def test_minutes_are_sealed_without_the_password_and_older_ones_keep_theirs(hous
         meeting.place, key = "Hall 3, https://video.example.org/j/81?pwd=sesame", meeting.id
         db.session.flush()
     with clock.frozen_at(START + timedelta(days=12)):
-        actions.approve(house["staff"], meeting)
-        assert queries.content_of(meeting)["place"] == "Hall 3, video.example.org"
+        approve(house["staff"], meeting)
+        assert content_of(meeting)["place"] == "Hall 3, video.example.org"
         new = reads("owen", f"/meetings/{key}/minutes")
-        meeting = queries.get_meeting(key)
-        meeting.minutes_hash = minutes_hash(queries.content_of(meeting) | {"place": meeting.place})
+        meeting = get_meeting(key)
+        meeting.minutes_hash = minutes_hash(content_of(meeting) | {"place": meeting.place})
         meeting.minuted_place = None  # as the last release sealed them
         old = reads("owen", f"/meetings/{key}/minutes")
     assert "sesame" in old
     assert "sesame" not in new
-    meeting = queries.get_meeting(key)
-    assert minutes_hash(queries.content_of(meeting)) == meeting.minutes_hash
+    meeting = get_meeting(key)
+    assert minutes_hash(content_of(meeting)) == meeting.minutes_hash
 
 
 @pytest.mark.parametrize(

@@ -9,20 +9,27 @@ from flask_babel import force_locale
 from openpyxl import load_workbook
 from sqlalchemy import select, update
 
-from govern.accounts.actions import stop_second_step
+from govern.accounts.actions.ways_in import stop_second_step
 from govern.accounts.models import User
-from govern.bylaws.rules import member_line
+from govern.bylaws.rules.roll import member_line
 from govern.cluster.models import Cluster
 from govern.cluster.queries import as_stored
-from govern.dues.rules import Standing
+from govern.dues.rules.standing import Standing
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings import actions, queries
-from govern.meetings.rules import ListChange, Presence
+from govern.meetings.actions import minutes
+from govern.meetings.actions.agreed import change_agreed
+from govern.meetings.actions.corrections import answer_correction, ask_correction
+from govern.meetings.actions.proposals import propose_item
+from govern.meetings.queries.next_agenda import first_items
+from govern.meetings.queries.sheets import get_item_line, get_sheet, list_attendance, list_corrections, list_items
+from govern.meetings.rules.course import Presence
+from govern.meetings.rules.minutes import ListChange
 from govern.notifications.models import Mail
-from govern.tasks.actions import ask_longer, assign_task
+from govern.tasks.actions.life import assign_task
+from govern.tasks.actions.waiting import ask_longer
 from govern.tasks.models import TaskEvent
 from govern.tasks.rules import SECRETARIAT
 from govern.web.sheets import csv_file, xlsx_file
@@ -58,14 +65,14 @@ def test_the_release_of_an_own_purchase(house, petra):
     meeting_id = plan(house).id
     item = {"title": "Price of the auditor's offer", "purpose": "Choose.", "kind": "discussion", "minutes_planned": "5"}
     petra.post(f"/meetings/{meeting_id}/items/new", data=item)
-    assert petra.post(f"/meetings/items/{queries.list_items(meeting_id)[2].id}/release").status_code == 303
-    assert queries.list_items(meeting_id)[2].release_reason == "The cluster's own purchase"
+    assert petra.post(f"/meetings/items/{list_items(meeting_id)[2].id}/release").status_code == 303
+    assert list_items(meeting_id)[2].release_reason == "The cluster's own purchase"
 
 
 def test_the_agenda_that_writes_itself(house):
     last = hold(house)
     with clock.frozen_at(START + timedelta(hours=3)), force_locale("pt_PT"):
-        asked = queries.first_items(queries.get_sheet(last.id))[0]
+        asked = first_items(get_sheet(last.id))[0]
     assert asked.purpose == "Do they say what was said and agreed?"
 
 
@@ -74,14 +81,14 @@ def test_what_is_put_right_in_circulated_minutes(house):
     staff, day = house["staff"], date(2027, 1, 31)
     with clock.frozen_at(START + timedelta(hours=3)):
         meeting = circulated(house)
-        item = queries.list_items(meeting.id)[0]
-        actions.assign_task(staff, item, title="Brochures", due_on=day, member_id=house.members["M01"])
-        [agreed] = queries.get_item_line(staff, item).agreed
-        actions.change_agreed(staff, agreed, title="Brochures", due_on=day, owner=SECRETARIAT)
-        asked = actions.ask_correction(house["chair"], meeting, text="Not there.")
-        absent = ListChange(line_id=queries.list_attendance(meeting.id)[0].id, presence=Presence.ABSENT)
-        actions.answer_correction(staff, asked, accepted=True, change=absent)
-    owed, there = (correction.text_after for correction in queries.list_corrections(meeting.id))
+        item = list_items(meeting.id)[0]
+        minutes.assign_task(staff, item, title="Brochures", due_on=day, member_id=house.members["M01"])
+        [agreed] = get_item_line(staff, item).agreed
+        change_agreed(staff, agreed, title="Brochures", due_on=day, owner=SECRETARIAT)
+        asked = ask_correction(house["chair"], meeting, text="Not there.")
+        absent = ListChange(line_id=list_attendance(meeting.id)[0].id, presence=Presence.ABSENT)
+        answer_correction(staff, asked, accepted=True, change=absent)
+    owed, there = (correction.text_after for correction in list_corrections(meeting.id))
     assert owed.startswith("Brochures. Responsável: Secretariado, prazo ")
     assert there.endswith(": Ausente")
 
@@ -89,7 +96,7 @@ def test_what_is_put_right_in_circulated_minutes(house):
 def test_a_mail_is_in_the_language_of_its_reader(house, petra):
     """Not in that of whoever causes it."""
     db.session.execute(update(User).where(User.id == house.people["irene"]).values(locale="en"))
-    actions.propose_item(house["chair"], house.board, title="Shared ambulance", purpose="Talk.")
+    propose_item(house["chair"], house.board, title="Shared ambulance", purpose="Talk.")
     plan(house)
     db.session.commit()
     assert petra.post("/meetings/proposals/1/take").status_code == 303

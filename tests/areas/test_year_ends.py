@@ -16,8 +16,8 @@ from govern.kernel.clock import frozen_at
 from govern.ledger.actions import book_by_hand, book_opening, seed_chart
 from govern.ledger.queries.years import balance_sheets, year_balance
 from govern.ledger.rules import BANK, AccountKind, LegDraft
-from govern.votes.actions import declare
-from govern.votes.rules import SubjectDraft
+from govern.votes.actions.declaring import declare
+from govern.votes.rules.course import SubjectDraft
 from tests import factories
 from tests.areas import votes_material as story
 

@@ -7,7 +7,7 @@ import pytest
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
-from govern.meetings.actions import plan_meeting
+from govern.meetings.actions.agenda import plan_meeting
 from govern.meetings.models import Meeting
 from tests import factories as make
 from tests.areas.test_dues_pages import billed

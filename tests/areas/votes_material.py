@@ -11,8 +11,10 @@ from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.members.models import Application, Category
 from govern.members.rules import MemberStatus
-from govern.votes import actions
-from govern.votes.rules import Choice, SubjectDraft
+from govern.votes.actions.casting import cast_ballot
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote, prepare_vote
+from govern.votes.rules.course import Choice, SubjectDraft
 from tests import factories
 
 COLLEGES = {"I": "Care", "II": "Hospitality and travel", "III": "Public and knowledge"}
@@ -169,12 +171,12 @@ def adopt(house, rule, **given):
 def prepare(house, profile, **given):
     """A prepared vote on a new motion; ``given``: title, text, subjects, follows where they matter."""
     values = {"title": "A motion", "text": "The assembly decides.\n\nAt once.", "mover": "Board", "subjects": []}
-    return actions.prepare_vote(house.staff, actions.draft_motion(house.staff, **values | given), profile)
+    return prepare_vote(house.staff, draft_motion(house.staff, **values | given), profile)
 
 
 def open_now(house, vote, *, days=14, recusals=None):
     """Open at the clock's now; the closing lies whole days later."""
-    actions.open_vote(house.staff, vote, closes_at=clock.now() + timedelta(days=days), recusals=recusals or {})
+    open_vote(house.staff, vote, closes_at=clock.now() + timedelta(days=days), recusals=recusals or {})
     return vote
 
 
@@ -183,7 +185,7 @@ def cast_all(house, vote, default, **others):
     for code in (*house.members,):
         choice = others.get(code, None if code == "M19" else default)
         if choice is not None:
-            actions.cast_ballot(house.delegate(code), vote, choice)
+            cast_ballot(house.delegate(code), vote, choice)
 
 
 def after_closing(vote):

@@ -7,8 +7,8 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.invoices.actions.issuing import _draw
-from govern.invoices.queries import Invoice
+from govern.invoices.actions import _draw
+from govern.invoices.models import Invoice
 from govern.invoices.queries.invariants import check_numbers
 from govern.kernel.actor import SYSTEM
 from govern.ledger.actions import post_entry, seed_chart

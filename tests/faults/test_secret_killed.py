@@ -7,9 +7,9 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.secret_ballots.actions import destroying, sealing
-from govern.secret_ballots.queries import checks as secrecy_checks
-from govern.secret_ballots.queries.box import find_box, find_holder, list_opened, list_undestroyed
+from govern.secret_ballots import actions as sealing
+from govern.secret_ballots.actions import destroy_remains, give_share, locked_by
+from govern.secret_ballots.queries import CHECKS, find_box, find_holder, list_opened, list_undestroyed
 from govern.votes.models import Vote
 from tests.areas import secrecy_material as secret
 from tests.areas import votes_material as story
@@ -27,15 +27,15 @@ def open_and_die(instance, url, now, vote_id, part):
     """Die when the opened ballots are written and the sealed ones are not yet deleted."""
     sealing.forget = die
     with make_app(instance, url).app_context(), clock.frozen_at(now):
-        sealing.give_share(part[0], db.session.get(Vote, vote_id), part[1])
+        give_share(part[0], db.session.get(Vote, vote_id), part[1])
         db.session.commit()
 
 
 def destroy_and_die(instance, url, now):
     """Die when the files are clean and nothing says so yet."""
-    destroying.record = die
+    sealing.record = die
     with make_app(instance, url).app_context(), clock.frozen_at(now):
-        destroying.destroy_remains()
+        destroy_remains()
 
 
 def killed(act, *given):
@@ -48,7 +48,7 @@ def killed(act, *given):
 
 
 def faults():
-    return [fault for check in secrecy_checks.CHECKS for fault in check().faults]
+    return [fault for check in CHECKS for fault in check().faults]
 
 
 def test_killed_while_opening_and_while_destroying(app, at_d, database_url, tmp_path, monkeypatch):
@@ -58,16 +58,16 @@ def test_killed_while_opening_and_while_destroying(app, at_d, database_url, tmp_
     for code, choice in (("M01", "yes"), ("M02", "no"), ("M03", "yes")):
         secret.cast(house, vote, code, choice)
     key, staff, closed = vote.id, house.staff, vote.closes_at
-    private = sealing.locked_by(f"{secret.PASSPHRASE} 0", bytes.fromhex(find_holder(staff, key).salt)).private
+    private = locked_by(f"{secret.PASSPHRASE} 0", bytes.fromhex(find_holder(staff, key).salt)).private
 
     killed(open_and_die, tmp_path, database_url, closed, key, (staff, private))
     with clock.frozen_at(closed):
         assert (find_box(key).opened_at, find_holder(staff, key).given, faults()) == (None, "", [])
-        assert sealing.give_share(staff, db.session.get(Vote, key), private)
+        assert give_share(staff, db.session.get(Vote, key), private)
 
         killed(destroy_and_die, tmp_path, database_url, closed)
         assert (list(list_undestroyed()), faults()) == ([key], [])
         db.session.rollback()
-        assert destroying.destroy_remains() == 1
+        assert destroy_remains() == 1
         assert len(list_opened(db.session.get(Vote, key))) == 3
         assert (list(list_undestroyed()), faults()) == ([], [])

@@ -7,12 +7,13 @@ from datetime import date
 import pytest
 from sqlalchemy import event, func, select
 
-from govern.dues.actions import issue_invoices, open_year
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.tariffs import open_year
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.invoices.queries.invariants import check_numbers
 from govern.kernel.actor import SYSTEM
-from govern.ledger.queries import balance_of
+from govern.ledger.queries.balances import balance_of
 from govern.ledger.rules import RECEIVABLES
 from tests.areas.test_dues import cluster  # noqa: F401 - a fixture
 from tests.conftest import make_app

@@ -7,16 +7,17 @@ from datetime import date
 import pytest
 from sqlalchemy import func, select
 
-from govern.dues.actions import adopt_tariff, issue_invoices, open_year
+from govern.dues.actions.invoicing import issue_invoices
+from govern.dues.actions.tariffs import adopt_tariff, open_year
 from govern.dues.queries.invariants import CHECKS
 from govern.extensions import db
-from govern.invoices.actions import issuing
-from govern.invoices.queries import Invoice
+from govern.invoices import actions as issuing
+from govern.invoices.models import Invoice
 from govern.invoices.queries.invariants import CHECKS as INVOICE_CHECKS
 from govern.kernel.actor import SYSTEM
 from govern.ledger.models import Entry
-from govern.ledger.queries import CHECKS as BOOKS
-from govern.members.actions import report_units
+from govern.ledger.queries.invariants import CHECKS as BOOKS
+from govern.members.actions.register import report_units
 from tests import factories
 from tests.conftest import make_app
 from tests.faults import room

@@ -19,7 +19,7 @@ from sqlalchemy import select
 from waitress.server import create_server
 
 from govern import config, database
-from govern.accounts.queries import list_representatives
+from govern.accounts.queries.people import list_representatives
 from govern.app import create_app
 from govern.cli.work import run_round
 from govern.extensions import db
@@ -28,8 +28,8 @@ from govern.interests.queries import is_due
 from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
 from govern.members.models import Member
-from govern.votes.actions import cast_by_key
-from govern.votes.rules import Choice
+from govern.votes.actions.casting import cast_by_key
+from govern.votes.rules.course import Choice
 
 CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser")
 AXE = next((Path(__file__).parents[1] / "vendor").glob("axe-core-*/axe.min.js"))

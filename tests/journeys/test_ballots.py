@@ -7,13 +7,14 @@ import pytest
 from govern import database
 from govern.bodies.models import Body
 from govern.bylaws.actions import ProfileDraft, store_version
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.votes import actions
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote, prepare_vote
 from govern.votes.models import Ballot, Elector, Motion, Vote
-from govern.votes.rules import Choice
+from govern.votes.rules.course import Choice
 from tests.areas.votes_material import simple
 
 MEMBER = "Miguel Sarmento"
@@ -75,9 +76,9 @@ def open_with_proxies(house):
                 terms=Terms(proxies=2),
             ),
         )
-        motion = actions.draft_motion(SYSTEM, title="A second hall", text="We rent it.", mover="Board", subjects=[])
-        vote = actions.prepare_vote(SYSTEM, motion, profile)
-        actions.open_vote(SYSTEM, vote, closes_at=clock.now() + timedelta(days=14))
+        motion = draft_motion(SYSTEM, title="A second hall", text="We rent it.", mover="Board", subjects=[])
+        vote = prepare_vote(SYSTEM, motion, profile)
+        open_vote(SYSTEM, vote, closes_at=clock.now() + timedelta(days=14))
         db.session.commit()
         return vote.id
 

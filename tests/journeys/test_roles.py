@@ -13,7 +13,8 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, HatKind, Role
 from govern.members.models import Member
-from govern.votes import actions
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote, prepare_vote
 from govern.votes.models import Ballot, Elector
 from tests import factories
 from tests.areas.votes_material import simple
@@ -52,9 +53,9 @@ def open_votes(house):
                     in_force_from=clock.today("Europe/Lisbon"),
                 ),
             )
-            motion = actions.draft_motion(SYSTEM, title=title, text="We rent it.", mover="Board", subjects=[])
-            vote = actions.prepare_vote(SYSTEM, motion, profile)
-            actions.open_vote(SYSTEM, vote, closes_at=clock.now() + timedelta(days=14))
+            motion = draft_motion(SYSTEM, title=title, text="We rent it.", mover="Board", subjects=[])
+            vote = prepare_vote(SYSTEM, motion, profile)
+            open_vote(SYSTEM, vote, closes_at=clock.now() + timedelta(days=14))
             keys.append(vote.id)
         found = person.email, (own.name, other.name, seat.label), keys
         db.session.commit()

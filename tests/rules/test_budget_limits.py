@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from govern.budgets.rules.limits import Limit, find_breaches, percent, read_share
+from govern.budgets.rules import Limit, find_breaches, percent, read_share
 from govern.kernel.errors import InputError
-from govern.votes.rules import SubjectDraft
+from govern.votes.rules.course import SubjectDraft
 
 TOURISM, HEALTH = 1, 2
 NO_BREAK = "\N{NO-BREAK SPACE}"

@@ -2,11 +2,28 @@
 
 import pytest
 
-from govern.insights.rules.actions import Action, action_of, outgrows
-from govern.insights.rules.answer import GOVERNED, GROWN, ORGANISED, TESTS, Kind, answer
-from govern.insights.rules.engagement import Often, TakingPart, is_falling, points_of
-from govern.insights.rules.figures import Amount, Item, Measure, add_up, is_reached, least_of
-from govern.insights.rules.label import INDICATORS
+from govern.insights.rules import (
+    GOVERNED,
+    GROWN,
+    INDICATORS,
+    ORGANISED,
+    TESTS,
+    Action,
+    Amount,
+    Item,
+    Kind,
+    Measure,
+    Often,
+    TakingPart,
+    action_of,
+    add_up,
+    answer,
+    is_falling,
+    is_reached,
+    least_of,
+    outgrows,
+    points_of,
+)
 from govern.kernel.errors import InputError
 
 CLUSTER = {

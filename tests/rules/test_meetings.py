@@ -9,8 +9,21 @@ import pytest
 from govern.bodies.rules import BodyKind
 from govern.kernel.actor import Actor, HatKind, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
-from govern.meetings import rules
-from govern.meetings.rules import MeetingState, MinutesState, Outcome, Presence
+from govern.meetings.rules.access import check_may_ask, may_approve, may_ask_correction, may_read, may_read_minutes
+from govern.meetings.rules.course import MeetingState, MinutesState, Outcome, Presence, state_of
+from govern.meetings.rules.minutes import (
+    check_answering,
+    check_approving,
+    check_asking,
+    check_attendance,
+    check_circulating,
+    check_minutable,
+    check_tasks,
+    join_texts,
+    last_day_for_corrections,
+    minutes_hash,
+)
+from govern.meetings.rules.planning import check_call, check_period
 
 NOW = datetime(2026, 11, 20, 9, tzinfo=UTC)
 TODAY = date(2026, 11, 20)
@@ -73,14 +86,14 @@ EVERYBODY = (DELEGATE, DUES_CONTACT, SEAT, OTHER_SEAT, CHAIR, STAFF, AUDITOR, OB
     ],
 )
 def test_the_state_follows_from_acts_and_clock(stored, state):
-    assert rules.state_of(stored, NOW) is state
+    assert state_of(stored, NOW) is state
 
 
 AGENDA = (Item(),)
 
 
 def call(days=7, reason="", items=AGENDA, participants=3, state=MeetingState.PREPARED):
-    rules.check_call(
+    check_call(
         state,
         BodyKind.BOARD,
         called_on=TODAY,
@@ -112,11 +125,11 @@ def test_a_call_needs_an_agenda_with_purposes_and_somebody_to_invite():
 
 
 def test_a_meeting_ends_after_it_starts():
-    rules.check_period(NOW, NOW + timedelta(hours=24))
+    check_period(NOW, NOW + timedelta(hours=24))
     with pytest.raises(InputError):
-        rules.check_period(NOW, NOW)
+        check_period(NOW, NOW)
     with pytest.raises(InputError):
-        rules.check_period(NOW, NOW + timedelta(hours=24, seconds=1))
+        check_period(NOW, NOW + timedelta(hours=24, seconds=1))
 
 
 def test_minutes_go_out_when_items_and_people_are_accounted_for():
@@ -132,7 +145,7 @@ def test_minutes_go_out_when_items_and_people_are_accounted_for():
             ends_at=NOW + still,
             ended_at=None,
         )
-        rules.check_circulating(met, NOW, items, presences)
+        check_circulating(met, NOW, items, presences)
 
     circulate([Item(minute="Agreed."), Item(2, vote_id=4), Item(3, outcome=Outcome.NOT_REACHED)])
     with pytest.raises(RuleBrokenError, match="Still empty: 2"):
@@ -148,9 +161,9 @@ def test_minutes_go_out_when_items_and_people_are_accounted_for():
 
 
 def test_corrections_are_taken_for_ten_days():
-    until = rules.last_day_for_corrections(TODAY)
+    until = last_day_for_corrections(TODAY)
     assert until == date(2026, 11, 30)
-    rules.check_asking(MinutesState.CIRCULATED, until, until, "21 days, not 14")
+    check_asking(MinutesState.CIRCULATED, until, until, "21 days, not 14")
     for wrong in (
         (MinutesState.CIRCULATED, until, until + timedelta(days=1), "late"),
         (MinutesState.CIRCULATED, until, TODAY, "  "),
@@ -158,12 +171,12 @@ def test_corrections_are_taken_for_ten_days():
         (MinutesState.APPROVED, until, TODAY, "never"),
     ):
         with pytest.raises(RuleBrokenError):
-            rules.check_asking(*wrong)
+            check_asking(*wrong)
 
 
 def test_a_correction_is_answered_once_with_a_text_or_a_reason():
     def answer(minutes=MinutesState.CIRCULATED, *, answered=False, accepted=True, text="", lacks=False):
-        rules.check_answering(minutes, answered=answered, accepted=accepted, answer=text, lacks_text=lacks)
+        check_answering(minutes, answered=answered, accepted=accepted, answer=text, lacks_text=lacks)
 
     answer()
     answer(accepted=False, text="The recording says 14.")
@@ -180,7 +193,7 @@ def test_a_correction_is_answered_once_with_a_text_or_a_reason():
 def test_minutes_are_approved_when_nothing_is_open():
     def approve(minutes=MinutesState.CIRCULATED, today=date(2026, 12, 1), unanswered=0, undeclared=()):
         until = date(2026, 11, 30)
-        rules.check_approving(minutes, until=until, today=today, unanswered=unanswered, undeclared=undeclared)
+        check_approving(minutes, until=until, today=today, unanswered=unanswered, undeclared=undeclared)
 
     approve()
     with pytest.raises(RuleBrokenError, match="until Mon 30 Nov 2026"):
@@ -198,23 +211,23 @@ def test_after_approval_nothing_changes():
     held, approved, now = MeetingState.HELD, MinutesState.APPROVED, datetime(2026, 11, 30, 15, tzinfo=UTC)
     met = SimpleNamespace(called_at=now, cancelled_at=None, starts_at=now, minutes_state=approved)
     for refused in (
-        lambda: rules.check_minutable(held, approved),
-        lambda: rules.check_tasks(held, approved),
-        lambda: rules.check_attendance(met, now, approved, corrected=True),
-        lambda: rules.check_circulating(met, now, [], []),
+        lambda: check_minutable(held, approved),
+        lambda: check_tasks(held, approved),
+        lambda: check_attendance(met, now, approved, corrected=True),
+        lambda: check_circulating(met, now, [], []),
     ):
         with pytest.raises(RuleBrokenError):
             refused()
-    rules.check_tasks(held, MinutesState.CIRCULATED)
-    rules.check_attendance(met, now, MinutesState.CIRCULATED, corrected=True)
+    check_tasks(held, MinutesState.CIRCULATED)
+    check_attendance(met, now, MinutesState.CIRCULATED, corrected=True)
     with pytest.raises(RuleBrokenError):
-        rules.check_attendance(met, now, MinutesState.CIRCULATED, corrected=False)
+        check_attendance(met, now, MinutesState.CIRCULATED, corrected=False)
 
 
 def test_the_hash_tells_any_change():
     content = {"items": [{"minute": "Agreed."}]}
-    assert rules.minutes_hash(content) == rules.minutes_hash({"items": [{"minute": "Agreed."}]})
-    assert rules.minutes_hash(content) != rules.minutes_hash({"items": [{"minute": "Agreed"}]})
+    assert minutes_hash(content) == minutes_hash({"items": [{"minute": "Agreed."}]})
+    assert minutes_hash(content) != minutes_hash({"items": [{"minute": "Agreed"}]})
 
 
 def who(rule, **head):
@@ -222,32 +235,32 @@ def who(rule, **head):
 
 
 def test_who_reads_meetings():
-    assert who(rules.may_read) == {SEAT, CHAIR, STAFF, AUDITOR}
-    assert who(rules.may_read, called=False) == {CHAIR, STAFF}
-    assert who(rules.may_read, **ASSEMBLY) == set(EVERYBODY) - {NOBODY}
-    assert who(rules.may_read, called=False, **ASSEMBLY) == {CHAIR, STAFF}
+    assert who(may_read) == {SEAT, CHAIR, STAFF, AUDITOR}
+    assert who(may_read, called=False) == {CHAIR, STAFF}
+    assert who(may_read, **ASSEMBLY) == set(EVERYBODY) - {NOBODY}
+    assert who(may_read, called=False, **ASSEMBLY) == {CHAIR, STAFF}
 
 
 def test_who_reads_minutes():
     circulated, approved = MinutesState.CIRCULATED, MinutesState.APPROVED
-    assert who(rules.may_read_minutes) == {CHAIR, STAFF}
-    assert who(rules.may_read_minutes, minutes_state=circulated) == {SEAT, CHAIR, STAFF, AUDITOR}
-    assert who(rules.may_read_minutes, minutes_state=approved) == {SEAT, CHAIR, STAFF, AUDITOR}
+    assert who(may_read_minutes) == {CHAIR, STAFF}
+    assert who(may_read_minutes, minutes_state=circulated) == {SEAT, CHAIR, STAFF, AUDITOR}
+    assert who(may_read_minutes, minutes_state=approved) == {SEAT, CHAIR, STAFF, AUDITOR}
     inside = {DELEGATE, DUES_CONTACT, SEAT, OTHER_SEAT, CHAIR, STAFF, AUDITOR}
-    assert who(rules.may_read_minutes, minutes_state=circulated, **ASSEMBLY) == inside | {OBSERVER, LIAISON}
-    assert who(rules.may_read_minutes, minutes_state=approved, **ASSEMBLY) == inside | {OBSERVER, LIAISON}
+    assert who(may_read_minutes, minutes_state=circulated, **ASSEMBLY) == inside | {OBSERVER, LIAISON}
+    assert who(may_read_minutes, minutes_state=approved, **ASSEMBLY) == inside | {OBSERVER, LIAISON}
 
 
 def test_who_asks_for_corrections_and_who_approves():
     circulated = {"minutes_state": MinutesState.CIRCULATED}
-    assert who(rules.may_ask_correction, **circulated) == {SEAT, CHAIR}
-    assert who(rules.may_ask_correction, **circulated, **ASSEMBLY) == {DELEGATE, SEAT, OTHER_SEAT, CHAIR}
-    assert who(rules.may_ask_correction) == {CHAIR}
+    assert who(may_ask_correction, **circulated) == {SEAT, CHAIR}
+    assert who(may_ask_correction, **circulated, **ASSEMBLY) == {DELEGATE, SEAT, OTHER_SEAT, CHAIR}
+    assert who(may_ask_correction) == {CHAIR}
     with pytest.raises(NotAllowedError):
-        rules.check_may_ask(DELEGATE, Head(**circulated))
-    assert who(rules.may_approve) == {CHAIR, STAFF}
-    assert who(rules.may_approve, **ASSEMBLY) == {CHAIR, STAFF}
-    assert who(rules.may_approve, body_id=3) == {STAFF}
+        check_may_ask(DELEGATE, Head(**circulated))
+    assert who(may_approve) == {CHAIR, STAFF}
+    assert who(may_approve, **ASSEMBLY) == {CHAIR, STAFF}
+    assert who(may_approve, body_id=3) == {STAFF}
 
 
 @pytest.mark.parametrize(
@@ -260,4 +273,4 @@ def test_who_asks_for_corrections_and_who_approves():
     ],
 )
 def test_two_texts_are_joined_without_saying_the_same_twice(theirs, own, joined):
-    assert rules.join_texts(theirs, own) == joined
+    assert join_texts(theirs, own) == joined

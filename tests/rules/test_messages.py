@@ -9,10 +9,10 @@ from flask import render_template_string
 from flask_babel import force_locale
 
 from govern.kernel import catalogues
+from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.kernel.money import Money
 
 CATALOGUE = r"""
 msgid ""

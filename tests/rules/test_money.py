@@ -2,8 +2,9 @@
 
 import pytest
 
+from govern.kernel.currency import grouped
 from govern.kernel.errors import InputError
-from govern.kernel.money import grouped, minor_of, parse_major
+from govern.kernel.money import minor_of, parse_major
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 from stdnum import iso11649
 
 from govern.invoices.rules import number_of, reference_of
-from govern.web.papers import in_fours
+from govern.kernel.texts import in_fours
 
 
 @given(st.integers(1900, 2200), st.integers(1, 10**7))

@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from govern.budgets.rules.spending import part_of
+from govern.budgets.rules import part_of
 
 MINOR = st.integers(0, 10**9)
 

@@ -2,8 +2,7 @@
 
 import pytest
 
-from govern.standards.rules import read_clauses
-from govern.standards.rules.faults import faults_in
+from govern.standards.rules import faults_in, read_clauses
 
 KNOWN = {"instruments": {"FLR"}, "categories": {"HOS", "CLI"}}
 

@@ -3,11 +3,10 @@
 from datetime import date
 from decimal import Decimal
 
-from govern.invoices.rules import Line, lines_of, lines_text
-from govern.invoices.rules.titles import title_of
+from govern.invoices.rules import Line, lines_of, lines_text, title_of
+from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.kernel.money import Money
 
 STEPS = [
     Line(_("Fixed part %(amount)s", amount=Decimal("2000.00")), 200000),

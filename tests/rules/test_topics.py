@@ -5,7 +5,7 @@ from dataclasses import dataclass
 import pytest
 
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings import rules
+from govern.meetings.rules.topics import check_released, check_subject, held_words, is_own_purchase, sensitive_words
 
 
 @dataclass
@@ -40,7 +40,7 @@ class Item:
 )
 def test_a_name_for_anything_is_refused_whatever_follows(title):
     with pytest.raises(RuleBrokenError, match=r"does not say .* for example “Opening hours"):
-        rules.check_subject(title)
+        check_subject(title)
 
 
 @pytest.mark.parametrize(
@@ -56,7 +56,7 @@ def test_a_name_for_anything_is_refused_whatever_follows(title):
     ],
 )
 def test_a_subject_is_a_subject(title):
-    rules.check_subject(title)
+    check_subject(title)
 
 
 @pytest.mark.parametrize(
@@ -79,10 +79,10 @@ def test_a_subject_is_a_subject(title):
 )
 def test_what_competitors_decide_alone_waits(title, purpose):
     item = Item(title, purpose)
-    rules.check_subject(title)
-    assert rules.held_words(item)
+    check_subject(title)
+    assert held_words(item)
     with pytest.raises(RuleBrokenError, match="Item 1 mentions"):
-        rules.check_released([item])
+        check_released([item])
 
 
 @pytest.mark.parametrize(
@@ -96,9 +96,9 @@ def test_what_competitors_decide_alone_waits(title, purpose):
     ],
 )
 def test_whole_words_count_and_only_in_one_sentence(text):
-    assert rules.sensitive_words(text) == ()
+    assert sensitive_words(text) == ()
 
 
 def test_the_clusters_own_purchases_are_known():
-    assert rules.is_own_purchase(Item("Price of the auditor's offer", "Choose among three offers."))
-    assert not rules.is_own_purchase(Item("Agree common discount for package patients", "Set one discount for all."))
+    assert is_own_purchase(Item("Price of the auditor's offer", "Choose among three offers."))
+    assert not is_own_purchase(Item("Agree common discount for package patients", "Set one discount for all."))

@@ -8,14 +8,28 @@ import pytest
 from flask_babel import force_locale
 
 from govern.bodies.rules import BodyKind, check_seat
-from govern.bylaws.rules import ElectorKind, RollLine, check_mandates, check_roll, member_line
+from govern.bylaws.rules.roll import ElectorKind, RollLine, check_mandates, check_roll, member_line
 from govern.counting.rule import Criterion, Rule
-from govern.dues.rules import Due, Policy, Standing, label_of, standing
+from govern.dues.rules.standing import Due, Policy, Standing, label_of, standing
 from govern.kernel.actor import Actor, HatKind, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.members.rules import MemberStatus, RollMember
-from govern.votes import rules
-from govern.votes.rules import SubjectDraft, VoteState
+from govern.votes.rules.access import may_cast, may_declare, may_see, may_see_ballots
+from govern.votes.rules.course import (
+    Choice,
+    SubjectDraft,
+    VoteState,
+    check_closed,
+    check_declaring,
+    check_elector,
+    check_open,
+    check_subjects,
+    check_withdrawing,
+    commitment,
+    decision_number,
+    receipt,
+    state_of,
+)
 from govern.votes.rules.recusals import by_code
 
 T = datetime(2026, 11, 24, 16, tzinfo=UTC)
@@ -70,13 +84,13 @@ def line(code, weight=1, category=None, **given):
     ("now", "state"), [(T - TICK, VoteState.OPEN), (T, VoteState.CLOSED), (T + TICK, VoteState.CLOSED)]
 )
 def test_the_clock_alone_closes(now, state):
-    assert rules.state_of(Dates(T - timedelta(days=1), T), now) is state
+    assert state_of(Dates(T - timedelta(days=1), T), now) is state
 
 
 def test_stored_acts_come_before_the_clock():
-    assert rules.state_of(Dates(), T) is VoteState.PREPARED
-    assert rules.state_of(Dates(T, T, declared_at=T), T) is VoteState.DECLARED
-    assert rules.state_of(Dates(T, T, withdrawn_at=T), T) is VoteState.WITHDRAWN
+    assert state_of(Dates(), T) is VoteState.PREPARED
+    assert state_of(Dates(T, T, declared_at=T), T) is VoteState.DECLARED
+    assert state_of(Dates(T, T, withdrawn_at=T), T) is VoteState.WITHDRAWN
 
 
 @pytest.mark.parametrize(
@@ -141,13 +155,13 @@ def test_time_for_a_mandate(days, last, second_call, refused):
 @pytest.mark.parametrize("state", [s for s in VoteState if s is not VoteState.OPEN])
 def test_ballots_only_while_open(state):
     with pytest.raises(RuleBrokenError):
-        rules.check_open(state)
-    rules.check_open(VoteState.OPEN)
+        check_open(state)
+    check_open(VoteState.OPEN)
 
 
 def test_refusals_of_electors_say_why():
     fine = {"on_roll": True, "entitled": True, "reason": "", "recused": False, "ground": ""}
-    rules.check_elector(**fine)
+    check_elector(**fine)
     told = {
         "could not vote on the day": {"on_roll": False},
         "Pay": {"entitled": False, "reason": "Pay"},
@@ -155,7 +169,7 @@ def test_refusals_of_electors_say_why():
     }
     for message, change in told.items():
         with pytest.raises(NotAllowedError, match=message):
-            rules.check_elector(**fine | change)
+            check_elector(**fine | change)
 
 
 @pytest.mark.parametrize("state", list(VoteState))
@@ -168,9 +182,9 @@ def test_what_may_follow_each_state(state):
         return True
 
     counted = {VoteState.CLOSED, VoteState.DECLARED}
-    assert allowed(rules.check_closed) is (state in counted)
-    assert allowed(rules.check_declaring) is (state in counted)
-    assert allowed(rules.check_withdrawing) is (state in {VoteState.PREPARED, VoteState.OPEN})
+    assert allowed(check_closed) is (state in counted)
+    assert allowed(check_declaring) is (state in counted)
+    assert allowed(check_withdrawing) is (state in {VoteState.PREPARED, VoteState.OPEN})
 
 
 def test_a_ground_written_behind_a_name_keeps_all_its_letters():
@@ -182,22 +196,22 @@ def test_a_ground_written_behind_a_name_keeps_all_its_letters():
 
 
 def test_subjects_have_codes_of_their_own_and_no_negative_amounts():
-    rules.check_subjects([SubjectDraft("budget_line", "L1", "A"), SubjectDraft("budget_line", "L2", "B", 5, {1: 0})])
+    check_subjects([SubjectDraft("budget_line", "L1", "A"), SubjectDraft("budget_line", "L2", "B", 5, {1: 0})])
     with pytest.raises(InputError) as refused:
-        rules.check_subjects(
+        check_subjects(
             [SubjectDraft("x", "L1", "A"), SubjectDraft("x", "L1", "B", -1), SubjectDraft("x", "", "", 0, {1: 5})]
         )
     assert len(refused.value.faults) == 3
 
 
 def test_the_receipt_is_the_beginning_of_the_commitment():
-    committed = rules.commitment(7, "M01", rules.Choice.YES, "salt")
-    assert rules.receipt(committed).replace("-", "").lower() == committed[:16]
-    assert committed != rules.commitment(7, "M01", rules.Choice.NO, "salt")
+    committed = commitment(7, "M01", Choice.YES, "salt")
+    assert receipt(committed).replace("-", "").lower() == committed[:16]
+    assert committed != commitment(7, "M01", Choice.NO, "salt")
 
 
 def test_decision_numbers_keep_three_places():
-    assert [rules.decision_number(2026, n) for n in (1, 14, 1000)] == ["2026-001", "2026-014", "2026-1000"]
+    assert [decision_number(2026, n) for n in (1, 14, 1000)] == ["2026-001", "2026-014", "2026-1000"]
 
 
 def actor(hat, *roles, **given):
@@ -226,24 +240,24 @@ NOBODY = actor(HatKind.NONE)
 def test_who_sees_a_vote(state, kind, readers):
     head = Head(state, opened=state is not VoteState.PREPARED, body_id=2, body_kind=kind)
     everybody = (DELEGATE, HOLDER, CHAIR, STAFF, AUDITOR, LIAISON, NOBODY)
-    assert {one for one in everybody if rules.may_see(one, head)} == readers
-    named = {one for one in everybody if rules.may_see_ballots(one, head)}
+    assert {one for one in everybody if may_see(one, head)} == readers
+    named = {one for one in everybody if may_see_ballots(one, head)}
     assert named == (readers - {LIAISON} if state in {VoteState.CLOSED, VoteState.DECLARED} else set())
 
 
 def test_who_casts_manages_and_declares():
-    assert {one for one in (DELEGATE, HOLDER, CHAIR, STAFF, AUDITOR, LIAISON) if rules.may_cast(one)} == {
+    assert {one for one in (DELEGATE, HOLDER, CHAIR, STAFF, AUDITOR, LIAISON) if may_cast(one)} == {
         DELEGATE,
         HOLDER,
         CHAIR,
     }
-    assert not rules.may_cast(actor(HatKind.MEMBER, Role.DUES_CONTACT, member_id=1))
+    assert not may_cast(actor(HatKind.MEMBER, Role.DUES_CONTACT, member_id=1))
     own, other = (
         Head(VoteState.CLOSED, body_id=2, body_kind=BodyKind.BOARD),
         Head(VoteState.CLOSED, body_kind=BodyKind.PANEL),
     )
-    assert [rules.may_declare(who, own) for who in (STAFF, CHAIR, HOLDER, DELEGATE)] == [True, True, False, False]
-    assert [rules.may_declare(who, other) for who in (STAFF, CHAIR)] == [True, False]
+    assert [may_declare(who, own) for who in (STAFF, CHAIR, HOLDER, DELEGATE)] == [True, True, False, False]
+    assert [may_declare(who, other) for who in (STAFF, CHAIR)] == [True, False]
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,9 @@ from govern.accounts.actions.people import ask_or_tell, dismiss, end_appointment
 from govern.accounts.actions.sessions import INVITATION, use_link
 from govern.accounts.actions.terms import relieve
 from govern.accounts.models import Appointment, User
-from govern.accounts.queries import find_link, get_appointment, get_user, hat_of
+from govern.accounts.queries.people import get_appointment, get_user
+from govern.accounts.queries.signed_in import hat_of
+from govern.accounts.queries.ways_in import find_link
 from govern.accounts.rules import AGREED_FIRST, Awaits
 from govern.audit.actions import record
 from govern.cluster.queries import as_stored

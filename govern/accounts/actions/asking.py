@@ -7,14 +7,14 @@ from govern import config
 from govern.accounts import rules
 from govern.accounts.actions.mails import ROLE_NAMES, written_for
 from govern.accounts.models import Appointment, User
-from govern.accounts.queries import get_appointment_label, get_user, list_holders
 from govern.accounts.queries.asked import acts_for, list_confirmers, list_staff
+from govern.accounts.queries.people import get_appointment_label, get_user, list_holders
 from govern.accounts.rules import Awaits
 from govern.cluster.queries import today_here
 from govern.kernel import messages
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 
 AWAITED = {
     Awaits.PERSON: lazy("Has not accepted yet"),

@@ -6,11 +6,11 @@ from flask_babel import gettext as _
 
 from govern.accounts.actions.mails import post_text, span, written_for
 from govern.accounts.models import Appointment, User
-from govern.accounts.queries import get_appointment_label, get_user, list_holders, list_representatives
 from govern.accounts.queries.closing import list_duties
+from govern.accounts.queries.people import get_appointment_label, get_user, list_holders, list_representatives
 from govern.cluster.queries import today_here
 from govern.kernel.actor import Actor, HatKind, Role
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text, link
 
 

@@ -8,14 +8,14 @@ from flask_babel import gettext as _
 
 from govern.accounts.actions.mails import list_ballots, post_text, written_for
 from govern.accounts.models import Appointment, User
-from govern.accounts.queries import get_appointment, get_appointment_label, get_user, list_representatives
-from govern.accounts.rules.deputies import is_deputy
+from govern.accounts.queries.people import get_appointment, get_appointment_label, get_user, list_representatives
+from govern.accounts.rules import is_deputy
 from govern.cluster.queries import find_cluster, today_here
 from govern.config import address
 from govern.jobs.actions import enqueue
 from govern.kernel import clock
 from govern.kernel.actor import Role
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text
 
 CHANGED_JOB = "accounts.appointments_changed"

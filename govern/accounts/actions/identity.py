@@ -8,13 +8,14 @@ from govern.accounts.actions import mails
 from govern.accounts.actions.mailboxes import tell_apart
 from govern.accounts.actions.sessions import end_links
 from govern.accounts.models import User
-from govern.accounts.queries import find_person, get_user
+from govern.accounts.queries.mailboxes import find_person
+from govern.accounts.queries.people import get_user
 from govern.audit.actions import record
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 
 DAYS = 7
 """How long the links to a new address work."""

@@ -9,13 +9,13 @@ from flask_babel import gettext as _
 from govern.accounts.actions.mails import post_text, written_for
 from govern.accounts.actions.sessions import end_invitations
 from govern.accounts.models import Appointment, User
-from govern.accounts.queries import get_user
 from govern.accounts.queries.leaving import list_lost
+from govern.accounts.queries.people import get_user
 from govern.accounts.rules import hat_key
 from govern.audit.actions import record
 from govern.extensions import db
 from govern.kernel.actor import Actor, HatKind
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text, link
 
 

@@ -9,7 +9,7 @@ from govern.accounts.models import User
 from govern.accounts.queries.mailboxes import has_own_proof, list_sharing
 from govern.audit.actions import record
 from govern.kernel.actor import Actor
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 
 
 def tell_apart(actor: Actor, newcomer: User) -> None:

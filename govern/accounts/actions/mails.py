@@ -9,11 +9,12 @@ from flask_babel import lazy_gettext as lazy
 from govern import config
 from govern.accounts.keys import token_hash
 from govern.accounts.models import Appointment, SignInLink, User
-from govern.accounts.queries import get_appointment_label
-from govern.cluster.queries import Cluster, get_cluster, today_here, translated_for
+from govern.accounts.queries.people import get_appointment_label
+from govern.cluster.models import Cluster
+from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Role
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text
 
 ROLE_NAMES = {

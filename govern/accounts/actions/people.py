@@ -14,7 +14,8 @@ from govern.accounts.actions.mailboxes import tell_apart
 from govern.accounts.actions.sessions import INVITATION, end_invitations, make_link
 from govern.accounts.actions.terms import relieve
 from govern.accounts.models import Appointment, SignInLink, SignInSession, User
-from govern.accounts.queries import find_person, get_appointment_label, get_user, list_holders, list_mandates
+from govern.accounts.queries.mailboxes import find_person
+from govern.accounts.queries.people import get_appointment_label, get_user, list_holders, list_mandates
 from govern.accounts.queries.posts import list_deputies, list_members_of
 from govern.accounts.queries.signed_in import MEMBER, SEAT, stands_on
 from govern.accounts.rules import AGREED_FIRST, Awaits

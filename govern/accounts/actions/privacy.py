@@ -17,7 +17,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.notifications.actions import forget_mails
+from govern.notifications.actions.queue import forget_mails
 
 
 def fetch_data(actor: Actor, user: User) -> dict[str, list[dict[str, Any]]]:

@@ -10,7 +10,7 @@ from govern.accounts import rules
 from govern.accounts.actions import mails
 from govern.accounts.actions.ways_in import stop_second_step
 from govern.accounts.models import Rescue, User
-from govern.accounts.queries import get_user
+from govern.accounts.queries.people import get_user
 from govern.accounts.queries.rescue import find_rescue, get_rescue, list_rescuers
 from govern.audit.actions import record
 from govern.cluster.queries import today_here
@@ -19,7 +19,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import closing_text, zone_text
 
 

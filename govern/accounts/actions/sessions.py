@@ -9,7 +9,7 @@ from sqlalchemy import delete, func, or_, select, update
 from govern.accounts import keys, rules
 from govern.accounts.actions import mails
 from govern.accounts.models import Appointment, RateWindow, SignInLink, SignInSession, User
-from govern.accounts.queries import list_people_at
+from govern.accounts.queries.mailboxes import list_people_at
 from govern.audit.actions import record
 from govern.config import address
 from govern.extensions import db

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from govern.accounts.actions.changes import tell_ended
 from govern.accounts.models import Appointment
-from govern.accounts.queries import get_user, list_seat_holders
+from govern.accounts.queries.people import get_user, list_seat_holders
 from govern.audit.actions import record
 from govern.cluster.queries import today_here
 from govern.extensions import db

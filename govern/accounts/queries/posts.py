@@ -8,7 +8,7 @@ from sqlalchemy.orm import aliased
 
 from govern.accounts.models import Appointment, User
 from govern.accounts.queries.signed_in import SEAT, stands_on, valid_on
-from govern.accounts.rules.deputies import is_deputy
+from govern.accounts.rules import is_deputy
 from govern.extensions import db
 from govern.kernel.actor import VOTING_ROLES, HatKind, Role
 

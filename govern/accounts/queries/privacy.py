@@ -28,8 +28,6 @@ from govern.extensions import Model, db
 from govern.kernel.errors import NotFoundError
 from govern.notifications.rules import WIPED
 
-__all__ = ["Erasure"]
-
 SECRETS = frozenset(
     {"password_hash", "totp_secret", "totp_last_step", "token_hash", "code_hash", "mac", "payload", "share", "given"}
 )

@@ -7,8 +7,6 @@ from govern.accounts.queries.asked import list_staff
 from govern.database import fetch
 from govern.extensions import db
 
-__all__ = ["Rescue"]
-
 PEOPLE_NEEDED = 2
 
 

@@ -19,9 +19,6 @@ from govern.compiled import Compiled
 from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
 
-# The row types are offered here for annotations above; the tables themselves stay private to this area.
-__all__ = ["Appointment", "User"]
-
 # Names of things that live in areas above this one: read by column, so that no import runs upwards.
 MEMBER = table("member", column("id"), column("name"), column("left_on", Date))
 SEAT = table("seat", column("id"), column("label"), column("body_id"), column("member_id"))

@@ -11,7 +11,7 @@ from sqlalchemy.orm import aliased
 from govern.accounts.models import Appointment, User
 from govern.accounts.queries.belonging import CHANGES, GONE, has_left
 from govern.accounts.queries.signed_in import MEMBER, SEAT
-from govern.accounts.rules.seats import seat_label
+from govern.accounts.rules import seat_label
 from govern.cluster.models import Department
 from govern.cluster.queries import get_cluster
 from govern.extensions import db

@@ -2,7 +2,7 @@
 
 from flask import Blueprint, request
 
-from govern.accounts.queries import SignedIn, load_signed_in
+from govern.accounts.queries.signed_in import SignedIn, load_signed_in
 from govern.accounts.routes.door import reaches
 from govern.extensions import login_manager
 from govern.web import acting
@@ -37,19 +37,3 @@ from govern.accounts.routes import (  # noqa: E402 - the views need ``bp``
     sign_in,
     terms,
 )
-
-__all__ = [
-    "account",
-    "answers",
-    "ballot_link",
-    "closing",
-    "exports",
-    "identity",
-    "link",
-    "people",
-    "privacy",
-    "rescue",
-    "second_step",
-    "sign_in",
-    "terms",
-]

@@ -7,9 +7,15 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
-from govern.accounts import actions, keys, queries, rules
+from govern.accounts import keys, rules
+from govern.accounts.actions import sessions
+from govern.accounts.actions.guards import check_password
+from govern.accounts.actions.sessions import end_session, end_sessions
+from govern.accounts.actions.ways_in import change_password, save_profile
 from govern.accounts.forms import EndSessionForm, PasswordForm, ProfileForm, secret
 from govern.accounts.queries.asked import list_asked
+from govern.accounts.queries.people import get_user
+from govern.accounts.queries.ways_in import count_recovery_codes, get_session, list_sessions
 from govern.accounts.routes import bp
 from govern.accounts.routes.device import visitor
 from govern.accounts.routes.door import onward
@@ -29,7 +35,7 @@ def _languages() -> dict[str, str]:
 
 
 def _profile(*, sent: bool) -> ProfileForm:
-    user = queries.get_user(actor().user_id)
+    user = get_user(actor().user_id)
     form = ProfileForm(obj=user) if sent else ProfileForm(formdata=None, obj=user)
     return form.offer(_languages())
 
@@ -39,12 +45,12 @@ def _account(form: ProfileForm) -> Response:
     return page(
         "accounts/account.html",
         form=form,
-        user=queries.get_user(me.user_id),
+        user=get_user(me.user_id),
         hats=current_user.hats,
         asked=list_asked(me.user_id),
-        sessions=queries.list_sessions(me),
+        sessions=list_sessions(me),
         this_session=current_user.session_id,
-        codes_left=queries.count_recovery_codes(me.user_id) if current_user.has_second_step else 0,
+        codes_left=count_recovery_codes(me.user_id) if current_user.has_second_step else 0,
     )
 
 
@@ -62,9 +68,9 @@ def account_update() -> Response:
     form = _profile(sent=True)
     if not form.validate_on_submit():
         return _account(form)
-    user = queries.get_user(actor().user_id)
+    user = get_user(actor().user_id)
     given = {field: typed(form[field]) for field in ("name", "phone", "theme", "locale")}
-    actions.save_profile(actor(), user, **given)
+    save_profile(actor(), user, **given)
     with translated_for(user):  # the next page has the language that was chosen
         say(_("Your account is saved."))
     return redirect(url_for("accounts.account"), code=303)
@@ -75,7 +81,7 @@ def account_update() -> Response:
 def switch_hat() -> Response:
     """Act for somebody else from the next page on."""
     own = frozenset(hat.key for hat in current_user.hats)
-    actions.switch_hat(actor(), current_user.session_id, request.form.get("hat", ""), own)
+    sessions.switch_hat(actor(), current_user.session_id, request.form.get("hat", ""), own)
     acting.forget()
     return onward(request.form.get("next"))
 
@@ -86,14 +92,14 @@ def password() -> Response:
     """Change the password, or choose the first one; compare and hash while no lock is held."""
     form, me = PasswordForm(), actor()
     if form.validate_on_submit() and (hashed := _new_hash(form)):
-        user = queries.get_user(me.user_id)
-        ended = actions.change_password(me, user, hashed, keep=current_user.session_id)
+        user = get_user(me.user_id)
+        ended = change_password(me, user, hashed, keep=current_user.session_id)
         say(_("Your password is changed. Other devices signed out: %(count)d.", count=ended))
         return redirect(url_for("accounts.account"), code=303)
     return page(
         "accounts/password.html",
         form=form,
-        user=queries.get_user(actor().user_id),
+        user=get_user(actor().user_id),
         fresh=rules.is_fresh(*_came()),
         asks_present=rules.asks_present_password(*_came()),
         shortest=rules.SHORTEST_PASSWORD,
@@ -107,11 +113,11 @@ def _came() -> tuple[str, datetime, datetime]:
 
 def _new_hash(form: PasswordForm) -> str:
     """The hash of the new password, or "" with the reason on the form."""
-    user = queries.get_user(actor().user_id)
+    user = get_user(actor().user_id)
     key, email, name, has_one = user.id, user.email, user.name, user.password_hash is not None
     release()
     asked = has_one and rules.asks_present_password(*_came())
-    if asked and not actions.check_password(email, secret(form.current), visitor=visitor(), only=key):
+    if asked and not check_password(email, secret(form.current), visitor=visitor(), only=key):
         form.current.errors = [_("This is not your current password.")]
         return ""
     if not has_one and not rules.is_fresh(*_came()):
@@ -136,10 +142,10 @@ def session_end() -> Response:
         profile.form_errors.extend(str(error) for error in form.session.errors)
         return _account(profile)
     if typed(form.session) == "others":
-        ended = actions.end_sessions(me, me.user_id, keep=current_user.session_id)
+        ended = end_sessions(me, me.user_id, keep=current_user.session_id)
         say(_("Other devices signed out: %(count)d.", count=ended))
     else:
-        chosen = queries.get_session(me, int(typed(form.session)))
-        actions.end_session(me, chosen)
+        chosen = get_session(me, int(typed(form.session)))
+        end_session(me, chosen)
         say(_("%(browser)s is signed out.", browser=chosen.browser or _("The device")))
     return redirect(url_for("accounts.account", _anchor="sessions"), code=303)

@@ -5,11 +5,14 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
-from govern.accounts import actions, rules
+from govern.accounts import rules
+from govern.accounts.actions.answering import agree, refuse
 from govern.accounts.actions.mails import ROLE_NAMES
+from govern.accounts.actions.sessions import switch_hat
 from govern.accounts.forms import RefusalForm
-from govern.accounts.queries import Appointment, hat_of
+from govern.accounts.models import Appointment
 from govern.accounts.queries.asked import Question, get_question
+from govern.accounts.queries.signed_in import hat_of
 from govern.accounts.routes import people_bp
 from govern.accounts.routes.door import home
 from govern.accounts.rules import Awaits
@@ -41,14 +44,14 @@ def answer(appointment: Question) -> Response:
     if given == "no" and asked is Awaits.SECRETARIAT and not form.validate_on_submit():
         return _page(appointment, form)
     if given == "yes":
-        actions.agree(actor(), post)
+        agree(actor(), post)
         if asked is Awaits.PERSON and not _is_coming(post):
             hat = hat_of(post)
-            actions.switch_hat(actor(), current_user.session_id, hat, frozenset({hat}))
+            switch_hat(actor(), current_user.session_id, hat, frozenset({hat}))
             acting.forget()
         say(_agreed(appointment))
     elif given == "no":
-        actions.refuse(actor(), post, typed(form.reason))
+        refuse(actor(), post, typed(form.reason))
         names = {"name": appointment.person.name, "label": appointment.label}
         say(_("%(name)s does not act for %(label)s. Everybody concerned gets an e-mail.", **names))
     else:

@@ -3,14 +3,15 @@
 from flask import redirect
 from werkzeug.wrappers import Response
 
-from govern.accounts import actions, queries
+from govern.accounts.actions.sessions import BALLOT, use_link
 from govern.accounts.forms import OwnForm
-from govern.accounts.queries import User
+from govern.accounts.models import User
 from govern.accounts.queries.mailboxes import has_own_proof, shares_mailbox
+from govern.accounts.queries.ways_in import find_link
 from govern.accounts.routes import bp
 from govern.accounts.routes.door import candidate_of, find_present, first_step_done, reach_also
 from govern.accounts.routes.link import prove
-from govern.web import acting
+from govern.kernel.actor import under
 from govern.web.access import public
 from govern.web.pages import page
 
@@ -23,7 +24,7 @@ def ballot_link(token: str) -> Response:
 
 
 def _page(token: str, form: OwnForm) -> Response:
-    found = queries.find_link(token, actions.BALLOT)
+    found = find_link(token, BALLOT)
     if found is None:
         return page("accounts/ballot_link.html", status=410, token=token, person=None)
     shared = shares_mailbox(found.User)
@@ -44,19 +45,19 @@ def ballot_link_use(token: str) -> Response:
     Whoever is signed in here already stays so: what other tabs hold is not lost. Where others read the mailbox too,
     whoever has a password or an authenticator proves who it is: the ballot is one person's.
     """
-    found, form, proven = queries.find_link(token, actions.BALLOT), OwnForm(), None
+    found, form, proven = find_link(token, BALLOT), OwnForm(), None
     if found and not _is_here(found.User) and has_own_proof(found.User) and shares_mailbox(found.User):
         key, email = found.User.id, found.User.email
         proven = prove(form, key, email) if form.validate_on_submit() else None
         if proven is None:
             return _page(token, form)
-    used = actions.use_link(token, actions.BALLOT)
+    used = use_link(token, BALLOT)
     if used is None:
         return _page("", form)
     user, next_url, hat_key = used
     if _is_here(user):
         reach_also(next_url)
-        return redirect(acting.under(next_url, hat_key), code=303)
+        return redirect(under(next_url, hat_key), code=303)
     candidate, by = proven or (candidate_of(user), "")
     method = "ballot+code" if by == "code" else "ballot"
     return first_step_done(candidate, method=method, next_url=next_url, hat_key=hat_key)

@@ -12,8 +12,8 @@ from govern.accounts.actions import closing as deeds
 from govern.accounts.actions.mails import ROLE_NAMES
 from govern.accounts.forms import EndForm
 from govern.accounts.models import Appointment
-from govern.accounts.queries import list_representatives
 from govern.accounts.queries.closing import Person, count_devices, get_person, list_duties
+from govern.accounts.queries.people import list_representatives
 from govern.accounts.routes import people_bp
 from govern.cluster.queries import today_here
 from govern.kernel.actor import HatKind, Role

@@ -8,7 +8,7 @@ from itsdangerous import BadSignature, URLSafeSerializer
 from werkzeug.wrappers import Response
 
 from govern import config
-from govern.accounts.actions import Visitor
+from govern.accounts.actions.guards import Visitor
 
 KEPT = timedelta(days=400)
 """The longest that browsers keep a cookie."""

@@ -6,9 +6,14 @@ from flask import current_app, redirect, request, session, url_for
 from flask_login import login_user
 from werkzeug.wrappers import Response
 
-from govern.accounts import actions, keys, queries, rules
+from govern.accounts import keys, rules
+from govern.accounts.actions.guards import Candidate
 from govern.accounts.actions.rescue import rescue
+from govern.accounts.actions.sessions import end_session, open_session
 from govern.accounts.models import User
+from govern.accounts.queries.people import get_user
+from govern.accounts.queries.signed_in import SignedIn, load_signed_in
+from govern.accounts.queries.ways_in import get_session
 from govern.accounts.routes.device import remember
 from govern.kernel import clock
 
@@ -30,21 +35,21 @@ def remote_address() -> str:
     return request.remote_addr or ""
 
 
-def find_present() -> queries.SignedIn | None:
+def find_present() -> SignedIn | None:
     """Who is signed in with this browser, however little of the site that way in opens."""
     token = session.get("_user_id")
-    return queries.load_signed_in(token) if token else None
+    return load_signed_in(token) if token else None
 
 
 def _end_present_session() -> None:
     if here := find_present():
-        actions.end_session(here.actor, queries.get_session(here.actor, here.session_id))
+        end_session(here.actor, get_session(here.actor, here.session_id))
 
 
 def let_in(user: User, *, method: str, next_url: str | None = "", hat_key: str = "") -> Response:
     """A new session for this browser; the one it had ends, and with it everything the old cookie held."""
     _end_present_session()
-    token = actions.open_session(
+    token = open_session(
         user,
         hat_key=hat_key,
         method=method,
@@ -54,7 +59,7 @@ def let_in(user: User, *, method: str, next_url: str | None = "", hat_key: str =
     session.clear()
     if method == "ballot":
         session[ONLY] = [rules.local_path(next_url)]
-    login_user(queries.load_signed_in(token))
+    login_user(load_signed_in(token))
     session.permanent = True
     answer = onward(next_url)
     # The link of a mail about a vote may have been passed on, and the demonstration lets anybody in.
@@ -73,9 +78,9 @@ def reach_also(vote: str) -> None:
         session[ONLY] = [*session[ONLY], vote]
 
 
-def first_step_done(candidate: actions.Candidate, *, method: str, next_url: str | None, hat_key: str = "") -> Response:
+def first_step_done(candidate: Candidate, *, method: str, next_url: str | None, hat_key: str = "") -> Response:
     """Let the person in, or ask for the second step where it is set up and not to be taken away by now."""
-    user = queries.get_user(candidate.user_id)
+    user = get_user(candidate.user_id)
     if not candidate.second_step or rescue(user):
         return let_in(user, method=method, next_url=next_url, hat_key=hat_key)
     _end_present_session()
@@ -102,6 +107,6 @@ def still_sealed(user: User, state: dict[str, Any]) -> bool:
     return user.active and keys.seal_of(user.password_hash, user.totp_secret) == state["seal"]
 
 
-def candidate_of(user: User) -> actions.Candidate:
+def candidate_of(user: User) -> Candidate:
     """``user`` after a first step other than the password."""
-    return actions.Candidate(user.id, user.totp_secret is not None, keys.seal_of(user.password_hash, user.totp_secret))
+    return Candidate(user.id, user.totp_secret is not None, keys.seal_of(user.password_hash, user.totp_secret))

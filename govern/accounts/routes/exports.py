@@ -4,9 +4,10 @@ from flask import request
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.accounts import queries, rules
+from govern.accounts import rules
 from govern.accounts.actions.mails import ROLE_NAMES
 from govern.accounts.models import Appointment
+from govern.accounts.queries.people import people_statement
 from govern.accounts.routes import people_bp
 from govern.cluster.queries import today_here
 from govern.extensions import db
@@ -20,7 +21,7 @@ from govern.web.sheets import Cell
 def export() -> Response:
     """All pages of the list as it is filtered, with its columns."""
     words = request.args.get("q", "").strip()
-    found = queries.people_statement(actor(), today_here(), words=words, awaited=True)
+    found = people_statement(actor(), today_here(), words=words, awaited=True)
     head = [_("Name"), _("E-mail"), _("Role"), _("Acts for"), _("Since"), _("Until"), _("Document")]
     rows: list[list[Cell]] = [
         [

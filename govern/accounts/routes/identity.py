@@ -4,10 +4,11 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.accounts import queries, rules
+from govern.accounts import rules
 from govern.accounts.actions import identity as deeds
 from govern.accounts.forms import AddressForm
-from govern.accounts.queries import User
+from govern.accounts.models import User
+from govern.accounts.queries.people import get_user
 from govern.accounts.routes import bp, people_bp
 from govern.web.access import actor, allow, public
 from govern.web.forms import PlainForm, accepted, say, typed
@@ -18,7 +19,7 @@ from govern.web.pages import page
 @allow(rules.is_signed_in)
 def address() -> Response:
     """Ask for the new address, and write to it."""
-    form, user = AddressForm(), queries.get_user(actor().user_id)
+    form, user = AddressForm(), get_user(actor().user_id)
     if form.validate_on_submit() and accepted(form, lambda: deeds.ask_address(user, typed(form.email))):
         say(
             _("We have sent a link to %(email)s. Open it, then confirm from your old address.", email=typed(form.email))
@@ -48,14 +49,14 @@ def confirm_address_now(token: str) -> Response:
 
 
 @people_bp.post("/people/<int:user_id>/name/confirm")
-@allow(rules.may_erase, user=queries.get_user)
+@allow(rules.may_erase, user=get_user)
 def confirm_name(user: User) -> Response:
     """The person is called what it asked for."""
     return _answer(user, accept=True)
 
 
 @people_bp.post("/people/<int:user_id>/name/refuse")
-@allow(rules.may_erase, user=queries.get_user)
+@allow(rules.may_erase, user=get_user)
 def refuse_name(user: User) -> Response:
     """The name stays."""
     return _answer(user, accept=False)

@@ -4,10 +4,12 @@ from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
-from govern.accounts import actions, queries
+from govern.accounts.actions.guards import Candidate, check_own
+from govern.accounts.actions.sessions import SIGN_IN, use_link
 from govern.accounts.forms import ProofForm, secret
-from govern.accounts.queries import User
+from govern.accounts.models import User
 from govern.accounts.queries.mailboxes import list_sharing
+from govern.accounts.queries.ways_in import find_link
 from govern.accounts.routes import bp
 from govern.accounts.routes.device import visitor
 from govern.accounts.routes.door import candidate_of, first_step_done
@@ -34,7 +36,7 @@ def _page(token: str, form: ProofForm | None) -> Response:
 
 def _people(token: str) -> list[User]:
     """Who may sign in with this link; nobody when it was used or is too old."""
-    found = queries.find_link(token, actions.SIGN_IN)
+    found = find_link(token, SIGN_IN)
     return list_sharing(found.User) if found else []
 
 
@@ -48,7 +50,7 @@ def link_use(token: str) -> Response:
         proven = prove(form, form.person.data, people[0].email) if form.validate_on_submit() else None
         if proven is None:
             return _page(token, form)
-    used = actions.use_link(token, actions.SIGN_IN)
+    used = use_link(token, SIGN_IN)
     if used is None:
         return _page("", None)
     user, next_url, _hat = used
@@ -58,10 +60,10 @@ def link_use(token: str) -> Response:
     return first_step_done(candidate, method="password" if by == "password" else "link+code", next_url=next_url)
 
 
-def prove(form: FlaskForm, user_id: int, email: str) -> tuple[actions.Candidate, str] | None:
+def prove(form: FlaskForm, user_id: int, email: str) -> tuple[Candidate, str] | None:
     """The person by its own password or a code, and by which of them; None with the reason on the form."""
     release()
-    proven = actions.check_own(user_id, email, secret(form.proof), visitor=visitor())
+    proven = check_own(user_id, email, secret(form.proof), visitor=visitor())
     if proven is None:
         form.proof.errors = [_("This is not the password of this person, nor the code its authenticator shows now.")]
     return proven

@@ -4,13 +4,24 @@ from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.accounts import actions, keys, queries, rules
+from govern.accounts import keys, rules
+from govern.accounts.actions.answering import accept_invitation
 from govern.accounts.actions.asking import AWAITED, told_after
 from govern.accounts.actions.mails import ROLE_NAMES, post_text
+from govern.accounts.actions.people import dismiss, invite
+from govern.accounts.actions.sessions import INVITATION
 from govern.accounts.forms import AcceptForm, EndForm, InvitationForm, knows_whose, secret
 from govern.accounts.models import Appointment
 from govern.accounts.queries.closing import list_idle
 from govern.accounts.queries.mailboxes import shares_mailbox
+from govern.accounts.queries.people import (
+    get_appointment,
+    get_appointment_label,
+    get_user,
+    list_targets,
+    people_statement,
+)
+from govern.accounts.queries.ways_in import find_link
 from govern.accounts.routes import bp, people_bp
 from govern.accounts.routes.door import candidate_of, first_step_done
 from govern.cluster.queries import today_here
@@ -30,7 +41,7 @@ from govern.web.transaction import release
 def index() -> Response:
     """Who acts as what today."""
     words = request.args.get("q", "").strip()
-    statement = queries.people_statement(actor(), today_here(), words=words, awaited=True)
+    statement = people_statement(actor(), today_here(), words=words, awaited=True)
     ordered, backwards = keyset(statement, Appointment.id)
     found = cut(db.session.execute(ordered).all(), backwards=backwards)
     may_end = [row.id for row in found.rows if rules.may_end_appointment(actor(), row.Appointment)]
@@ -59,7 +70,7 @@ def _invitation() -> InvitationForm:
 
 
 def _targets() -> dict[str, str]:
-    return {rules.hat_key(kind, key): name for kind, key, name in queries.list_targets(actor())}
+    return {rules.hat_key(kind, key): name for kind, key, name in list_targets(actor())}
 
 
 @people_bp.route("/people/invite", methods=["GET", "POST"])
@@ -88,7 +99,7 @@ def _invite(form: InvitationForm) -> Appointment:
     role = Role(form.role.data)
     if key and rules.KIND_OF[role] is not HatKind(kind):
         raise RuleBrokenError(_("This role does not fit. Choose a member, a seat or a department that goes with it."))
-    return actions.invite(
+    return invite(
         actor(),
         email=typed(form.email),
         name=typed(form.name),
@@ -102,13 +113,13 @@ def _invite(form: InvitationForm) -> Appointment:
 
 
 @people_bp.route("/appointments/<int:appointment_id>/end", methods=["GET", "POST"])
-@allow(rules.may_end_appointment, appointment=queries.get_appointment)
+@allow(rules.may_end_appointment, appointment=get_appointment)
 def end(appointment: Appointment) -> Response:
     """End an appointment now: the rights go at once."""
     form = EndForm()
     if submitted(
         form,
-        lambda: actions.dismiss(actor(), appointment, document=typed(form.document)),
+        lambda: dismiss(actor(), appointment, document=typed(form.document)),
         _("The appointment has ended. Votes already cast stay valid."),
     ):
         return redirect(url_for("people.index"), code=303)
@@ -116,8 +127,8 @@ def end(appointment: Appointment) -> Response:
         "accounts/end.html",
         form=form,
         appointment=appointment,
-        person=queries.get_user(appointment.user_id),
-        label=queries.get_appointment_label(appointment),
+        person=get_user(appointment.user_id),
+        label=get_appointment_label(appointment),
         role_name=ROLE_NAMES[appointment.role],
     )
 
@@ -131,10 +142,10 @@ def invitation(token: str) -> Response:
 
 
 def _invitation_page(token: str, form: AcceptForm | None) -> Response:
-    found = queries.find_link(token, actions.INVITATION)
+    found = find_link(token, INVITATION)
     if found is None:
         return page("accounts/invitation.html", status=410, token=token, person=None)
-    invited = found.SignInLink.appointment_id and queries.get_appointment(found.SignInLink.appointment_id)
+    invited = found.SignInLink.appointment_id and get_appointment(found.SignInLink.appointment_id)
     return page(
         "accounts/invitation.html",
         form=form or AcceptForm(formdata=None, obj=found.User),
@@ -154,7 +165,7 @@ def invitation_accept(token: str) -> Response:
     hashed = _chosen_hash(form, token) if form.validate_on_submit() else None
     if form.errors:
         return _invitation_page(token, form)
-    used = actions.accept_invitation(token, name=typed(form.name), hashed=hashed)
+    used = accept_invitation(token, name=typed(form.name), hashed=hashed)
     if used is None:
         return _invitation_page(token, None)
     user, hat_key = used
@@ -163,7 +174,7 @@ def invitation_accept(token: str) -> Response:
 
 def _chosen_hash(form: AcceptForm, token: str) -> str | None:
     """Hash of the chosen password, None when none was chosen or it is too weak (the reason is on the form)."""
-    found = queries.find_link(token, actions.INVITATION)
+    found = find_link(token, INVITATION)
     if not secret(form.password):
         if found and shares_mailbox(found.User):
             form.password.errors = [_("Choose a password: others use this mailbox too.")]

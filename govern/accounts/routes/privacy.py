@@ -8,12 +8,13 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.accounts import queries, rules
+from govern.accounts import rules
 from govern.accounts.actions import privacy as deeds
 from govern.accounts.forms import ErasureForm
-from govern.accounts.queries import User
+from govern.accounts.models import Erasure, User
 from govern.accounts.queries.mailboxes import shares_mailbox
-from govern.accounts.queries.privacy import Erasure, collect, get_erasure, list_erasures
+from govern.accounts.queries.people import get_user
+from govern.accounts.queries.privacy import collect, get_erasure, list_erasures
 from govern.accounts.routes import bp, people_bp
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, say, submitted, typed
@@ -35,21 +36,21 @@ def own_data() -> Answer:
 
 
 @people_bp.get("/people/<int:user_id>/data")
-@allow(rules.may_erase, user=queries.get_user)
+@allow(rules.may_erase, user=get_user)
 def data(user: User) -> Response:
     """The file is made by a button, because fetching it leaves an entry in the log."""
     return redirect(url_for("people.privacy", user_id=user.id), code=303)
 
 
 @people_bp.post("/people/<int:user_id>/data")
-@allow(rules.may_erase, user=queries.get_user)
+@allow(rules.may_erase, user=get_user)
 def fetch_data(user: User) -> Answer:
     """What is held about somebody else, for the secretariat to hand over."""
     return _file(user.id, deeds.fetch_data(actor(), user))
 
 
 @people_bp.route("/people/<int:user_id>/privacy", methods=["GET", "POST"])
-@allow(rules.may_erase, user=queries.get_user)
+@allow(rules.may_erase, user=get_user)
 def privacy(user: User) -> Response:
     """Show what can be given out about one person, and ask for the erasure; a second person confirms."""
     form = ErasureForm()
@@ -98,4 +99,4 @@ def _decide(erasure: Erasure, *, erase: bool) -> Response:
         return redirect(url_for("people.privacy", user_id=user_id), code=303)
     form = ErasureForm(formdata=None)
     form.form_errors = plain.form_errors
-    return _page(queries.get_user(user_id), form)
+    return _page(get_user(user_id), form)

@@ -6,12 +6,13 @@ from flask import redirect, session, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.accounts import queries, rules
+from govern.accounts import rules
 from govern.accounts.actions import rescue as deeds
 from govern.accounts.actions.mailboxes import send_password_link as password_link
 from govern.accounts.forms import RescueForm
-from govern.accounts.queries import User
-from govern.accounts.queries.rescue import Rescue, find_rescue, get_rescue, has_two_rescuers
+from govern.accounts.models import Rescue, User
+from govern.accounts.queries.people import get_user
+from govern.accounts.queries.rescue import find_rescue, get_rescue, has_two_rescuers
 from govern.accounts.routes import bp, people_bp
 from govern.accounts.routes.door import HALF_WAY, half_way
 from govern.kernel.actor import Actor
@@ -26,7 +27,7 @@ def second_step_lost() -> Response:
     """Tell the secretariat; whoever wants to say it again has to prove the first step again."""
     state = half_way()
     if state is not None and PlainForm().validate_on_submit():
-        deeds.report_lost(queries.get_user(state["user"]))
+        deeds.report_lost(get_user(state["user"]))
         session.pop(HALF_WAY)
         say(
             _(
@@ -38,7 +39,7 @@ def second_step_lost() -> Response:
 
 
 @people_bp.route("/people/<int:user_id>/second-step", methods=["GET", "POST"])
-@allow(rules.may_erase, user=queries.get_user)
+@allow(rules.may_erase, user=get_user)
 def second_step(user: User) -> Response:
     """Ask that the second step be taken away; a second person confirms."""
     form = RescueForm()
@@ -58,7 +59,7 @@ def _page(user: User, form: RescueForm) -> Response:
         form=form,
         user=user,
         request=request,
-        asker=queries.get_user(request.asked_by).name if request else "",
+        asker=get_user(request.asked_by).name if request else "",
         enough=has_two_rescuers(user.id),
         me=actor().user_id,
     )
@@ -85,11 +86,11 @@ def _decide(rescue: Rescue, deed: Callable[[Actor, Rescue], None], done: str) ->
         return redirect(url_for("people.second_step", user_id=user_id), code=303)
     form = RescueForm(formdata=None)
     form.form_errors = plain.form_errors
-    return _page(queries.get_user(user_id), form)
+    return _page(get_user(user_id), form)
 
 
 @people_bp.post("/people/<int:user_id>/password-link")
-@allow(rules.may_erase, user=queries.get_user)
+@allow(rules.may_erase, user=get_user)
 def send_password_link(user: User) -> Response:
     """For somebody who has forgotten the password and shares a mailbox: there a link to sign in is not enough."""
     password_link(actor(), user)
@@ -115,7 +116,7 @@ def stop_rescue_now(token: str) -> Response:
     """The second step stays."""
     request, plain = deeds.rescue_of(token), PlainForm()
     key = request.id
-    owner = queries.get_user(request.user_id)
+    owner = get_user(request.user_id)
     me = Actor(user_id=owner.id, name=owner.name)
     if plain.validate_on_submit() and accepted(plain, lambda: deeds.stop_rescue(me, get_rescue(key))):
         say(_("Your second step stays. Did you not report the loss? Then choose a new password now."))

@@ -5,8 +5,12 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response
 
-from govern.accounts import actions, keys, queries, rules
+from govern.accounts import keys, rules
+from govern.accounts.actions.guards import check_code
+from govern.accounts.actions.ways_in import renew_recovery_codes, start_second_step, stop_second_step
 from govern.accounts.forms import CodeForm
+from govern.accounts.queries.people import get_user
+from govern.accounts.queries.ways_in import count_recovery_codes
 from govern.accounts.routes import bp
 from govern.accounts.routes.device import visitor
 from govern.kernel import clock
@@ -35,7 +39,7 @@ def ask_for_second_step() -> Response | None:
 
 
 def _address(secret: str) -> str:
-    user = queries.get_user(actor().user_id)
+    user = get_user(actor().user_id)
     return keys.totp_address(secret, email=user.email, issuer=current_user.cluster.name)
 
 
@@ -79,8 +83,8 @@ def second_step_save() -> Response:
     if secret is None or current_user.has_second_step:
         return redirect(url_for("accounts.account"), code=303)
     if form.validate_on_submit():
-        user = queries.get_user(actor().user_id)
-        codes = attempt(form, lambda: actions.start_second_step(actor(), user, secret=secret, code=typed(form.code)))
+        user = get_user(actor().user_id)
+        codes = attempt(form, lambda: start_second_step(actor(), user, secret=secret, code=typed(form.code)))
         if codes is not None:
             session.pop(WAITING)
             return page("accounts/recovery_codes.html", codes=codes)
@@ -97,7 +101,7 @@ def second_step_edit() -> Response:
 
 
 def _change_page(form: CodeForm) -> Response:
-    left = queries.count_recovery_codes(actor().user_id)
+    left = count_recovery_codes(actor().user_id)
     return page("accounts/second_step_edit.html", form=form, codes_left=left)
 
 
@@ -106,7 +110,7 @@ def _code_is_right(form: CodeForm) -> bool:
         return False
     user_id = actor().user_id
     release()
-    if actions.check_code(user_id, typed(form.code), visitor=visitor()):
+    if check_code(user_id, typed(form.code), visitor=visitor()):
         return True
     form.code.errors = [_("This code is wrong or was used before. Type the one your authenticator shows now.")]
     return False
@@ -119,7 +123,7 @@ def second_step_codes() -> Response:
     form = CodeForm()
     if not _code_is_right(form):
         return _change_page(form)
-    codes = actions.renew_recovery_codes(actor(), queries.get_user(actor().user_id))
+    codes = renew_recovery_codes(actor(), get_user(actor().user_id))
     return page("accounts/recovery_codes.html", codes=codes)
 
 
@@ -130,6 +134,6 @@ def second_step_stop() -> Response:
     form = CodeForm()
     if not _code_is_right(form):
         return _change_page(form)
-    actions.stop_second_step(actor(), queries.get_user(actor().user_id))
+    stop_second_step(actor(), get_user(actor().user_id))
     say(_("Signing in no longer asks for a code."), kind="warn")
     return redirect(url_for("accounts.account"), code=303)

@@ -5,9 +5,14 @@ from flask_babel import gettext as _
 from flask_login import current_user, logout_user
 from werkzeug.wrappers import Response
 
-from govern.accounts import actions, queries, rules
+from govern.accounts import rules
+from govern.accounts.actions.guards import check_code, check_password, count_link
 from govern.accounts.actions.mails import ROLE_NAMES
+from govern.accounts.actions.sessions import ask_for_link, end_session
 from govern.accounts.forms import CodeForm, LinkForm, SignInForm, secret
+from govern.accounts.queries.people import get_appointment, get_user, list_demo_appointments, list_demo_people
+from govern.accounts.queries.signed_in import hat_of
+from govern.accounts.queries.ways_in import get_session
 from govern.accounts.routes import bp
 from govern.accounts.routes.device import visitor
 from govern.accounts.routes.door import (
@@ -36,9 +41,9 @@ def _demo_here() -> bool:
 def _door(form: SignInForm, *, status: int = 200) -> Response:
     people, others = [], []
     if _demo_here() and (cluster := find_cluster()):
-        people = queries.list_demo_people(clock.today(cluster.zone))
+        people = list_demo_people(clock.today(cluster.zone))
         shown = {person.appointment_id for person in people}
-        everybody = queries.list_demo_appointments(clock.today(cluster.zone))
+        everybody = list_demo_appointments(clock.today(cluster.zone))
         others = [person for person in everybody if person.appointment_id not in shown]
     return page("accounts/sign_in.html", status=status, form=form, people=people, others=others, role_names=ROLE_NAMES)
 
@@ -62,7 +67,7 @@ def sign_in_create() -> Response:
         return _door(form)
     release()
     try:
-        found = actions.check_password(typed(form.email), secret(form.password), visitor=visitor())
+        found = check_password(typed(form.email), secret(form.password), visitor=visitor())
     except TooManyError as locked:  # on the page with the other way in
         form.form_errors.append(str(locked))
         answer = _door(form, status=429)
@@ -87,9 +92,9 @@ def link_create() -> Response:
         filled.email.errors = form.email.errors
         return _door(filled)
     release()
-    actions.count_link(typed(form.email), visitor=visitor())
+    count_link(typed(form.email), visitor=visitor())
     base = current_app.config["GOVERN"].origin + url_for("accounts.link", token="")
-    actions.ask_for_link(typed(form.email), address_of_links=base, next_url=rules.local_path(form.next.data))
+    ask_for_link(typed(form.email), address_of_links=base, next_url=rules.local_path(form.next.data))
     return redirect(url_for("accounts.link_sent"), code=303)
 
 
@@ -119,8 +124,8 @@ def second_step_create() -> Response:
         return redirect(url_for("accounts.sign_in"), code=303)
     if form.validate_on_submit():
         release()
-        if actions.check_code(state["user"], typed(form.code), visitor=visitor()):
-            user = queries.get_user(state["user"])
+        if check_code(state["user"], typed(form.code), visitor=visitor()):
+            user = get_user(state["user"])
             if still_sealed(user, state):
                 method = f"{state['method']}+code"
                 return let_in(user, method=method, next_url=state["next"], hat_key=state.get("hat", ""))
@@ -134,7 +139,7 @@ def sign_out() -> Response:
     """End this session."""
     if PlainForm().validate_on_submit() and current_user.is_authenticated:
         me = current_user.actor
-        actions.end_session(me, queries.get_session(me, current_user.session_id))
+        end_session(me, get_session(me, current_user.session_id))
         logout_user()
         session.clear()
         say(_("You are signed out."))
@@ -144,10 +149,10 @@ def sign_out() -> Response:
 def _demo_let_in(appointment_id: int) -> Response:
     if not _demo_here():
         raise NotFoundError
-    appointment = queries.get_appointment(appointment_id)
-    user = queries.get_user(appointment.user_id)
+    appointment = get_appointment(appointment_id)
+    user = get_user(appointment.user_id)
     next_url = request.form.get("next")
-    return let_in(user, method="demo", next_url=next_url or home(), hat_key=queries.hat_of(appointment))
+    return let_in(user, method="demo", next_url=next_url or home(), hat_key=hat_of(appointment))
 
 
 @bp.post("/demo-sign-in/<int:appointment_id>")

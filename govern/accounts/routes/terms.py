@@ -7,9 +7,10 @@ from typing import Any
 from flask import Response, request, url_for
 from flask_login import current_user
 
-from govern.accounts import queries, rules
+from govern.accounts import rules
 from govern.accounts.actions.mails import ROLE_NAMES
-from govern.accounts.queries import User
+from govern.accounts.models import User
+from govern.accounts.queries.people import get_user
 from govern.accounts.queries.terms import Term, list_terms
 from govern.accounts.routes import people_bp
 from govern.kernel.actor import under
@@ -33,7 +34,7 @@ def terms_shown(found: Sequence[Term]) -> dict[str, Any]:
 
 
 @people_bp.get("/people/<int:user_id>")
-@allow(rules.may_read_person, user=queries.get_user)
+@allow(rules.may_read_person, user=get_user)
 def show(user: User) -> Response:
     """What somebody holds and held."""
     keeps, terms = actor().is_staff, list_terms(user_id=user.id)

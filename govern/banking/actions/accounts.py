@@ -15,7 +15,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.ledger.actions import seed_chart
-from govern.ledger.queries import get_account as get_ledger_account
+from govern.ledger.queries.balances import get_account as get_ledger_account
 from govern.ledger.rules import BANK, AccountKind
 
 

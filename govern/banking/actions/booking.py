@@ -11,11 +11,12 @@ from govern.audit.actions import record
 from govern.banking.models import AccountMemory, BankLine, LineBooking
 from govern.banking.queries.collecting import collector
 from govern.banking.queries.lines import LineRow, get_line, get_row, is_open, list_open, open_among, proposals
-from govern.banking.rules import BookingKind, Proposal, check_parts
+from govern.banking.rules import BookingKind, check_parts
+from govern.banking.rules.matching import Proposal
 from govern.cluster.queries import as_stored, get_cluster
-from govern.dues.actions import record_payment, reverse_payment
-from govern.dues.actions.payments import book_alone
-from govern.dues.queries import Payment, get_payment
+from govern.dues.actions.payments import book_alone, record_payment, reverse_payment
+from govern.dues.models import Payment
+from govern.dues.queries.invoices import get_payment
 from govern.extensions import db
 from govern.jobs.actions import enqueue
 from govern.kernel import clock
@@ -23,9 +24,9 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.ledger.actions import book_by_hand, post_entry, reverse_entry, seed_chart
-from govern.ledger.queries import find_reversal, get_entry
+from govern.ledger.queries.balances import find_reversal, get_entry
 from govern.ledger.rules import BANK_CHARGES, LegDraft, Use
-from govern.members.queries import get_member
+from govern.members.queries.register import get_member
 
 LONGEST = 300
 JOB = "bank.book_certain"

@@ -13,7 +13,7 @@ from govern.banking.rules.past import HEADINGS, PastPlan, understood
 from govern.cluster.queries import as_stored
 from govern.database import start_writing
 from govern.dues.actions.payments import Received, book_alone, record_payments, reverse_payments
-from govern.dues.queries import Payment
+from govern.dues.models import Payment
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor

@@ -10,7 +10,7 @@ from govern.banking.models import BankLine, BankMovement
 from govern.banking.queries.accounts import AccountRow
 from govern.banking.queries.lines import is_open, is_set_aside
 from govern.extensions import db
-from govern.ledger.queries import select_balance
+from govern.ledger.queries.balances import select_balance
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,9 +9,9 @@ from govern.banking.queries.accounts import read_statements, rows_up_to
 from govern.banking.queries.agreement import find_agreement
 from govern.banking.queries.lines import is_open
 from govern.extensions import db
+from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.kernel.money import Money
 from govern.ledger.rules import ClosingPoint
 
 

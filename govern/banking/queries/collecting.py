@@ -8,8 +8,8 @@ from typing import Any
 from sqlalchemy import Select, false, select
 
 from govern.banking.models import AccountMemory
-from govern.banking.rules import Proposal, Received
-from govern.dues.queries import Payment
+from govern.banking.rules.matching import Proposal, Received
+from govern.dues.models import Payment
 
 
 def _no_accounts() -> Select[str, int]:

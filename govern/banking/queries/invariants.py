@@ -4,7 +4,7 @@ from sqlalchemy import func, select
 
 from govern.banking.models import BankLine, BankMovement, LineBooking
 from govern.banking.rules import BookingKind
-from govern.dues.queries import Payment
+from govern.dues.models import Payment
 from govern.extensions import db
 from govern.kernel.findings import Finding
 

@@ -7,15 +7,16 @@ from sqlalchemy import ColumnElement, Row, exists, func, select
 
 from govern.banking.models import AccountMemory, BankAccount, BankLine, BankMovement, LineBooking
 from govern.banking.queries.collecting import collector
-from govern.banking.rules import BookingKind, Known, OpenInvoice, Proposal, Received, Sender, propose
+from govern.banking.rules import BookingKind
+from govern.banking.rules.matching import Known, OpenInvoice, Proposal, Received, Sender, propose
 from govern.cluster.queries import today_here
 from govern.database import fetch
-from govern.dues.queries import Payment
+from govern.dues.models import Payment
 from govern.dues.queries.invoices import totals_on
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.kernel.errors import NotFoundError
-from govern.members.queries import list_names, member_card
+from govern.members.queries.register import list_names, member_card
 
 PER_PAGE = 50
 MOST_RETURNS = 10

@@ -12,10 +12,10 @@ from govern.banking.rules.past import Books, PastPlan, plan_past, understood
 from govern.cluster.queries import get_cluster
 from govern.database import fetch
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.queries import list_names
+from govern.members.queries.register import list_names
 from govern.members.rules.naming import by_text
 from govern.tables.sheet import Sheet, read_sheet, written_in
 

@@ -19,9 +19,9 @@ from govern.banking.models import BankAccount, BankImport, BankLine, BankMovemen
 from govern.banking.queries.accounts import find_among, read_statements
 from govern.banking.rules.identity import Found, Keys, Told, sort_out, told_by, words_of
 from govern.extensions import db
+from govern.kernel.currency import Money
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.kernel.money import Money
 from govern.members.queries.imports import fitting_mapping, list_mappings
 
 MAPS = "bank"

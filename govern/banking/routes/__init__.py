@@ -4,4 +4,4 @@ from flask import Blueprint
 
 bp = Blueprint("banking", __name__, url_prefix="/bank")
 
-from govern.banking.routes import imports, past, queue  # noqa: E402, F401 - the views register on bp
+from govern.banking.routes import imports, past, queue  # noqa: E402 - the views register on bp

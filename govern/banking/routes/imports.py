@@ -13,10 +13,17 @@ from govern.bankfiles.archive import pack
 from govern.bankfiles.headings import enough
 from govern.bankfiles.reading import is_table
 from govern.bankfiles.table import likely_columns, read_table
-from govern.banking import actions, queries, rules
+from govern.banking import rules
+from govern.banking.actions import accounts as accounts_actions
+from govern.banking.actions.accounts import add_account
+from govern.banking.actions.imports import confirm_import, discard_import, map_statement, undo_import, upload_statement
 from govern.banking.forms import BANK_FIELDS, AccountForm, ImportForm, StatementForm, account_names
 from govern.banking.models import BankAccount, BankImport
+from govern.banking.queries.accounts import get_account, list_account_rows, list_accounts
 from govern.banking.queries.agreement import find_agreement
+from govern.banking.queries.imports import get_import, list_imports
+from govern.banking.queries.lines import count_open
+from govern.banking.queries.previews import Preview, preview_of
 from govern.banking.routes import bp
 from govern.cluster.queries import get_cluster, today_here
 from govern.invoices.queries.billing import sender_on
@@ -44,7 +51,7 @@ def index() -> Response:
 
 
 def _index_page(form: StatementForm) -> Response:
-    rows = queries.list_account_rows()
+    rows = list_account_rows()
     form.offer([row.account for row in rows])
     keeps = rules.may_keep_bank(actor())
     return page(
@@ -53,8 +60,8 @@ def _index_page(form: StatementForm) -> Response:
         form=form,
         rows=rows,
         agreement=find_agreement(rows),
-        runs=queries.list_imports(),
-        waiting=queries.count_open(),
+        runs=list_imports(),
+        waiting=count_open(),
         keeps=keeps,
     )
 
@@ -64,7 +71,7 @@ def _index_page(form: StatementForm) -> Response:
 @reads_first
 def upload() -> Response:
     """Keep the file and go to its preview."""
-    form = StatementForm().offer(queries.list_accounts())
+    form = StatementForm().offer(list_accounts())
     if form.validate_on_submit() and (run := attempt(form, lambda: _upload(form))):
         return _at(run)
     return _index_page(form)
@@ -76,11 +83,11 @@ def _upload(form: StatementForm) -> BankImport:
     (name, content), others = files[0], len(files) - 1
     if others:
         name, content = f"{name} + {others}", pack(files)
-    return actions.upload_statement(actor(), file_name=name, content=content, given=given)
+    return upload_statement(actor(), file_name=name, content=content, given=given)
 
 
 @bp.get("/imports/<int:run_id>")
-@allow(rules.may_read_bank, run=queries.get_import)
+@allow(rules.may_read_bank, run=get_import)
 def show_import(run: BankImport) -> Response:
     """The preview before, the result after."""
     return _import_page(run, ImportForm(formdata=None))
@@ -88,10 +95,10 @@ def show_import(run: BankImport) -> Response:
 
 def _import_page(run: BankImport, form: ImportForm) -> Response:
     keeps, warnings = rules.may_keep_bank(actor()), unpacked(json.loads(run.warnings))
-    preview: queries.Preview | None = None
+    preview: Preview | None = None
     if run.content is not None:
         try:
-            preview = queries.preview_of(run.content, json.loads(run.mapping))
+            preview = preview_of(run.content, json.loads(run.mapping))
             warnings = preview.warnings
         except InputError as unclear:
             if keeps and is_table(run.content):
@@ -103,7 +110,7 @@ def _import_page(run: BankImport, form: ImportForm) -> Response:
 
 
 @bp.get("/imports/<int:run_id>/columns")
-@allow(rules.may_keep_bank, run=queries.get_import)
+@allow(rules.may_keep_bank, run=get_import)
 def columns(run: BankImport) -> Response:
     """Which column of a table holds which field."""
     return _columns_page(run, [])
@@ -114,7 +121,7 @@ def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | Non
         return _at(run)
     given = json.loads(run.mapping)
     table = read_table(run.content, {name: value for name, value in given.items() if name != "account_id"})
-    accounts = queries.list_accounts()
+    accounts = list_accounts()
     choice = (_("Account"), "account", account_names(accounts), given.get("account_id", 0))
     taken = {place: name for name, places in table.columns.items() for place in places}
     return columns_page(
@@ -134,7 +141,7 @@ def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | Non
 
 
 @bp.post("/imports/<int:run_id>/columns")
-@allow(rules.may_keep_bank, run=queries.get_import)
+@allow(rules.may_keep_bank, run=get_import)
 @reads_first
 def map_import(run: BankImport) -> Response:
     """Keep what was said, and go on to the preview."""
@@ -143,47 +150,47 @@ def map_import(run: BankImport) -> Response:
     chosen = {"account_id": account} if account else {}
 
     def keep(given: dict[str, str], name: str) -> None:
-        actions.map_statement(actor(), queries.get_import(key), given | chosen, name=name)
+        map_statement(actor(), get_import(key), given | chosen, name=name)
 
     if columns_kept(form, keep):
-        return _at(queries.get_import(key))
-    return _columns_page(queries.get_import(key), [], form)
+        return _at(get_import(key))
+    return _columns_page(get_import(key), [], form)
 
 
 @bp.post("/imports/<int:run_id>/confirm")
-@allow(rules.may_keep_bank, run=queries.get_import)
+@allow(rules.may_keep_bank, run=get_import)
 @reads_first
 def confirm(run: BankImport) -> Response:
     """Add what is new."""
     form = ImportForm()
     added = attempt(form, lambda: _confirm(run, form)) if form.validate_on_submit() else None
     if added is None:
-        return _import_page(queries.get_import(run.id), form)
+        return _import_page(get_import(run.id), form)
     say(ngettext("%(num)s transaction added.", "%(num)s transactions added.", added))
     return redirect(url_for("banking.queue"), code=303) if added else _at(run)
 
 
 def _confirm(run: BankImport, form: ImportForm) -> int:
-    return actions.confirm_import(actor(), run, with_alike=bool(form.with_alike.data))
+    return confirm_import(actor(), run, with_alike=bool(form.with_alike.data))
 
 
 @bp.post("/imports/<int:run_id>/discard")
-@allow(rules.may_keep_bank, run=queries.get_import)
+@allow(rules.may_keep_bank, run=get_import)
 def discard(run: BankImport) -> Response:
     """Throw an uploaded file away."""
     form = ImportForm()
-    if form.validate_on_submit() and accepted(form, lambda: actions.discard_import(actor(), run)):
+    if form.validate_on_submit() and accepted(form, lambda: discard_import(actor(), run)):
         say(_("The import is cancelled. Nothing was added."))
         return redirect(url_for("banking.index"), code=303)
-    return _import_page(queries.get_import(run.id), form)
+    return _import_page(get_import(run.id), form)
 
 
 @bp.route("/imports/<int:run_id>/undo", methods=["GET", "POST"])
-@allow(rules.may_keep_bank, run=queries.get_import)
+@allow(rules.may_keep_bank, run=get_import)
 def undo(run: BankImport) -> Response:
     """Take the import back as a whole."""
     form = PlainForm()
-    if submitted(form, lambda: actions.undo_import(actor(), run), _("The import is undone.")):
+    if submitted(form, lambda: undo_import(actor(), run), _("The import is undone.")):
         return _at(run)
     return page("banking/undo.html", form=form, run=run)
 
@@ -195,7 +202,7 @@ def new_account() -> Response:
     form = AccountForm()
 
     def act() -> None:
-        actions.add_account(actor(), name=typed(form.name), number=typed(form.number), currency=get_cluster().currency)
+        add_account(actor(), name=typed(form.name), number=typed(form.number), currency=get_cluster().currency)
 
     if submitted(form, act, _("The account is added.")):
         return redirect(url_for("banking.index"), code=303)
@@ -203,13 +210,13 @@ def new_account() -> Response:
 
 
 @bp.route("/accounts/<int:account_id>/close", methods=["GET", "POST"])
-@allow(rules.may_keep_bank, account=queries.get_account)
+@allow(rules.may_keep_bank, account=get_account)
 def close_account(account: BankAccount) -> Response:
     """Close an account as of today."""
     form = PlainForm()
     if submitted(
         form,
-        lambda: actions.close_account(actor(), account, on=today_here()),
+        lambda: accounts_actions.close_account(actor(), account, on=today_here()),
         _("The account is closed. Its transactions stay."),
     ):
         return redirect(url_for("banking.index"), code=303)

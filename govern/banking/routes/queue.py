@@ -5,17 +5,40 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
-from govern.banking import actions, queries, rules
+from govern.banking import rules
+from govern.banking.actions import booking
+from govern.banking.actions.booking import (
+    book_charge,
+    book_chosen,
+    book_other,
+    book_payment,
+    book_proposal,
+    book_return,
+    set_aside,
+    start_booking,
+)
 from govern.banking.forms import AsideForm, LineForm, OtherForm, ReturnForm
-from govern.banking.queries.lines import PER_PAGE
+from govern.banking.queries.lines import (
+    PER_PAGE,
+    LineRow,
+    Named,
+    list_bookings,
+    list_open,
+    load_row,
+    next_open,
+    proposals,
+    proposals_named,
+    returnable,
+)
 from govern.banking.routes import bp
+from govern.banking.rules.matching import Proposal
 from govern.cluster.queries import as_stored, get_cluster, today_here
-from govern.dues.queries import get_payment
+from govern.dues.queries.invoices import get_payment
 from govern.invoices.queries.payers import get_payer
 from govern.kernel import messages
+from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
-from govern.kernel.money import major_text
-from govern.ledger.queries import list_choices
+from govern.ledger.queries.chart import list_choices
 from govern.ledger.queries.uses import offer_uses
 from govern.ledger.rules import DUES_FUND, Use
 from govern.web.access import actor, allow
@@ -29,9 +52,9 @@ from govern.web.pages import page
 def queue() -> Response:
     """Open lines with whose money they seem to be."""
     after = request.args.get("after", 0, type=int)
-    rows = queries.list_open(after=max(after, 0))
+    rows = list_open(after=max(after, 0))
     shown = rows[:PER_PAGE]
-    found, names = queries.proposals_named(shown)
+    found, names = proposals_named(shown)
     sure = any(proposal.certain for proposal in found.values())
     likely = sum(1 for proposal in found.values() if proposal.likely)
     older = url_for("banking.queue", after=shown[-1].line.id) if len(rows) > PER_PAGE else None
@@ -54,12 +77,12 @@ def book_certain() -> Response:
     if not PlainForm().validate_on_submit():
         return redirect(url_for("banking.queue"), code=303)
     if "all" in request.form:
-        actions.start_booking(actor())
+        start_booking(actor())
         say(_("The sure matches are being booked. Reload this page to see the rest."))
         return redirect(url_for("banking.queue"), code=303)
     ticked = [text.partition(":") for text in request.form.getlist("line")]
     shown = {int(line): proposed for line, _colon, proposed in ticked if line.isdecimal()}
-    count = actions.book_chosen(actor(), shown)
+    count = book_chosen(actor(), shown)
     say(ngettext("%(num)s transaction booked.", "%(num)s transactions booked.", count))
     if left := len(shown) - count:
         refused = ngettext(
@@ -75,25 +98,25 @@ def book_certain() -> Response:
 @allow(rules.may_keep_bank)
 def next_line() -> Response:
     """The open line behind the one named, or back to the list when none is left."""
-    following = queries.next_open(request.args.get("after", 0, type=int))
+    following = next_open(request.args.get("after", 0, type=int))
     if following is None:
         return redirect(url_for("banking.queue"), code=303)
     return redirect(url_for("banking.line", line_id=following), code=303)
 
 
-def _onward(line: queries.LineRow) -> Response:
+def _onward(line: LineRow) -> Response:
     return redirect(url_for("banking.next_line", after=line.line.id), code=303)
 
 
 @bp.get("/lines/<int:line_id>")
-@allow(rules.may_keep_bank, line=queries.load_row)
-def line(line: queries.LineRow) -> Response:
+@allow(rules.may_keep_bank, line=load_row)
+def line(line: LineRow) -> Response:
     """One line: its proposal, whose money it is, or what else it is."""
     return _line_page(line)
 
 
-def _line_page(row: queries.LineRow, form: LineForm | AsideForm | ReturnForm | PlainForm | None = None) -> Response:
-    found, names = queries.proposals_named([row])
+def _line_page(row: LineRow, form: LineForm | AsideForm | ReturnForm | PlainForm | None = None) -> Response:
+    found, names = proposals_named([row])
     proposal = found.get(row.line.id)
     mine = form if isinstance(form, LineForm) else _filled(row, proposal, names)
     return page(
@@ -104,12 +127,12 @@ def _line_page(row: queries.LineRow, form: LineForm | AsideForm | ReturnForm | P
         row=row,
         proposal=proposal,
         names=names,
-        bookings=queries.list_bookings(row.line),
-        returns=queries.returnable(row) if row.line.amount_minor < 0 else [],
+        bookings=list_bookings(row.line),
+        returns=returnable(row) if row.line.amount_minor < 0 else [],
     )
 
 
-def _filled(row: queries.LineRow, proposal: rules.Proposal | None, names: dict[int, queries.Named]) -> LineForm:
+def _filled(row: LineRow, proposal: Proposal | None, names: dict[int, Named]) -> LineForm:
     form = LineForm(formdata=None)
     if proposal is not None and proposal.debits:
         return form
@@ -122,54 +145,52 @@ def _filled(row: queries.LineRow, proposal: rules.Proposal | None, names: dict[i
 
 
 @bp.post("/lines/<int:line_id>/book")
-@allow(rules.may_keep_bank, line=queries.load_row)
-def book(line: queries.LineRow) -> Response:
+@allow(rules.may_keep_bank, line=load_row)
+def book(line: LineRow) -> Response:
     """Book it as money of the members named."""
     form = LineForm()
     if form.validate_on_submit() and accepted(form, lambda: _book(line, form)):
         say(_("The payment is booked. It pays the oldest dues first."))
-        return _onward(queries.load_row(line.line.id))
-    return _line_page(queries.load_row(line.line.id), form)
+        return _onward(load_row(line.line.id))
+    return _line_page(load_row(line.line.id), form)
 
 
-def _book(line: queries.LineRow, form: LineForm) -> None:
+def _book(line: LineRow, form: LineForm) -> None:
     if not typed(form.member) and not typed(form.parts):
-        proposal = queries.proposals([line]).get(line.line.id)
+        proposal = proposals([line]).get(line.line.id)
         if proposal is None or not proposal.debits:
             raise InputError(_("Type the name or the code of the member, or the number of its invoice."))
-        actions.book_proposal(actor(), line.line, proposal)
+        book_proposal(actor(), line.line, proposal)
         return
     currency = get_cluster().currency
     kept = minor_typed(typed(form.kept), currency) if typed(form.kept) else 0
     parts = form.read_parts(currency) or [(typed(form.member), line.line.amount_minor + kept)]
     payers = [(get_payer(text).id, minor) for text, minor in parts]
     reason = as_stored(messages.gettext("Chosen by hand"))
-    actions.book_payment(actor(), line.line, payers, reason=reason, kept_minor=kept)
+    book_payment(actor(), line.line, payers, reason=reason, kept_minor=kept)
 
 
 @bp.post("/lines/<int:line_id>/aside")
-@allow(rules.may_keep_bank, line=queries.load_row)
-def aside(line: queries.LineRow) -> Response:
+@allow(rules.may_keep_bank, line=load_row)
+def aside(line: LineRow) -> Response:
     """It is no member's money."""
     form = AsideForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.set_aside(actor(), line.line, reason=typed(form.reason))
-    ):
+    if form.validate_on_submit() and accepted(form, lambda: set_aside(actor(), line.line, reason=typed(form.reason))):
         say(_("The transaction is marked as not ours."))
-        return _onward(queries.load_row(line.line.id))
-    return _line_page(queries.load_row(line.line.id), form)
+        return _onward(load_row(line.line.id))
+    return _line_page(load_row(line.line.id), form)
 
 
 @bp.route("/lines/<int:line_id>/other", methods=["GET", "POST"])
-@allow(rules.may_keep_bank, line=queries.load_row)
-def other(line: queries.LineRow) -> Response:
+@allow(rules.may_keep_bank, line=load_row)
+def other(line: LineRow) -> Response:
     """Book a grant, a sale or a bill on an account."""
     form = OtherForm()
 
     def act() -> None:
         account, fund = typed(form.account), typed(form.fund) or DUES_FUND
         use = Use(typed(form.use), line.line.counterparty, typed(form.invoice)) if typed(form.use) else None
-        actions.book_other(actor(), line.line, account=account, fund=fund, text=typed(form.text), use=use)
+        book_other(actor(), line.line, account=account, fund=fund, text=typed(form.text), use=use)
 
     if submitted(form, act, _("The transaction is booked.")):
         return _onward(line)
@@ -178,38 +199,36 @@ def other(line: queries.LineRow) -> Response:
 
 
 @bp.post("/lines/<int:line_id>/charge")
-@allow(rules.may_keep_bank, line=queries.load_row)
-def charge(line: queries.LineRow) -> Response:
+@allow(rules.may_keep_bank, line=load_row)
+def charge(line: LineRow) -> Response:
     """It is what the bank takes for its service."""
     form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: actions.book_charge(actor(), line.line)):
+    if form.validate_on_submit() and accepted(form, lambda: book_charge(actor(), line.line)):
         say(_("The charge is booked."))
-        return _onward(queries.load_row(line.line.id))
-    return _line_page(queries.load_row(line.line.id), form)
+        return _onward(load_row(line.line.id))
+    return _line_page(load_row(line.line.id), form)
 
 
 @bp.post("/lines/<int:line_id>/return")
-@allow(rules.may_keep_bank, line=queries.load_row)
-def return_payment(line: queries.LineRow) -> Response:
+@allow(rules.may_keep_bank, line=load_row)
+def return_payment(line: LineRow) -> Response:
     """The bank took a payment back."""
     form = ReturnForm()
     if form.validate_on_submit() and accepted(
         form,
-        lambda: actions.book_return(
-            actor(), line.line, get_payment(int(form.payment.data or 0)), reason=typed(form.reason)
-        ),
+        lambda: book_return(actor(), line.line, get_payment(int(form.payment.data or 0)), reason=typed(form.reason)),
     ):
         say(_("The payment is reversed. What it paid is owed again."))
-        return _onward(queries.load_row(line.line.id))
-    return _line_page(queries.load_row(line.line.id), form)
+        return _onward(load_row(line.line.id))
+    return _line_page(load_row(line.line.id), form)
 
 
 @bp.post("/lines/<int:line_id>/take-back")
-@allow(rules.may_keep_bank, line=queries.load_row)
-def take_back(line: queries.LineRow) -> Response:
+@allow(rules.may_keep_bank, line=load_row)
+def take_back(line: LineRow) -> Response:
     """What was booked of it was wrong: it is open again."""
     form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: actions.take_back(actor(), line.line, on=today_here())):
+    if form.validate_on_submit() and accepted(form, lambda: booking.take_back(actor(), line.line, on=today_here())):
         say(_("The transaction is open again."))
         return redirect(url_for("banking.line", line_id=line.line.id), code=303)
-    return _line_page(queries.load_row(line.line.id), form)
+    return _line_page(load_row(line.line.id), form)

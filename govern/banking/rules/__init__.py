@@ -2,23 +2,9 @@
 
 from enum import StrEnum
 
-from govern.banking.rules.matching import Known, OpenInvoice, Proposal, Received, Sender, propose
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-
-__all__ = [
-    "BookingKind",
-    "Known",
-    "OpenInvoice",
-    "Proposal",
-    "Received",
-    "Sender",
-    "check_parts",
-    "may_keep_bank",
-    "may_read_bank",
-    "propose",
-]
 
 
 class BookingKind(StrEnum):

@@ -9,7 +9,7 @@ from sqlalchemy.orm import aliased
 
 from govern.budgets.models import Booking, Order
 from govern.budgets.queries.lines import Line, list_lines, read_years
-from govern.budgets.rules.spending import Usage
+from govern.budgets.rules import Usage
 from govern.cluster.queries import today_here
 from govern.database import fetch
 from govern.extensions import db

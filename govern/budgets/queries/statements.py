@@ -11,16 +11,17 @@ from sqlalchemy import Row, func, select
 from govern.budgets.models import Booking, Limit, Statement, StatementBooking
 from govern.budgets.queries.lines import Line, read_years
 from govern.budgets.queries.spending import get_cost, select_costs
-from govern.budgets.rules.limits import same_cost
-from govern.budgets.rules.spending import PROOFS, USUAL, part_of, proof_key
-from govern.cluster.queries import Department, get_department_by_id
+from govern.budgets.rules import PROOFS, USUAL, part_of, proof_key, same_cost
+from govern.cluster.models import Department
+from govern.cluster.queries import get_department_by_id
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import NotFoundError
 from govern.ledger.queries.promises import list_promises
 from govern.ledger.queries.uses import COSTS
-from govern.papers.queries import Paper, papers_of
+from govern.papers.models import Paper
+from govern.papers.queries import papers_of
 
 
 @dataclass(frozen=True, slots=True)

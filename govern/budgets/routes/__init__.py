@@ -7,5 +7,3 @@ YEAR = "<int(min=2000, max=2999):year>"
 """In addresses."""
 
 from govern.budgets.routes import drafts, limits, plans, spending, statements  # noqa: E402 - hangs its views on bp
-
-__all__ = ["YEAR", "bp", "drafts", "limits", "plans", "spending", "statements"]

@@ -7,20 +7,32 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
-from govern.budgets import actions, queries, rules
-from govern.budgets.forms.drafts import DraftForm
-from govern.budgets.forms.grid import OWN, Grid, decimal_in, payers_of, read_grid, sheet_rows, typed_rows, written_rows
+from govern.budgets import actions, rules
+from govern.budgets.forms import (
+    OWN,
+    DraftForm,
+    Grid,
+    decimal_in,
+    payers_of,
+    read_grid,
+    sheet_rows,
+    typed_rows,
+    written_rows,
+)
 from govern.budgets.queries.limits import breaches_in, breaches_with, list_limits
+from govern.budgets.queries.lines import list_planned, read_years
+from govern.budgets.queries.years import find_begun, find_draft
 from govern.budgets.routes import YEAR, bp
-from govern.budgets.rules.limits import percent
+from govern.budgets.rules import percent
 from govern.cluster.queries import as_stored, list_departments, today_here
 from govern.database import start_writing
 from govern.kernel import messages
-from govern.votes.actions import prepare_vote
+from govern.votes.actions.opening import prepare_vote
 from govern.votes.models import Motion
-from govern.votes.queries import subjects_of
+from govern.votes.queries.records import subjects_of
 from govern.votes.routes.keeping import chosen_rule, offered_rules
-from govern.votes.rules import figures, may_manage
+from govern.votes.rules import figures
+from govern.votes.rules.access import may_manage
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, say, typed
 from govern.web.pages import page, wants_fragment
@@ -31,8 +43,8 @@ from govern.web.transaction import reads_first
 @allow(rules.may_manage)
 def draft(year: int) -> Response:
     """The draft as it was saved; a new one begins with what was not adopted, or else with last year's lines."""
-    motion, currency = queries.find_begun(year), current_user.cluster.currency
-    lines = subjects_of(motion.id) if motion else queries.list_planned(year - 1, today_here())
+    motion, currency = find_begun(year), current_user.cluster.currency
+    lines = subjects_of(motion.id) if motion else list_planned(year - 1, today_here())
     begin = messages.gettext("The budget %(year)s is adopted as follows.", year=year)
     text = figures.split(motion.text)[0] if motion else as_stored(begin)
     rule, mover = request.args.get("rule", ""), motion.mover if motion else ""
@@ -92,14 +104,14 @@ def _sent(form: DraftForm) -> Grid:
 
 def _save(year: int, form: DraftForm, grid: Grid) -> Motion:
     start_writing()
-    draft, lines = queries.find_draft(year), grid.check()
-    begun = draft or queries.find_begun(year)
+    draft, lines = find_draft(year), grid.check()
+    begun = draft or find_begun(year)
     form.check_seen(begun.text if begun else "")
     return actions.save_draft(actor(), year, draft, text=typed(form.text), mover=typed(form.mover), subjects=lines)
 
 
 def _page(year: int, form: DraftForm, grid: Grid) -> Response:
-    plan, limits = queries.read_years({year - 1, year}, today_here(), reviewed=False), list_limits(year)
+    plan, limits = read_years({year - 1, year}, today_here(), reviewed=False), list_limits(year)
     whole, own = grid.sums["total"], grid.sums[f"total-{OWN}"]
     return page(
         "budgets/draft.html",

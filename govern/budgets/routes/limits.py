@@ -5,10 +5,11 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
-from govern.budgets import actions, queries, rules
-from govern.budgets.forms.limits import LimitForm
+from govern.budgets import actions, rules
+from govern.budgets.forms import LimitForm
 from govern.budgets.models import Limit
 from govern.budgets.queries.limits import get_limit, list_limits
+from govern.budgets.queries.lines import list_planned
 from govern.budgets.routes import YEAR, bp
 from govern.cluster.queries import list_departments, today_here
 from govern.web.access import actor, allow
@@ -68,7 +69,7 @@ def _page(year: int, form: LimitForm) -> Response:
         form=form,
         year=year,
         limits=found,
-        costs=sorted({each.cost for each in found} | {each.cost for each in queries.list_planned(year, today_here())}),
+        costs=sorted({each.cost for each in found} | {each.cost for each in list_planned(year, today_here())}),
         may_manage=rules.may_manage(actor()),
         currency=current_user.cluster.currency,
     )

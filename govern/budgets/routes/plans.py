@@ -6,8 +6,10 @@ from collections.abc import Sequence
 from flask import Response
 from flask_login import current_user
 
-from govern.budgets import queries, rules
+from govern.budgets import rules
+from govern.budgets.queries.lines import read_years
 from govern.budgets.queries.spending import list_usage
+from govern.budgets.queries.years import list_years
 from govern.budgets.routes import YEAR, bp
 from govern.cluster.queries import list_departments, today_here
 from govern.kernel.actor import Role
@@ -20,7 +22,7 @@ from govern.web.pages import page
 @allow(rules.may_read)
 def index() -> Response:
     """This year's budget, or else the next one, or the latest there is."""
-    years, year = queries.list_years(), today_here().year
+    years, year = list_years(), today_here().year
     return _page(min((each for each in years if each >= year), default=max(years, default=year)), years)
 
 
@@ -28,11 +30,11 @@ def index() -> Response:
 @allow(rules.may_read)
 def show(year: int) -> Response:
     """The lines of a year with everybody's share, beside those of the year before."""
-    return _page(year, queries.list_years())
+    return _page(year, list_years())
 
 
 def _page(year: int, years: Sequence[int]) -> Response:
-    found = queries.read_years({year, year - 1}, today_here())
+    found = read_years({year, year - 1}, today_here())
     lines, before = found[year], {line.code: line for line in found[year - 1]}
     paid, departments = Counter[int](), list_departments(ended=True)
     for line in lines:

@@ -4,15 +4,15 @@ from collections import Counter
 from collections.abc import Sequence
 from fractions import Fraction
 
-from govern.budgets.queries import BUDGET_LINE
 from govern.budgets.queries.limits import find_public_limit, measure_reviewed
-from govern.budgets.rules.limits import percent
+from govern.budgets.queries.lines import BUDGET_LINE
+from govern.budgets.rules import percent
 from govern.cluster.queries import get_cluster
+from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
-from govern.kernel.money import Money
 from govern.reviews.queries import ReviewLine
-from govern.votes.queries import Sheet, SubjectLine
-from govern.votes.rules import VoteState
+from govern.votes.queries.records import Sheet, SubjectLine
+from govern.votes.rules.course import VoteState
 
 
 def tell_public(vote: Sheet, subjects: Sequence[SubjectLine]) -> str:

@@ -7,16 +7,15 @@ from flask_babel import gettext as _
 from sqlalchemy import Row
 from werkzeug.wrappers import Response
 
-from govern.budgets import rules
-from govern.budgets.actions import costs as cost_actions
-from govern.budgets.actions import orders as actions
-from govern.budgets.forms.spending import PROOF_NAMES, CostForm, OrderForm
+from govern.budgets import actions, rules
+from govern.budgets.actions import why_held
+from govern.budgets.forms import PROOF_NAMES, CostForm, OrderForm
 from govern.budgets.models import Booking, Order
 from govern.budgets.queries import spending as queries
 from govern.budgets.queries.held import Held, find_notice, get_held
 from govern.budgets.queries.spending import Place
 from govern.budgets.routes import bp
-from govern.budgets.rules.spending import PROOFS, may_read_held, proof_key
+from govern.budgets.rules import PROOFS, may_read_held, proof_key
 from govern.cluster.queries import get_cluster
 from govern.ledger.forms import offer_use
 from govern.ledger.rules import Use, may_read_books
@@ -42,7 +41,7 @@ def _line(place: Place, form: OrderForm) -> Response:
         usage=queries.list_usage(place.year, [place.line])[place.line.code],
         orders=queries.list_orders(place.year, place.line.code),
         costs=queries.list_costs(place),
-        held=actions.why_held(place.line),
+        held=why_held(place.line),
         currency=get_cluster().currency,
         manages=rules.may_manage(actor()),
     )
@@ -104,7 +103,7 @@ def assign_cost(cost: Row[Any]) -> Response:
 
 def _assign(leg_id: int, form: CostForm) -> Booking:
     use = Use(typed(form.use), typed(form.supplier), typed(form.invoice))
-    return cost_actions.assign_cost(actor(), leg_id, use)
+    return actions.assign_cost(actor(), leg_id, use)
 
 
 @bp.get("/held/<int:cost_id>")
@@ -120,6 +119,6 @@ def note_held(cost: Held) -> Response:
     """It is known now, and leaves home."""
     notice = find_notice(actor(), cost.cost.id)
     if PlainForm().validate_on_submit() and notice is not None:
-        cost_actions.note_held(actor(), notice)
+        actions.note_held(actor(), notice)
         say(_("Saved."))
     return redirect(url_for("desk.home"), code=303)

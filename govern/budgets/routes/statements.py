@@ -9,12 +9,12 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.budgets import rules
-from govern.budgets.actions.statements import send_statement
-from govern.budgets.forms.spending import PROOF_NAMES
+from govern.budgets.actions import send_statement
+from govern.budgets.forms import PROOF_NAMES
 from govern.budgets.models import Statement
 from govern.budgets.queries.statements import Account, get_account, get_proof, get_statement, list_claims, was_told
 from govern.budgets.routes import bp
-from govern.budgets.rules.spending import may_read_account, proof_key
+from govern.budgets.rules import may_read_account, proof_key
 from govern.cluster.queries import get_cluster, today_here
 from govern.files.queries import content_of, get_file
 from govern.files.routes import send_pdf, why_no_pdf

@@ -10,19 +10,20 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
 from govern import database
-from govern.bodies.queries import Body, get_body_by_id, list_bodies
+from govern.bodies.models import Body
+from govern.bodies.queries import get_body_by_id, list_bodies
 from govern.bodies.rules import BodyKind
-from govern.bylaws.actions import ProfileDraft, adopt_on_paper, drafters
-from govern.bylaws.actions.paper_votes import enter_rule
-from govern.bylaws.forms.fields import taken
-from govern.bylaws.forms.rule import LONGEST_CODE, BylawForm, bylaw_form, start_data
+from govern.bylaws.actions import ProfileDraft, adopt_on_paper, drafters, enter_rule
+from govern.bylaws.forms import LONGEST_CODE, BylawForm, bylaw_form, start_data, taken
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import (
     bylaw_of,
     find_newest_profile,
     find_profile_in_force,
+    find_voted_rule,
     get_profile,
     in_force,
+    list_paper_votes,
     list_profiles,
     list_versions,
     noun_of,
@@ -30,16 +31,15 @@ from govern.bylaws.queries import (
     simulate_today,
     terms_of,
 )
-from govern.bylaws.queries.paper_votes import find_voted_rule, list_paper_votes
-from govern.bylaws.rules import PURPOSES, Bylaw, ProfileStatus, check_terms
 from govern.bylaws.rules.access import may_read, may_write
+from govern.bylaws.rules.choices import PURPOSES, ProfileStatus
 from govern.bylaws.rules.patterns import PATTERNS
-from govern.bylaws.rules.sentences import compare, sentences_alone
-from govern.bylaws.rules.terms import check_method
+from govern.bylaws.rules.sentences import Bylaw, compare, sentences_alone
+from govern.bylaws.rules.terms import check_method, check_terms
 from govern.cluster.queries import as_stored, today_here
 from govern.counting.rule import parse_rule
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.members.queries import list_categories, list_colleges
+from govern.members.queries.register import list_categories, list_colleges
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, say
 from govern.web.pages import form_errors, page, wants_fragment

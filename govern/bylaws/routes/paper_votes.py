@@ -4,9 +4,10 @@ from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.bylaws.actions import paper_votes as actions
+from govern.bylaws import actions
+from govern.bylaws.actions import minutes_mark
 from govern.bylaws.models import PaperVote
-from govern.bylaws.queries.paper_votes import get_paper_vote, lock_paper_vote
+from govern.bylaws.queries import get_paper_vote, lock_paper_vote
 from govern.bylaws.rules.access import may_confirm, may_read, may_write
 from govern.dues.forms import DecisionForm
 from govern.dues.models import TariffDraft
@@ -53,7 +54,7 @@ def show(paper_vote: PaperVote) -> Response:
         vote=paper_vote,
         reads_minutes=MINUTES.reads(actor(), paper_vote),
         has_minutes=bool(papers_of(actions.MINUTES, paper_vote.id)),
-        seen=actions.minutes_mark(paper_vote),
+        seen=minutes_mark(paper_vote),
         adds=waits and may_write(actor()),
         settles=waits and may_confirm(actor()),
         own=paper_vote.entered_by_id == actor().user_id,

@@ -13,7 +13,7 @@ from govern.bylaws.rules.simulation import category_shares, voices_of
 from govern.bylaws.rules.terms import days as count_of_days
 from govern.counting.electors import Group
 from govern.counting.rule import Rule
-from govern.dues.rules import Standing
+from govern.dues.rules.standing import Standing
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _

@@ -9,7 +9,8 @@ from typing import Any
 from govern.cluster.queries import get_cluster
 from govern.invoices.queries.billing import sender_on
 from govern.invoices.rules import Sender
-from govern.ledger.queries import Balance, closed_through
+from govern.ledger.queries.balances import Balance
+from govern.ledger.queries.closing import closed_through
 from govern.ledger.queries.reports import Span, income_elsewhere, list_lines
 from govern.ledger.queries.years import Position, balance_sheets, owed_by_member, year_balance
 from govern.ledger.rules import AccountKind

@@ -11,7 +11,7 @@ from govern.audit.queries import list_entry_ids, load_tree, prove
 from govern.audit.queries.heads import list_head_sizes
 from govern.audit.queries.payloads import find_objects
 from govern.audit.rules.heads import Head, head_document, public_bytes
-from govern.bylaws.rules import Block
+from govern.bylaws.rules.roll import Block
 from govern.desk.queries.dossier import tasks_behind
 from govern.desk.queries.papers import register_told
 from govern.desk.rules.archive import pack
@@ -19,15 +19,15 @@ from govern.desk.rules.papers_verification import ATTACHED, REGISTER, ROLL
 from govern.desk.rules.review_verification import REVIEWS
 from govern.desk.rules.secret_verification import SEALED
 from govern.desk.rules.verification import FORMAT
-from govern.elections.queries.contests import get_contest, lot_of
+from govern.elections.queries import get_contest, lot_of
 from govern.kernel.canonical import canonical_bytes, sha256_hex
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings.queries import items_of_vote
+from govern.meetings.queries.lists import items_of_vote
 from govern.papers.queries import tell_papers
-from govern.reviews.queries import lines_of
-from govern.reviews.queries.record import tell
-from govern.secret_ballots.queries.box import find_box, list_opened, list_receipts
-from govern.votes.queries import Decision, Sheet, count_bytes, count_file, find_certificate, get_sheet, subjects_of
+from govern.reviews.queries import lines_of, tell
+from govern.secret_ballots.queries import find_box, list_opened, list_receipts
+from govern.votes.models import Decision
+from govern.votes.queries.ballots import count_file
 from govern.votes.queries.evidence import (
     Exported,
     list_blocks,
@@ -36,6 +36,9 @@ from govern.votes.queries.evidence import (
     list_salted_ballots,
     list_salted_contents,
 )
+from govern.votes.queries.life import find_certificate
+from govern.votes.queries.records import Sheet, get_sheet, subjects_of
+from govern.votes.queries.verdicts import count_bytes
 from govern.votes.rules.course import VoteKind
 
 ENTERED = (

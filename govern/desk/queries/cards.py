@@ -8,12 +8,14 @@ from typing import Any
 from sqlalchemy import select, true
 
 from govern.desk.queries.register import newest
-from govern.dues.queries import standing_of, weights
+from govern.dues.queries.standing import standing_of
+from govern.dues.queries.tariffs import weights
 from govern.dues.queries.totals import YearTotals, find_year_totals
-from govern.dues.rules import Standing, may_read_totals
+from govern.dues.rules import may_read_totals
+from govern.dues.rules.standing import Standing
 from govern.extensions import db
 from govern.kernel.actor import Actor, HatKind
-from govern.meetings.queries import find_next_meeting
+from govern.meetings.queries.lists import find_next_meeting
 from govern.tasks.queries import tasks_late
 from govern.votes.queries.participation import turnout_lately
 

@@ -6,12 +6,12 @@ from datetime import date
 from sqlalchemy import select, true
 
 from govern.cluster.queries import get_cluster
-from govern.dues.queries import find_share
 from govern.dues.queries.statements import Statement, get_statement
+from govern.dues.queries.tariffs import find_share
 from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.queries.participation import attendance
-from govern.members.queries import Member
+from govern.members.models import Member
 from govern.tasks.queries import tasks_done
 from govern.votes.queries.participation import participation
 

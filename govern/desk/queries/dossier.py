@@ -9,19 +9,20 @@ from govern.desk.rules.register import DecisionState, state_of
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
-from govern.meetings.queries import items_of_vote
+from govern.meetings.queries.lists import items_of_vote
 from govern.reviews.queries import ReviewLine, lines_of
 from govern.reviews.rules import Effect, SubjectEffect, effect_of, worst
-from govern.tasks.queries import Task, list_readable, tasks_from
-from govern.votes.queries import Decision, Sheet
+from govern.tasks.models import Task
+from govern.tasks.queries import list_readable, tasks_from
+from govern.votes.models import Decision
 from govern.votes.queries.chains import Step, list_chain
 from govern.votes.queries.dossiers import Papers, read_papers
 from govern.votes.queries.notes import Notes, list_notes
 from govern.votes.queries.papers import barred_for
-from govern.votes.queries.records import sheet_statement
+from govern.votes.queries.records import Sheet, sheet_statement
 from govern.votes.queries.recounts import Corrected, corrected_of, with_corrections
 from govern.votes.queries.register import ActLine, acts_of
-from govern.votes.rules import may_see_roll
+from govern.votes.rules.access import may_see_roll
 from govern.votes.rules.register import standing_act
 
 LINES_SHOWN = 100

@@ -12,24 +12,24 @@ from sqlalchemy.sql.visitors import iterate
 from govern.accounts.queries.asked import needs_you as appointment_needs
 from govern.banking.queries.needs import needs_you as bank_needs
 from govern.bodies.queries import needs_you as body_needs
-from govern.bylaws.queries.paper_votes import needs_you as paper_vote_needs
+from govern.bylaws.queries import needs_you as paper_vote_needs
 from govern.cluster.queries import today_here
-from govern.dues.queries import needs_you as dues_needs
-from govern.elections.queries.needs import needs_you as nomination_needs
+from govern.dues.queries.needs import needs_you as dues_needs
+from govern.elections.queries import needs_you as nomination_needs
 from govern.extensions import db
 from govern.installation.queries import needs_you as alarm_needs
 from govern.interests.queries import needs_you as interest_needs
 from govern.kernel.actor import Actor
-from govern.meetings.queries import needs_you as meeting_needs
+from govern.meetings.queries.lists import needs_you as meeting_needs
 from govern.members.queries.needs import needs_you as member_needs
 from govern.notifications.queries import needs_you as mail_needs
 from govern.notifications.queries import pause_needs_you as pause_needs
-from govern.reviews.queries.needs import needs_you as review_needs
-from govern.secret_ballots.queries.needs import needs_you as key_needs
+from govern.reviews.queries import needs_you as review_needs
+from govern.secret_ballots.queries import needs_you as key_needs
 from govern.tasks.queries import goals_need_you as goal_needs
 from govern.tasks.queries import list_kept
 from govern.tasks.queries import needs_you as task_needs
-from govern.votes.queries import needs_you as vote_needs
+from govern.votes.queries.lists import needs_you as vote_needs
 from govern.votes.queries.recounts import needs_of_recounts
 
 Source = Callable[[Actor], Select[Any] | None]

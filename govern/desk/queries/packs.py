@@ -12,11 +12,13 @@ from govern.kernel.canonical import digest
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.kernel.writing import MEGABYTE
-from govern.meetings.queries import AgendaItem, Sheet, get_sheet, list_item_lines, list_items
-from govern.papers.queries import Paper, get_papers, papers_of
+from govern.meetings.models import AgendaItem
+from govern.meetings.queries.sheets import Sheet, get_sheet, list_item_lines, list_items
+from govern.papers.models import Paper
+from govern.papers.queries import get_papers, papers_of
 from govern.papers.rules.merging import Joined
 from govern.papers.rules.renderer import Renderer
-from govern.votes.rules import may_see
+from govern.votes.rules.access import may_see
 
 MOST_BYTES = 150 * MEGABYTE
 """Of the papers in one pack; what comes behind them is named with its address, as what cannot be joined is."""

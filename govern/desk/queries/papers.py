@@ -1,6 +1,7 @@
 """What became of a decision, as an export holds it."""
 
-from govern.votes.queries import Decision, find_annulment
+from govern.votes.models import Decision
+from govern.votes.queries.life import find_annulment
 from govern.votes.queries.register import acts_of
 
 

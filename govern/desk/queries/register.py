@@ -14,7 +14,7 @@ from govern.reviews.queries import effect_is, states_of
 from govern.reviews.rules import Effect
 from govern.search.queries import DOCUMENT, hits
 from govern.search.rules import words_of
-from govern.votes.queries import DECISION_KEY, Decision
+from govern.votes.models import Decision
 from govern.votes.queries.papers import Barred, barred_for
 from govern.votes.queries.recounts import with_corrections
 from govern.votes.queries.register import (
@@ -107,6 +107,3 @@ def _states(decisions: Sequence[Decision], marks: Mapping[int, Mark]) -> Mapping
         )
         for decision in decisions
     }
-
-
-__all__ = ["DECISION_KEY", "list_register", "newest", "register", "states_on"]

@@ -14,8 +14,9 @@ from govern.desk.rules.verification import signs
 from govern.extensions import db
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.findings import Finding
-from govern.votes.queries import Decision, Sheet, find_certificate
-from govern.votes.queries.records import sheet_statement
+from govern.votes.models import Decision
+from govern.votes.queries.life import find_certificate
+from govern.votes.queries.records import Sheet, sheet_statement
 
 CERTIFIED = "decision.certified"
 

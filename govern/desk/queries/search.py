@@ -33,8 +33,8 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.meetings.models import Meeting
 from govern.meetings.queries.lists import readable_items, readable_meetings
-from govern.members.queries import member_card
-from govern.papers.queries import Paper
+from govern.members.queries.register import member_card
+from govern.papers.models import Paper
 from govern.search.queries import DOCUMENT, hits
 from govern.search.rules import excerpt, words_of
 from govern.tasks.queries import found_tasks

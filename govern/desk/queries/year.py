@@ -14,19 +14,19 @@ from govern.cluster.queries import get_cluster
 from govern.database import in_year
 from govern.desk.queries.accounts import budgets
 from govern.desk.rules.year import Part, Topic
-from govern.dues.queries import Assessment, Tariff
+from govern.dues.models import Assessment, Tariff
 from govern.dues.queries.needs import waiting_for
 from govern.extensions import db
 from govern.interests.models import InterestConfirmation, InterestDuty
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.kernel import clock
 from govern.kernel.actor import STAFF_ROLES, VOTING_ROLES, Role
 from govern.ledger.models import Closing, Entry
 from govern.meetings.models import Meeting
-from govern.meetings.rules import MinutesState
+from govern.meetings.rules.course import MinutesState
 from govern.meetings.rules.planning import NOTICE_DAYS
-from govern.members.models import UnitReport
-from govern.members.queries import Category, Member, belongs_in
+from govern.members.models import Category, Member, UnitReport
+from govern.members.queries.payers import belongs_in
 
 
 def list_parts(year: int, today: date) -> list[Part]:

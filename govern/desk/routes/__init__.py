@@ -25,26 +25,3 @@ from govern.desk.routes import (  # noqa: E402 - they hang on bp
     undelivered,
     year,
 )
-
-__all__ = [
-    "accounts",
-    "acts",
-    "bp",
-    "calendar",
-    "certificates",
-    "contributions",
-    "dossiers",
-    "exports",
-    "handover",
-    "home",
-    "leaving",
-    "manual",
-    "mine",
-    "packs",
-    "recounts",
-    "register",
-    "search",
-    "setup",
-    "undelivered",
-    "year",
-]

@@ -11,7 +11,7 @@ from govern.cluster.queries import get_cluster, today_here
 from govern.desk.queries.accounts import read_year
 from govern.desk.routes import bp
 from govern.files.actions import Maker, Part, Step, start_making
-from govern.files.queries import Making
+from govern.files.models import Making
 from govern.files.routes import send_pdf, why_no_pdf
 from govern.kernel import messages
 from govern.kernel.errors import NotFoundError

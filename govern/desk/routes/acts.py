@@ -10,8 +10,10 @@ from govern.desk.forms import ActForm, EndForm
 from govern.desk.queries.dossier import decision_of, get_declared_sheet
 from govern.desk.routes import bp
 from govern.votes.actions.register import end_act, enter_act
-from govern.votes.queries import Decision, Sheet, get_decision
-from govern.votes.queries.register import RegisterAct, get_act
+from govern.votes.models import Decision, RegisterAct
+from govern.votes.queries.decisions import get_decision
+from govern.votes.queries.records import Sheet
+from govern.votes.queries.register import get_act
 from govern.votes.rules.register import ActKind, may_keep_register
 from govern.web.access import actor, allow
 from govern.web.forms import prefilled, submitted

@@ -15,8 +15,9 @@ from govern.elections.routes import words as contest_words
 from govern.files.routes import send_pdf, why_no_pdf
 from govern.invoices.queries.billing import sender_on
 from govern.kernel.errors import NotFoundError
-from govern.votes.queries import Sheet, find_annulment, find_certificate
 from govern.votes.queries.certificates import in_words
+from govern.votes.queries.life import find_annulment, find_certificate
+from govern.votes.queries.records import Sheet
 from govern.web.access import allow
 from govern.web.papers import render_paper, render_print
 from govern.web.pdf import Attachment, Document

@@ -8,7 +8,7 @@ from govern.desk.queries.contributions import get_contribution
 from govern.desk.routes import bp
 from govern.dues.rules import may_read_dues_of
 from govern.files.routes import send_pdf, why_no_pdf
-from govern.members.queries import Card, get_card
+from govern.members.queries.register import Card, get_card
 from govern.web.access import allow
 from govern.web.papers import render_paper, render_print
 from govern.web.pdf import Document

@@ -17,11 +17,10 @@ from govern.desk.routes import bp
 from govern.desk.routes.acts import ACTS
 from govern.desk.routes.words import EFFECTS, OUTCOMES, effect_tag
 from govern.desk.rules.register import BY_REVIEW, DecisionState
-from govern.elections.queries import Contest
-from govern.elections.queries.contests import lot_of
+from govern.elections.models import Contest
+from govern.elections.queries import lot_of
 from govern.elections.routes import words as contest_words
-from govern.elections.rules.certificates import contest_told, question_of
-from govern.elections.rules.verdicts import labels_of
+from govern.elections.rules import contest_told, labels_of, question_of
 from govern.extensions import db
 from govern.files.routes import send_pdf, why_no_pdf
 from govern.invoices.queries.billing import sender_on
@@ -30,14 +29,15 @@ from govern.kernel.actor import Actor, HatKind, Role
 from govern.reviews.rules import ReviewState
 from govern.reviews.rules import may_read as may_read_reviews
 from govern.tasks.rules import is_overdue
-from govern.votes.queries import Sheet, get_decision
+from govern.votes.models import RegisterAct
 from govern.votes.queries.certificates import in_words
+from govern.votes.queries.decisions import get_decision
 from govern.votes.queries.dossiers import Papers, RollEntry
-from govern.votes.queries.register import ActLine, RegisterAct
+from govern.votes.queries.records import Sheet
+from govern.votes.queries.register import ActLine
 from govern.votes.routes.results import glance_at, own_vote
 from govern.votes.routes.words import VOTED, why_no_vote
-from govern.votes.rules import sees_reasons
-from govern.votes.rules.access import is_closed_to
+from govern.votes.rules.access import is_closed_to, sees_reasons
 from govern.votes.rules.register import may_keep_register
 from govern.votes.rules.results import steps_of
 from govern.web import formats

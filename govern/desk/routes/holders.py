@@ -11,11 +11,12 @@ from govern.papers.rules import Holder
 from govern.reviews import rules as reviews
 from govern.reviews.queries import ReviewLine, get_line, lock_review
 from govern.tasks import rules as tasks
-from govern.tasks.queries import Task, get_task, is_readable
+from govern.tasks.models import Task
+from govern.tasks.queries import get_task, is_readable
 from govern.tasks.rules import TaskState
-from govern.votes import rules as votes
-from govern.votes.queries import Sheet, get_sheet, lock_motion, votes_of
 from govern.votes.queries.papers import barred_for
+from govern.votes.queries.records import Sheet, get_sheet, lock_motion, votes_of
+from govern.votes.rules.access import may_manage, may_see
 
 
 def _find_motion(motion_id: int) -> Sequence[Sheet]:
@@ -34,7 +35,7 @@ def _lock_motion(motion_id: int) -> Sequence[Sheet]:
 
 def _reads_motion(actor: Actor, sheets: Sequence[Sheet]) -> bool:
     """Whoever may see a vote on the motion and is barred from none."""
-    if not any(votes.may_see(actor, sheet) for sheet in sheets):
+    if not any(may_see(actor, sheet) for sheet in sheets):
         return False
     barred = barred_for(actor)
     return not any(barred.hides(sheet.vote.id) for sheet in sheets)
@@ -74,7 +75,7 @@ HOLDERS = {
         find=_find_motion,
         lock=_lock_motion,
         reads=_reads_motion,
-        adds=lambda actor, _sheets: votes.may_manage(actor),
+        adds=lambda actor, _sheets: may_manage(actor),
         fixed=_why_motion_fixed,
         name=lambda sheets: str(sheets[-1].motion.title),
         href=lambda sheets: url_for("votes.show", vote_id=sheets[-1].vote.id),

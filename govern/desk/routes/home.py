@@ -11,7 +11,7 @@ from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 from flask_login import current_user
 
-from govern.accounts.queries import list_held
+from govern.accounts.queries.people import list_held
 from govern.cluster.queries import today_here
 from govern.desk import rules
 from govern.desk.queries.cards import find_figures, home_cards
@@ -21,10 +21,10 @@ from govern.desk.routes.office import daily_work, share_bars
 from govern.desk.routes.setup import setup_lines
 from govern.desk.routes.words import decision_rows
 from govern.installation.rules import ALARMS, Event
-from govern.invoices.rules.titles import title_of
+from govern.invoices.rules import title_of
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
-from govern.web import acting, formats
+from govern.kernel.actor import AS, HatKind, Role
+from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.pages import page
 
@@ -274,7 +274,7 @@ def _line(need: Need, roles: Sequence[Any]) -> Line:
     kind, role = KINDS[need.kind], roles[need.role]
     arguments: dict[str, Any] = {kind.argument: need.object_id} if kind.argument else {}
     if need.role:
-        arguments[acting.NAME] = role.key
+        arguments[AS] = role.key
     whom = _("for %(name)s", name=role.label) if len(roles) > 1 else ""
     detail = str(title_of(need.detail)) if need.kind == "invoice" else need.detail
     if whom and detail == role.label:

@@ -14,9 +14,9 @@ from govern.desk import actions
 from govern.desk.forms import MERGED, LeavingForm
 from govern.desk.queries.leaving import list_held
 from govern.desk.routes import bp
-from govern.dues.queries import standing_of
+from govern.dues.queries.standing import standing_of
 from govern.members.forms import STATUS_NAMES
-from govern.members.queries import Card, get_card, get_member, list_roll
+from govern.members.queries.register import Card, get_card, get_member, list_roll
 from govern.members.rules import MemberStatus, may_keep
 from govern.web import formats
 from govern.web.access import actor, allow

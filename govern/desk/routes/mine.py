@@ -9,8 +9,9 @@ from werkzeug.wrappers import Response as Redirect
 from govern.accounts.rules import is_signed_in
 from govern.desk.routes import bp
 from govern.extensions import csrf
-from govern.notifications.actions import MailKind, preferences
+from govern.notifications.actions import preferences
 from govern.notifications.forms import MEANINGS, NAMES, MailsForm
+from govern.notifications.rules import MailKind
 from govern.web.access import actor, allow, public
 from govern.web.forms import say
 from govern.web.pages import page

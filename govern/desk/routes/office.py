@@ -11,7 +11,7 @@ from govern.desk.queries.cards import Figures
 from govern.dues.queries.totals import YearTotals
 from govern.dues.rules import may_keep_dues, may_read_ledger
 from govern.kernel.actor import Actor, Role
-from govern.meetings.rules import may_manage as may_manage_meetings
+from govern.meetings.rules.access import may_manage as may_manage_meetings
 from govern.votes.rules.access import may_manage as may_manage_votes
 from govern.web import formats
 

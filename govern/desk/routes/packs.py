@@ -19,8 +19,8 @@ from govern.files.rules import MakingState
 from govern.invoices.queries.billing import sender_on
 from govern.kernel.actor import SYSTEM
 from govern.kernel.messages import gettext as _
-from govern.meetings.queries import Sheet, get_sheet
-from govern.meetings.rules import may_read
+from govern.meetings.queries.sheets import Sheet, get_sheet
+from govern.meetings.rules.access import may_read
 from govern.papers.rules import PACK
 from govern.papers.rules.merging import Joined, join
 from govern.web import formats

@@ -15,7 +15,7 @@ from govern.desk.routes.words import EFFECTS, OUTCOMES, decision_rows
 from govern.desk.rules.register import DecisionState
 from govern.files.routes import send_table
 from govern.kernel.clock import local_day
-from govern.votes.queries import DECISION_KEY
+from govern.votes.queries.decisions import DECISION_KEY
 from govern.votes.queries.register import RegisterFilter, list_years
 from govern.web.access import LARGEST_KEY, actor, allow
 from govern.web.pages import page

@@ -6,7 +6,7 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.desk import rules
 from govern.desk.routes import bp
-from govern.notifications.actions import send_again, settle
+from govern.notifications.actions.queue import send_again, settle
 from govern.notifications.queries import find_pause, list_undelivered
 from govern.web.access import allow
 from govern.web.forms import say

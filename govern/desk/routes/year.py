@@ -16,7 +16,7 @@ from govern.desk.rules.year import Part, PartState, Topic
 from govern.dues.rules import may_keep_dues, may_read_ledger, may_read_totals
 from govern.kernel.actor import Actor
 from govern.ledger.rules import may_read_books
-from govern.meetings.rules import may_manage
+from govern.meetings.rules.access import may_manage
 from govern.web.access import actor, allow
 from govern.web.pages import page
 from govern.web.years import asked_year

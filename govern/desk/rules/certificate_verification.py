@@ -6,7 +6,7 @@ from typing import Any
 
 from govern.audit.rules.heads import fingerprint
 from govern.desk.rules.contest_verification import OPTIONS
-from govern.elections.rules.certificates import contest_told
+from govern.elections.rules import contest_told
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.votes.rules.results import steps_of
 

@@ -11,8 +11,17 @@ from govern.counting.motion import QuorumResult, count_motion_groups
 from govern.counting.rule import parse_rule
 from govern.counting.versions import FIRST
 from govern.desk.rules.secret_verification import SEALED, ballots_of
-from govern.elections.rules import contests
-from govern.elections.rules.verdicts import conclude, count_contest, head_of, labels_of, named, paper_of
+from govern.elections.rules import (
+    commitment_of,
+    conclude,
+    count_contest,
+    draw,
+    head_of,
+    labels_of,
+    named,
+    paper_of,
+    seed_of,
+)
 from govern.kernel.canonical import canonical_bytes, canonical_text, sha256_hex
 from govern.votes.rules.contents import parse, to_bytes
 
@@ -59,8 +68,8 @@ def _lot_faults(
     """The lot is drawn again from what was frozen and the public input, and is the one the log published."""
     told, roll_hash = logged["contest.frozen"], logged["vote.opened"].get("roll_hash", "")
     rule_hash = sha256_hex(canonical_bytes(frozen))
-    seed = contests.seed_of(rule_hash, decision["text_hash"], roll_hash, contest["public_input"])
-    drawn = canonical_text(contests.draw(seed, "tie", labels_of(frozen)))
+    seed = seed_of(rule_hash, decision["text_hash"], roll_hash, contest["public_input"])
+    drawn = canonical_text(draw(seed, "tie", labels_of(frozen)))
     for name, value in {"seed": seed, "public_input": contest["public_input"], "tie_order": drawn}.items():
         if told.get(name) != value:
             yield f"{folder}contest.json: its {name} is not the one that the log published when the vote opened."
@@ -102,4 +111,4 @@ def _quorum(rule: dict[str, Any], blocks: Any, ballots: Any) -> tuple[QuorumResu
 
 def opened_by(ballot: Mapping[str, Any], vote_id: object) -> str:
     """The commitment that this ballot opens."""
-    return contests.commitment_of(int(str(vote_id)), ballot["elector"], to_bytes(ballot["content"]), ballot["salt"])
+    return commitment_of(int(str(vote_id)), ballot["elector"], to_bytes(ballot["content"]), ballot["salt"])

@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from govern.reviews.rules.record import STARTED, differences
+from govern.reviews.rules import STARTED, differences
 
 REVIEWS = "review.json"
 

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 
 from govern import texts
 from govern.audit.actions import record
-from govern.bylaws.queries import RuleProfile, find_profile_for, terms_of
+from govern.bylaws.models import RuleProfile
+from govern.bylaws.queries import find_profile_for, terms_of
 from govern.cluster.queries import as_stored, today_here
 from govern.discussion import rules
 from govern.discussion.actions.carrying import settle
@@ -16,7 +17,6 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.votes import queries
 from govern.votes.actions.motions import draft_motion
 from govern.votes.actions.opening import prepare_vote
 from govern.votes.actions.recusals import tell_proposed
@@ -24,8 +24,10 @@ from govern.votes.actions.versions import adopt_text
 from govern.votes.models import Decision, Motion, Vote
 from govern.votes.queries.figures import judge, read_text, tidy_amounts
 from govern.votes.queries.proposals import check_free_words
+from govern.votes.queries.records import get_motion, get_vote, lock_motion, lock_vote, subjects_of, votes_of
 from govern.votes.queries.texts import count_versions
-from govern.votes.rules import SubjectDraft, VoteState, figures, state_of
+from govern.votes.rules import figures
+from govern.votes.rules.course import SubjectDraft, VoteState, state_of
 
 
 def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
@@ -36,8 +38,8 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     ``seen``: the hash of the clause the author read, which is then found by its words alone. InputError when nothing
     changes, the reason is missing or the clause is not there any more; RuleBrokenError once the vote has opened.
     """
-    queries.lock_vote(forum.vote.id)
-    motion = queries.lock_motion(forum.motion.id)
+    lock_vote(forum.vote.id)
+    motion = lock_motion(forum.motion.id)
     rules.check_comment(forum.state, reason, announced=forum.announced)
     if forum.state is not VoteState.PREPARED:
         raise RuleBrokenError(_("This vote has opened. Its text can no longer change."))
@@ -49,7 +51,7 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     new_text = tidy_amounts(new_text)
     rules.check_change(clause.text, new_text)
     _text, subjects = read_text(motion, texts.put(motion.text, clause, new_text))
-    judge(motion, subjects, queries.subjects_of(motion.id))
+    judge(motion, subjects, subjects_of(motion.id))
     amendment = Amendment(
         motion_id=motion.id,
         version=count_versions(motion),
@@ -139,8 +141,8 @@ def settle_by_vote(decision: Decision, vote: Vote, _profile: RuleProfile, _subje
     if decision.outcome != "adopted":
         settle(SYSTEM, amendment, AmendmentState.REJECTED, _("Decision %(number)s", number=decision.number))
         return
-    motion = queries.lock_motion(amendment.motion_id)
-    if any(each.opens_at is not None for each in queries.votes_of(motion.id)):
+    motion = lock_motion(amendment.motion_id)
+    if any(each.opens_at is not None for each in votes_of(motion.id)):
         raise AssertionError("a motion opens only behind its amendments")
     _adopt(SYSTEM, motion, amendment, _("Adopted by decision %(number)s.", number=decision.number))
 
@@ -150,19 +152,19 @@ def left_in_text(_actor: Actor, decision: Decision, _reason: str) -> list[str]:
     amendment = find_amendment_of(decision.vote_id)
     if amendment is None or decision.outcome != "adopted":
         return []
-    title = queries.get_motion(amendment.motion_id).title
+    title = get_motion(amendment.motion_id).title
     return [_("Its words stand in the text of: %(title)s. The mover revises it, or moves it anew.", title=title)]
 
 
 def _lock(forum: Forum, amendment: Amendment) -> Motion:
     """The motion as it is now; an amendment whose vote was withdrawn is open again."""
-    vote = queries.lock_vote(forum.vote.id)
+    vote = lock_vote(forum.vote.id)
     if state_of(vote, clock.now()) is not VoteState.PREPARED:
         raise RuleBrokenError(_("This vote has opened. Its text can no longer change."))
-    motion = queries.lock_motion(forum.motion.id)
+    motion = lock_motion(forum.motion.id)
     db.session.refresh(amendment)
     if amendment.vote_id is not None and amendment.state is AmendmentState.VOTING:
-        held = queries.get_vote(amendment.vote_id)
+        held = get_vote(amendment.vote_id)
         if state_of(held, clock.now()) is VoteState.WITHDRAWN:
             amendment.state, amendment.vote_id = AmendmentState.PROPOSED, None
     return motion
@@ -183,7 +185,7 @@ def _adopt(actor: Actor, motion: Motion, amendment: Amendment, how: str) -> None
     settle(actor, amendment, AmendmentState.ADOPTED, how)
     reason = as_stored(_("Amendment %(number)s", number=str(amendment.id)))
     adopt_text(actor, motion, text, subjects, rewritten=clause, reason=reason)
-    for vote in queries.votes_of(motion.id):
+    for vote in votes_of(motion.id):
         tell_proposed(vote)
 
 

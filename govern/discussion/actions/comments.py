@@ -17,11 +17,11 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.votes import queries
 from govern.votes.actions import mails
 from govern.votes.models import Vote
+from govern.votes.queries.records import lock_vote
 from govern.votes.queries.texts import count_versions
-from govern.votes.rules import VoteState
+from govern.votes.rules.course import VoteState
 
 
 def set_window(actor: Actor, forum: Forum, *, closes_at: datetime | None, grace_days: int) -> None:
@@ -29,7 +29,7 @@ def set_window(actor: Actor, forum: Forum, *, closes_at: datetime | None, grace_
 
     The rule's own consultation stays where it is longer. RuleBrokenError once the vote has opened.
     """
-    vote = queries.lock_vote(forum.vote.id)
+    vote = lock_vote(forum.vote.id)
     if forum.state is not VoteState.PREPARED:
         raise RuleBrokenError(_("The vote has opened. New comments are saved for the next review."))
     if closes_at is not None and closes_at <= clock.now():
@@ -52,7 +52,7 @@ def write_comment(  # noqa: PLR0913 - the fields of a comment
     ``seen``: the hash of the clause the author read, which is then found by its words alone.
     What comes too late is kept for the next review. InputError without words or for a clause that is not there.
     """
-    vote, now = queries.lock_vote(forum.vote.id), clock.now()
+    vote, now = lock_vote(forum.vote.id), clock.now()
     rules.check_comment(forum.state, text, announced=forum.announced)
     if parent is not None:
         parent = _thread_of(parent)
@@ -107,7 +107,7 @@ def edit_comment(actor: Actor, forum: Forum, comment: Comment, *, text: str) -> 
 
 def dispose_comment(actor: Actor, forum: Forum, comment: Comment, *, disposition: Disposition, reason: str) -> None:
     """Say what became of a comment, with the reason its author reads. Late ones wait for the next review."""
-    queries.lock_vote(forum.vote.id)
+    lock_vote(forum.vote.id)
     if forum.state is not VoteState.PREPARED:
         raise RuleBrokenError(_("The vote has opened. The answers can no longer change."))
     if comment.parent_id is not None:

@@ -5,7 +5,7 @@ from collections.abc import Collection
 from flask_babel import gettext as _
 from flask_babel import ngettext
 
-from govern.accounts.queries import list_holders
+from govern.accounts.queries.people import list_holders
 from govern.accounts.rules import hat_key
 from govern.bylaws.queries import get_profile, terms_of
 from govern.cluster.queries import get_cluster, today_here

@@ -5,5 +5,3 @@ from flask import Blueprint
 bp = Blueprint("discussion", __name__, url_prefix="/votes")
 
 from govern.discussion.routes import amendments, comments  # noqa: E402 - they hang their views on bp
-
-__all__ = ["amendments", "bp", "comments"]

@@ -21,11 +21,11 @@ from govern.discussion.rules import Disposition
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
 from govern.texts import Clause
-from govern.votes import rules
 from govern.votes.queries.proposals import find_proposed
 from govern.votes.queries.texts import count_versions, list_versions_of
 from govern.votes.routes import words
-from govern.votes.rules import VoteState
+from govern.votes.rules.access import may_see
+from govern.votes.rules.course import VoteState
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, prefilled, say, submitted
 from govern.web.markdown import as_file
@@ -197,5 +197,5 @@ def _shown(vote: Forum) -> dict[str, Any]:
         "may_amend": may.may_amend(me, vote) and find_proposed(vote.motion) is None,
         "may_settle": may.may_settle(me, vote),
         "prepared": vote.state is VoteState.PREPARED,
-        "may_see": rules.may_see(me, vote),
+        "may_see": may_see(me, vote),
     }

@@ -9,8 +9,8 @@ from govern.discussion.models import Amendment, Comment
 from govern.discussion.queries import list_unanswered
 from govern.discussion.routes.words import ANSWERS, STATES
 from govern.extensions import db
-from govern.votes.queries import Sheet
 from govern.votes.queries.dossiers import Papers
+from govern.votes.queries.records import Sheet
 
 
 def tell_discussion(papers: Papers) -> dict[str, Any]:

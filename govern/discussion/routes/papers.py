@@ -10,7 +10,7 @@ from govern.discussion.models import Comment
 from govern.discussion.queries import Forum, get_forum
 from govern.kernel.messages import gettext as _
 from govern.papers.rules import Holder
-from govern.votes.queries import votes_of
+from govern.votes.queries.records import votes_of
 
 
 class Said(NamedTuple):

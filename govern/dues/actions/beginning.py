@@ -8,11 +8,12 @@ from sqlalchemy import func, select
 from govern.cluster.queries import as_stored
 from govern.dues.queries.standing import standing_of
 from govern.extensions import db
-from govern.invoices.queries import Invoice, live_on
+from govern.invoices.models import Invoice
+from govern.invoices.queries import live_on
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.members.actions import move_member
-from govern.members.queries import Member
+from govern.members.actions.status import move_member
+from govern.members.models import Member
 from govern.members.queries.membership import list_changes
 from govern.members.rules import MemberStatus
 

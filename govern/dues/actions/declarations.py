@@ -17,18 +17,26 @@ from govern.dues.queries.figures import Missing
 from govern.dues.queries.payers import engine_of, found_day
 from govern.dues.queries.standing import standing_of
 from govern.dues.queries.tariffs import find_tariff
-from govern.dues.rules import AT_ASSESSMENT, DeclarationState, ReliefKind, check_relief, check_second_person
+from govern.dues.rules.declarations import (
+    AT_ASSESSMENT,
+    DeclarationState,
+    ReliefKind,
+    check_relief,
+    check_second_person,
+)
 from govern.extensions import db
-from govern.invoices.actions.issuing import agree_plan, check_plan
-from govern.invoices.queries import Invoice, get_invoice
+from govern.invoices.actions import agree_plan, check_plan
+from govern.invoices.models import Invoice
+from govern.invoices.queries import get_invoice
 from govern.invoices.rules import Parts
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.actions import report_units
-from govern.members.queries import Member, get_card, get_member
+from govern.members.actions.register import report_units
+from govern.members.models import Member
+from govern.members.queries.register import get_card, get_member
 from govern.members.rules import LAST_YEAR
 from govern.tariffs.payers import FOUNDED, NUMBER, Facts
 

@@ -13,18 +13,19 @@ from govern.dues.actions.tariffs import assess, reassess
 from govern.dues.models import Assessment, Tariff
 from govern.dues.queries.payers import engine_of, find_payer, sharing_with
 from govern.dues.queries.tariffs import find_assessment, list_assessments, tariff_of_year
-from govern.dues.rules import due_day
 from govern.dues.rules.running import lines_of_steps
-from govern.invoices.actions.issuing import issue_credit_note, issue_invoice
-from govern.invoices.queries import Invoice, find_live_invoice, get_invoice, list_billed
+from govern.dues.rules.standing import due_day
+from govern.invoices.actions import issue_credit_note, issue_invoice
+from govern.invoices.models import Invoice
+from govern.invoices.queries import find_live_invoice, get_invoice, list_billed
 from govern.invoices.queries.billing import sender_on
-from govern.invoices.rules import CHARGE, DUES, JOINING, InvoiceDraft, Line, Parts, lines_of
-from govern.invoices.rules.billing import check_payable
+from govern.invoices.rules import CHARGE, DUES, JOINING, InvoiceDraft, Line, Parts, check_payable, lines_of
 from govern.jobs.actions import find_made, note_made
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.queries import Member, get_member
+from govern.members.models import Member
+from govern.members.queries.register import get_member
 
 
 def issue_invoices(

@@ -9,8 +9,8 @@ from govern.cluster.queries import get_cluster
 from govern.dues.actions.payments import book_alone, settle
 from govern.dues.rules.opening import OpeningPlan, OpenItem
 from govern.extensions import db
-from govern.invoices.actions.issuing import take_over
-from govern.invoices.queries import Invoice
+from govern.invoices.actions import take_over
+from govern.invoices.models import Invoice
 from govern.invoices.rules import OPENING, InvoiceDraft, Line
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex

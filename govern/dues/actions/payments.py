@@ -18,9 +18,10 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.ledger.actions import post_dues, post_entries, post_entry, take_from_year
-from govern.ledger.queries import balance_of, balances_by_member, get_entry, legs_of, year_of_income
+from govern.ledger.queries.balances import balance_of, balances_by_member, get_entry, legs_of, year_of_income
 from govern.ledger.rules import BANK, EARLY_DISCOUNTS, PREPAYMENTS, RECEIVABLES, EntryDraft, LegDraft
-from govern.members.queries import Member, get_member, member_card
+from govern.members.models import Member
+from govern.members.queries.register import get_member, member_card
 
 # Any number will do; it only has to be the same in every worker.
 _BOOKS_LOCK = 622_006_963

@@ -4,7 +4,7 @@ from datetime import date
 
 from sqlalchemy import select
 
-from govern.accounts.queries import get_user
+from govern.accounts.queries.people import get_user
 from govern.accounts.rules import hat_key
 from govern.audit.actions import record
 from govern.cluster.queries import translated_for
@@ -13,17 +13,17 @@ from govern.dues.models import DuesRequest, Relief
 from govern.dues.queries.invoices import list_instalments, totals_on
 from govern.dues.queries.requests import find_waiting, state_of_request
 from govern.dues.queries.standing import standing_of
-from govern.dues.rules import ReliefKind, check_relief
+from govern.dues.rules.declarations import ReliefKind, check_relief
 from govern.dues.rules.requests import ASKED_FOR, WAITING, check_plan, months_from, spread
 from govern.extensions import db
-from govern.invoices.actions.issuing import agree_plan
-from govern.invoices.queries import Invoice
+from govern.invoices.actions import agree_plan
+from govern.invoices.models import Invoice
 from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.queries import Member
-from govern.notifications.actions import queue_mail
+from govern.members.models import Member
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import link
 
 ANSWERS = {

@@ -12,8 +12,9 @@ from govern.dues.models import Assessment, AssessmentVotes, Tariff
 from govern.dues.queries.payers import engine_of, find_payer, list_assessable, reliefs_of_year, sharing_with
 from govern.dues.queries.tariffs import find_assessment, list_assessments, tariff_of_year, weights
 from govern.dues.queries.words import LAST_DUE_DAY
-from govern.dues.rules import Band, Scale, Terms, check_bands, check_scale, document_of_scales
+from govern.dues.rules.assessment import Band, Scale, Terms, check_bands, check_scale
 from govern.dues.rules.running import Assessed, assess_all
+from govern.dues.rules.scales import document_of_scales
 from govern.extensions import db
 from govern.invoices.queries import find_live_invoice, list_billed
 from govern.invoices.rules import lines_text
@@ -21,7 +22,8 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.queries import Category, Member, get_member
+from govern.members.models import Category, Member
+from govern.members.queries.register import get_member
 
 RuleDraft = tuple[Category, str, int, int, int]
 """(category, unit, fixed, per unit, cap), amounts in minor units, cap 0 for none."""

@@ -20,12 +20,13 @@ from govern.dues.models import (
 )
 from govern.dues.queries.payers import engine_of, read_document
 from govern.dues.queries.tariffs import find_tariff
-from govern.dues.rules import AT_ASSESSMENT, DeclarationState
+from govern.dues.rules.declarations import AT_ASSESSMENT, DeclarationState
 from govern.extensions import db
-from govern.invoices.queries import Invoice, find_live_invoice
+from govern.invoices.models import Invoice
+from govern.invoices.queries import find_live_invoice
 from govern.invoices.rules import DUES
 from govern.kernel.actor import SYSTEM, Actor
-from govern.members.queries import get_card, list_categories, member_card
+from govern.members.queries.register import get_card, list_categories, member_card
 
 SHOWN = 200
 

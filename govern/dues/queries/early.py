@@ -13,7 +13,8 @@ from govern.dues.queries.declarations import waiting_plan
 from govern.dues.queries.standing import paid_by
 from govern.dues.rules.early import Claim, Offer, earned
 from govern.extensions import db
-from govern.invoices.queries import EarlyOffer, Invoice, InvoiceSending, list_offers
+from govern.invoices.models import EarlyOffer, Invoice, InvoiceSending
+from govern.invoices.queries import list_offers
 
 
 @dataclass(frozen=True, slots=True)

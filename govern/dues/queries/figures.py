@@ -7,10 +7,10 @@ from sqlalchemy import literal, select, union_all
 
 from govern import tariffs as engine
 from govern.dues.models import UnitDeclaration
-from govern.dues.rules import DeclarationState, Granted
+from govern.dues.rules.declarations import DeclarationState, Granted
 from govern.dues.rules.running import is_spared
 from govern.extensions import db
-from govern.members.queries import select_units
+from govern.members.queries.payers import select_units
 
 
 @dataclass(frozen=True, slots=True)

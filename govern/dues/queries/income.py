@@ -5,7 +5,7 @@ from typing import Any
 from sqlalchemy import CompoundSelect, select, union_all
 
 from govern.dues.models import EarlyDiscount, Payment
-from govern.invoices.queries import EarlyOffer, Invoice
+from govern.invoices.models import EarlyOffer, Invoice
 
 
 def years_of_entries() -> CompoundSelect[*tuple[Any, ...]]:

@@ -6,10 +6,10 @@ from sqlalchemy import func, select
 
 from govern.dues.models import Assessment, Payment
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.invoices.rules import DUES, lines_of
 from govern.kernel.findings import Finding
-from govern.ledger.queries import balances_by_member
+from govern.ledger.queries.balances import balances_by_member
 from govern.ledger.rules import PREPAYMENTS, RECEIVABLES
 
 

@@ -28,13 +28,15 @@ from govern.cluster.queries import today_here
 from govern.database import fetch
 from govern.dues.models import Payment, Tariff
 from govern.dues.queries.standing import granted_on, list_standing, paid_by
-from govern.dues.rules import InvoiceState, Policy, may_read_ledger, may_read_own_dues, state_of
+from govern.dues.rules import may_read_ledger, may_read_own_dues
+from govern.dues.rules.standing import InvoiceState, Policy, state_of
 from govern.extensions import db
-from govern.invoices.queries import Instalment, Invoice, InvoiceSending, agreed_on, live_on
+from govern.invoices.models import Instalment, Invoice, InvoiceSending
+from govern.invoices.queries import agreed_on, live_on
 from govern.invoices.rules import CREDIT_NOTE, OPENING
 from govern.kernel.actor import Actor
-from govern.members.queries import member_card
 from govern.members.queries.membership import list_heirs
+from govern.members.queries.register import member_card
 
 
 @dataclass(frozen=True, slots=True)

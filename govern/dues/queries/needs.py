@@ -24,12 +24,15 @@ from govern.database import Instant
 from govern.dues.models import Assessment, Tariff
 from govern.dues.queries.invoices import asked_on
 from govern.dues.queries.requests import needs_of_reliefs
-from govern.dues.rules import may_approve_relief, may_keep_dues
+from govern.dues.rules import may_keep_dues
+from govern.dues.rules.declarations import may_approve_relief
 from govern.extensions import db
-from govern.invoices.queries import Invoice, live_on
+from govern.invoices.models import Invoice
+from govern.invoices.queries import live_on
 from govern.invoices.rules import DUES
 from govern.kernel.actor import Actor, Role
-from govern.members.queries import Member, belongs_in
+from govern.members.models import Member
+from govern.members.queries.payers import belongs_in
 from govern.members.rules import MemberStatus
 
 DECEMBER = 12

@@ -12,7 +12,8 @@ from govern.dues.queries.invoices import open_on, suspension_on, totals_on
 from govern.dues.queries.standing import granted_on
 from govern.dues.queries.waivers import FIRST_PLAN, count_late, list_waived
 from govern.extensions import db
-from govern.invoices.queries import Instalment, Invoice, live_on
+from govern.invoices.models import Instalment, Invoice
+from govern.invoices.queries import live_on
 
 AGES = ((0, 30), (30, 60), (60, 90))
 """Days late of the buckets between "not due" and "over 90": more than the first, at most the second."""

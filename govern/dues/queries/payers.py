@@ -12,9 +12,12 @@ from sqlalchemy import and_, or_, select
 
 from govern import tariffs as engine
 from govern.dues.models import Relief, Tariff, TariffDocument, TariffRule, UnitDeclaration, WeightBand
-from govern.dues.rules import AT_ASSESSMENT, Band, DeclarationState, Granted, Scale, Terms, document_of_scales
+from govern.dues.rules.assessment import Band, Scale, Terms
+from govern.dues.rules.declarations import AT_ASSESSMENT, DeclarationState, Granted
+from govern.dues.rules.scales import document_of_scales
 from govern.extensions import db
-from govern.members.queries import get_payer, list_categories, list_payers
+from govern.members.queries.payers import get_payer, list_payers
+from govern.members.queries.register import list_categories
 
 
 def document_of(tariff: Tariff) -> str:

@@ -11,7 +11,7 @@ from govern.dues.models import DuesRequest, Relief
 from govern.dues.rules.requests import RequestState
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.members.queries import member_card
+from govern.members.queries.register import member_card
 
 
 def state_of_request(request: DuesRequest, relief: Relief | None) -> RequestState:

@@ -7,13 +7,14 @@ from sqlalchemy import ColumnElement, and_, case, func, or_, select
 
 from govern.cluster.queries import get_cluster
 from govern.dues.models import Payment, Relief, Tariff
-from govern.dues.rules import Due, Policy, ReliefKind, Standing, label_of, standing
-from govern.dues.rules.standing import MOVED, Leave
+from govern.dues.rules.declarations import ReliefKind
+from govern.dues.rules.standing import MOVED, Due, Leave, Policy, Standing, label_of, standing
 from govern.extensions import db
-from govern.invoices.queries import Instalment, Invoice, agreed_on, live_on
+from govern.invoices.models import Instalment, Invoice
+from govern.invoices.queries import agreed_on, live_on
 from govern.kernel.errors import NotFoundError
-from govern.members.queries import member_card
 from govern.members.queries.membership import absorbed_by, list_heirs
+from govern.members.queries.register import member_card
 
 
 def paid_by(day: date) -> ColumnElement[bool]:

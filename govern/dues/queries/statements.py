@@ -10,13 +10,12 @@ from sqlalchemy import Row, String, case, cast, literal, or_, select, union_all
 from govern.dues.models import EarlyDiscount, Payment
 from govern.dues.queries.invoices import open_on
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.invoices.queries.billing import sender_on
-from govern.invoices.rules import CREDIT_NOTE, Sender
-from govern.invoices.rules.einvoice import Party
-from govern.invoices.rules.titles import title_of
+from govern.invoices.rules import CREDIT_NOTE, Party, Sender, title_of
 from govern.kernel.messages import gettext as _
-from govern.members.queries import Member, member_card
+from govern.members.models import Member
+from govern.members.queries.register import member_card
 
 KINDS = {
     CREDIT_NOTE: _("Credit note"),

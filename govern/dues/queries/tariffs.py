@@ -7,7 +7,7 @@ from fractions import Fraction
 from sqlalchemy import func, or_, select
 
 from govern.dues.models import Assessment, AssessmentVotes, Tariff, TariffDocument, WeightBand
-from govern.dues.rules import Band, votes_for
+from govern.dues.rules.assessment import Band, votes_for
 from govern.extensions import db
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _

@@ -14,7 +14,7 @@ from govern.dues.queries.waivers import relieved_by_year
 from govern.dues.rules import may_read_ledger
 from govern.dues.rules.telling import FEWEST, Part, tellable
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.kernel.actor import Actor
 
 

@@ -13,9 +13,9 @@ from sqlalchemy import or_, select
 from govern.dues.models import Assessment
 from govern.dues.queries.invoices import open_on
 from govern.dues.queries.standing import granted_on
-from govern.dues.rules import allocate
+from govern.dues.rules.standing import allocate
 from govern.extensions import db
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 
 FIRST_PLAN = 1
 """The instalments an invoice was issued with; those agreed later have higher numbers."""

@@ -9,7 +9,7 @@ from govern.dues.models import Tariff, TariffDraft
 from govern.dues.queries.payers import engine_of, read_document
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.members.queries import list_categories
+from govern.members.queries.register import list_categories
 from govern.tariffs import words
 from govern.tariffs.model import YearDay
 

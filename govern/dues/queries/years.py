@@ -14,12 +14,12 @@ from govern.dues.queries.figures import Missing, list_missing
 from govern.dues.queries.invoices import open_on
 from govern.dues.queries.payers import engine_of, granted_of, list_assessable, list_reliefs_for
 from govern.dues.queries.tariffs import find_running
-from govern.dues.rules import Computation
+from govern.dues.rules.assessment import Computation
 from govern.dues.rules.running import assess_all
 from govern.extensions import db
-from govern.invoices.queries import Invoice, InvoiceSending
+from govern.invoices.models import Invoice, InvoiceSending
 from govern.invoices.rules import DUES
-from govern.members.queries import member_card
+from govern.members.queries.register import member_card
 
 JUMP = 4
 """A change by more than this part of last year's dues is one to look at."""

@@ -19,20 +19,3 @@ from govern.dues.routes import (  # noqa: E402 - they hang on bp
     totals,
     years,
 )
-
-__all__ = [
-    "bp",
-    "declarations",
-    "drafts",
-    "exports",
-    "invoices",
-    "ledger",
-    "opening",
-    "payments",
-    "receivables",
-    "requests",
-    "scenarios",
-    "statements",
-    "totals",
-    "years",
-]

@@ -15,9 +15,10 @@ from govern.dues.queries import declarations as queries
 from govern.dues.queries.needs import first_unbilled
 from govern.dues.queries.requests import list_asked
 from govern.dues.routes import bp
-from govern.dues.rules import ReliefKind
+from govern.dues.rules.declarations import ReliefKind, may_approve_relief, may_declare_units
 from govern.invoices.queries.payers import get_payer
-from govern.members.queries import Member, get_member, list_names
+from govern.members.models import Member
+from govern.members.queries.register import get_member, list_names
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
 from govern.web.forms import PlainForm, a_day, a_number, accepted, attempt, say, typed
@@ -62,7 +63,7 @@ def _offered(form: UnitsForm) -> UnitsForm:
 
 def _units_page(form: UnitsForm, query: QueryForm) -> Response:
     who = actor()
-    keeps, declares = rules.may_keep_dues(who), rules.may_declare_units(who)
+    keeps, declares = rules.may_keep_dues(who), may_declare_units(who)
     year = asked_year()
     return page(
         "dues/units.html",
@@ -77,7 +78,7 @@ def _units_page(form: UnitsForm, query: QueryForm) -> Response:
 
 
 @bp.post("/units")
-@allow(rules.may_declare_units)
+@allow(may_declare_units)
 def declare_units() -> Response:
     """Declare a figure; it bills once it is approved."""
     form = _offered(UnitsForm())
@@ -157,7 +158,7 @@ def _reliefs_page(form: ReliefForm) -> Response:
         today=today_here(),
         currency=cluster.currency,
         keeps=rules.may_keep_dues(who),
-        approves=rules.may_approve_relief(who),
+        approves=may_approve_relief(who),
         user_id=who.user_id,
     )
 
@@ -187,7 +188,7 @@ def _propose(form: ReliefForm) -> Relief:
 
 
 @bp.post("/reliefs/<int:relief_id>/approve")
-@allow(rules.may_approve_relief, relief=queries.get_relief)
+@allow(may_approve_relief, relief=queries.get_relief)
 def approve_relief(relief: Relief) -> Response:
     """The second person's word."""
     form = PlainForm()
@@ -208,7 +209,7 @@ def approve_relief(relief: Relief) -> Response:
 
 
 @bp.post("/reliefs/<int:relief_id>/refuse")
-@allow(rules.may_approve_relief, relief=queries.get_relief)
+@allow(may_approve_relief, relief=queries.get_relief)
 def refuse_relief(relief: Relief) -> Response:
     """The relief does not hold."""
     if PlainForm().validate_on_submit():

@@ -8,16 +8,18 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import get_cluster, today_here, translated_for
-from govern.dues import queries as dues_queries
 from govern.dues import rules
 from govern.dues.actions import documents as actions
 from govern.dues.forms import DecisionForm, DraftForm
 from govern.dues.forms.editor import EditorForm, editor, node_of, sent_node
 from govern.dues.models import TariffDraft
 from govern.dues.queries import declarations as queries
+from govern.dues.queries.needs import first_unbilled
+from govern.dues.queries.payers import document_of
+from govern.dues.queries.tariffs import list_tariffs
 from govern.dues.queries.trials import try_draft
 from govern.dues.routes import bp
-from govern.members.queries import list_categories
+from govern.members.queries.register import list_categories
 from govern.tariffs import FORMAT, slug
 from govern.tariffs.aliases import SAME
 from govern.tariffs.editing import changed
@@ -48,10 +50,10 @@ def _blank(year: int) -> str:
 
 def _beginning() -> tuple[str, int]:
     """The tariff in force, or a blank one, and the first year that is not billed."""
-    every, year = dues_queries.list_tariffs(), dues_queries.first_unbilled(today_here())
+    every, year = list_tariffs(), first_unbilled(today_here())
     if not every:
         return _blank(year), year
-    made = json.loads(dues_queries.document_of(every[0]))
+    made = json.loads(document_of(every[0]))
     name = re.sub(r"\b20\d\d\b", str(year), every[0].name)
     kept = {key: value for key, value in made.items() if SAME["tariff"].get(slug(key)) not in ITS_OWN}
     return json.dumps({"name": name} | kept, ensure_ascii=False), year

@@ -6,14 +6,14 @@ from decimal import Decimal
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import today_here
-from govern.dues import queries, rules
-from govern.dues.queries import InvoiceRow
+from govern.dues import rules
+from govern.dues.queries.invoices import InvoiceFilter, InvoiceRow, list_invoices
 from govern.dues.queries.statements import list_open_items
 from govern.dues.routes import bp
 from govern.dues.routes.ledger import chosen_filter
 from govern.files.routes import send
 from govern.files.rules import CSV
-from govern.kernel.money import major_text
+from govern.kernel.currency import major_text
 from govern.web.access import actor, allow
 from govern.web.sheets import XLSX, Cell, csv_file, xlsx_file
 
@@ -46,7 +46,7 @@ def _invoice(row: InvoiceRow) -> list[Cell]:
 
 def _invoices() -> tuple[str, Sequence[str], list[list[Cell]]]:
     today = today_here()
-    found = queries.list_invoices(actor(), chosen_filter(queries.InvoiceFilter(year=today.year)), on=today)
+    found = list_invoices(actor(), chosen_filter(InvoiceFilter(year=today.year)), on=today)
     return f"dues-{today}", INVOICE_HEAD, [_invoice(row) for row in found]
 
 

@@ -6,20 +6,22 @@ from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import get_cluster, today_here
-from govern.dues import actions, queries, rules
+from govern.dues import rules
 from govern.dues.actions import declarations
+from govern.dues.actions.invoicing import cancel_invoice, charge_joiner, reissue_invoice
 from govern.dues.forms import IssueForm, PlanForm
-from govern.dues.queries import InvoiceFilter
 from govern.dues.queries.early import terms_of
+from govern.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices
 from govern.dues.routes import bp
-from govern.invoices.actions.sending import send_invoice as send_one
-from govern.invoices.actions.sending import send_invoices
-from govern.invoices.queries import Invoice, find_related, get_invoice, list_live
+from govern.invoices.actions import send_invoice as send_one
+from govern.invoices.actions import send_invoices
+from govern.invoices.models import Invoice
+from govern.invoices.queries import find_related, get_invoice, list_live
 from govern.invoices.rules import lines_of, may_read_invoice, reference_of
-from govern.kernel.money import major_text
+from govern.kernel.currency import major_text
 from govern.ledger.forms import ReasonForm
 from govern.ledger.rules import may_read_books
-from govern.members.queries import Card, get_card
+from govern.members.queries.register import Card, get_card
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, a_day, attempt, prefilled, say, submitted, typed
 from govern.web.pages import page
@@ -38,7 +40,7 @@ def invoice(invoice: Invoice) -> Response:
 
 def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
     today = today_here()
-    rows = queries.list_invoices(actor(), InvoiceFilter(member_id=invoice.member_id), on=today)
+    rows = list_invoices(actor(), InvoiceFilter(member_id=invoice.member_id), on=today)
     related = find_related(invoice)
     offers, proposed, sending = terms_of(invoice)
     return page(
@@ -49,7 +51,7 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         row=next(row for row in rows if row.id == invoice.id),
         card=get_card(invoice.member_id),
         lines=lines_of(invoice.computation),
-        parts=queries.list_instalments(invoice, today),
+        parts=list_instalments(invoice, today),
         offers=offers,
         proposed=proposed,
         related=related,
@@ -98,7 +100,7 @@ def cancel(invoice: Invoice) -> Response:
 
     def act() -> Invoice:
         key = form.key("credit note", actor().user_id, invoice.id)
-        return actions.cancel_invoice(actor(), invoice, reason=typed(form.reason), on=a_day(form.on), key=key)
+        return cancel_invoice(actor(), invoice, reason=typed(form.reason), on=a_day(form.on), key=key)
 
     if form.validate_on_submit() and (note := attempt(form, act)):
         say(_("The invoice is cancelled by credit note %(number)s.", number=note.number))
@@ -114,7 +116,7 @@ def reissue(invoice: Invoice) -> Response:
 
     def act() -> Invoice:
         key = form.key("reissue", actor().user_id, invoice.id)
-        return actions.reissue_invoice(actor(), invoice, issued_on=a_day(form.issued_on), key=key)
+        return reissue_invoice(actor(), invoice, issued_on=a_day(form.issued_on), key=key)
 
     if form.validate_on_submit() and (again := attempt(form, act)):
         say(_("Invoice %(number)s is issued.", number=again.number))
@@ -128,7 +130,7 @@ def plan(invoice: Invoice) -> Response:
     """Propose other instalments; they let the member off what is late, so a second person approves them."""
     form = PlanForm()
     if not form.is_submitted():
-        parts = queries.list_instalments(invoice, today_here())
+        parts = list_instalments(invoice, today_here())
         form.parts.data = "\n".join(
             f"{part.due_on.isoformat()} {major_text(part.amount_minor, invoice.currency)}" for part in parts
         )
@@ -149,7 +151,7 @@ def joiner(member: Card) -> Response:
 
     def act() -> list[Invoice]:
         key = form.key("joiner", actor().user_id, member.member.id)
-        return actions.charge_joiner(actor(), member.member, issued_on=a_day(form.issued_on), key=key)
+        return charge_joiner(actor(), member.member, issued_on=a_day(form.issued_on), key=key)
 
     made = attempt(form, act) if form.validate_on_submit() else None
     if made is not None:

@@ -8,15 +8,20 @@ from flask import request
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import get_cluster, today_here
-from govern.dues import queries, rules
-from govern.dues.queries import InvoiceFilter, InvoiceRow
+from govern.dues import rules
 from govern.dues.queries.early import find_offer
+from govern.dues.queries.invoices import InvoiceFilter, InvoiceRow, list_invoices, list_payments
+from govern.dues.queries.overview import open_figures, year_figures
+from govern.dues.queries.standing import standing_of
+from govern.dues.queries.tariffs import find_share
+from govern.dues.queries.years import list_fiscal_years
 from govern.dues.routes import bp
-from govern.dues.rules import Standing
-from govern.invoices.handlers.codes import payment_code
+from govern.dues.rules.declarations import may_declare_units
+from govern.dues.rules.standing import Standing
+from govern.invoices.handlers import payment_code
 from govern.invoices.queries.billing import sender_on
 from govern.invoices.rules import lines_of, reference_of
-from govern.members.queries import get_card, list_categories
+from govern.members.queries.register import get_card, list_categories
 from govern.web.access import actor, allow
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE, cut
@@ -54,16 +59,16 @@ def index() -> Response:
     """What is open, the oldest due day first, or the invoices of a year, with the figures."""
     today = today_here()
     chosen, (cursor, backwards) = chosen_filter(InvoiceFilter("open")), _cursor()
-    rows = queries.list_invoices(actor(), chosen, on=today, cursor=cursor, backwards=backwards, limit=PAGE_SIZE + 1)
+    rows = list_invoices(actor(), chosen, on=today, cursor=cursor, backwards=backwards, limit=PAGE_SIZE + 1)
     return page(
         "dues/index.html",
         fragment="list",
         found=cut(rows, backwards=backwards, key="cursor"),
         chosen=chosen,
         today=today,
-        figures=queries.open_figures(today),
-        of_year=queries.year_figures(chosen.year, today) if chosen.year else None,
-        years=queries.list_fiscal_years(),
+        figures=open_figures(today),
+        of_year=year_figures(chosen.year, today) if chosen.year else None,
+        years=list_fiscal_years(),
         categories=list_categories(),
         more=[link() for link in MORE],
         currency=get_cluster().currency,
@@ -90,8 +95,8 @@ def next_payment(standing: Standing, invoices: list[InvoiceRow], today: date) ->
 def mine() -> Response:
     """What our organisation owes and why, its invoices, its payments, its standing and the way out."""
     today, member_id = today_here(), actor().pays_for or 0
-    share, standing = queries.find_share(member_id, today.year), queries.standing_of(member_id, today)
-    invoices = queries.list_invoices(actor(), InvoiceFilter(member_id=member_id), on=today)
+    share, standing = find_share(member_id, today.year), standing_of(member_id, today)
+    invoices = list_invoices(actor(), InvoiceFilter(member_id=member_id), on=today)
     return page(
         "dues/mine.html",
         card=get_card(member_id),
@@ -99,10 +104,10 @@ def mine() -> Response:
         standing=standing,
         invoices=invoices,
         payment=next_payment(standing, invoices, today),
-        payments=queries.list_payments(actor(), member_id),
+        payments=list_payments(actor(), member_id),
         share=share,
         lines=lines_of(share.assessment.computation) if share else [],
         currency=get_cluster().currency,
-        declares=rules.may_declare_units(actor()),
+        declares=may_declare_units(actor()),
         left=actor().left_id is not None,
     )

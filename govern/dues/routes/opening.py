@@ -16,9 +16,9 @@ from govern.dues.actions.opening import import_opening_balances
 from govern.dues.forms import OPENING_FIELDS, OpeningForm
 from govern.dues.routes import bp
 from govern.dues.rules.opening import HEADINGS, OpeningPlan, plan_opening, understood
-from govern.invoices.queries import Invoice
+from govern.invoices.models import Invoice
 from govern.kernel.errors import InputError
-from govern.members.queries import list_members
+from govern.members.queries.register import list_members
 from govern.members.rules.naming import by_text
 from govern.tables.headings import check_map, columns_by
 from govern.tables.sheet import Sheet, read_sheet, text_of

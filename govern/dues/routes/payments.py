@@ -5,14 +5,17 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import get_cluster, today_here
-from govern.dues import actions, queries, rules
+from govern.dues import rules
+from govern.dues.actions import payments
+from govern.dues.actions.payments import record_payment
 from govern.dues.forms import PaymentForm
 from govern.dues.models import Payment
+from govern.dues.queries.invoices import InvoiceFilter, InvoiceRow, get_payment, list_invoices
 from govern.dues.routes import bp
 from govern.invoices.queries.payers import get_payer
-from govern.kernel.money import major_text
+from govern.kernel.currency import major_text
 from govern.ledger.forms import ReasonForm
-from govern.members.queries import get_card, list_names
+from govern.members.queries.register import get_card, list_names
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
 from govern.web.forms import a_day, attempt, prefilled, say, submitted, typed
@@ -29,7 +32,7 @@ def new_payment() -> Response:
         form.amount.data = major_text(rows[0].open_minor, rows[0].currency)
 
     def act() -> Payment:
-        return actions.record_payment(
+        return record_payment(
             actor(),
             get_payer(typed(form.member)),
             received_on=a_day(form.received_on),
@@ -44,22 +47,22 @@ def new_payment() -> Response:
     return page("dues/new_payment.html", form=form, members=list_names(), currency=get_cluster().currency)
 
 
-def _row_of(number: str) -> list[queries.InvoiceRow]:
+def _row_of(number: str) -> list[InvoiceRow]:
     if not number:
         return []
-    found = queries.list_invoices(actor(), queries.InvoiceFilter(text=number))
+    found = list_invoices(actor(), InvoiceFilter(text=number))
     return [row for row in found if row.number == number]
 
 
 @bp.route("/payments/<int:payment_id>/reverse", methods=["GET", "POST"])
-@allow(rules.may_keep_dues, payment=queries.get_payment)
+@allow(rules.may_keep_dues, payment=get_payment)
 def reverse_payment(payment: Payment) -> Response:
     """Take a payment back by a reversing entry."""
     form = prefilled(ReasonForm, on=today_here())
 
     def act() -> None:
         key = form.key("reversal", actor().user_id, payment.id)
-        actions.reverse_payment(actor(), payment, on=a_day(form.on), reason=typed(form.reason), key=key)
+        payments.reverse_payment(actor(), payment, on=a_day(form.on), reason=typed(form.reason), key=key)
 
     if submitted(form, act, _("The payment is taken back; what it paid is owed again.")):
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)

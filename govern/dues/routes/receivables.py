@@ -9,7 +9,7 @@ from govern.dues import rules
 from govern.dues.queries.receivables import by_band, list_receivables
 from govern.dues.routes import bp
 from govern.files.routes import send_table
-from govern.kernel.money import major_text
+from govern.kernel.currency import major_text
 from govern.ledger.routes.reports import day_of
 from govern.web.access import allow
 from govern.web.pages import page

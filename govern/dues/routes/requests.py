@@ -6,17 +6,18 @@ from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import get_cluster, today_here
-from govern.dues import queries, rules
+from govern.dues import rules
 from govern.dues.actions import declarations, requests
 from govern.dues.forms.requests import DeclineForm, PlanRequestForm, ReliefRequestForm
 from govern.dues.models import DuesRequest, Relief
-from govern.dues.queries import InvoiceFilter
+from govern.dues.queries.invoices import InvoiceFilter, list_invoices
 from govern.dues.queries.requests import find_last, find_waiting, get_request
+from govern.dues.queries.standing import standing_of
 from govern.dues.routes import bp
 from govern.dues.routes.ledger import next_payment
-from govern.dues.rules import ReliefKind
+from govern.dues.rules.declarations import ReliefKind
 from govern.dues.rules.requests import WAITING, may_ask_relief
-from govern.members.queries import get_member
+from govern.members.queries.register import get_member
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, a_day, a_number, attempt, say, submitted, typed
 from govern.web.pages import page
@@ -33,8 +34,8 @@ def restore() -> Response:
 def _restore_page(plan: PlanRequestForm, relief: ReliefRequestForm, shown: FlaskForm) -> Response:
     who, today, currency = actor(), today_here(), get_cluster().currency
     member_id = who.member_id or 0
-    standing = queries.standing_of(member_id, today)
-    invoices = queries.list_invoices(who, InvoiceFilter(member_id=member_id), on=today)
+    standing = standing_of(member_id, today)
+    invoices = list_invoices(who, InvoiceFilter(member_id=member_id), on=today)
     last = find_last(member_id)
     return page(
         "dues/restore.html",

@@ -6,14 +6,15 @@ from flask import make_response, url_for
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import get_cluster, today_here
-from govern.dues import handlers, queries, rules
+from govern.dues import handlers, rules
 from govern.dues.models import Payment
+from govern.dues.queries.invoices import get_payment
 from govern.dues.queries.statements import Statement, find_proof, get_statement
 from govern.dues.routes import bp
 from govern.files.routes import send_pdf, why_no_pdf
 from govern.invoices.rules import may_read_invoice
 from govern.ledger.routes.reports import day_of
-from govern.members.queries import Card, get_card
+from govern.members.queries.register import Card, get_card
 from govern.web.access import actor, allow
 from govern.web.pages import page
 
@@ -52,7 +53,7 @@ def statement_pdf(member: Card) -> Response:
 
 
 @bp.get("/payments/<int:payment_id>/receipt")
-@allow(may_read_invoice, payment=queries.get_payment)
+@allow(may_read_invoice, payment=get_payment)
 def receipt(payment: Payment) -> Response:
     """A receipt as PDF."""
     instead = url_for("dues.print_receipt", payment_id=payment.id)
@@ -60,7 +61,7 @@ def receipt(payment: Payment) -> Response:
 
 
 @bp.get("/payments/<int:payment_id>/receipt/print")
-@allow(may_read_invoice, payment=queries.get_payment)
+@allow(may_read_invoice, payment=get_payment)
 def print_receipt(payment: Payment) -> Response:
     """The same on paper."""
     return make_response(handlers.receipt_print(payment, why_no_pdf()))

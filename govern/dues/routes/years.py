@@ -12,28 +12,31 @@ from werkzeug.wrappers import Response
 from wtforms import StringField
 
 from govern.cluster.queries import get_cluster, today_here
-from govern.dues import actions, handlers, queries, rules
+from govern.dues import handlers, rules
+from govern.dues.actions import tariffs as tariffs_actions
 from govern.dues.actions.declarations import record_missing
 from govern.dues.actions.tariffs import renew_unbilled
 from govern.dues.forms import FirstIssueForm, IssueForm
 from govern.dues.models import Assessment
-from govern.dues.queries import FiscalYear
 from govern.dues.queries.declarations import list_drafts
 from govern.dues.queries.invoices import list_unsent
+from govern.dues.queries.needs import first_unbilled
+from govern.dues.queries.tariffs import list_tariffs
 from govern.dues.queries.words import words_of
+from govern.dues.queries.years import FiscalYear, get_year
 from govern.dues.routes import bp
 from govern.files.actions import start_making
-from govern.files.queries import Making
-from govern.invoices.actions.billing import set_billing
-from govern.invoices.handlers.papers import INVOICES_ZIP
+from govern.files.models import Making
+from govern.invoices.actions import set_billing
+from govern.invoices.handlers import INVOICES_ZIP
 from govern.invoices.queries import count_issued
 from govern.invoices.queries.billing import sender_on
 from govern.invoices.queries.contacts import contacts_of
-from govern.invoices.rules.billing import check_payable, may_be_paid
+from govern.invoices.rules import check_payable, may_be_paid
 from govern.kernel import messages
 from govern.kernel.countries import country_of_zone
 from govern.kernel.errors import InputError
-from govern.ledger.queries import closed_through
+from govern.ledger.queries.closing import closed_through
 from govern.ledger.rules import check_open
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, a_day, attempt, say, typed
@@ -45,14 +48,14 @@ FAULTS_SHOWN = 20
 
 def get_fiscal_year(year: int) -> FiscalYear:
     """What the year's page shows; years that the books cannot hold are shown as the next possible one."""
-    return queries.get_year(min(max(year, FIRST_YEAR), LAST_YEAR))
+    return get_year(min(max(year, FIRST_YEAR), LAST_YEAR))
 
 
 @bp.get("/years")
 @allow(rules.may_read_ledger)
 def go_to_year() -> Response:
     """The page of the year that was chosen, or of the first that is not billed."""
-    year = request.args.get("year", type=int) or queries.first_unbilled(today_here())
+    year = request.args.get("year", type=int) or first_unbilled(today_here())
     return redirect(url_for("dues.year", year_id=year), code=303)
 
 
@@ -112,7 +115,7 @@ def bill(year: FiscalYear) -> Response:
     form = _issue_form()
     making = attempt(form, lambda: _bill(year, form)) if form.validate_on_submit() else None
     if making is None:
-        return _year_page(queries.get_year(year.year), form)
+        return _year_page(get_year(year.year), form)
     return redirect(url_for("files.show", making_id=making.id), code=303)
 
 
@@ -145,14 +148,14 @@ def open_year(year: FiscalYear) -> Response:
     form = PlainForm()
     made = attempt(form, lambda: _open(year)) if form.validate_on_submit() else None
     if made is None:
-        return _year_page(queries.get_year(year.year), form)
+        return _year_page(get_year(year.year), form)
     say(ngettext("Dues of %(num)s member are calculated.", "Dues of %(num)s members are calculated.", len(made)))
     return redirect(url_for("dues.year", year_id=year.year), code=303)
 
 
 def _open(year: FiscalYear) -> list[Assessment]:
     try:
-        return actions.open_year(actor(), year.year)
+        return tariffs_actions.open_year(actor(), year.year)
     except InputError as refused:
         raise InputError(few(refused.faults)) from None
 
@@ -171,7 +174,7 @@ def issue(year: FiscalYear) -> Response:
     start = partial(_start, year, form, handlers.YEARS_RUN, total=len(year.unbilled), back=back)
     making = attempt(form, start) if form.validate_on_submit() else None
     if making is None:
-        return _year_page(queries.get_year(year.year), form)
+        return _year_page(get_year(year.year), form)
     return redirect(url_for("files.show", making_id=making.id), code=303)
 
 
@@ -182,7 +185,7 @@ def send_year(year: FiscalYear) -> Response:
     form = PlainForm()
     making = attempt(form, lambda: _mail(year)) if form.validate_on_submit() else None
     if making is None:
-        return _year_page(queries.get_year(year.year), form)
+        return _year_page(get_year(year.year), form)
     return redirect(url_for("files.show", making_id=making.id), code=303)
 
 
@@ -201,7 +204,7 @@ def zip_invoices(year: FiscalYear) -> Response:
     form = PlainForm()
     making = attempt(form, lambda: _zip(year)) if form.validate_on_submit() else None
     if making is None:
-        return _year_page(queries.get_year(year.year), form)
+        return _year_page(get_year(year.year), form)
     return redirect(url_for("files.show", making_id=making.id), code=303)
 
 
@@ -216,7 +219,7 @@ def _zip(year: FiscalYear) -> Making:
 @allow(rules.may_read_tariffs)
 def tariffs() -> Response:
     """The tariff in force with its scales and bands, and the ones before."""
-    every = queries.list_tariffs()
+    every = list_tariffs()
     shown = next((tariff for tariff in every if str(tariff.id) == request.args.get("tariff")), None)
     shown = shown or (every[0] if every else None)
     return page(

@@ -1,76 +1,7 @@
 """What dues are, what standing follows from them, and who may see which. Pure."""
 
-from govern.dues.rules.assessment import (
-    Band,
-    Computation,
-    Scale,
-    Terms,
-    check_bands,
-    check_scale,
-    plural,
-    votes_for,
-)
-from govern.dues.rules.declarations import (
-    AT_ASSESSMENT,
-    DeclarationState,
-    Granted,
-    ReliefKind,
-    check_relief,
-    check_second_person,
-    may_approve_relief,
-    may_declare_units,
-)
-from govern.dues.rules.scales import document_of_scales
-from govern.dues.rules.standing import (
-    Due,
-    InvoiceState,
-    Policy,
-    Standing,
-    allocate,
-    due_day,
-    label_of,
-    standing,
-    state_of,
-)
+from govern.dues.rules.declarations import may_declare_units
 from govern.kernel.actor import Actor, HatKind, Role
-
-__all__ = [
-    "AT_ASSESSMENT",
-    "Band",
-    "Computation",
-    "DeclarationState",
-    "Due",
-    "Granted",
-    "InvoiceState",
-    "Policy",
-    "ReliefKind",
-    "Scale",
-    "Standing",
-    "Terms",
-    "allocate",
-    "check_bands",
-    "check_relief",
-    "check_scale",
-    "check_second_person",
-    "document_of_scales",
-    "due_day",
-    "label_of",
-    "may_approve_relief",
-    "may_declare_units",
-    "may_keep_dues",
-    "may_read_dues_of",
-    "may_read_ledger",
-    "may_read_only_totals",
-    "may_read_own_dues",
-    "may_read_tariffs",
-    "may_read_totals",
-    "may_read_units",
-    "may_restore_vote",
-    "plural",
-    "standing",
-    "state_of",
-    "votes_for",
-]
 
 
 def may_keep_dues(actor: Actor, *_objects: object) -> bool:

@@ -11,9 +11,9 @@ from fractions import Fraction
 
 from govern.invoices.rules import Line
 from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.currency import Money, round_half_up
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.kernel.money import Money, round_half_up
 
 LONGEST_RELIEF_DAYS = 366 * 3
 

@@ -5,7 +5,7 @@ from fractions import Fraction
 from typing import Any
 
 from govern.dues.rules.assessment import Band, Scale, Terms, plural
-from govern.kernel.money import major_text
+from govern.kernel.currency import major_text
 from govern.tariffs import FORMAT, slug
 
 MOST_UNITS = 1_000_000

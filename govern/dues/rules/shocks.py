@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 
 from govern.dues.rules.running import Assessed
-from govern.kernel.money import round_half_up
+from govern.kernel.currency import round_half_up
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,9 +10,9 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import StrEnum
 
+from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.kernel.money import Money
 
 DAYS_TO_PAY = 30
 """An invoice issued too late for the tariff's due day is due this many days after its issue."""

@@ -6,22 +6,31 @@ from typing import Any
 from sqlalchemy import delete
 
 from govern.audit.actions import record
-from govern.bylaws.queries import RuleProfile, get_profile, terms_of
+from govern.bylaws.models import RuleProfile
+from govern.bylaws.queries import get_profile, terms_of
 from govern.elections.models import Contest, ContestOption, ContestReserve
-from govern.elections.queries.contests import get_contest
-from govern.elections.rules import contests
-from govern.elections.rules.contests import Asked, ContestDraft, OptionDraft, Standing
+from govern.elections.queries import get_contest
+from govern.elections.rules import (
+    Asked,
+    ContestDraft,
+    OptionDraft,
+    Standing,
+    check_answer,
+    check_bylaw,
+    check_contest,
+    noticed,
+    plain_label,
+)
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.queries import list_colleges
-from govern.votes import queries
+from govern.members.queries.register import list_colleges
 from govern.votes.actions.opening import prepare_vote
 from govern.votes.models import Motion, Vote
-from govern.votes.rules import VoteState, state_of
-from govern.votes.rules.course import VoteKind
+from govern.votes.queries.records import lock_vote
+from govern.votes.rules.course import VoteKind, VoteState, state_of
 
 
 def prepare_contest(actor: Actor, motion: Motion, profile: RuleProfile, draft: ContestDraft) -> Vote:
@@ -29,8 +38,8 @@ def prepare_contest(actor: Actor, motion: Motion, profile: RuleProfile, draft: C
 
     Of the profile's rule the quorum, the roll and the days count; the criteria are for motions.
     """
-    contests.check_contest(draft, _colleges())
-    contests.check_bylaw(draft, terms_of(profile))
+    check_contest(draft, _colleges())
+    check_bylaw(draft, terms_of(profile))
     vote = prepare_vote(actor, motion, profile)
     vote.kind, vote.electorate = VoteKind.OPTIONS, draft.electorate
     contest = Contest(vote_id=vote.id, **_values(draft))
@@ -48,8 +57,8 @@ def revise_contest(actor: Actor, vote: Vote, draft: ContestDraft) -> None:
     Notice of it is taken back where it asks for something else.
     """
     _check_prepared(vote)
-    contests.check_contest(draft, _colleges())
-    contests.check_bylaw(draft, terms_of(get_profile(vote.profile_id)))
+    check_contest(draft, _colleges())
+    check_bylaw(draft, terms_of(get_profile(vote.profile_id)))
     sheet = get_contest(vote.id)
     before = sheet.draft
     for name, value in _values(draft).items():
@@ -58,16 +67,16 @@ def revise_contest(actor: Actor, vote: Vote, draft: ContestDraft) -> None:
     db.session.execute(delete(ContestReserve).where(ContestReserve.vote_id == vote.id))
     _add_reserves(vote.id, draft)
     _enter_options(vote.id, draft, sheet.options)
-    if contests.noticed(get_contest(vote.id).draft) != contests.noticed(before):
+    if noticed(get_contest(vote.id).draft) != noticed(before):
         vote.announced_at = None
     record(actor, "contest.revised", "vote", vote.id, before=_told(before), after=_told(draft))
 
 
 def answer_nomination(actor: Actor, option: ContestOption, standing: Standing, *, note: str = "") -> None:
     """Accept or decline; the person answers itself, or the secretariat records the answer it was given."""
-    vote = queries.lock_vote(option.vote_id)
+    vote = lock_vote(option.vote_id)
     prepared = state_of(vote, clock.now()) is VoteState.PREPARED
-    contests.check_answer(standing, prepared=prepared)
+    check_answer(standing, prepared=prepared)
     before = {"standing": option.standing}
     option.standing, option.answered_at = standing, clock.now()
     db.session.flush()
@@ -119,7 +128,7 @@ def _enter_options(vote_id: int, draft: ContestDraft, earlier: Sequence[ContestO
 
 
 def _label(option: OptionDraft | ContestOption) -> str:
-    return contests.plain_label(option.label)
+    return plain_label(option.label)
 
 
 def _told(draft: ContestDraft) -> dict[str, object]:

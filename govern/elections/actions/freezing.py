@@ -7,9 +7,8 @@ from flask_babel import gettext as _
 from govern.audit.actions import record
 from govern.cluster.queries import as_stored
 from govern.elections.models import ContestOption
-from govern.elections.queries.contests import get_contest
-from govern.elections.rules import contests
-from govern.elections.rules.contests import Order
+from govern.elections.queries import get_contest
+from govern.elections.rules import Order, check_ready, draw, seed_of
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
@@ -30,17 +29,17 @@ def freeze_contest(actor: Actor, vote: Vote, planned: Opening, roll_hash: str) -
     for option in sheet.options:
         if option.id in planned.asked.barred:
             _bar(actor, vote, option, planned.asked.barred[option.id])
-    contests.check_ready([(option.label, option.standing) for option in sheet.able])
+    check_ready([(option.label, option.standing) for option in sheet.able])
     contest, standing = sheet.contest, sheet.standing
     for number, option in enumerate(standing, 1):
         option.number = number
     contest.frozen = canonical_text(sheet.frozen)
     contest.frozen_hash, contest.roll_hash = sha256_hex(contest.frozen.encode()), roll_hash
-    contest.seed = contests.seed_of(contest.frozen_hash, vote.text_hash, roll_hash, contest.public_input)
+    contest.seed = seed_of(contest.frozen_hash, vote.text_hash, roll_hash, contest.public_input)
     labels = [option.label for option in standing]
-    contest.tie_order = canonical_text(contests.draw(contest.seed, "tie", labels))
+    contest.tie_order = canonical_text(draw(contest.seed, "tie", labels))
     by_lot = contest.order_rule is Order.RANDOM
-    shown = contests.draw(contest.seed, "order", labels) if by_lot else list(range(1, len(labels) + 1))
+    shown = draw(contest.seed, "order", labels) if by_lot else list(range(1, len(labels) + 1))
     contest.shown_order = canonical_text(shown)
     db.session.flush()
     after = {

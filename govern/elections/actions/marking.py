@@ -3,25 +3,24 @@
 from datetime import date
 from secrets import token_hex
 
-from govern.accounts.actions import appoint, tell_appointed
-from govern.accounts.queries import get_user
+from govern.accounts.actions.mails import appointed as tell_appointed
+from govern.accounts.actions.people import appoint
+from govern.accounts.queries.people import get_user
 from govern.audit.actions import record
 from govern.bodies.queries import get_body_by_id
 from govern.cluster.queries import as_stored
-from govern.elections.queries.contests import find_option_paper, get_contest
-from govern.elections.queries.seats import Place, plan_seats
-from govern.elections.rules import contests
+from govern.elections.queries import Place, find_option_paper, get_contest, plan_seats
+from govern.elections.rules import commitment_of
 from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.votes import rules
 from govern.votes.actions.casting import Slot, check_paper, replace_ballot, until_stored
 from govern.votes.models import Decision, OptionBallot
 from govern.votes.queries.records import lock_vote
-from govern.votes.rules import contents, state_of
+from govern.votes.rules import contents, course
 from govern.votes.rules.contents import Content
-from govern.votes.rules.course import VoteKind
+from govern.votes.rules.course import VoteKind, check_open, state_of
 
 _COLUMNS = ("vote_id", "block", "content", "cast_at", "user_id", "rank", "salt", "receipt")
 
@@ -42,7 +41,7 @@ def _check(actor: Actor, vote_id: int, mandate: str) -> Slot:
         raise NotFoundError
     # The clock is read behind the lock: a ballot that waited for it beyond the closing time is too late.
     now = clock.now()
-    rules.check_open(state_of(paper, now))
+    check_open(state_of(paper, now))
     if paper.secret:
         raise RuleBrokenError(_("This vote is secret. Cast your ballot on its page."))
     return check_paper(actor, paper, now, mandate)
@@ -54,8 +53,8 @@ def put_content(actor: Actor, vote_id: int, content: Content, slot: Slot) -> str
     None, and nothing is stored, where another ballot of the elector has come between (casting.until_stored).
     """
     salt, written = token_hex(16), contents.to_bytes(content)
-    committed = contests.commitment_of(vote_id, slot.code, written, salt)
-    receipt = rules.receipt(committed)
+    committed = commitment_of(vote_id, slot.code, written, salt)
+    receipt = course.receipt(committed)
     values = (vote_id, slot.block, written.decode(), slot.at, slot.user_id, slot.rank, salt, receipt)
     if not replace_ballot(OptionBallot, slot, dict(zip(_COLUMNS, values, strict=True))):
         return None

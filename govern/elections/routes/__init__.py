@@ -5,5 +5,3 @@ from flask import Blueprint
 bp = Blueprint("elections", __name__, url_prefix="/votes")
 
 from govern.elections.routes import contests, marking  # noqa: E402 - they hang their views on bp
-
-__all__ = ["bp", "contests", "marking"]

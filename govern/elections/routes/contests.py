@@ -9,23 +9,25 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.bodies.queries import list_bodies
 from govern.bodies.rules import BodyKind
-from govern.bylaws.queries import RuleProfile, find_profile_in_force, in_force, list_profiles
+from govern.bylaws.models import RuleProfile
+from govern.bylaws.queries import find_profile_in_force, in_force, list_profiles
 from govern.cluster.queries import today_here
 from govern.elections.actions.contests import answer_nomination, prepare_contest, revise_contest
 from govern.elections.actions.marking import seat_elected
 from govern.elections.forms import ContestForm, contest_data, contest_form
 from govern.elections.models import ContestOption
-from govern.elections.queries.contests import get_contest, get_nomination, list_barred, list_nominable
-from govern.elections.queries.seats import plan_seats
+from govern.elections.queries import get_contest, get_nomination, list_barred, list_nominable, plan_seats
 from govern.elections.routes import bp
 from govern.elections.routes.words import STANDINGS, vacancies
-from govern.elections.rules.contests import Standing, surely_vacant
+from govern.elections.rules import Standing, surely_vacant
 from govern.kernel.errors import InputError, NotFoundError
-from govern.members.queries import list_colleges
-from govern.votes import actions, queries, rules
+from govern.members.queries.register import list_colleges
+from govern.votes.actions.motions import draft_motion, revise_motion
+from govern.votes.actions.opening import change_profile
 from govern.votes.models import Vote
-from govern.votes.queries import Sheet
+from govern.votes.queries.records import Sheet, get_sheet
 from govern.votes.routes.keeping import say_saved
+from govern.votes.rules.access import may_answer_nomination, may_declare, may_manage, may_manage_prepared
 from govern.votes.rules.course import VoteKind
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, say
@@ -35,11 +37,11 @@ MORE_ROWS = 8
 
 
 @bp.route("/options/new", methods=["GET", "POST"])
-@allow(rules.may_manage)
+@allow(may_manage)
 def new() -> Response | Redirect:
     """Prepare a vote between options, prefilled from the one that ``?follows=`` names."""
     earlier = None if request.method == "POST" else request.args.get("follows", type=int)
-    form = _form(_kept(queries.get_sheet(earlier)) if earlier else None)
+    form = _form(_kept(get_sheet(earlier)) if earlier else None)
     if "more" not in request.form and form.validate_on_submit() and (vote := attempt(form, lambda: _prepare(form))):
         say(_("The vote is prepared. Record who accepts the nomination, then open it."))
         _tell_vacant(vote.id)
@@ -48,7 +50,7 @@ def new() -> Response | Redirect:
 
 
 @bp.route("/<int:vote_id>/options", methods=["GET", "POST"])
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
+@allow(may_manage_prepared, vote=get_sheet)
 def edit(vote: Sheet) -> Response | Redirect:
     """Change a vote between options while it is only prepared."""
     _only_options(vote)
@@ -69,29 +71,29 @@ def _kept(vote: Sheet) -> dict[str, Any]:
 
 
 @bp.get("/nominations/<int:option_id>")
-@allow(rules.may_answer_nomination, option=get_nomination)
+@allow(may_answer_nomination, option=get_nomination)
 def nomination(option: ContestOption) -> Response:
     """The question to somebody nominated: accept or decline."""
-    vote = queries.get_sheet(option.vote_id)
+    vote = get_sheet(option.vote_id)
     barred = option.barred or list_barred([option], vote.profile).get(option.id)
     shown = {"own": option.user_id == actor().user_id, "answered": STANDINGS[option.standing][1]}
     return page("elections/nomination.html", option=option, vote=vote, barred=barred, Standing=Standing, **shown)
 
 
 @bp.post("/nominations/<int:option_id>")
-@allow(rules.may_answer_nomination, option=get_nomination)
+@allow(may_answer_nomination, option=get_nomination)
 def answer(option: ContestOption) -> Redirect:
     """Accept or decline."""
     given = request.form.get("standing", "")
     standing = Standing(given) if given in set(Standing) else Standing.NOMINATED
     answer_nomination(actor(), option, standing, note=request.form.get("note", "")[:200])
     say(_("The answer is recorded."))
-    target = url_for("votes.show", vote_id=option.vote_id) if rules.may_manage(actor()) else url_for("votes.index")
+    target = url_for("votes.show", vote_id=option.vote_id) if may_manage(actor()) else url_for("votes.index")
     return redirect(target, code=303)
 
 
 @bp.get("/<int:vote_id>/seats")
-@allow(rules.may_declare, vote=queries.get_sheet)
+@allow(may_declare, vote=get_sheet)
 def seats(vote: Sheet) -> Response:
     """Which seat each person elected takes."""
     _only_options(vote)
@@ -104,7 +106,7 @@ def seats(vote: Sheet) -> Response:
 
 
 @bp.post("/<int:vote_id>/seats")
-@allow(rules.may_declare, vote=queries.get_sheet)
+@allow(may_declare, vote=get_sheet)
 def seat(vote: Sheet) -> Redirect:
     """Put those elected into their seats, from today or when the last terms end."""
     if vote.decision is None:
@@ -162,13 +164,13 @@ def _motion(form: ContestForm) -> dict[str, Any]:
 
 def _prepare(form: ContestForm) -> Vote:
     draft = form.draft(current_user.cluster.currency, _people())
-    return prepare_contest(actor(), actions.draft_motion(actor(), **_motion(form)), _profile(form), draft)
+    return prepare_contest(actor(), draft_motion(actor(), **_motion(form)), _profile(form), draft)
 
 
 def _revise(form: ContestForm, vote: Sheet) -> Vote:
     draft = form.draft(current_user.cluster.currency, _people())
-    actions.revise_motion(actor(), vote.motion, **_motion(form))
-    actions.change_profile(actor(), vote.vote, _profile(form))
+    revise_motion(actor(), vote.motion, **_motion(form))
+    change_profile(actor(), vote.vote, _profile(form))
     revise_contest(actor(), vote.vote, draft)
     return vote.vote
 

@@ -10,26 +10,26 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response as Redirect
 
-from govern.bylaws.rules import check_resolution, told_later
+from govern.bylaws.rules.roll import check_resolution, told_later
 from govern.elections.actions.marking import cast_content
-from govern.elections.queries.contests import ContestSheet, content_of, get_contest, list_named_contents
-from govern.elections.queries.counts import tally_of
+from govern.elections.queries import ContestSheet, content_of, get_contest, list_named_contents, tally_of
 from govern.elections.routes import bp
 from govern.elections.routes import words as contest_words
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError
-from govern.secret_ballots.actions.sealing import seal_ballot
-from govern.votes import queries, rules
+from govern.secret_ballots.actions import seal_ballot
 from govern.votes.forms import MarksForm
-from govern.votes.queries import OwnLine, Sheet
+from govern.votes.queries.ballots import MOST_SHOWN, OwnLine, find_own_line, turnout_of
+from govern.votes.queries.life import list_extensions
+from govern.votes.queries.records import Sheet, get_sheet
 from govern.votes.routes import words
 from govern.votes.routes.ballots import COUNTED, common, declared, opened_beside, waiting
 from govern.votes.routes.beside import Other, find_other, mark_other, shown_beside
 from govern.votes.routes.late import or_too_late
 from govern.votes.routes.locked import locked
 from govern.votes.routes.parts import Pages
-from govern.votes.rules import VoteState
+from govern.votes.rules.access import may_cast, may_declare, may_see, may_see_ballots
 from govern.votes.rules.contents import Content, ContentKind, numbers_of, read_fields
-from govern.votes.rules.course import VoteKind
+from govern.votes.rules.course import VoteKind, VoteState, check_elector, check_open
 from govern.web.access import actor, allow
 from govern.web.forms import say
 from govern.web.pages import page
@@ -39,7 +39,7 @@ Fields = Mapping[str, Sequence[str]]
 
 def show_contest(vote: Sheet) -> Response:
     """The page for the vote's state and this reader."""
-    own, sheet = queries.find_own_line(actor(), vote.vote), get_contest(vote.vote.id)
+    own, sheet = find_own_line(actor(), vote.vote), get_contest(vote.vote.id)
     if vote.state in COUNTED:
         return _result(vote, own, sheet)
     if vote.state is VoteState.OPEN:
@@ -83,7 +83,7 @@ PAGES = Pages(
 
 
 @bp.get("/<int:vote_id>/carried-ballot")
-@allow(rules.may_cast)
+@allow(may_cast)
 @or_too_late
 def carried_ballot(vote_id: int) -> Response:
     """One ballot by itself, for whoever casts several: the own one, or that under ``?proxy=``."""
@@ -91,7 +91,7 @@ def carried_ballot(vote_id: int) -> Response:
 
 
 @bp.post("/<int:vote_id>/marks/check")
-@allow(rules.may_cast)
+@allow(may_cast)
 @or_too_late
 def check_marks(vote_id: int) -> Response:
     """Look back at the ballot before it is cast; nothing is written."""
@@ -110,7 +110,7 @@ def check_marks(vote_id: int) -> Response:
 
 
 @bp.post("/<int:vote_id>/marks")
-@allow(rules.may_cast)
+@allow(may_cast)
 @or_too_late
 def mark(vote_id: int) -> Response | Redirect:
     """Cast or replace a ballot between options, the own one or one carried under a proxy."""
@@ -142,19 +142,19 @@ class _Open(NamedTuple):
 
 def _open_contest(vote_id: int) -> _Open:
     """The open vote for somebody who has a ballot in it; NotAllowedError, saying why, for everybody else."""
-    vote = queries.get_sheet(vote_id)
+    vote = get_sheet(vote_id)
     if vote.vote.kind is not VoteKind.OPTIONS:
         raise NotFoundError
-    if not rules.may_see(actor(), vote):
+    if not may_see(actor(), vote):
         raise NotAllowedError
-    rules.check_open(vote.state)
+    check_open(vote.state)
     if key := request.values.get("proxy", ""):
         carried = find_other(vote, key)
         line = OwnLine(carried.elector, None, recused=False, ground="", mandate=carried.mandate)
         return _Open(vote, get_contest(vote_id), line, carried)
-    own = queries.find_own_line(actor(), vote.vote)
+    own = find_own_line(actor(), vote.vote)
     elector = own.elector
-    rules.check_elector(
+    check_elector(
         on_roll=elector is not None,
         entitled=elector is not None and elector.entitled,
         reason=told_later(elector.reason, vote.vote.record_date, "you have") if elector else "",
@@ -212,8 +212,8 @@ def _ballot(vote: Sheet, own: OwnLine, sheet: ContestSheet, fields: Fields | Non
         locked=locked(vote, own),
         gate_shut=words.gate_shut(own),
         gate_next=url_for("votes.show", vote_id=vote.vote.id),
-        extensions=queries.list_extensions(vote.vote.id),
-        turnout=queries.turnout_of(vote.vote),
+        extensions=list_extensions(vote.vote.id),
+        turnout=turnout_of(vote.vote),
         just_cast=cast is not None and request.args.get("receipt") == cast.receipt,
         **_shown(vote, sheet),
         **_texts(vote, own),
@@ -239,13 +239,13 @@ def _given(sheet: ContestSheet, content: Content | None, fields: Fields | None) 
 
 
 def _result(vote: Sheet, own: OwnLine, sheet: ContestSheet) -> Response:
-    tally, may_count = tally_of(vote.vote, sheet, vote.count), rules.may_see_ballots(actor(), vote)
+    tally, may_count = tally_of(vote.vote, sheet, vote.count), may_see_ballots(actor(), vote)
     named = may_count and not vote.vote.secret
-    result, size = tally.result, queries.MOST_SHOWN
+    result, size = tally.result, MOST_SHOWN
     lines = list_named_contents(vote.vote, limit=size + 1) if named else []
     told = [(elector, loads(text) if text else None, holder) for elector, text, holder in lines[:size]]
     stands = vote.decision is not None and vote.vote.annulled_at is None
-    seated = stands and result.outcome == "elected" and rules.may_declare(actor(), vote)
+    seated = stands and result.outcome == "elected" and may_declare(actor(), vote)
     return page(
         "elections/result.html",
         own=own,

@@ -11,10 +11,8 @@ from flask_babel import ngettext
 from govern.bodies.queries import get_body_by_id
 from govern.bylaws.rules.choices import ELECTIONS
 from govern.bylaws.rules.terms import reserved_words
-from govern.elections.queries.contests import ContestSheet
-from govern.elections.rules.certificates import places_words
-from govern.elections.rules.contests import Method, Standing
-from govern.elections.rules.verdicts import ContestResult
+from govern.elections.queries import ContestSheet
+from govern.elections.rules import ContestResult, Method, Standing, places_words
 from govern.votes.rules.contents import Content, ContentKind, Paper
 
 STANDINGS = {

@@ -5,5 +5,3 @@ from flask import Blueprint
 bp = Blueprint("insights", __name__, url_prefix="/how-we-stand")
 
 from govern.insights.routes import engagement, figures, proofs, standing  # noqa: E402 - hangs its views on bp
-
-__all__ = ["bp", "engagement", "figures", "proofs", "standing"]

@@ -5,13 +5,12 @@ from collections.abc import Sequence
 from flask import url_for
 
 from govern.insights import rules
-from govern.insights.queries.money import LINE, chosen_actions
-from govern.insights.rules.actions import action_of, outgrows
-from govern.insights.rules.label import INDICATORS, Indicator
+from govern.insights.queries import LINE, chosen_actions
+from govern.insights.rules import INDICATORS, Indicator, action_of, outgrows
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.papers.rules import Holder
-from govern.votes.queries import Sheet, SubjectLine
+from govern.votes.queries.records import Sheet, SubjectLine
 from govern.web import formats
 
 

@@ -6,7 +6,8 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.cluster.queries import today_here
 from govern.insights import actions, rules
-from govern.insights.queries.engagement import Engagement, get_falling, list_falling, year_of
+from govern.insights.models import Engagement
+from govern.insights.queries import get_falling, list_falling, year_of
 from govern.insights.routes import bp
 from govern.insights.routes.words import TAKING_PART
 from govern.web.access import allow

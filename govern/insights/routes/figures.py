@@ -11,12 +11,19 @@ from werkzeug.wrappers import Response as Redirect
 from govern.cluster.queries import get_cluster, today_here
 from govern.insights import actions, rules
 from govern.insights.forms import ActionForm, ThresholdForm
-from govern.insights.queries import figures
-from govern.insights.queries.money import chosen_actions, get_line
-from govern.insights.queries.sources import OTHER, SOURCES, Source, find_source, list_open
+from govern.insights.queries import (
+    OTHER,
+    SOURCES,
+    Source,
+    chosen_actions,
+    find_source,
+    find_thresholds,
+    get_line,
+    list_earlier,
+    list_open,
+)
 from govern.insights.routes import bp, words
-from govern.insights.rules.actions import Action
-from govern.insights.rules.figures import Item, Measure, add_up, least_of
+from govern.insights.rules import Action, Item, Measure, add_up, least_of
 from govern.kernel.errors import NotFoundError
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
@@ -84,7 +91,7 @@ def _least(measure: Measure, text: str) -> int | None:
 def _page(figure: Named, form: ThresholdForm) -> Response:
     today, (name, source) = today_here(), figure
     items, asks = source.items(today), name in SOURCES
-    least = figures.find_thresholds().get(name) if asks else None
+    least = find_thresholds().get(name) if asks else None
     found = add_up(source.measure, items)
     choosing = _choices(items) if name == f"money-{OTHER}" and rules.may_manage(actor()) else {}
     return page(
@@ -97,7 +104,7 @@ def _page(figure: Named, form: ThresholdForm) -> Response:
         period=words.say_period(source.period, today, _year_of(items) or today.year),
         least=words.say_least(source.measure, least) if least is not None else "",
         state=words.state_of(source, found, least),
-        earlier=[(on, words.say(source.measure, each)) for on, each in figures.list_earlier(name)],
+        earlier=[(on, words.say(source.measure, each)) for on, each in list_earlier(name)],
         ways=words.ways_on(actor(), str(source.title)),
         choosing=bool(choosing),
         asks=asks and rules.may_manage(actor()),

@@ -11,12 +11,11 @@ from govern.files.queries import content_of, get_file
 from govern.files.routes import send
 from govern.files.rules import ZIP
 from govern.insights import rules
-from govern.insights.queries import figures
-from govern.insights.queries.sources import SOURCES
+from govern.insights.queries import SOURCES, newest
 from govern.insights.routes import bp
 from govern.insights.routes.standing import Line, list_indicators
+from govern.kernel.currency import major_text
 from govern.kernel.messages import gettext as _
-from govern.kernel.money import major_text
 from govern.web.access import allow
 from govern.web.sheets import Cell, xlsx_file
 
@@ -25,7 +24,7 @@ from govern.web.sheets import Cell, xlsx_file
 @allow(rules.may_manage)
 def proofs() -> Response:
     """One file for the assessors of the label, as the record stands."""
-    lines = list_indicators(figures.newest())
+    lines = list_indicators(newest())
     folder = [(line, list(_proofs(line))) for line in lines]
     return send(
         f"proofs-{today_here()}.zip", ZIP, zipped([_contents(folder), *(part for _line, own in folder for part in own)])

@@ -9,15 +9,9 @@ from flask_babel import ngettext
 from werkzeug.wrappers import Response as Redirect
 
 from govern.insights import actions, rules
-from govern.insights.queries import figures
-from govern.insights.queries.engagement import find_own, year_of
-from govern.insights.queries.figures import Kept
-from govern.insights.queries.sources import BALANCE, OTHER, SOURCES
+from govern.insights.queries import BALANCE, OTHER, SOURCES, Kept, find_own, newest, year_of
 from govern.insights.routes import bp, words
-from govern.insights.rules.actions import MEANINGS, NAMES, Action
-from govern.insights.rules.answer import TESTS, answer
-from govern.insights.rules.figures import NOTHING
-from govern.insights.rules.label import AREAS, INDICATORS, Indicator
+from govern.insights.rules import AREAS, INDICATORS, MEANINGS, NAMES, NOTHING, TESTS, Action, Indicator, answer
 from govern.members.queries.composition import list_asked
 from govern.papers.queries import Line as Papers
 from govern.papers.queries import list_papers
@@ -52,7 +46,7 @@ def index() -> Response:
     if not rules.reads_all(actor()):
         own = find_own(actor())
         return page("insights/own.html", own=own, year=year_of(own) if own else None, words=words.TAKING_PART)
-    kept = figures.newest()
+    kept = newest()
     lines = list_indicators(kept)
     return page(
         "insights/index.html",

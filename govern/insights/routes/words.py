@@ -7,12 +7,11 @@ from typing import Any
 from flask import current_app, url_for
 
 from govern.cluster.queries import get_cluster
-from govern.insights.queries.sources import Period, Source
-from govern.insights.rules.answer import Kind
-from govern.insights.rules.figures import Amount, Item, Measure, is_reached
+from govern.insights.queries import Period, Source
+from govern.insights.rules import Amount, Item, Kind, Measure, is_reached
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.meetings.rules import may_propose
+from govern.meetings.rules.access import may_propose
 from govern.tasks.rules import may_assign
 from govern.web import formats
 

@@ -9,28 +9,8 @@ from sqlalchemy.orm import aliased
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.invoices.models import EarlyOffer, Instalment, Invoice, InvoiceParty, InvoiceSending
+from govern.invoices.models import EarlyOffer, Instalment, Invoice, InvoiceParty
 from govern.invoices.rules import DUES
-
-# The row types are offered here for joins and annotations above; who writes them is this area alone.
-__all__ = [
-    "EarlyOffer",
-    "Instalment",
-    "Invoice",
-    "InvoiceSending",
-    "agreed_on",
-    "count_issued",
-    "find_live_invoice",
-    "find_order",
-    "find_related",
-    "get_invoice",
-    "is_cancelled",
-    "list_billed",
-    "list_issued",
-    "list_live",
-    "list_offers",
-    "live_on",
-]
 
 
 def live_on(day: date) -> ColumnElement[bool]:

@@ -9,7 +9,8 @@ from datetime import date
 from sqlalchemy import and_, func, select
 from sqlalchemy.orm import aliased
 
-from govern.accounts.queries import Appointment, User, agreed_on
+from govern.accounts.models import Appointment, User
+from govern.accounts.queries.signed_in import agreed_on
 from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.members.queries.addresses import member_address

@@ -12,9 +12,18 @@ from govern.extensions import db
 from govern.invoices.models import Instalment, Invoice, InvoiceParty
 from govern.invoices.queries import list_offers
 from govern.invoices.queries.billing import list_billings, sender_of
-from govern.invoices.rules import Line, Parts, Sender, lines_of, reference_of
-from govern.invoices.rules.einvoice import DirectDebit, EInvoice, Item, Party
-from govern.invoices.rules.titles import title_of
+from govern.invoices.rules import (
+    DirectDebit,
+    EInvoice,
+    Item,
+    Line,
+    Parts,
+    Party,
+    Sender,
+    lines_of,
+    reference_of,
+    title_of,
+)
 from govern.members.queries.addresses import member_address
 
 Orders = Callable[[Sequence[Invoice]], Mapping[int, DirectDebit]]

@@ -6,7 +6,8 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.invoices.models import Invoice
 from govern.kernel.errors import InputError
-from govern.members.queries import Member, get_member, list_names
+from govern.members.models import Member
+from govern.members.queries.register import get_member, list_names
 from govern.members.rules.naming import by_text
 from govern.tables.headings import key_of
 

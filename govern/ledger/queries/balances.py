@@ -11,7 +11,7 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.ledger.models import Account, Entry, Fund, Leg, Voucher
 from govern.ledger.rules import LATER_DUES, AccountKind, LegDraft, source_of
-from govern.members.queries import member_card
+from govern.members.queries.register import member_card
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,7 @@ from sqlalchemy import CompoundSelect, Select, case, extract, func, select, unio
 from govern.extensions import db
 from govern.ledger.models import Account, Entry, Fund, Leg
 from govern.ledger.rules import RESULT, AccountKind
-from govern.members.queries import member_card
+from govern.members.queries.register import member_card
 
 YEARS: list[Callable[[], CompoundSelect[*tuple[Any, ...]]]] = []
 """Select (entry_id, year) of what is income of a certain year, such as dues; govern.areas fills it."""

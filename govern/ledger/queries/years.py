@@ -13,7 +13,7 @@ from govern.kernel.messages import gettext as _
 from govern.ledger.models import Account, Entry, Leg
 from govern.ledger.queries.balances import Balance
 from govern.ledger.rules import OPENING_BALANCES, PREPAYMENTS, RECEIVABLES, RESULT, AccountKind
-from govern.members.queries import member_card
+from govern.members.queries.register import member_card
 
 EARLIER_RESULTS = _("Results of earlier years")
 SIDES = {AccountKind.ASSET: 1, AccountKind.LIABILITY: -1, AccountKind.EQUITY: -1}

@@ -5,5 +5,3 @@ from flask import Blueprint
 bp = Blueprint("ledger", __name__, url_prefix="/ledger")
 
 from govern.ledger.routes import chart, closings, entries, exports, promises, reports  # noqa: E402 - they hang on bp
-
-__all__ = ["bp", "chart", "closings", "entries", "exports", "promises", "reports"]

@@ -5,9 +5,11 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import list_departments, today_here
-from govern.ledger import actions, queries, rules
+from govern.ledger import actions, rules
 from govern.ledger.forms import AccountForm, FundForm, NameForm
 from govern.ledger.models import Account, Fund
+from govern.ledger.queries.balances import get_account
+from govern.ledger.queries.chart import get_fund, list_accounts, list_funds, used_accounts
 from govern.ledger.routes import bp
 from govern.ledger.routes.reports import FUND_KINDS, KINDS
 from govern.ledger.rules import AccountKind, FundKind
@@ -20,8 +22,8 @@ def _chart(form: AccountForm) -> Response:
     return page(
         "ledger/chart.html",
         form=form.offer(KINDS),
-        accounts=queries.list_accounts(),
-        used=queries.used_accounts(),
+        accounts=list_accounts(),
+        used=used_accounts(),
         kinds=KINDS,
         keeps=rules.may_keep_books(actor()),
     )
@@ -53,7 +55,7 @@ def _add_account(form: AccountForm) -> Account:
 
 
 @bp.route("/accounts/<string:account_id>/edit", methods=["GET", "POST"])
-@allow(rules.may_keep_books, account=queries.get_account)
+@allow(rules.may_keep_books, account=get_account)
 def edit_account(account: Account) -> Response:
     """Rename an account."""
     form, code = prefilled(NameForm, name=account.name), account.code
@@ -66,7 +68,7 @@ def edit_account(account: Account) -> Response:
 
 
 @bp.post("/accounts/<string:account_id>/close")
-@allow(rules.may_keep_books, account=queries.get_account)
+@allow(rules.may_keep_books, account=get_account)
 def close_account(account: Account) -> Response:
     """Take no more entries on it."""
     code = account.code
@@ -78,7 +80,7 @@ def _funds(form: FundForm) -> Response:
     return page(
         "ledger/funds.html",
         form=form,
-        funds=queries.list_funds(),
+        funds=list_funds(),
         departments={one.id: one.name for one in list_departments()},
         kinds=FUND_KINDS,
         keeps=rules.may_keep_books(actor()),
@@ -109,7 +111,7 @@ def _add_fund(form: FundForm) -> Fund:
 
 
 @bp.post("/funds/<string:fund_id>/close")
-@allow(rules.may_keep_books, fund=queries.get_fund)
+@allow(rules.may_keep_books, fund=get_fund)
 def close_fund(fund: Fund) -> Response:
     """Take no more entries in it."""
     press(lambda: actions.close_fund(actor(), fund, on=today_here()), _("Fund %(code)s is closed.", code=fund.code))

@@ -7,10 +7,10 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import today_here, translated_for
-from govern.ledger import actions, queries, rules
+from govern.ledger import actions, rules
 from govern.ledger.forms import AskForm, CloseForm
 from govern.ledger.models import Closing
-from govern.ledger.queries.closing import begin_of_open, closing_points
+from govern.ledger.queries.closing import begin_of_open, closed_through, closing_points, get_closing, list_closings
 from govern.ledger.routes import bp
 from govern.ledger.routes.reports import day_of
 from govern.ledger.routes.words import name_of_period
@@ -20,7 +20,7 @@ from govern.web.pages import page
 
 
 def _page(form: CloseForm) -> Response:
-    last_on, closings = form.last_on.data, queries.list_closings()
+    last_on, closings = form.last_on.data, list_closings()
     through = max((one.last_on for one in closings if one.reopened_at is None), default=None)
     return page(
         "ledger/closings.html",
@@ -59,7 +59,7 @@ def close() -> Response:
 
 
 def _close(form: CloseForm) -> Closing:
-    last_on, through, today = a_day(form.last_on), queries.closed_through(), today_here()
+    last_on, through, today = a_day(form.last_on), closed_through(), today_here()
     points = closing_points(last_on)
     rules.check_closing(points, last_on, today, through)
     form.ask_once(points)
@@ -70,14 +70,14 @@ def _close(form: CloseForm) -> Closing:
 
 
 @bp.get("/closings/<int:closing_id>/reopen")
-@allow(rules.may_keep_books, closing=queries.get_closing)
+@allow(rules.may_keep_books, closing=get_closing)
 def ask_reopen(closing: Closing) -> Response:
     """Why a period has to be reopened."""
     return page("ledger/reopen.html", form=AskForm(formdata=None), closing=closing)
 
 
 @bp.post("/closings/<int:closing_id>/ask")
-@allow(rules.may_keep_books, closing=queries.get_closing)
+@allow(rules.may_keep_books, closing=get_closing)
 def ask_reopen_create(closing: Closing) -> Response:
     """Ask for it; it stays closed until another person reopens it."""
     form, key = AskForm(), closing.id
@@ -86,11 +86,11 @@ def ask_reopen_create(closing: Closing) -> Response:
     ):
         say(_("Another person has to reopen it now."), kind="info")
         return redirect(url_for("ledger.closings"), code=303)
-    return page("ledger/reopen.html", form=form, closing=queries.get_closing(key))
+    return page("ledger/reopen.html", form=form, closing=get_closing(key))
 
 
 @bp.post("/closings/<int:closing_id>/reopen")
-@allow(rules.may_keep_books, closing=queries.get_closing)
+@allow(rules.may_keep_books, closing=get_closing)
 def reopen(closing: Closing) -> Response:
     """Reopen what somebody else asked for."""
     press(lambda: actions.reopen_period(actor(), closing), _("%(name)s is open again.", name=closing.name), kind="warn")

@@ -11,9 +11,11 @@ from govern.files.routes import send_file
 from govern.files.rules import Checked, check_upload
 from govern.kernel import messages
 from govern.kernel.errors import NotFoundError
-from govern.ledger import actions, queries, rules
+from govern.ledger import actions, rules
 from govern.ledger.forms import EntryForm, ReasonForm
 from govern.ledger.models import Entry
+from govern.ledger.queries.balances import find_voucher, get_entry
+from govern.ledger.queries.chart import list_accounts, list_funds
 from govern.ledger.queries.uses import offer_uses
 from govern.ledger.routes import bp
 from govern.web.access import actor, allow
@@ -29,8 +31,8 @@ def _opening() -> bool:
 
 
 def _offer(form: EntryForm) -> EntryForm:
-    accounts = [one for one in queries.list_accounts(usable=True) if one.code not in rules.KEPT_BY_DUES]
-    return form.offer(accounts, queries.list_funds(usable=True), [] if _opening() else offer_uses())
+    accounts = [one for one in list_accounts(usable=True) if one.code not in rules.KEPT_BY_DUES]
+    return form.offer(accounts, list_funds(usable=True), [] if _opening() else offer_uses())
 
 
 def _page(form: EntryForm) -> Response:
@@ -81,17 +83,17 @@ def _file(form: EntryForm) -> Checked | None:
 
 
 @bp.get("/entries/<int:entry_id>/document")
-@allow(rules.may_read_books, entry=queries.get_entry)
+@allow(rules.may_read_books, entry=get_entry)
 def document(entry: Entry) -> Response:
     """The file behind an entry written by hand."""
-    voucher = queries.find_voucher(entry)
+    voucher = find_voucher(entry)
     if voucher is None or voucher.file_id is None:
         raise NotFoundError
     return send_file(get_file(voucher.file_id))
 
 
 @bp.route("/entries/<int:entry_id>/reverse", methods=["GET", "POST"])
-@allow(rules.may_keep_books, entry=queries.get_entry)
+@allow(rules.may_keep_books, entry=get_entry)
 def reverse(entry: Entry) -> Response:
     """Answer the entry with its opposite."""
     form = prefilled(ReasonForm, on=today_here())

@@ -8,10 +8,11 @@ from werkzeug.wrappers import Response
 
 from govern.cluster.queries import today_here
 from govern.files.routes import send_table
+from govern.kernel.currency import major_text
 from govern.kernel.errors import NotFoundError
-from govern.kernel.money import major_text
-from govern.ledger import queries, rules
+from govern.ledger import rules
 from govern.ledger.queries import reports
+from govern.ledger.queries.balances import get_account
 from govern.ledger.queries.years import balance_sheets, year_balance
 from govern.ledger.routes import bp
 from govern.ledger.routes.reports import day_of, span_of
@@ -81,7 +82,7 @@ def _journal() -> Table:
 
 
 def _account() -> Table:
-    found = queries.get_account(request.args.get("account", ""))
+    found = get_account(request.args.get("account", ""))
     return _lines(f"account-{found.code}", found.code)
 
 

@@ -5,10 +5,11 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import get_cluster, list_departments, today_here
-from govern.ledger import queries, rules
-from govern.ledger.actions import promises as actions
+from govern.ledger import rules
+from govern.ledger.actions import note_delivery, record_promise
 from govern.ledger.forms import PromiseForm, ReasonForm
 from govern.ledger.models import Promise
+from govern.ledger.queries.chart import list_funds
 from govern.ledger.queries.promises import get_promise, list_promises
 from govern.ledger.routes import bp
 from govern.web.access import actor, allow
@@ -19,7 +20,7 @@ from govern.web.pages import page
 def _page(form: PromiseForm) -> Response:
     keeps = rules.may_keep_books(actor())
     if keeps:
-        form.offer(list_departments(), queries.list_funds(usable=True))
+        form.offer(list_departments(), list_funds(usable=True))
     return page(
         "ledger/promises.html",
         form=form,
@@ -50,7 +51,7 @@ def create_promise() -> Response:
 
 
 def _record(form: PromiseForm) -> list[Promise]:
-    return actions.record_promise(
+    return record_promise(
         actor(),
         department_id=int(form.department.data),
         fund=typed(form.fund),
@@ -67,9 +68,7 @@ def deliver(promise: Promise) -> Response:
     form = prefilled(ReasonForm, on=today_here())
     if submitted(
         form,
-        lambda: actions.note_delivery(
-            actor(), promise, on=a_day(form.on), proof=typed(form.reason), today=today_here()
-        ),
+        lambda: note_delivery(actor(), promise, on=a_day(form.on), proof=typed(form.reason), today=today_here()),
         _("Saved."),
     ):
         return redirect(url_for("ledger.promises"), code=303)

@@ -10,9 +10,21 @@ from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import get_cluster, today_here
-from govern.ledger import queries, rules
+from govern.ledger import rules
 from govern.ledger.models import Account, Entry, Leg
 from govern.ledger.queries import reports
+from govern.ledger.queries.balances import (
+    find_moved,
+    find_reversal,
+    find_voucher,
+    get_account,
+    get_entry,
+    list_legs,
+    run,
+    select_legs,
+)
+from govern.ledger.queries.chart import list_funds
+from govern.ledger.queries.closing import closed_through
 from govern.ledger.queries.reports import Span
 from govern.ledger.queries.uses import links_of
 from govern.ledger.queries.years import balance_sheets, year_balance
@@ -77,8 +89,8 @@ def index() -> Response:
         kinds=KINDS,
         on=on,
         fund=fund,
-        funds=queries.list_funds(),
-        closed=queries.closed_through(),
+        funds=list_funds(),
+        closed=closed_through(),
         keeps=rules.may_keep_books(actor()),
     )
 
@@ -94,7 +106,7 @@ def balance_sheet() -> Response:
         kinds=SIDES,
         on=on,
         fund=fund,
-        funds=queries.list_funds(),
+        funds=list_funds(),
     )
 
 
@@ -104,7 +116,7 @@ def journal() -> Response:
     """Every entry of a time with its legs, newest first."""
     span = span_of()
     statement, backwards = keyset(reports.select_journal(span), Entry.id)
-    found = cut(queries.run(statement), backwards=backwards)
+    found = cut(run(statement), backwards=backwards)
     return page(
         "ledger/journal.html",
         fragment="list",
@@ -112,20 +124,20 @@ def journal() -> Response:
         legs=reports.legs_of_entries([row.id for row in found.rows]),
         span=span,
         time=name_of(span.first, span.last),
-        funds=queries.list_funds(),
+        funds=list_funds(),
     )
 
 
 @bp.get("/accounts/<string:account_id>")
-@allow(rules.may_read_books, account=queries.get_account)
+@allow(rules.may_read_books, account=get_account)
 def account(account: Account) -> Response:
     """What was booked on an account in a time, with the balance before and after it."""
     span = span_of()
-    chosen = queries.select_legs(account).where(Entry.booked_on >= span.first, Entry.booked_on <= span.last)
+    chosen = select_legs(account).where(Entry.booked_on >= span.first, Entry.booked_on <= span.last)
     if span.fund:
         chosen = chosen.where(Leg.fund_code == span.fund)
     statement, backwards = keyset(chosen, Leg.id)
-    found = cut(queries.run(statement), backwards=backwards)
+    found = cut(run(statement), backwards=backwards)
     return page(
         "ledger/account.html",
         fragment="list",
@@ -134,7 +146,7 @@ def account(account: Account) -> Response:
         span=span,
         time=name_of(span.first, span.last),
         sums=reports.sums_of_account(account, span),
-        funds=queries.list_funds(),
+        funds=list_funds(),
         kinds=KINDS,
         currency=get_cluster().currency,
         keeps=rules.may_keep_books(actor()),
@@ -152,7 +164,7 @@ def income() -> Response:
         elsewhere=reports.income_elsewhere(span),
         span=span,
         time=name_of(span.first, span.last),
-        funds=queries.list_funds(),
+        funds=list_funds(),
     )
 
 
@@ -171,18 +183,18 @@ def _behind(entry: Entry) -> str | None:
 
 
 @bp.get("/entries/<int:entry_id>")
-@allow(rules.may_read_books, entry=queries.get_entry)
+@allow(rules.may_read_books, entry=get_entry)
 def show(entry: Entry) -> Response:
     """Both sides of an entry, its document, and what reverses it."""
-    legs = queries.list_legs(entry)
+    legs = list_legs(entry)
     is_cost = any(leg.account_kind == AccountKind.EXPENSE for leg in legs)  # dues, whose income can move, have none
     return page(
         "ledger/show.html",
         entry=entry,
         legs=legs,
-        moved=None if is_cost else queries.find_moved(entry),
-        reversed_by=queries.find_reversal(entry),
-        voucher=queries.find_voucher(entry),
+        moved=None if is_cost else find_moved(entry),
+        reversed_by=find_reversal(entry),
+        voucher=find_voucher(entry),
         proof=next(filter(None, (find(entry.id) for find in PROOFS)), None) or _behind(entry),
         keeps=rules.may_keep_books(actor()),
         uses=links_of(entry) if is_cost else [],

@@ -5,21 +5,24 @@ from datetime import datetime
 from sqlalchemy import update
 
 from govern.audit.actions import record
-from govern.bodies.queries import Body
+from govern.bodies.models import Body
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.actions.guard import hold_again
 from govern.meetings.models import AgendaItem, Meeting, Proposal
+from govern.meetings.queries.next_agenda import is_confidential
+from govern.meetings.queries.sheets import get_meeting, list_items
 from govern.meetings.queries.voting import is_embedded
-from govern.meetings.rules import ItemKind, MinutesState, Mode, state_of
+from govern.meetings.rules.course import ItemKind, MinutesState, Mode, state_of
+from govern.meetings.rules.planning import check_late_item, check_period, check_prepared
+from govern.meetings.rules.topics import check_released, check_subject, held_words
 from govern.papers.actions import forget_place
 from govern.papers.queries import papers_of
 from govern.votes.actions.opening import follow, set_confidential
-from govern.votes.queries import get_vote
+from govern.votes.queries.records import get_vote
 
 
 def plan_meeting(  # noqa: PLR0913 - the fields of a meeting
@@ -33,7 +36,7 @@ def plan_meeting(  # noqa: PLR0913 - the fields of a meeting
     mode: Mode = Mode.HYBRID,
 ) -> Meeting:
     """A meeting with an empty agenda that nobody has been invited to yet; instants in UTC."""
-    rules.check_period(starts_at, ends_at)
+    check_period(starts_at, ends_at)
     meeting = Meeting(
         body_id=body.id,
         title=title.strip(),
@@ -61,7 +64,7 @@ def change_meeting(  # noqa: PLR0913 - the fields of a meeting
 ) -> Meeting:
     """Another title, time or place, until the meeting is called."""
     lock_prepared(meeting)
-    rules.check_period(starts_at, ends_at)
+    check_period(starts_at, ends_at)
     before = _values(meeting)
     meeting.title, meeting.place, meeting.mode = title.strip(), place.strip(), mode
     meeting.starts_at, meeting.ends_at = starts_at, ends_at
@@ -90,12 +93,12 @@ def add_item(  # noqa: PLR0913 - the fields of an item
         lock_prepared(meeting)
     else:
         db.session.refresh(meeting, with_for_update=True)
-        rules.check_late_item(state_of(meeting, clock.now()), meeting.minutes_state, agreed_by)
-    rules.check_subject(title)
+        check_late_item(state_of(meeting, clock.now()), meeting.minutes_state, agreed_by)
+    check_subject(title)
     _check_vote(meeting, kind, vote_id)
     item = AgendaItem(
         meeting_id=meeting.id,
-        position=len(queries.list_items(meeting.id)) + 1,
+        position=len(list_items(meeting.id)) + 1,
         title=title.strip(),
         purpose=purpose.strip(),
         kind=kind,
@@ -104,7 +107,7 @@ def add_item(  # noqa: PLR0913 - the fields of an item
         agreed_by=(agreed_by or "").strip(),
         confidential=confidential,
     )
-    item.held = bool(rules.held_words(item))
+    item.held = bool(held_words(item))
     db.session.add(item)
     db.session.flush()
     join_vote(actor, item)
@@ -125,15 +128,15 @@ def change_item(  # noqa: PLR0913 - the fields of an item
     confidential: bool | None = None,
 ) -> AgendaItem:
     """Other words, time, vote or readers (None: the same), until the meeting is called."""
-    meeting = queries.get_meeting(item.meeting_id)
+    meeting = get_meeting(item.meeting_id)
     lock_prepared(meeting)
-    rules.check_subject(title)
+    check_subject(title)
     _check_vote(meeting, kind, vote_id, item)
     before = _item_values(item)
     item.title, item.purpose, item.kind = title.strip(), purpose.strip(), kind
     if (item.title, item.purpose) != (before["title"], before["purpose"]):
         hold_again(item)
-    reopened = confidential is False and item.vote_id == vote_id and queries.is_confidential(item)
+    reopened = confidential is False and item.vote_id == vote_id and is_confidential(item)
     item.minutes_planned = minutes_planned
     item.confidential = item.confidential if confidential is None else confidential
     set_vote(item, vote_id)
@@ -144,14 +147,14 @@ def change_item(  # noqa: PLR0913 - the fields of an item
 
 def attach_vote(actor: Actor, item: AgendaItem, vote_id: int) -> None:
     """Embed a vote in a decision item of a called meeting, once: votes are often prepared after the call."""
-    meeting = queries.get_meeting(item.meeting_id)
+    meeting = get_meeting(item.meeting_id)
     db.session.refresh(meeting, with_for_update=True)
     db.session.refresh(item)
     if meeting.minutes_state is not MinutesState.DRAFT or meeting.cancelled_at is not None:
         raise RuleBrokenError(_("The agenda and the minutes can no longer be changed."))
     if item.vote_id is not None:
         raise RuleBrokenError(_("This item already has a vote."))
-    rules.check_released([item])
+    check_released([item])
     _check_vote(meeting, item.kind, vote_id, item)
     set_vote(item, vote_id)
     join_vote(actor, item)
@@ -178,8 +181,8 @@ def join_vote(actor: Actor, item: AgendaItem, *, reopened: bool = False) -> None
 
 def move_item(actor: Actor, item: AgendaItem, *, up: bool) -> None:
     """Change places with the item before or after; nothing happens at the ends."""
-    lock_prepared(queries.get_meeting(item.meeting_id))
-    items = list(queries.list_items(item.meeting_id))
+    lock_prepared(get_meeting(item.meeting_id))
+    items = list(list_items(item.meeting_id))
     index = items.index(item)
     target = index - 1 if up else index + 1
     if not 0 <= target < len(items):
@@ -196,9 +199,9 @@ def move_item(actor: Actor, item: AgendaItem, *, up: bool) -> None:
 
 def remove_item(actor: Actor, item: AgendaItem) -> None:
     """Take an item off the agenda; those behind it move up."""
-    lock_prepared(queries.get_meeting(item.meeting_id))
+    lock_prepared(get_meeting(item.meeting_id))
     before = _item_values(item) | {"meeting": item.meeting_id}
-    behind = [other for other in queries.list_items(item.meeting_id) if other.position > item.position]
+    behind = [other for other in list_items(item.meeting_id) if other.position > item.position]
     item_id = item.id
     check_removable(item)
     free_proposal(item)
@@ -226,7 +229,7 @@ def free_proposal(item: AgendaItem) -> None:
 def lock_prepared(meeting: Meeting) -> None:
     """The meeting as it is now, kept from others until we are done; RuleBrokenError once it is called."""
     db.session.refresh(meeting, with_for_update=True)
-    rules.check_prepared(state_of(meeting, clock.now()))
+    check_prepared(state_of(meeting, clock.now()))
 
 
 def _check_vote(meeting: Meeting, kind: ItemKind, vote_id: int | None, item: AgendaItem | None = None) -> None:

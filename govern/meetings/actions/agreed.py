@@ -10,11 +10,13 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.models import ActionItem, AgendaItem, Correction, Meeting
-from govern.meetings.rules import MinutesState, state_of
-from govern.tasks import actions as tasks
-from govern.tasks.queries import Task, get_task, name_of
+from govern.meetings.queries.sheets import get_item_sheet, get_meeting
+from govern.meetings.rules.course import MinutesState, state_of
+from govern.meetings.rules.minutes import check_tasks
+from govern.tasks.actions.life import correct_task, drop
+from govern.tasks.models import Task
+from govern.tasks.queries import get_task, name_of
 from govern.tasks.rules import Owner, owner_of
 
 
@@ -23,7 +25,7 @@ def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date, o
     meeting = _lock(line)
     before, task = _words(line), get_task(line.task_id)
     name = name_of(owner)
-    tasks.correct_task(
+    correct_task(
         actor,
         task,
         title=task.title if title.strip() == line.title else title.strip(),
@@ -37,7 +39,7 @@ def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date, o
 def take_out(actor: Actor, line: ActionItem) -> None:
     """It was not agreed: the minutes forget it, and nobody has to do it."""
     _strike(actor, _lock(line), line)
-    tasks.drop(actor, get_task(line.task_id), reason=_("Entered by mistake."))
+    drop(actor, get_task(line.task_id), reason=_("Entered by mistake."))
 
 
 def forget_mistake(actor: Actor, task: Task) -> None:
@@ -45,7 +47,7 @@ def forget_mistake(actor: Actor, task: Task) -> None:
     line = db.session.scalars(select(ActionItem).where(ActionItem.task_id == task.id)).one_or_none()
     if line is None:
         return
-    meeting = queries.get_item_sheet(line.item_id).sheet.meeting
+    meeting = get_item_sheet(line.item_id).sheet.meeting
     db.session.refresh(meeting, with_for_update=True)
     if meeting.minutes_state is not MinutesState.APPROVED:
         _strike(actor, meeting, line)
@@ -83,9 +85,9 @@ def _note(actor: Actor, meeting: Meeting, line: ActionItem, before: str, after: 
 
 def _lock(line: ActionItem) -> Meeting:
     item = db.session.get_one(AgendaItem, line.item_id)
-    meeting = queries.get_meeting(item.meeting_id)
+    meeting = get_meeting(item.meeting_id)
     db.session.refresh(meeting, with_for_update=True)
-    rules.check_tasks(state_of(meeting, clock.now()), meeting.minutes_state)
+    check_tasks(state_of(meeting, clock.now()), meeting.minutes_state)
     return meeting
 
 

@@ -9,9 +9,9 @@ from govern.bodies.queries import get_body_by_id
 from govern.cluster.queries import get_cluster
 from govern.config import address, sender
 from govern.kernel import clock
-from govern.meetings import queries
 from govern.meetings.models import Meeting
-from govern.notifications.actions import Enclosure
+from govern.meetings.queries.sheets import get_meeting
+from govern.notifications.actions.composing import Enclosure
 
 if TYPE_CHECKING:
     from icalendar import Event
@@ -23,13 +23,13 @@ INVITED, NOT_AWAITED = "meeting", "meeting-left"
 
 def invitation(meeting_id: int, to: str) -> Enclosure:
     """The entry for somebody invited; it takes itself out of the calendar once the meeting is cancelled."""
-    meeting = queries.get_meeting(meeting_id)
+    meeting = get_meeting(meeting_id)
     return _enclosed(meeting, "REQUEST" if meeting.cancelled_at is None else "CANCEL", to)
 
 
 def not_awaited(meeting_id: int, to: str) -> Enclosure:
     """Takes the entry out of the calendar of somebody who is no longer invited."""
-    return _enclosed(queries.get_meeting(meeting_id), "CANCEL", to)
+    return _enclosed(get_meeting(meeting_id), "CANCEL", to)
 
 
 def _enclosed(meeting: Meeting, method: str, to: str) -> Enclosure:

@@ -11,7 +11,6 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.actions import invitations
 from govern.meetings.actions.agenda import lock_prepared
 from govern.meetings.actions.following import put_on_list
@@ -19,7 +18,19 @@ from govern.meetings.actions.goals import follow_missed
 from govern.meetings.actions.guard import competition_statement
 from govern.meetings.actions.replies import expect
 from govern.meetings.models import Meeting
-from govern.meetings.rules import CAME, MeetingState, Mode, Presence, state_of
+from govern.meetings.queries.invited import list_invited, list_lines
+from govern.meetings.queries.participants import list_participants
+from govern.meetings.queries.sheets import list_attendance, list_items
+from govern.meetings.rules.course import CAME, MeetingState, Mode, Presence, state_of
+from govern.meetings.rules.planning import (
+    check_call,
+    check_cancelling,
+    check_moving,
+    check_period,
+    notice_days,
+    took_place,
+)
+from govern.meetings.rules.topics import check_released
 
 
 def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "") -> None:
@@ -31,9 +42,9 @@ def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "") -> N
     lock_prepared(meeting)
     zone, body = get_cluster().zone, get_body_by_id(meeting.body_id)
     today, meets_on = clock.today(zone), clock.local_day(meeting.starts_at, zone)
-    items = queries.list_items(meeting.id)
-    participants = queries.list_participants(actor, body, max(today, meets_on))
-    rules.check_call(
+    items = list_items(meeting.id)
+    participants = list_participants(actor, body, max(today, meets_on))
+    check_call(
         state_of(meeting, clock.now()),
         body.kind,
         called_on=today,
@@ -42,7 +53,7 @@ def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "") -> N
         participants=len(participants),
         short_notice=short_notice,
     )
-    rules.check_released(items)
+    check_released(items)
     if meeting.starts_at <= clock.now():
         raise RuleBrokenError(_("This meeting should have begun already. Change its time first."))
     meeting.called_at, meeting.called_by = clock.now(), actor.signature
@@ -78,11 +89,9 @@ def move_meeting(  # noqa: PLR0913 - what can move
     """
     db.session.refresh(meeting, with_for_update=True)
     zone, body = get_cluster().zone, get_body_by_id(meeting.body_id)
-    rules.check_period(starts_at, ends_at)
+    check_period(starts_at, ends_at)
     days = {name: clock.local_day(at, zone) for name, at in (("was", meeting.starts_at), ("now", starts_at))}
-    rules.check_moving(
-        state_of(meeting, clock.now()), body.kind, today=clock.today(zone), short_notice=short_notice, **days
-    )
+    check_moving(state_of(meeting, clock.now()), body.kind, today=clock.today(zone), short_notice=short_notice, **days)
     if starts_at <= clock.now():
         raise RuleBrokenError(_("This time has passed. Choose a later one."))
     before, was = _place(meeting), meeting.starts_at
@@ -93,18 +102,18 @@ def move_meeting(  # noqa: PLR0913 - what can move
     if days["now"] != days["was"]:
         meeting.short_notice = _why_short(body.kind, clock.today(zone), days["now"], short_notice)
     if starts_at != was:
-        for line in queries.list_lines(meeting.id):
+        for line in list_lines(meeting.id):
             line.answer, line.answered_at = None, None
             if line.presence not in CAME:  # who stands at the door already stays there
                 line.presence = Presence.INVITED
     expect(meeting)
-    invitations.moved(meeting, body.name, queries.list_invited(meeting.id), was=was)
+    invitations.moved(meeting, body.name, list_invited(meeting.id), was=was)
     record(actor, "meeting.moved", "meeting", meeting.id, before=before, after=after | {"reason": short_notice.strip()})
 
 
 def _why_short(kind: BodyKind, today: date, meets_on: date, reason: str) -> str:
     """The reason as it stays on the record; "" where the notice is long enough."""
-    given, asked = rules.notice_days(kind, today, meets_on)
+    given, asked = notice_days(kind, today, meets_on)
     return reason.strip() if given < asked else ""
 
 
@@ -116,11 +125,11 @@ def cancel_meeting(actor: Actor, meeting: Meeting, *, reason: str) -> None:
     """The meeting does not take place; whoever was invited is told why."""
     db.session.refresh(meeting, with_for_update=True)
     state = state_of(meeting, clock.now())
-    presences = [line.presence for line in queries.list_attendance(meeting.id)]
-    said = [item.minute for item in queries.list_items(meeting.id)]
-    rules.check_cancelling(state, reason, took_place=rules.took_place(meeting.minutes_state, presences, said))
+    presences = [line.presence for line in list_attendance(meeting.id)]
+    said = [item.minute for item in list_items(meeting.id)]
+    check_cancelling(state, reason, took_place=took_place(meeting.minutes_state, presences, said))
     meeting.cancelled_at, meeting.cancel_reason = clock.now(), reason.strip()
     db.session.flush()
     if state is not MeetingState.PREPARED:
-        invitations.cancelled(meeting, get_body_by_id(meeting.body_id).name, queries.list_invited(meeting.id))
+        invitations.cancelled(meeting, get_body_by_id(meeting.body_id).name, list_invited(meeting.id))
     record(actor, "meeting.cancelled", "meeting", meeting.id, after={"reason": meeting.cancel_reason})

@@ -1,6 +1,6 @@
 """Corrections to circulated minutes: asked for by the people of the body, answered by the secretariat."""
 
-from govern.accounts.queries import get_user
+from govern.accounts.queries.people import get_user
 from govern.audit.actions import record
 from govern.cluster.queries import as_stored, today_here
 from govern.extensions import db
@@ -8,7 +8,6 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.actions import mails
 from govern.meetings.actions.register import (
     add_attendee,
@@ -18,8 +17,18 @@ from govern.meetings.actions.register import (
     remove_attendee,
 )
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting
-from govern.meetings.rules import PRESENCES, ListChange, Presence
-from govern.members.queries import list_names
+from govern.meetings.queries.sheets import get_meeting, get_sheet, list_attendance
+from govern.meetings.rules.access import check_may_ask
+from govern.meetings.rules.course import PRESENCES, Presence
+from govern.meetings.rules.minutes import (
+    ListChange,
+    check_answering,
+    check_asking,
+    check_corrected,
+    check_list_change,
+    check_unchanged,
+)
+from govern.members.queries.register import list_names
 
 
 def ask_correction(actor: Actor, meeting: Meeting, *, text: str, item: AgendaItem | None = None) -> Correction:
@@ -28,8 +37,8 @@ def ask_correction(actor: Actor, meeting: Meeting, *, text: str, item: AgendaIte
     NotAllowedError for whoever is not of the body, RuleBrokenError outside the window.
     """
     db.session.refresh(meeting, with_for_update=True)
-    rules.check_may_ask(actor, queries.get_sheet(meeting.id))
-    rules.check_asking(meeting.minutes_state, meeting.corrections_until, today_here(), text)
+    check_may_ask(actor, get_sheet(meeting.id))
+    check_asking(meeting.minutes_state, meeting.corrections_until, today_here(), text)
     correction = Correction(
         meeting_id=meeting.id,
         item_id=item.id if item else None,
@@ -63,11 +72,11 @@ def answer_correction(  # noqa: PLR0913 - the parts of an answer
     ``new_text``: the item as it reads from now on; ``written_on``: mark of the text it was written on. ``change``:
     what becomes different on the attendance list, where the correction is about that.
     """
-    meeting = queries.get_meeting(correction.meeting_id)
+    meeting = get_meeting(correction.meeting_id)
     db.session.refresh(meeting, with_for_update=True)
     db.session.refresh(correction)
     item = db.session.get(AgendaItem, correction.item_id) if correction.item_id is not None else None
-    rules.check_answering(
+    check_answering(
         meeting.minutes_state,
         answered=correction.answered_at is not None,
         accepted=accepted,
@@ -78,8 +87,8 @@ def answer_correction(  # noqa: PLR0913 - the parts of an answer
     correction.answered_by, correction.answered_at = actor.signature, clock.now()
     if accepted and item is not None:
         db.session.refresh(item)
-        rules.check_unchanged(written_on, item.minute)
-        rules.check_corrected(item.minute, new_text, answer)
+        check_unchanged(written_on, item.minute)
+        check_corrected(item.minute, new_text, answer)
         correction.text_before, correction.text_after = item.minute, new_text.strip()
         item.minute = correction.text_after
     elif accepted:
@@ -95,7 +104,7 @@ def answer_correction(  # noqa: PLR0913 - the parts of an answer
 
 def _change_list(actor: Actor, meeting: Meeting, wanted: ListChange | None) -> tuple[str, str]:
     """The person's line before and after, in words."""
-    change = rules.check_list_change(wanted)
+    change = check_list_change(wanted)
     if change.line_id is None:
         presence, member_id = change.presence or Presence.PRESENT, _member_named(change.organisation)
         line = add_attendee(
@@ -107,7 +116,7 @@ def _change_list(actor: Actor, meeting: Meeting, wanted: ListChange | None) -> t
             member_id=member_id,
         )
         return "", _words(line)
-    lines = {line.id: line for line in queries.list_attendance(meeting.id)}
+    lines = {line.id: line for line in list_attendance(meeting.id)}
     if change.line_id not in lines:
         raise InputError(_("This person is no longer on the list. Choose again."))
     person = lines[change.line_id]
@@ -125,10 +134,10 @@ def _change_list(actor: Actor, meeting: Meeting, wanted: ListChange | None) -> t
 
 def rename_attendee(actor: Actor, line: Attendance, *, name: str, organisation: str) -> None:
     """Put right how somebody on the list is written; an organisation that is a member's name stands for that member."""
-    meeting = lock_register(queries.get_meeting(line.meeting_id))
+    meeting = lock_register(get_meeting(line.meeting_id))
     if (name, organisation) == (line.name, line.organisation):
         return
-    others = {(one.name, one.organisation) for one in queries.list_attendance(line.meeting_id) if one is not line}
+    others = {(one.name, one.organisation) for one in list_attendance(line.meeting_id) if one is not line}
     if (name, organisation) in others:
         raise InputError(_("%(name)s is on the list already.", name=name))
     before = {"name": line.name, "organisation": line.organisation}

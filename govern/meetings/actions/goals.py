@@ -11,14 +11,15 @@ from govern.cluster.queries import translated_for
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.meetings import queries
 from govern.meetings.actions.agenda import add_item, change_item, remove_item
 from govern.meetings.models import Meeting
 from govern.meetings.queries.reading import guarded_tasks
-from govern.meetings.rules import ItemKind
+from govern.meetings.queries.sheets import list_items
+from govern.meetings.rules.course import ItemKind
 from govern.notifications.actions.words import day_text
 from govern.papers.queries import papers_of
-from govern.tasks.queries import Task, list_missed
+from govern.tasks.models import Task
+from govern.tasks.queries import list_missed
 
 
 def follow_missed(actor: Actor) -> None:
@@ -53,7 +54,7 @@ def put_missed(actor: Actor, meeting: Meeting) -> None:
             for task, owner, goal in list_missed()
             for day in [day_text(task.due_on)]
         ]
-    item = next((each for each in queries.list_items(meeting.id) if each.title == title), None)
+    item = next((each for each in list_items(meeting.id) if each.title == title), None)
     told = "\n".join(lines)
     if item is None and lines:
         add_item(actor, meeting, title=title, kind=ItemKind.DISCUSSION, purpose=told)

@@ -7,9 +7,12 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.models import AgendaItem, Attendance, Meeting, Objection
-from govern.meetings.rules import state_of
+from govern.meetings.queries.guard import objections_of
+from govern.meetings.queries.sheets import get_item_sheet, get_meeting
+from govern.meetings.rules.course import state_of
+from govern.meetings.rules.minutes import check_minutable
+from govern.meetings.rules.topics import held_words, is_own_purchase
 
 
 def competition_statement() -> str:
@@ -25,16 +28,16 @@ def competition_statement() -> str:
 def hold_again(item: AgendaItem) -> None:
     """Look at the item's words anew: an earlier release was given to other ones."""
     item.released_at, item.released_by, item.release_reason = None, "", ""
-    item.held = bool(rules.held_words(item))
+    item.held = bool(held_words(item))
 
 
 def release_item(actor: Actor, item: AgendaItem, *, reason: str) -> None:
     """Let the item pass as it is written. For the cluster's own purchases no reason need be typed."""
     db.session.refresh(item, with_for_update=True)
-    words = rules.held_words(item)
+    words = held_words(item)
     if not words:
         raise RuleBrokenError(_("This item does not need a release."))
-    own = _("The cluster's own purchase") if rules.is_own_purchase(item) else ""
+    own = _("The cluster's own purchase") if is_own_purchase(item) else ""
     told = reason.strip() or as_stored(own)
     if not told:
         raise InputError(_("Say why competitors may talk about it. The reason is recorded."))
@@ -59,14 +62,14 @@ def object_to_item(actor: Actor, item: AgendaItem, *, person: Attendance | None 
 
     ``person``: for whom the secretariat notes it. InputError where that is missing.
     """
-    _lock_running(queries.get_meeting(item.meeting_id))
+    _lock_running(get_meeting(item.meeting_id))
     if person is None and actor.is_staff:
         raise InputError(_("Choose who objects."))
     if person is not None and (not actor.is_staff or person.meeting_id != item.meeting_id):
         raise NotAllowedError
     by = actor.signature if person is None else ", ".join(part for part in (person.name, person.organisation) if part)
     user_id = actor.user_id if person is None else person.user_id
-    if any(by == each.by for each in queries.objections_of([item.id]).get(item.id, ())):
+    if any(by == each.by for each in objections_of([item.id]).get(item.id, ())):
         return
     objection = Objection(item_id=item.id, user_id=user_id, by=by, at=clock.now())
     db.session.add(objection)
@@ -76,7 +79,7 @@ def object_to_item(actor: Actor, item: AgendaItem, *, person: Attendance | None 
 
 def take_back_objection(actor: Actor, objection: Objection) -> None:
     """By whoever made it, or by the secretariat where it was pressed by mistake; the audit log keeps it."""
-    item = queries.get_item_sheet(objection.item_id)
+    item = get_item_sheet(objection.item_id)
     _lock_running(item.sheet.meeting)
     if not actor.is_staff and actor.user_id != objection.user_id:
         raise NotAllowedError(_("Only the person who objected can withdraw the objection."))
@@ -88,4 +91,4 @@ def take_back_objection(actor: Actor, objection: Objection) -> None:
 
 def _lock_running(meeting: Meeting) -> None:
     db.session.refresh(meeting, with_for_update=True)
-    rules.check_minutable(state_of(meeting, clock.now()), meeting.minutes_state)
+    check_minutable(state_of(meeting, clock.now()), meeting.minutes_state)

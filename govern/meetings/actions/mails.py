@@ -7,14 +7,17 @@ from typing import Protocol
 from flask_babel import gettext as _
 from flask_babel import ngettext
 
-from govern.accounts.queries import User, list_holders
+from govern.accounts.models import User
+from govern.accounts.queries.people import list_holders
 from govern.cluster.queries import today_here, translated_for
 from govern.kernel.actor import HatKind, Role
 from govern.meetings.models import Correction, Meeting
-from govern.meetings.queries import ItemLine, day_of
-from govern.meetings.rules import Participant
-from govern.notifications.actions import Words, queue_mail
+from govern.meetings.queries.next_agenda import day_of
+from govern.meetings.queries.sheets import ItemLine
+from govern.meetings.rules.course import Participant
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text, link
+from govern.notifications.rules import Words
 from govern.tasks.queries import list_kept
 from govern.votes.queries.papers import seat_holder
 from govern.votes.rules.results import winners_of

@@ -9,13 +9,16 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.actions import mails
 from govern.meetings.models import ActionItem, AgendaItem, Meeting
+from govern.meetings.queries.participants import list_participants
 from govern.meetings.queries.reading import SOURCE
-from govern.meetings.rules import MinutesState, state_of
-from govern.tasks import actions as tasks
-from govern.tasks.queries import Task, name_of
+from govern.meetings.queries.sheets import get_item_line, get_meeting, list_attendance, list_item_lines, list_items
+from govern.meetings.rules.course import MinutesState, state_of
+from govern.meetings.rules.minutes import check_circulating, check_tasks, last_day_for_corrections
+from govern.tasks.actions import life
+from govern.tasks.models import Task
+from govern.tasks.queries import name_of
 from govern.tasks.rules import owner_of
 
 
@@ -28,9 +31,9 @@ def assign_task(
 
     The minutes keep it as agreed, whatever becomes of the task later.
     """
-    meeting = _lock(queries.get_meeting(item.meeting_id))
-    rules.check_tasks(state_of(meeting, clock.now()), meeting.minutes_state)
-    task = tasks.assign_task(
+    meeting = _lock(get_meeting(item.meeting_id))
+    check_tasks(state_of(meeting, clock.now()), meeting.minutes_state)
+    task = life.assign_task(
         actor,
         title=title,
         due_on=due_on,
@@ -48,22 +51,22 @@ def assign_task(
 
 def _named(actor: Actor, item: AgendaItem) -> str:
     """As the owner of a task may know the item, who need not belong to the body."""
-    return as_stored(_("Closed item")) if queries.get_item_line(actor, item).confidential else item.title
+    return as_stored(_("Closed item")) if get_item_line(actor, item).confidential else item.title
 
 
 def circulate(actor: Actor, meeting: Meeting) -> None:
     """Send the minutes to the people of the body; corrections are taken for the next ten days."""
     _lock(meeting)
-    items, attendance = queries.list_items(meeting.id), queries.list_attendance(meeting.id)
+    items, attendance = list_items(meeting.id), list_attendance(meeting.id)
     presences = [line.presence for line in attendance]
-    rules.check_circulating(meeting, clock.now(), items, presences)
+    check_circulating(meeting, clock.now(), items, presences)
     today = today_here()
     meeting.minutes_state, meeting.circulated_at = MinutesState.CIRCULATED, clock.now()
-    meeting.corrections_until = rules.last_day_for_corrections(today)
+    meeting.corrections_until = last_day_for_corrections(today)
     db.session.flush()
     body = get_body_by_id(meeting.body_id)
-    lines = queries.list_item_lines(actor, meeting.id, with_tasks=True)
-    mails.circulated(meeting, body.name, queries.list_participants(actor, body, today), lines)
+    lines = list_item_lines(actor, meeting.id, with_tasks=True)
+    mails.circulated(meeting, body.name, list_participants(actor, body, today), lines)
     after = {"corrections_until": meeting.corrections_until, "minutes": {str(i.position): i.minute for i in items}}
     record(actor, "minutes.circulated", "meeting", meeting.id, after=after)
 

@@ -8,9 +8,10 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.models import AgendaItem, MinuteVersion
-from govern.meetings.rules import state_of
+from govern.meetings.queries.sheets import get_meeting
+from govern.meetings.rules.course import state_of
+from govern.meetings.rules.minutes import check_minutable, text_mark
 
 
 def write_minute(actor: Actor, item: AgendaItem, text: str, *, seen: str | None = None) -> None:
@@ -19,14 +20,14 @@ def write_minute(actor: Actor, item: AgendaItem, text: str, *, seen: str | None 
     ``seen``: mark (rules.text_mark) of the text that the writer had before them. RuleBrokenError when another one
     stands there by now, or the minutes are no longer written; ``keep_text`` then saves what was typed.
     """
-    meeting = queries.get_meeting(item.meeting_id)
+    meeting = get_meeting(item.meeting_id)
     db.session.refresh(meeting, with_for_update=True)
     db.session.refresh(item)
-    rules.check_minutable(state_of(meeting, clock.now()), meeting.minutes_state)
+    check_minutable(state_of(meeting, clock.now()), meeting.minutes_state)
     text = text.strip()
     if text == item.minute:
         return
-    if seen is not None and seen != rules.text_mark(item.minute):
+    if seen is not None and seen != text_mark(item.minute):
         raise RuleBrokenError(
             _("Somebody else has changed this text since you opened the page. Both versions are saved.")
         )

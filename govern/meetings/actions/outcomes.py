@@ -6,17 +6,18 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.models import AgendaItem
-from govern.meetings.rules import Outcome, state_of
-from govern.votes.queries import get_vote
+from govern.meetings.queries.sheets import get_meeting
+from govern.meetings.rules.course import Outcome, state_of
+from govern.meetings.rules.minutes import check_minutable
+from govern.votes.queries.records import get_vote
 
 
 def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> None:
     """The meeting did not reach the item, or (None) it did after all; the next agenda takes up what was not reached."""
-    meeting = queries.get_meeting(item.meeting_id)
+    meeting = get_meeting(item.meeting_id)
     db.session.refresh(meeting, with_for_update=True)
-    rules.check_minutable(state_of(meeting, clock.now()), meeting.minutes_state)
+    check_minutable(state_of(meeting, clock.now()), meeting.minutes_state)
     db.session.refresh(item)
     if item.outcome is outcome:
         return

@@ -1,27 +1,29 @@
 """Items that people of a body propose; the secretariat puts them on an agenda or says why not."""
 
-from govern.accounts.queries import get_user
+from govern.accounts.queries.people import get_user
 from govern.audit.actions import record
-from govern.bodies.queries import Body
+from govern.bodies.models import Body
 from govern.cluster.queries import translated_for
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.actions.agenda import add_item
 from govern.meetings.models import Proposal
-from govern.meetings.rules import ItemKind
-from govern.notifications.actions import queue_mail
+from govern.meetings.queries.lists import find_prepared_meeting
+from govern.meetings.rules.access import proposes_to
+from govern.meetings.rules.course import ItemKind
+from govern.meetings.rules.topics import check_subject
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import link
 
 
 def propose_item(actor: Actor, body: Body, *, title: str, purpose: str) -> Proposal:
     """Propose an item for the next meeting; NotAllowedError for whoever does not belong to the body."""
-    if not rules.proposes_to(actor, body.id, body.kind):
+    if not proposes_to(actor, body.id, body.kind):
         raise NotAllowedError(_("Only people who belong to this body can propose items."))
-    rules.check_subject(title)
+    check_subject(title)
     if not purpose.strip():
         raise InputError(_("Say what the body should do."))
     given = {"title": title.strip(), "purpose": purpose.strip(), "by": actor.signature, "user_id": actor.user_id}
@@ -35,7 +37,7 @@ def propose_item(actor: Actor, body: Body, *, title: str, purpose: str) -> Propo
 def take_over(actor: Actor, proposal: Proposal) -> int:
     """Put it at the end of the agenda that is being prepared; returns the key of that meeting."""
     _lock(proposal)
-    meeting = queries.find_prepared_meeting(proposal.body_id)
+    meeting = find_prepared_meeting(proposal.body_id)
     if meeting is None:
         raise RuleBrokenError(_("No meeting of this body is planned. Plan the next one first."))
     item = add_item(actor, meeting, title=proposal.title, purpose=proposal.purpose, kind=ItemKind.DISCUSSION)

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import datetime, timedelta
 
 from govern.audit.actions import record
-from govern.bodies.queries import Body
+from govern.bodies.models import Body
 from govern.cluster.queries import as_stored, today_here
 from govern.extensions import db
 from govern.kernel import clock
@@ -14,7 +14,7 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.actions.agenda import plan_meeting
 from govern.meetings.actions.ending import approve
 from govern.meetings.models import AgendaItem, Attendance, Meeting
-from govern.meetings.rules import ItemKind, MinutesState, Mode, Presence
+from govern.meetings.rules.course import ItemKind, MinutesState, Mode, Presence
 from govern.papers.actions import Upload, add_papers
 from govern.papers.queries import find_place
 

@@ -8,7 +8,8 @@ from sqlalchemy import delete, select, update
 from govern.audit.actions import record
 from govern.bodies.queries import get_body_by_id
 from govern.bylaws.queries import draw_up_roll, terms_of
-from govern.bylaws.rules import BY_HEADS, Terms
+from govern.bylaws.rules.roll import BY_HEADS
+from govern.bylaws.rules.terms import Terms
 from govern.cluster.queries import get_cluster
 from govern.counting.rule import parse_rule
 from govern.extensions import db
@@ -16,16 +17,26 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.models import Attendance, Meeting, Movement
-from govern.meetings.queries.register import find_ordinary_rule
-from govern.meetings.rules import Duty, Mark, Presence, quorum
-from govern.votes.rules import VoteState
+from govern.meetings.queries.register import find_ordinary_rule, is_here, votes_here
+from govern.meetings.queries.sheets import (
+    get_meeting,
+    get_sheet,
+    has_attendance_correction,
+    list_attendance,
+    list_item_lines,
+)
+from govern.meetings.rules import quorum
+from govern.meetings.rules import voting as voting_rules
+from govern.meetings.rules.course import CAME, Duty, Mark, Presence
+from govern.meetings.rules.minutes import arrives, check_attendance
+from govern.meetings.rules.voting import check_ending
+from govern.votes.rules.course import VoteState
 
 
 def mark(actor: Actor, line: Attendance, made: Mark) -> None:
     """Somebody is here, online, goes out, is excused or absent. The time is noted while the meeting runs."""
-    meeting = lock_register(queries.get_meeting(line.meeting_id))
+    meeting = lock_register(get_meeting(line.meeting_id))
     db.session.refresh(line)
     before = {"presence": line.presence}
     _mark(meeting, line, made)
@@ -37,14 +48,14 @@ def mark(actor: Actor, line: Attendance, made: Mark) -> None:
 def record_attendance(actor: Actor, meeting: Meeting, marks: Mapping[int, Presence]) -> None:
     """How people on the list (by key) attended on the whole; those not in ``marks`` keep their entry."""
     lock_register(meeting)
-    lines = {line.id: line for line in queries.list_attendance(meeting.id)}
+    lines = {line.id: line for line in list_attendance(meeting.id)}
     changed = {key: mark for key, mark in marks.items() if key in lines and lines[key].presence is not mark}
     if not changed:
         return
     before = {str(key): lines[key].presence for key in changed}
     for key, presence in changed.items():
         lines[key].presence = presence
-    _forget_movements(*(lines[key] for key, presence in changed.items() if presence not in rules.CAME))
+    _forget_movements(*(lines[key] for key, presence in changed.items() if presence not in CAME))
     count_room(meeting)
     after = {str(key): mark for key, mark in changed.items()}
     record(actor, "attendance.recorded", "meeting", meeting.id, before=before, after=after)
@@ -53,14 +64,14 @@ def record_attendance(actor: Actor, meeting: Meeting, marks: Mapping[int, Presen
 def mark_rest(actor: Actor, meeting: Meeting, presence: Presence) -> None:
     """Everybody of whom nothing is recorded yet; what somebody else has just recorded stays."""
     lock_register(meeting)
-    lines = [line for line in queries.list_attendance(meeting.id) if line.presence is Presence.INVITED]
+    lines = [line for line in list_attendance(meeting.id) if line.presence is Presence.INVITED]
     record_attendance(actor, meeting, {line.id: presence for line in lines})
 
 
 def give_duty(actor: Actor, line: Attendance, duty: Duty) -> None:
     """Who presides, or takes the minutes, from now on; one person each."""
-    meeting = lock_register(queries.get_meeting(line.meeting_id))
-    lines = queries.list_attendance(meeting.id)
+    meeting = lock_register(get_meeting(line.meeting_id))
+    lines = list_attendance(meeting.id)
     before = {"name": next((other.name for other in lines if other.duty is duty), "")}
     for other in lines:
         if other.duty is duty:
@@ -72,7 +83,7 @@ def give_duty(actor: Actor, line: Attendance, duty: Duty) -> None:
 
 def take_minutes(actor: Actor, meeting: Meeting) -> None:
     """Whoever acts is here and takes the minutes; it is put on the list where nobody invited it."""
-    lines, me = queries.list_attendance(meeting.id), (actor.name, actor.label)
+    lines, me = list_attendance(meeting.id), (actor.name, actor.label)
     line = next((each for each in lines if each.user_id == actor.user_id or (each.name, each.organisation) == me), None)
     if line is None:
         name, organisation = me
@@ -96,7 +107,7 @@ def add_attendee(  # noqa: PLR0913 - the fields of a line
     """Somebody who was not invited: a deputy, a guest. InputError when the list has that person already."""
     lock_register(meeting)
     name, organisation = name.strip(), organisation.strip()
-    if any((line.name, line.organisation) == (name, organisation) for line in queries.list_attendance(meeting.id)):
+    if any((line.name, line.organisation) == (name, organisation) for line in list_attendance(meeting.id)):
         raise InputError(_("%(name)s is on the list already.", name=name))
     line = Attendance(
         meeting_id=meeting.id,
@@ -108,7 +119,7 @@ def add_attendee(  # noqa: PLR0913 - the fields of a line
     )
     db.session.add(line)
     db.session.flush()
-    if presence in rules.CAME:
+    if presence in CAME:
         _mark(meeting, line, Mark.HERE if presence is Presence.PRESENT else Mark.ONLINE)
     line.presence = presence
     count_room(meeting)
@@ -119,7 +130,7 @@ def add_attendee(  # noqa: PLR0913 - the fields of a line
 
 def remove_attendee(actor: Actor, line: Attendance) -> None:
     """Take somebody off the list who was put on it by mistake."""
-    meeting = lock_register(queries.get_meeting(line.meeting_id))
+    meeting = lock_register(get_meeting(line.meeting_id))
     before = {"name": line.name, "organisation": line.organisation, "presence": line.presence}
     strike([line])
     count_room(meeting)
@@ -139,8 +150,8 @@ def strike(lines: Collection[Attendance]) -> None:
 def end_meeting(actor: Actor, meeting: Meeting, *, over: bool = True) -> None:
     """Note that the meeting is over now, or that it goes on after all; refused while a vote is open in the room."""
     db.session.refresh(meeting, with_for_update=True)
-    rules.check_ending(meeting, clock.now(), over=over)
-    lines = queries.list_item_lines(actor, meeting.id) if over else ()
+    check_ending(meeting, clock.now(), over=over)
+    lines = list_item_lines(actor, meeting.id) if over else ()
     voting = [
         line.item.position for line in lines if line.vote and line.vote.vote.room and line.vote.state is VoteState.OPEN
     ]
@@ -159,15 +170,15 @@ def end_meeting(actor: Actor, meeting: Meeting, *, over: bool = True) -> None:
 def lock_register(meeting: Meeting) -> Meeting:
     """The meeting, kept from others until we are done; RuleBrokenError when its register no longer changes."""
     db.session.refresh(meeting, with_for_update=True)
-    corrected = queries.has_attendance_correction(meeting.id)
-    rules.check_attendance(meeting, clock.now(), meeting.minutes_state, corrected=corrected)
+    corrected = has_attendance_correction(meeting.id)
+    check_attendance(meeting, clock.now(), meeting.minutes_state, corrected=corrected)
     return meeting
 
 
 def count_room(meeting: Meeting) -> None:
     """Whether enough are in the room, by the body's rule for ordinary decisions; open pages see it at once."""
     db.session.flush()
-    meeting.quorum = quorum_with(meeting, queries.votes_here(queries.get_sheet(meeting.id)))
+    meeting.quorum = quorum_with(meeting, votes_here(get_sheet(meeting.id)))
     changed(meeting)
 
 
@@ -188,15 +199,15 @@ def changed(meeting: Meeting) -> None:
 
 
 def _mark(meeting: Meeting, line: Attendance, made: Mark) -> None:
-    was_here = queries.is_here(line)
+    was_here = is_here(line)
     if made in {Mark.EXCUSED, Mark.ABSENT}:
         line.presence = Presence(made)
         _forget_movements(line)
         return
-    here, runs = made is not Mark.OUT, rules.runs(meeting, clock.now())
+    here, runs = made is not Mark.OUT, voting_rules.runs(meeting, clock.now())
     if here:
         line.presence = Presence.PRESENT if made is Mark.HERE else Presence.ONLINE
-    elif rules.arrives(meeting, clock.now()):
+    elif arrives(meeting, clock.now()):
         line.presence = Presence.INVITED
     elif not runs:
         raise RuleBrokenError(_("The meeting has ended. Press a name to mark somebody as absent."))

@@ -4,25 +4,28 @@ from collections.abc import Mapping
 from typing import NamedTuple
 
 from govern.audit.actions import record
-from govern.bylaws.queries import RuleProfile
+from govern.bylaws.models import RuleProfile
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.actions.agenda import join_vote, set_vote
 from govern.meetings.actions.outcomes import note_outcome
 from govern.meetings.actions.register import changed
 from govern.meetings.models import AgendaItem
+from govern.meetings.queries.sheets import Sheet, get_meeting, get_sheet
 from govern.meetings.queries.voting import people_here, who_came
+from govern.meetings.rules.voting import check_voting
 from govern.room_votes.actions import close_in_room, open_in_room
 from govern.room_votes.queries import list_voices, list_voters
 from govern.room_votes.rules import Numbers
-from govern.votes.actions import draft_motion, prepare_vote
-from govern.votes.queries import Decision, Vote, find_call_after, get_vote
-from govern.votes.rules import Choice, VoteState, state_of
-from govern.votes.rules.course import Room
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import prepare_vote
+from govern.votes.models import Decision, Vote
+from govern.votes.queries.life import find_call_after
+from govern.votes.queries.records import get_vote
+from govern.votes.rules.course import Choice, Room, VoteState, state_of
 
 
 class Proposal(NamedTuple):
@@ -45,10 +48,10 @@ def put_to_vote(
 
     ``recusals``: name or code of an elector to the ground.
     """
-    meeting = queries.get_meeting(item.meeting_id)
+    meeting = get_meeting(item.meeting_id)
     db.session.refresh(meeting, with_for_update=True)
     db.session.refresh(item)
-    rules.check_voting(meeting, item, clock.now())
+    check_voting(meeting, item, clock.now())
     note_outcome(actor, item, None)  # it is reached now, whatever was noted before
     vote = _prepared(item)
     if vote is None:
@@ -90,7 +93,7 @@ def close_vote(
 
     ``hands``: by key of the elector, None for no hand; or ``numbers`` alone.
     """
-    sheet = queries.get_sheet(item.meeting_id)
+    sheet = get_sheet(item.meeting_id)
     if item.vote_id is None:
         raise RuleBrokenError(_("There is no vote on this item yet."))
     vote = get_vote(item.vote_id)
@@ -99,7 +102,7 @@ def close_vote(
     return close_in_room(actor, vote, people_here(sheet), hands=hands, numbers=numbers)
 
 
-def _check_ballots(sheet: queries.Sheet, vote: Vote) -> None:
+def _check_ballots(sheet: Sheet, vote: Vote) -> None:
     """InputError where somebody has voted on the phone of whom the register says that it never came."""
     known = {voice.key for voice in list_voices(vote, who_came(sheet))}
     away = [voter.label for voter in list_voters([vote.id]) if voter.took_part and voter.key not in known]

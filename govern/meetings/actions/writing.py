@@ -11,17 +11,20 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings import queries, rules
 from govern.meetings.actions.agenda import check_removable, free_proposal, join_vote, lock_prepared, set_vote
 from govern.meetings.actions.goals import follow_missed
 from govern.meetings.actions.guard import hold_again
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.rules import ItemKind, Outcome
+from govern.meetings.queries.next_agenda import is_about_tasks, is_confidential, list_left, task_lines
+from govern.meetings.queries.sheets import list_items
 from govern.meetings.rules.agenda_text import ItemText
+from govern.meetings.rules.course import ItemKind, Outcome
+from govern.meetings.rules.topics import check_subject
 from govern.papers.actions import carry_papers
-from govern.votes.queries import Vote, get_vote
+from govern.votes.models import Vote
 from govern.votes.queries.papers import guarded_votes
-from govern.votes.rules import VoteState, state_of
+from govern.votes.queries.records import get_vote
+from govern.votes.rules.course import VoteState, state_of
 
 ASIDE = 10_000
 """Two items never hold one place, not even for a moment: they step aside first."""
@@ -47,7 +50,7 @@ def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, s
     and for titles that name no subject, with their lines.
     """
     lock_prepared(meeting)
-    before = list(queries.list_items(meeting.id))
+    before = list(list_items(meeting.id))
     if seen and seen != agenda_mark(before):
         now = "; ".join(f"{item.position}. {item.title}" for item in before)
         raise InputError(
@@ -100,9 +103,9 @@ def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, s
 
 def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> None:
     """What text cannot carry: votes, papers and readers of what was left, a line in the minutes for each task."""
-    earlier = queries.list_left(last)
+    earlier = list_left(last)
     left = {item.title.casefold(): item for item in earlier}
-    items = queries.list_items(meeting.id)
+    items = list_items(meeting.id)
     same = {item.id: left.pop(item.title.casefold(), None) for item in items}
     unknown = set(earlier)
     for item in items:
@@ -111,12 +114,12 @@ def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> None:
                 item.vote_id = was.vote_id if was.vote_id and not _has_ended(get_vote(was.vote_id)) else None
             carry_papers(actor, "agenda_item", was.id, item.id)
         if was := was or next((one for one in earlier if one.purpose and one.purpose == item.purpose), None):
-            item.confidential |= queries.is_confidential(was)
+            item.confidential |= is_confidential(was)
             item.earlier_vote_id = was.earlier_vote_id if was.vote_id in {None, item.vote_id} else was.vote_id
             join_vote(actor, item)
             unknown.discard(was)
-        if queries.is_about_tasks(item):
-            item.minute = "\n\n".join(f"{line}:" for line in queries.task_lines(meeting.body_id))
+        if is_about_tasks(item):
+            item.minute = "\n\n".join(f"{line}:" for line in task_lines(meeting.body_id))
     _check_recognised([one for one in earlier if one in unknown])
     db.session.flush()
 
@@ -158,7 +161,7 @@ def _fault(item: ItemText) -> str:
             most=LONGEST,
         )
     try:
-        rules.check_subject(item.title)
+        check_subject(item.title)
     except RuleBrokenError as refused:
         return _("Line %(line)s: %(why)s", line=item.line, why=refused.args[0])
     return ""

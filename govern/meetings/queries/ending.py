@@ -11,7 +11,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.sheets import Sheet, get_sheet, list_attendance
-from govern.meetings.rules import MinutesState
+from govern.meetings.rules.course import MinutesState
 from govern.meetings.rules.ending import who_presided
 
 

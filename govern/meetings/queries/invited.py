@@ -6,7 +6,7 @@ from datetime import date
 
 from sqlalchemy import case, select
 
-from govern.accounts.queries import User
+from govern.accounts.models import User
 from govern.accounts.queries.posts import list_voting_posts
 from govern.accounts.rules import hat_key
 from govern.bodies.models import Body
@@ -18,7 +18,7 @@ from govern.kernel.actor import HatKind
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.register import vote_of
 from govern.meetings.queries.sheets import Sheet, list_attendance
-from govern.meetings.rules import Answer, Participant
+from govern.meetings.rules.course import Answer, Participant
 
 
 def list_invited(meeting_id: int) -> list[Participant]:

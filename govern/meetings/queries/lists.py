@@ -34,10 +34,10 @@ from govern.database import Instant, at_this_instant, in_year
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
-from govern.meetings import rules
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, Proposal
 from govern.meetings.queries.reading import hidden_items
-from govern.meetings.rules import SOON_DAYS, Duty, MinutesState
+from govern.meetings.rules.access import CORRECTING_ROLES, may_release
+from govern.meetings.rules.course import SOON_DAYS, Duty, MinutesState
 from govern.votes.queries.papers import Barred, barred_for
 
 PAGE_SIZE = 50
@@ -191,7 +191,7 @@ def needs_you(actor: Actor) -> Select[Any] | None:
     if (presided := _presided(actor)) is not None:
         unsigned = (Meeting.minutes_state == MinutesState.APPROVED, Meeting.signed_at.is_(None), ~Meeting.recorded)
         parts.append(_need("signature").where(*unsigned, presided))
-    if rules.may_release(actor):
+    if may_release(actor):
         parts.append(_held_items().where(AgendaItem.held, Meeting.cancelled_at.is_(None), Meeting.ends_at > now))
     return select(union_all(*parts).subquery()) if len(parts) > 1 else soon
 
@@ -208,7 +208,7 @@ def _minutes_waiting(actor: Actor) -> ColumnElement[bool] | None:
     if actor.is_staff:
         unanswered = exists().where(Correction.meeting_id == Meeting.id, Correction.answered_at.is_(None))
         return or_(unanswered, ~running)
-    if not actor.has(*rules.CORRECTING_ROLES):
+    if not actor.has(*CORRECTING_ROLES):
         return None
     return and_(running, _of_body(actor))
 

@@ -18,10 +18,11 @@ from govern.meetings.queries.sheets import (
     list_corrections,
     list_items,
 )
-from govern.meetings.rules import MinutesState, Outcome, minutes_hash
-from govern.votes.queries import Sheet as VoteSheet
+from govern.meetings.rules.course import MinutesState, Outcome
+from govern.meetings.rules.minutes import minutes_hash
 from govern.votes.queries.embedding import list_embedded
-from govern.votes.rules import VoteState
+from govern.votes.queries.records import Sheet as VoteSheet
+from govern.votes.rules.course import VoteState
 
 IN_ATTENDANCE = ("name", "organisation", "presence")
 IN_AGREED = ("task_id", "title", "owner", "due_on")

@@ -14,12 +14,14 @@ from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, Meeting, Proposal
 from govern.meetings.queries.reading import SOURCE, guarded_tasks
 from govern.meetings.queries.sheets import Sheet
-from govern.meetings.rules import ItemKind, MeetingState, MinutesState, Outcome
 from govern.meetings.rules.agenda_text import ItemText
+from govern.meetings.rules.course import ItemKind, MeetingState, MinutesState, Outcome
 from govern.notifications.actions.words import day_text
-from govern.tasks.queries import Task, came_from, list_readable, list_told
+from govern.tasks.models import Task
+from govern.tasks.queries import came_from, list_readable, list_told
 from govern.tasks.rules import TaskState
-from govern.votes.queries import get_vote, votes_to_repeat
+from govern.votes.queries.life import votes_to_repeat
+from govern.votes.queries.records import get_vote
 
 LATEST = 5
 WAITING = (TaskState.OPEN, TaskState.ACCEPTED, TaskState.DECLINED)

@@ -8,9 +8,10 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.lists import readable_items
 from govern.meetings.queries.sheets import ItemSheet, get_item_sheet
-from govern.meetings.rules import MeetingState, MinutesState
-from govern.votes.queries import Vote, get_vote, lock_vote
+from govern.meetings.rules.course import MeetingState, MinutesState
+from govern.votes.models import Vote
 from govern.votes.queries.papers import barred_for
+from govern.votes.queries.records import get_vote, lock_vote
 
 
 class ItemPlace(NamedTuple):

@@ -6,7 +6,7 @@ from sqlalchemy import Select, case, func, select
 
 from govern.kernel import clock
 from govern.meetings.models import Attendance, Meeting
-from govern.meetings.rules import CAME, Presence
+from govern.meetings.rules.course import CAME, Presence
 
 
 def attendance(member_id: int, since: datetime, until: datetime) -> Select[int, int, int]:

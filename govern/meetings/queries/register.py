@@ -7,13 +7,14 @@ from datetime import datetime
 from sqlalchemy import ColumnElement, and_, func, select, true
 
 from govern.bodies.rules import BodyKind
-from govern.bylaws.queries import RuleProfile, find_profile_for, terms_of
+from govern.bylaws.models import RuleProfile
+from govern.bylaws.queries import find_profile_for, terms_of
 from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.models import Attendance, Meeting, Movement
 from govern.meetings.queries.sheets import Sheet, attendance_of
-from govern.meetings.rules import CAME
+from govern.meetings.rules.course import CAME
 
 ORDINARY = "ordinary"
 Carried = Callable[[int, Collection[int], int], frozenset[int]]

@@ -21,15 +21,15 @@ from govern.kernel.errors import NotFoundError
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, Movement, Objection
 from govern.meetings.queries.guard import objections_of
 from govern.meetings.queries.reading import SOURCE, closed_items, hidden_items
-from govern.meetings.rules import MeetingState, MinutesState, Presence, state_of
+from govern.meetings.rules.course import MeetingState, MinutesState, Presence, state_of
 from govern.papers.queries import Line as PaperLine
 from govern.papers.queries import lines_of, with_papers
 from govern.tasks.queries import STATES, tasks_of
 from govern.tasks.rules import TaskState
-from govern.votes.queries import Sheet as VoteSheet
 from govern.votes.queries.embedding import Embedded, list_embedded
 from govern.votes.queries.notes import NO_NOTES, Notes
 from govern.votes.queries.papers import barred_for
+from govern.votes.queries.records import Sheet as VoteSheet
 
 Movements = Mapping[int, Sequence[Movement]]
 """Who came and went when, by key of the line on the attendance list."""

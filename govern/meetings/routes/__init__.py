@@ -23,24 +23,3 @@ from govern.meetings.routes import (  # noqa: E402 - they hang their views on bp
     words,
     writing,
 )
-
-__all__ = [
-    "agenda",
-    "agreed",
-    "bp",
-    "calling",
-    "circulating",
-    "corrections",
-    "ending",
-    "guard",
-    "lists",
-    "minutes",
-    "planning",
-    "proposals",
-    "recording",
-    "register",
-    "replies",
-    "voting",
-    "words",
-    "writing",
-]

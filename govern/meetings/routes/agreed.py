@@ -7,9 +7,12 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
 from govern.cluster.queries import today_here
-from govern.meetings import actions, queries, rules
-from govern.meetings.queries import ActionItem, AgreedCase
+from govern.meetings.actions.agreed import change_agreed, take_out
+from govern.meetings.models import ActionItem
+from govern.meetings.queries.sheets import AgreedCase, get_agreed
 from govern.meetings.routes import bp
+from govern.meetings.rules.access import may_manage
+from govern.meetings.rules.minutes import check_tasks
 from govern.tasks.forms import TaskForm, key_of
 from govern.tasks.queries import get_task, list_other_owners, list_owners, name_of
 from govern.tasks.rules import owner_of
@@ -19,26 +22,26 @@ from govern.web.pages import page
 
 
 @bp.route("/agreed/<int:agreed_id>/edit", methods=["GET", "POST"])
-@allow(rules.may_manage, agreed=queries.get_agreed)
+@allow(may_manage, agreed=get_agreed)
 def edit_agreed(agreed: AgreedCase) -> Response | Redirect:
     """Correct title, owner and day as they were minuted, and the task with them."""
     form = _form(agreed.line)
 
     def act() -> None:
         given: dict[str, Any] = {"title": form.title.data, "owner": form.chosen, "due_on": form.due_on.data}
-        actions.change_agreed(actor(), agreed.line, **given)
+        change_agreed(actor(), agreed.line, **given)
 
     if submitted(form, act, _("The minutes and the task are changed.")):
         return _back(agreed)
-    rules.check_tasks(agreed.sheet.state, agreed.sheet.minutes_state)
+    check_tasks(agreed.sheet.state, agreed.sheet.minutes_state)
     return page("meetings/edit_agreed.html", form=form, agreed=agreed, meeting=agreed.sheet)
 
 
 @bp.post("/agreed/<int:agreed_id>/remove")
-@allow(rules.may_manage, agreed=queries.get_agreed)
+@allow(may_manage, agreed=get_agreed)
 def remove_agreed(agreed: AgreedCase) -> Redirect:
     """It was entered by mistake."""
-    actions.take_out(actor(), agreed.line)
+    take_out(actor(), agreed.line)
     say(_("The task is removed from the minutes and cancelled."))
     return _back(agreed)
 

@@ -9,33 +9,39 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.bodies.queries import get_body_by_id
 from govern.kernel import clock
-from govern.meetings import actions, queries, rules
+from govern.meetings.actions.calling import call_meeting, cancel_meeting
 from govern.meetings.forms import CallForm, ReasonForm
-from govern.meetings.queries import AgendaItem, Sheet
-from govern.meetings.routes import bp, words
+from govern.meetings.models import AgendaItem
+from govern.meetings.queries.participants import list_participants
+from govern.meetings.queries.sheets import Sheet, get_sheet, list_items
+from govern.meetings.routes import bp
+from govern.meetings.rules.access import may_manage
+from govern.meetings.rules.course import Participant
+from govern.meetings.rules.planning import check_prepared, notice_days
+from govern.meetings.rules.topics import held_words
 from govern.web.access import actor, allow
 from govern.web.forms import submitted
 from govern.web.pages import page
 
 
 @bp.route("/<int:meeting_id>/call", methods=["GET", "POST"])
-@allow(rules.may_manage, meeting=queries.get_sheet)
+@allow(may_manage, meeting=get_sheet)
 def call(meeting: Sheet) -> Response | Redirect:
     """Show who gets the notice and how much notice it gives; then fix the agenda and send it."""
     form = CallForm()
     if not form.is_submitted():
-        rules.check_prepared(meeting.state)
+        check_prepared(meeting.state)
     if submitted(
         form,
-        lambda: actions.call_meeting(actor(), meeting.meeting, short_notice=form.short_notice.data or ""),
+        lambda: call_meeting(actor(), meeting.meeting, short_notice=form.short_notice.data or ""),
         _("The meeting is called. Everybody invited gets the notice."),
     ):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     zone = current_user.cluster.zone
     today, meets_on = clock.today(zone), clock.local_day(meeting.meeting.starts_at, zone)
-    given, asked = rules.notice_days(meeting.body_kind, today, meets_on)
-    items = queries.list_items(meeting.id)
-    participants = queries.list_participants(actor(), get_body_by_id(meeting.body_id), max(today, meets_on))
+    given, asked = notice_days(meeting.body_kind, today, meets_on)
+    items = list_items(meeting.id)
+    participants = list_participants(actor(), get_body_by_id(meeting.body_id), max(today, meets_on))
     return page(
         "meetings/call.html",
         form=form,
@@ -49,13 +55,13 @@ def call(meeting: Sheet) -> Response | Redirect:
 
 
 @bp.route("/<int:meeting_id>/cancel", methods=["GET", "POST"])
-@allow(rules.may_manage, meeting=queries.get_sheet)
+@allow(may_manage, meeting=get_sheet)
 def cancel(meeting: Sheet) -> Response | Redirect:
     """Cancel a meeting."""
     form = ReasonForm()
     if submitted(
         form,
-        lambda: actions.cancel_meeting(actor(), meeting.meeting, reason=form.reason.data or ""),
+        lambda: cancel_meeting(actor(), meeting.meeting, reason=form.reason.data or ""),
         _("The meeting is cancelled."),
     ):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
@@ -63,7 +69,7 @@ def cancel(meeting: Sheet) -> Response | Redirect:
 
 
 def _faults(
-    meeting: Sheet, items: Sequence[AgendaItem], participants: Sequence[rules.Participant]
+    meeting: Sheet, items: Sequence[AgendaItem], participants: Sequence[Participant]
 ) -> Iterator[tuple[str, str]]:
     """What has to be done before the notice, and where."""
     if not items:
@@ -72,7 +78,7 @@ def _faults(
         if not item.purpose.strip():
             text = _("Say what item %(number)s is for.", number=item.position)
             yield text, url_for(".edit_item", agenda_item_id=item.id)
-        if words.held_words(item):
+        if held_words(item):
             text = _("Item %(number)s needs a release.", number=item.position)
             yield text, url_for(".release", agenda_item_id=item.id)
     if not participants:

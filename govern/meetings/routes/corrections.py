@@ -4,26 +4,37 @@ from flask import Response, redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
-from govern.meetings import actions, queries, rules
+from govern.meetings.actions import corrections
 from govern.meetings.forms import YES, AnswerForm, CorrectionForm, ListAnswerForm
-from govern.meetings.queries import CorrectionCase, Sheet
+from govern.meetings.queries.sheets import (
+    CorrectionCase,
+    Sheet,
+    get_correction_case,
+    get_sheet,
+    list_attendance,
+    list_item_lines,
+)
 from govern.meetings.routes import bp
 from govern.meetings.routes.minutes import show_minutes
+from govern.meetings.rules.access import may_ask_correction, may_manage
+from govern.meetings.rules.minutes import CHANGED_SINCE, text_mark
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, prefilled, say, submitted
 from govern.web.pages import page
 
 
 @bp.post("/<int:meeting_id>/corrections")
-@allow(rules.may_ask_correction, meeting=queries.get_sheet)
+@allow(may_ask_correction, meeting=get_sheet)
 def ask_correction(meeting: Sheet) -> Response | Redirect:
     """Ask for a correction to the circulated minutes."""
-    lines = queries.list_item_lines(actor(), meeting.id)
+    lines = list_item_lines(actor(), meeting.id)
     form, items = CorrectionForm(), {line.item.id: line.item for line in lines if not line.hidden}
     form.offer([(item.id, item.title) for item in items.values()])
     if form.validate_on_submit():
         item = items.get(form.item.data)
-        attempt(form, lambda: actions.ask_correction(actor(), meeting.meeting, text=form.text.data or "", item=item))
+        attempt(
+            form, lambda: corrections.ask_correction(actor(), meeting.meeting, text=form.text.data or "", item=item)
+        )
     if form.errors:
         return show_minutes(meeting, form)
     say(_("Your correction was sent to the secretariat. You will find the answer on this page."))
@@ -31,13 +42,13 @@ def ask_correction(meeting: Sheet) -> Response | Redirect:
 
 
 @bp.route("/corrections/<int:correction_id>/answer", methods=["GET", "POST"])
-@allow(rules.may_manage, correction=queries.get_correction_case)
+@allow(may_manage, correction=get_correction_case)
 def answer_correction(correction: CorrectionCase) -> Response | Redirect:
     """Take the correction over, or refuse it with the reason."""
     form = _answer_form(correction)
 
     def act() -> None:
-        actions.answer_correction(
+        corrections.answer_correction(
             actor(),
             correction.correction,
             accepted=form.accepted.data == YES,
@@ -55,15 +66,15 @@ def answer_correction(correction: CorrectionCase) -> Response | Redirect:
 def _answer_form(case: CorrectionCase) -> AnswerForm:
     if case.item is not None:
         text = case.item.minute
-        return prefilled(AnswerForm, new_text=text, written_on=rules.text_mark(text))
+        return prefilled(AnswerForm, new_text=text, written_on=text_mark(text))
     form = ListAnswerForm()
-    form.offer(queries.list_attendance(case.sheet.id))
+    form.offer(list_attendance(case.sheet.id))
     return form
 
 
 def _show_answer(case: CorrectionCase, form: AnswerForm) -> Response:
     """A refused answer stands beside the present text, and may now replace that one."""
-    if case.item is not None and form.written_on.data != rules.text_mark(case.item.minute):
-        form.written_on.data = rules.text_mark(case.item.minute)
-        form.form_errors = [*(told for told in form.form_errors if told != rules.CHANGED_SINCE), rules.CHANGED_SINCE]
+    if case.item is not None and form.written_on.data != text_mark(case.item.minute):
+        form.written_on.data = text_mark(case.item.minute)
+        form.form_errors = [*(told for told in form.form_errors if told != CHANGED_SINCE), CHANGED_SINCE]
     return page("meetings/answer.html", form=form, case=case, meeting=case.sheet)

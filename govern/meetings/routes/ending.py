@@ -12,12 +12,16 @@ from werkzeug.wrappers import Response as Answer
 from govern.cluster.queries import get_cluster, today_here
 from govern.files.routes import send_pdf, why_no_pdf
 from govern.invoices.queries.billing import sender_on
-from govern.meetings import actions, queries, rules
+from govern.meetings.actions import ending as ending_actions
 from govern.meetings.forms import AddendumForm
-from govern.meetings.queries import Sheet, SigningCase
+from govern.meetings.queries.ending import SigningCase, get_signing, list_deciding
+from govern.meetings.queries.minutes import count_unanswered
+from govern.meetings.queries.sheets import Sheet, get_meeting, get_sheet
 from govern.meetings.routes import bp, words
 from govern.meetings.routes.minutes import document_of, show_minutes
 from govern.meetings.rules import ending
+from govern.meetings.rules.access import may_approve, may_manage, may_read_minutes
+from govern.meetings.rules.course import MinutesState
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, attempt, say
 from govern.web.pages import page
@@ -28,25 +32,25 @@ TEMPLATE = "meetings/paper.html"
 
 
 @bp.get("/<int:meeting_id>/approve")
-@allow(rules.may_approve, meeting=queries.get_sheet)
+@allow(may_approve, meeting=get_sheet)
 def ask_approve(meeting: Sheet) -> Response:
     """What approving means, before it is done."""
     return _ask_approve(meeting, PlainForm())
 
 
 @bp.post("/<int:meeting_id>/approve")
-@allow(rules.may_approve, meeting=queries.get_sheet)
+@allow(may_approve, meeting=get_sheet)
 def approve(meeting: Sheet) -> Answer:
     """Fix the minutes for good: by silence, or because the meeting ``decided_in`` approved them."""
     form, key = PlainForm(), request.form.get("decided_in", type=int)
-    decided_in = queries.get_meeting(key) if key else None
+    decided_in = get_meeting(key) if key else None
     if form.validate_on_submit():
-        attempt(form, lambda: actions.approve(actor(), meeting.meeting, decided_in=decided_in))
+        attempt(form, lambda: ending_actions.approve(actor(), meeting.meeting, decided_in=decided_in))
     if form.errors:
         return _ask_approve(meeting, form)
     told = _("The minutes are approved and can no longer be changed.")
     back = url_for(".minutes", meeting_id=meeting.id)
-    if decided_in is None or decided_in.minutes_state is not rules.MinutesState.DRAFT or not rules.may_manage(actor()):
+    if decided_in is None or decided_in.minutes_state is not MinutesState.DRAFT or not may_manage(actor()):
         say(told)
         return redirect(back, code=303)
     say(told, href=back, href_text=_("Read them"))
@@ -54,21 +58,21 @@ def approve(meeting: Sheet) -> Answer:
 
 
 @bp.post("/<int:meeting_id>/signature")
-@allow(ending.may_sign, meeting=queries.get_signing)
+@allow(ending.may_sign, meeting=get_signing)
 def sign(meeting: SigningCase) -> Answer:
     """Put one's name under the minutes of the meeting one presided over."""
-    actions.sign(actor(), meeting.sheet.meeting)
+    ending_actions.sign(actor(), meeting.sheet.meeting)
     say(_("You signed the minutes."))
     return redirect(url_for(".minutes", meeting_id=meeting.sheet.id), code=303)
 
 
 @bp.post("/<int:meeting_id>/addenda")
-@allow(rules.may_approve, meeting=queries.get_sheet)
+@allow(may_approve, meeting=get_sheet)
 def add_to_minutes(meeting: Sheet) -> Answer:
     """Write down beside the sealed minutes what they lack."""
     form = AddendumForm()
     if form.validate_on_submit():
-        attempt(form, lambda: actions.add_to_minutes(actor(), meeting.meeting, form.text.data or ""))
+        attempt(form, lambda: ending_actions.add_to_minutes(actor(), meeting.meeting, form.text.data or ""))
     if form.errors:
         return show_minutes(meeting, form)
     say(_("Your addition is saved below the minutes."))
@@ -76,14 +80,14 @@ def add_to_minutes(meeting: Sheet) -> Answer:
 
 
 @bp.get("/<int:meeting_id>/minutes/print")
-@allow(rules.may_read_minutes, meeting=queries.get_sheet)
+@allow(may_read_minutes, meeting=get_sheet)
 def print_minutes(meeting: Sheet) -> Response:
     """The minutes as a document to be printed, at every stage."""
     return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **_on_paper(meeting)))
 
 
 @bp.get("/<int:meeting_id>/minutes.pdf")
-@allow(rules.may_read_minutes, meeting=queries.get_sheet)
+@allow(may_read_minutes, meeting=get_sheet)
 def minutes_pdf(meeting: Sheet) -> Answer:
     """The same as PDF."""
     instead = url_for(".print_minutes", meeting_id=meeting.id)
@@ -106,6 +110,6 @@ def _ask_approve(meeting: Sheet, form: FlaskForm) -> Response:
         form=form,
         meeting=meeting,
         window=words.window_of(meeting),
-        unanswered=queries.count_unanswered(meeting.id),
-        deciding=queries.list_deciding(meeting.meeting),
+        unanswered=count_unanswered(meeting.id),
+        deciding=list_deciding(meeting.meeting),
     )

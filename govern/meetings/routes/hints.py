@@ -5,10 +5,13 @@ from datetime import date, timedelta
 
 from flask_babel import gettext as _
 
-from govern.meetings.queries import Attendance, ItemLine, Sheet, vote_of
-from govern.meetings.rules import CAME, sensitive_words
+from govern.meetings.models import Attendance
+from govern.meetings.queries.register import vote_of
+from govern.meetings.queries.sheets import ItemLine, Sheet
+from govern.meetings.rules.course import CAME
 from govern.meetings.rules.ending import who_presided
 from govern.meetings.rules.hints import Doubt, Hint, Listed, Told, find_hints
+from govern.meetings.rules.topics import sensitive_words
 from govern.room_votes.queries import Voter, list_voters
 from govern.web import formats
 

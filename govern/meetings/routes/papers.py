@@ -3,9 +3,9 @@
 from flask import url_for
 
 from govern.bodies.rules import BodyKind
-from govern.meetings import rules
-from govern.meetings.queries import is_confidential
+from govern.meetings.queries.next_agenda import is_confidential
 from govern.meetings.queries.papers import ItemPlace, find_item, lock_item, reads_papers, why_fixed
+from govern.meetings.rules.access import chairs
 from govern.papers.rules import Holder
 
 
@@ -21,7 +21,7 @@ PAPERS = Holder(
     find=find_item,
     lock=lock_item,
     reads=reads_papers,
-    adds=lambda actor, item: actor.is_staff or rules.chairs(actor, item.line),
+    adds=lambda actor, item: actor.is_staff or chairs(actor, item.line),
     fixed=why_fixed,
     name=lambda item: f"{item.line.item.position}. {item.line.item.title}",
     href=_href,

@@ -13,32 +13,38 @@ from werkzeug.wrappers import Response as Redirect
 from govern.bodies.queries import get_body_by_id, list_bodies
 from govern.cluster.queries import translated_for
 from govern.kernel import clock
-from govern.meetings import actions, queries, rules
+from govern.meetings.actions.agenda import change_meeting, plan_meeting
+from govern.meetings.actions.calling import move_meeting
+from govern.meetings.actions.writing import agenda_mark, carry_over, write_agenda
 from govern.meetings.forms import KINDS, MeetingForm
-from govern.meetings.queries import AgendaItem, Meeting, Sheet
+from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.next_agenda import first_items, list_latest
+from govern.meetings.queries.sheets import Sheet, get_meeting, get_sheet, list_items
 from govern.meetings.routes import bp
-from govern.meetings.rules import ItemKind, MeetingState, Mode
+from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.agenda_text import ItemText, agenda_text, read_agenda
+from govern.meetings.rules.course import ItemKind, MeetingState, Mode, state_of
 from govern.meetings.rules.next_meeting import next_day, next_title
+from govern.meetings.rules.planning import NOTICE_DAYS, check_prepared
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, say
 from govern.web.pages import page
 
 
 @bp.get("/new")
-@allow(rules.may_manage)
+@allow(may_manage)
 def new() -> Response:
     """A form for a meeting; ``after`` names the one it follows, which then fills it in."""
     after = request.args.get("after", type=int)
-    last = queries.get_sheet(after) if after else None
-    latest = queries.list_latest(last.body_id) if last else ()
+    last = get_sheet(after) if after else None
+    latest = list_latest(last.body_id) if last else ()
     form = _with_bodies(MeetingForm(data=_next(last, latest) if last else None))
-    waiting = next((one for one in latest if rules.state_of(one, clock.now()) is MeetingState.PREPARED), None)
+    waiting = next((one for one in latest if state_of(one, clock.now()) is MeetingState.PREPARED), None)
     return page("meetings/edit.html", form=form, meeting=None, waiting=waiting)
 
 
 @bp.post("/new")
-@allow(rules.may_manage)
+@allow(may_manage)
 def create() -> Response | Redirect:
     """Plan a meeting; nobody is invited yet."""
     form = _with_bodies(MeetingForm())
@@ -49,19 +55,19 @@ def create() -> Response | Redirect:
 
 
 @bp.get("/<int:meeting_id>/edit")
-@allow(rules.may_manage, meeting=queries.get_sheet)
+@allow(may_manage, meeting=get_sheet)
 def edit(meeting: Sheet) -> Response:
     """The form with what is planned."""
     if meeting.state is not MeetingState.CALLED:
-        rules.check_prepared(meeting.state)
-    items = queries.list_items(meeting.id)
-    agenda = {"agenda": _as_text(items), "seen": actions.agenda_mark(items)}
+        check_prepared(meeting.state)
+    items = list_items(meeting.id)
+    agenda = {"agenda": _as_text(items), "seen": agenda_mark(items)}
     form = _with_bodies(MeetingForm(data=_kept(meeting.meeting) | agenda))
     return page("meetings/edit.html", form=form, meeting=meeting)
 
 
 @bp.post("/<int:meeting_id>/edit")
-@allow(rules.may_manage, meeting=queries.get_sheet)
+@allow(may_manage, meeting=get_sheet)
 def update(meeting: Sheet) -> Response | Redirect:
     """Another title, time, place or agenda; once it is called everybody invited is told of another time or place."""
     form, moves = _with_bodies(MeetingForm(data={"body": meeting.body_id})), meeting.state is MeetingState.CALLED
@@ -72,31 +78,31 @@ def update(meeting: Sheet) -> Response | Redirect:
 
 
 def _plan(form: MeetingForm) -> Meeting:
-    made = actions.plan_meeting(actor(), get_body_by_id(form.body.data), **_values(form))
+    made = plan_meeting(actor(), get_body_by_id(form.body.data), **_values(form))
     _write(made, form)
     if (last := form.after.data or "").isdecimal():
-        actions.carry_over(actor(), made, queries.get_meeting(int(last)))
+        carry_over(actor(), made, get_meeting(int(last)))
     return made
 
 
 def _change(meeting: Sheet, form: MeetingForm) -> None:
-    actions.change_meeting(actor(), meeting.meeting, **_values(form))
+    change_meeting(actor(), meeting.meeting, **_values(form))
     _write(meeting.meeting, form)
 
 
 def _move(meeting: Sheet, form: MeetingForm) -> None:
     given = _values(form)
     del given["title"]
-    actions.move_meeting(actor(), meeting.meeting, **given, short_notice=form.short_notice.data or "")
+    move_meeting(actor(), meeting.meeting, **given, short_notice=form.short_notice.data or "")
 
 
 def _write(meeting: Meeting, form: MeetingForm) -> None:
     """The agenda as it was typed; what was sent without one keeps it."""
     if form.agenda.name not in request.form:
         return
-    known = [item.title for item in queries.list_items(meeting.id)]
+    known = [item.title for item in list_items(meeting.id)]
     items, left_out = read_agenda(form.agenda.data or "", _kinds(), known)
-    actions.write_agenda(actor(), meeting, items, seen=form.seen.data or "")
+    write_agenda(actor(), meeting, items, seen=form.seen.data or "")
     if left_out:
         say(_("Left out, because it belongs to no item: %(lines)s", lines=" / ".join(left_out)), kind="info")
 
@@ -117,13 +123,13 @@ def _next(last: Sheet, latest: Sequence[Meeting]) -> dict[str, object]:
     was = clock.local_day(last.meeting.starts_at, zone)
     with translated_for():  # as the title was written, whoever plans
         months = get_locale().months["format"]["wide"]
-    notice = timedelta(days=rules.NOTICE_DAYS[last.body_kind])
+    notice = timedelta(days=NOTICE_DAYS[last.body_kind])
     days = [clock.local_day(one.starts_at, zone) for one in latest]
     if last.state is MeetingState.CANCELLED:  # a week later
         days = [was, was - timedelta(weeks=1)]
     day = next_day(days, clock.today(zone) + notice)
     title = next_title(last.meeting.title, was, day, [months[number] for number in range(1, 13)])
-    agenda = _as_text(queries.first_items(last))
+    agenda = _as_text(first_items(last))
     return kept | {"day": day, "title": title, "agenda": agenda, "after": last.id}
 
 

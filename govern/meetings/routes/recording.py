@@ -9,10 +9,11 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.bodies.queries import get_body_by_id, list_bodies
 from govern.database import start_writing
-from govern.meetings import actions, rules
+from govern.meetings.actions import recording
 from govern.meetings.forms import RecordForm
-from govern.meetings.queries import Meeting
+from govern.meetings.models import Meeting
 from govern.meetings.routes import bp
+from govern.meetings.rules.access import may_manage
 from govern.papers.forms import uploads
 from govern.papers.rules import MOST_AT_ONCE
 from govern.web.access import actor, allow
@@ -29,14 +30,14 @@ def take_more(endpoint: str | None, _values: dict[str, Any] | None) -> None:
 
 
 @bp.get("/record")
-@allow(rules.may_manage)
+@allow(may_manage)
 def ask_record() -> Response:
     """When it was, who came, and its minutes."""
     return _ask(RecordForm())
 
 
 @bp.post("/record")
-@allow(rules.may_manage)
+@allow(may_manage)
 @reads_first
 def record_held() -> Response | Redirect:
     """Enter the meeting; nobody is told."""
@@ -52,7 +53,7 @@ def _record(form: RecordForm) -> Meeting:
     starts_at, ends_at = form.period(current_user.cluster.zone)
     files = uploads(form.files.data or [])
     start_writing()
-    return actions.record_held(
+    return recording.record_held(
         actor(),
         get_body_by_id(form.body.data),
         title=typed(form.title),

@@ -9,11 +9,17 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.cluster.queries import today_here
 from govern.kernel.errors import InputError, NotFoundError
-from govern.meetings import actions, queries, rules
+from govern.meetings.actions import corrections, register
+from govern.meetings.actions.register import add_attendee, end_meeting, mark, mark_rest, take_minutes
 from govern.meetings.forms import GuestForm, NameForm
-from govern.meetings.queries import Attendance, Sheet
+from govern.meetings.models import Attendance
+from govern.meetings.queries.invited import list_alternates
+from govern.meetings.queries.register import list_people, vote_of
+from govern.meetings.queries.sheets import Sheet, get_attendee, get_sheet, has_attendance_correction
 from govern.meetings.routes import bp, words
-from govern.meetings.rules import Duty, Mark, MinutesState, Presence, quorum
+from govern.meetings.rules import quorum
+from govern.meetings.rules.access import may_manage
+from govern.meetings.rules.course import Duty, Mark, MinutesState, Presence
 from govern.tasks import queries as tasks
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, say, typed
@@ -23,36 +29,36 @@ Choice = TypeVar("Choice", bound=StrEnum)
 
 
 @bp.get("/<int:meeting_id>/attendance")
-@allow(rules.may_manage, meeting=queries.get_sheet)
+@allow(may_manage, meeting=get_sheet)
 def attendance(meeting: Sheet) -> Redirect:
     """The register stands on the page where minutes are written."""
     return _back(meeting.id)
 
 
 @bp.post("/<int:meeting_id>/attendance")
-@allow(rules.may_manage, meeting=queries.get_sheet)
+@allow(may_manage, meeting=get_sheet)
 def record_attendance(meeting: Sheet) -> Response | Redirect:
     """One press: ``mark`` names a person and what it does ("17 out"), ``rest`` is for everybody not recorded yet.
 
     ``minutes``: who presses takes the minutes.
     """
     if "minutes" in request.form:
-        actions.take_minutes(actor(), meeting.meeting)
+        take_minutes(actor(), meeting.meeting)
     elif rest := request.form.get("rest"):
-        actions.mark_rest(actor(), meeting.meeting, _choice(Presence, rest))
+        mark_rest(actor(), meeting.meeting, _choice(Presence, rest))
     else:
         key, _space, made = request.form.get("mark", "").partition(" ")
-        line = queries.get_attendee(int(key) if key.isdecimal() else 0)
+        line = get_attendee(int(key) if key.isdecimal() else 0)
         if line.meeting_id != meeting.id:
             raise NotFoundError
-        actions.mark(actor(), line, _choice(Mark, made))
+        mark(actor(), line, _choice(Mark, made))
     if wants_fragment():
         return _register(meeting)
     return _back(meeting.id)
 
 
 @bp.get("/<int:meeting_id>/attendance/now")
-@allow(rules.may_manage, meeting=queries.get_sheet)
+@allow(may_manage, meeting=get_sheet)
 def see_register(meeting: Sheet) -> Response | Redirect:
     """The register, when it has changed since a page showed it (``seen``); nothing otherwise."""
     if not wants_fragment():
@@ -63,29 +69,27 @@ def see_register(meeting: Sheet) -> Response | Redirect:
 
 
 @bp.route("/<int:meeting_id>/attendance/people", methods=["GET", "POST"])
-@allow(rules.may_manage, meeting=queries.get_sheet)
+@allow(may_manage, meeting=get_sheet)
 def new_attendee(meeting: Sheet) -> Response | Redirect:
     """Put somebody on the list who was not invited."""
     form = GuestForm()
     form.offer(tasks.list_owners(today_here()))
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.add_attendee(actor(), meeting.meeting, **form.values)
-    ):
+    if form.validate_on_submit() and accepted(form, lambda: add_attendee(actor(), meeting.meeting, **form.values)):
         say(_("%(name)s is on the list.", name=form.name.data))
         return _back(meeting.id)
-    stand_ins = queries.list_alternates(meeting)
+    stand_ins = list_alternates(meeting)
     return page("meetings/add_attendee.html", form=form, meeting=meeting, stand_ins=stand_ins)
 
 
 @bp.post("/<int:meeting_id>/attendance/alternates")
-@allow(rules.may_manage, meeting=queries.get_sheet)
+@allow(may_manage, meeting=get_sheet)
 def add_alternate(meeting: Sheet) -> Redirect:
     """One of those who may stand in, by one press."""
     asked = request.form.get("person", type=int)
-    chosen = next((one for one in queries.list_alternates(meeting) if one.user_id == asked), None)
+    chosen = next((one for one in list_alternates(meeting) if one.user_id == asked), None)
     if chosen is None:
         raise NotFoundError
-    actions.add_attendee(
+    add_attendee(
         actor(),
         meeting.meeting,
         name=chosen.name,
@@ -99,20 +103,20 @@ def add_alternate(meeting: Sheet) -> Redirect:
 
 
 @bp.get("/attendance/<int:attendance_id>")
-@allow(rules.may_manage, attendance=queries.get_attendee)
+@allow(may_manage, attendance=get_attendee)
 def attendee(attendance: Attendance) -> Response:
     """Everything that can be noted of one person."""
     return _show_attendee(attendance, NameForm(obj=attendance))
 
 
 @bp.post("/attendance/<int:attendance_id>/name")
-@allow(rules.may_manage, attendance=queries.get_attendee)
+@allow(may_manage, attendance=get_attendee)
 def rename_attendee(attendance: Attendance) -> Response | Redirect:
     """Put right how the person or its organisation is written."""
     form = NameForm()
     if form.validate_on_submit():
         given = {"name": typed(form.name), "organisation": typed(form.organisation)}
-        attempt(form, lambda: actions.rename_attendee(actor(), attendance, **given))
+        attempt(form, lambda: corrections.rename_attendee(actor(), attendance, **given))
     if form.errors:
         return _show_attendee(attendance, form)
     say(_("The list is saved."))
@@ -120,29 +124,29 @@ def rename_attendee(attendance: Attendance) -> Response | Redirect:
 
 
 @bp.post("/attendance/<int:attendance_id>/duty")
-@allow(rules.may_manage, attendance=queries.get_attendee)
+@allow(may_manage, attendance=get_attendee)
 def give_duty(attendance: Attendance) -> Redirect:
     """This person presides, or takes the minutes."""
-    actions.give_duty(actor(), attendance, _choice(Duty, request.form.get("duty", "")))
+    register.give_duty(actor(), attendance, _choice(Duty, request.form.get("duty", "")))
     return _back(attendance.meeting_id)
 
 
 @bp.post("/attendance/<int:attendance_id>/remove")
-@allow(rules.may_manage, attendance=queries.get_attendee)
+@allow(may_manage, attendance=get_attendee)
 def remove_attendee(attendance: Attendance) -> Redirect:
     """Take somebody off the list who was put on it by mistake."""
     name, meeting_id = attendance.name, attendance.meeting_id
-    actions.remove_attendee(actor(), attendance)
+    register.remove_attendee(actor(), attendance)
     say(_("%(name)s is removed from the list.", name=name))
     return _back(meeting_id)
 
 
 @bp.post("/<int:meeting_id>/end")
-@allow(rules.may_manage, meeting=queries.get_sheet)
+@allow(may_manage, meeting=get_sheet)
 def end(meeting: Sheet) -> Redirect:
     """The meeting is over, so that the minutes can be circulated; ``over`` "no": it goes on after all."""
     over = request.form.get("over") != "no"
-    actions.end_meeting(actor(), meeting.meeting, over=over)
+    end_meeting(actor(), meeting.meeting, over=over)
     say(_("The meeting has ended.") if over else _("The meeting continues."))
     return _back(meeting.id)
 
@@ -156,8 +160,8 @@ def _register(meeting: Sheet) -> Response:
 
 
 def _show_attendee(attendance: Attendance, form: NameForm) -> Response:
-    sheet = queries.get_sheet(attendance.meeting_id)
-    person = next((one for one in queries.list_people(sheet.id) if one.line.id == attendance.id), None)
+    sheet = get_sheet(attendance.meeting_id)
+    person = next((one for one in list_people(sheet.id) if one.line.id == attendance.id), None)
     if person is None:
         raise NotFoundError
     return page("meetings/attendee.html", form=form, meeting=sheet, person=person, words=words)
@@ -175,12 +179,12 @@ def context(meeting: Sheet) -> dict[str, Any]:
 
     Nobody's line moves by a press: a second press at the same place would meet somebody else.
     """
-    people = queries.list_people(meeting.id)
-    voting = [one for one in people if queries.vote_of(meeting.body_kind, one.line) is not None]
+    people = list_people(meeting.id)
+    voting = [one for one in people if vote_of(meeting.body_kind, one.line) is not None]
     return {
         "people": voting,
         "guests": [one for one in people if one not in voting],
-        "fixed": meeting.minutes_state is not MinutesState.DRAFT and not queries.has_attendance_correction(meeting.id),
+        "fixed": meeting.minutes_state is not MinutesState.DRAFT and not has_attendance_correction(meeting.id),
         "minuted": any(one.line.duty is Duty.MINUTES for one in people),
         "quorums": quorum.stored(meeting.meeting.quorum),
     }

@@ -5,15 +5,20 @@ from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Redirect
 
-from govern.accounts.queries import get_user
+from govern.accounts.queries.people import get_user
 from govern.cluster.queries import get_cluster
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, NotFoundError
-from govern.meetings import actions, queries, rules
-from govern.meetings.queries import Attendance, Sheet
+from govern.meetings.actions import replies
+from govern.meetings.actions.replies import send_stand_in
+from govern.meetings.actions.signed import read_token, reply_token
+from govern.meetings.models import Attendance
+from govern.meetings.queries.invited import lines_of, list_stand_ins
+from govern.meetings.queries.sheets import Sheet, get_sheet
 from govern.meetings.routes import bp, words
-from govern.meetings.rules import Answer
+from govern.meetings.rules.access import may_read
+from govern.meetings.rules.course import Answer, MeetingState, Mode
 from govern.web.access import find_actor, public
 from govern.web.forms import attempt, say
 from govern.web.pages import page
@@ -41,30 +46,30 @@ def reply(token: str) -> Response | Redirect:
     if form.errors:
         return _ask(meeting, lines, token, form)
     me = find_actor()
-    if me is not None and me.user_id == user.id and rules.may_read(me, meeting):
+    if me is not None and me.user_id == user.id and may_read(me, meeting):
         say(_("Your answer is saved. You can change it until the meeting begins."))
         return redirect(url_for(".show", meeting_id=meeting.id, _anchor="reply"), code=303)
     return redirect(url_for(".ask_reply", token=token), code=303)
 
 
 def _invited(token: str) -> tuple[Sheet, list[Attendance]]:
-    meeting_id, user_id = actions.read_token(token)
-    lines = list(queries.lines_of(meeting_id, user_id))
+    meeting_id, user_id = read_token(token)
+    lines = list(lines_of(meeting_id, user_id))
     if not lines:
         raise NotFoundError
-    return queries.get_sheet(meeting_id), lines
+    return get_sheet(meeting_id), lines
 
 
 def _keep(who: Actor, meeting: Sheet, lines: list[Attendance]) -> None:
     instead = request.form.get("instead", type=int)
     line = next((line for line in lines if line.id == request.form.get("line", type=int)), lines[0])
     if instead is not None:
-        actions.send_stand_in(who, line, instead)
+        send_stand_in(who, line, instead)
     else:
         answers = {answer.value: answer for answer in (Answer.YES, Answer.ONLINE, Answer.NO)}
         if (answer := answers.get(request.form.get("answer", ""))) is None:
             raise InputError(_("Press one of the answers below."))
-        actions.reply(who, meeting.meeting, who.user_id, answer)
+        replies.reply(who, meeting.meeting, who.user_id, answer)
 
 
 def _ask(meeting: Sheet, lines: list[Attendance], token: str, form: FlaskForm) -> Response:
@@ -75,13 +80,13 @@ def _ask(meeting: Sheet, lines: list[Attendance], token: str, form: FlaskForm) -
 
 def reply_choices(meeting: Sheet, lines: list[Attendance], token: str = "") -> dict[str, object] | None:
     """What the block of answers needs; None where this person is not invited or the meeting has begun."""
-    if not lines or meeting.state is not rules.MeetingState.CALLED:
+    if not lines or meeting.state is not MeetingState.CALLED:
         return None
     day = clock.local_day(meeting.meeting.starts_at, get_cluster().zone)
     return {
-        "token": token or actions.reply_token(meeting.id, lines[0].user_id or 0),
+        "token": token or reply_token(meeting.id, lines[0].user_id or 0),
         "lines": lines,
-        "others": {key: others.values() for key, others in queries.list_stand_ins(lines, day).items()},
-        "online": meeting.meeting.mode is not rules.Mode.IN_PERSON,
-        "on_site": meeting.meeting.mode is not rules.Mode.ONLINE,
+        "others": {key: others.values() for key, others in list_stand_ins(lines, day).items()},
+        "online": meeting.meeting.mode is not Mode.IN_PERSON,
+        "on_site": meeting.meeting.mode is not Mode.ONLINE,
     }

@@ -7,20 +7,21 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.bylaws.queries import get_profile
 from govern.kernel import clock
-from govern.meetings import queries, rules
 from govern.meetings.actions import voting
-from govern.meetings.forms.voting import HandsForm, MotionForm, NumbersForm, hands_form
-from govern.meetings.queries import AgendaItem, ItemLine, ItemSheet
+from govern.meetings.forms import HandsForm, MotionForm, NumbersForm, hands_form
+from govern.meetings.models import AgendaItem
+from govern.meetings.queries.sheets import ItemLine, ItemSheet, get_item_line, get_item_sheet
 from govern.meetings.queries.voting import people_here, rules_of
 from govern.meetings.routes import bp, words
+from govern.meetings.rules.access import may_manage
+from govern.meetings.rules.voting import runs
 from govern.room_votes.queries import Voice, list_voices
 from govern.room_votes.rules import counts_heads
 from govern.votes.forms import RecusingForm
-from govern.votes.queries import Sheet as VoteSheet
-from govern.votes.queries import get_sheet
+from govern.votes.queries.records import Sheet as VoteSheet
+from govern.votes.queries.records import get_sheet
 from govern.votes.queries.recusals import get_recusals
-from govern.votes.rules import VoteState
-from govern.votes.rules.course import Room
+from govern.votes.rules.course import Room, VoteState
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, say
 from govern.web.pages import page, wants_fragment
@@ -29,14 +30,14 @@ RUNNING = {VoteState.OPEN, VoteState.CLOSED}
 
 
 @bp.get("/items/<int:agenda_item_id>/ballot")
-@allow(rules.may_manage, agenda_item=queries.get_item_sheet)
+@allow(may_manage, agenda_item=get_item_sheet)
 def ballot(agenda_item: ItemSheet) -> Response:
     """Where the vote on the item stands: the words to put to it, the hands, or its result."""
     return _show(agenda_item)
 
 
 @bp.post("/items/<int:agenda_item_id>/ballot")
-@allow(rules.may_manage, agenda_item=queries.get_item_sheet)
+@allow(may_manage, agenda_item=get_item_sheet)
 def open_ballot(agenda_item: ItemSheet) -> Response | Redirect:
     """Put the item to the vote, by a show of hands or on phones."""
     waiting = _vote_of(agenda_item)
@@ -48,7 +49,7 @@ def open_ballot(agenda_item: ItemSheet) -> Response | Redirect:
 
 
 @bp.post("/items/<int:agenda_item_id>/ballot/close")
-@allow(rules.may_manage, agenda_item=queries.get_item_sheet)
+@allow(may_manage, agenda_item=get_item_sheet)
 def close_ballot(agenda_item: ItemSheet) -> Response | Redirect:
     """Close and count: the hands name by name, or by numbers alone. "Everybody else: For" only fills the list in."""
     prefix, vote = _prefix(agenda_item), _vote_of(agenda_item)
@@ -79,7 +80,7 @@ def _close(agenda_item: ItemSheet, form: FlaskForm) -> object:
 
 def _after(agenda_item: ItemSheet, form: FlaskForm, *, closed: bool = False) -> Response | Redirect:
     """The next step in the place of this one; a refused one again with what was typed. ``closed``: the result."""
-    agenda_item = queries.get_item_sheet(agenda_item.item.id)
+    agenda_item = get_item_sheet(agenda_item.item.id)
     if form.errors or wants_fragment():
         return _show(agenda_item, form if form.errors else None, closed=closed)
     item, vote = agenda_item.item, _vote_of(agenda_item)
@@ -90,7 +91,7 @@ def _after(agenda_item: ItemSheet, form: FlaskForm, *, closed: bool = False) -> 
 
 
 def _show(agenda_item: ItemSheet, tried: FlaskForm | None = None, *, closed: bool = False) -> Response:
-    line, meeting = queries.get_item_line(actor(), agenda_item.item), agenda_item.sheet
+    line, meeting = get_item_line(actor(), agenda_item.item), agenda_item.sheet
     vote = _alive(line)
     running = vote is not None and vote.state in RUNNING and vote.vote.room is not None
     voices = _voices(agenda_item, vote) if running else []
@@ -112,7 +113,7 @@ def _show(agenda_item: ItemSheet, tried: FlaskForm | None = None, *, closed: boo
 
 def _asking(agenda_item: ItemSheet, vote: VoteSheet | None, tried: FlaskForm | None) -> RecusingForm | None:
     """The form that opens the vote: with the words, unless they stand in a vote that was prepared."""
-    if not rules.runs(agenda_item.sheet.meeting, clock.now()) or (vote and vote.state is not VoteState.PREPARED):
+    if not runs(agenda_item.sheet.meeting, clock.now()) or (vote and vote.state is not VoteState.PREPARED):
         return None
     if isinstance(tried, RecusingForm):
         return tried
@@ -140,7 +141,7 @@ def _numbers(agenda_item: ItemSheet, vote: VoteSheet | None, tried: FlaskForm | 
 
 def _vote_of(agenda_item: ItemSheet) -> VoteSheet | None:
     """The vote of the item; None where none was prepared, or it was withdrawn."""
-    return _alive(queries.get_item_line(actor(), agenda_item.item))
+    return _alive(get_item_line(actor(), agenda_item.item))
 
 
 def _alive(line: ItemLine) -> VoteSheet | None:

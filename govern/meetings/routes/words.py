@@ -13,25 +13,18 @@ from flask_babel import lazy_gettext as lazy
 from flask_login import current_user
 from sqlalchemy import Row
 
-from govern.bylaws.rules import BY_WEIGHT
+from govern.bylaws.rules.roll import BY_WEIGHT
 from govern.counting.motion import CriterionResult
 from govern.counting.numbers import readable
 from govern.counting.parameters import COLLEGE
 from govern.kernel import clock
-from govern.meetings.forms import KINDS, MODES
-from govern.meetings.queries import (
-    Attendance,
-    ItemLine,
-    Meeting,
-    MinutesSheet,
-    Movement,
-    Person,
-    Sheet,
-    is_about_tasks,
-    list_followed_up,
-    vote_of,
-)
-from govern.meetings.rules import (
+from govern.meetings.models import Attendance, Meeting, Movement
+from govern.meetings.queries.next_agenda import is_about_tasks, list_followed_up
+from govern.meetings.queries.register import Person, vote_of
+from govern.meetings.queries.sheets import ItemLine, MinutesSheet, Sheet
+from govern.meetings.rules import quorum
+from govern.meetings.rules.access import may_manage
+from govern.meetings.rules.course import (
     CAME,
     PRESENCES,
     Answer,
@@ -41,24 +34,16 @@ from govern.meetings.rules import (
     MeetingState,
     MinutesState,
     Presence,
-    held_words,
-    is_own_purchase,
-    lasts,
-    may_manage,
-    quorum,
-    runs,
     state_of,
 )
-from govern.votes import rules as vote_rules
-from govern.votes.queries import Sheet as VoteSheet
+from govern.meetings.rules.voting import lasts, runs
+from govern.votes.queries.records import Sheet as VoteSheet
 from govern.votes.routes import words as vote_words
-from govern.votes.rules import VoteState
-from govern.votes.rules.course import VoteKind
+from govern.votes.rules.access import may_see
+from govern.votes.rules.course import VoteKind, VoteState
 from govern.votes.rules.results import read_motion_result
 from govern.web import formats
 from govern.web.access import actor
-
-__all__ = ["KINDS", "MODES", "PRESENCES", "held_words", "is_own_purchase"]
 
 STATES = {
     MeetingState.PREPARED: ("plain", lazy("Being prepared"), "pencil"),
@@ -159,7 +144,7 @@ def ballot_of(line: ItemLine) -> Ballot | None:
     if line.vote is None or line.closed:
         return None
     vote, decision = line.vote, line.vote.decision
-    href = url_for("votes.show", vote_id=vote.vote.id) if vote_rules.may_see(actor(), vote) else None
+    href = url_for("votes.show", vote_id=vote.vote.id) if may_see(actor(), vote) else None
     text = "" if line.hidden else vote.text
     if decision is None:
         tag = vote_words.tag_of(vote.vote, None)

@@ -9,10 +9,25 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.cluster.queries import today_here
 from govern.kernel import clock
-from govern.meetings import actions, queries, rules
+from govern.meetings.actions import minutes, minuting, outcomes
+from govern.meetings.actions.minuting import keep_text
 from govern.meetings.forms import MinuteForm
-from govern.meetings.queries import ItemLine, ItemSheet, Sheet
+from govern.meetings.queries.ending import list_to_approve
+from govern.meetings.queries.sheets import (
+    ItemLine,
+    ItemSheet,
+    Sheet,
+    get_item_line,
+    get_item_sheet,
+    get_meeting,
+    get_sheet,
+    list_item_lines,
+)
+from govern.meetings.queries.versions import get_version, list_versions
 from govern.meetings.routes import bp, register, words
+from govern.meetings.rules.access import may_manage
+from govern.meetings.rules.course import MinutesState, Outcome
+from govern.meetings.rules.minutes import check_room, join_texts, text_mark
 from govern.tasks import queries as tasks
 from govern.tasks.forms import TaskForm
 from govern.web.access import actor, allow
@@ -36,14 +51,14 @@ class ItemForms(NamedTuple):
 
 
 @bp.get("/<int:meeting_id>/minutes/edit")
-@allow(rules.may_manage, meeting=queries.get_sheet)
+@allow(may_manage, meeting=get_sheet)
 def edit_minutes(meeting: Sheet) -> Response:
     """All items on one screen, each with its minutes and its tasks, and who is in the room."""
     return _write(meeting)
 
 
 @bp.post("/items/<int:agenda_item_id>/minute")
-@allow(rules.may_manage, agenda_item=queries.get_item_sheet)
+@allow(may_manage, agenda_item=get_item_sheet)
 def write_minute(agenda_item: ItemSheet) -> Response | Redirect:
     """Save the minutes of one item, and the task whose name was typed below them."""
     forms = _sent(agenda_item)
@@ -51,7 +66,7 @@ def write_minute(agenda_item: ItemSheet) -> Response | Redirect:
 
 
 @bp.post("/items/<int:agenda_item_id>/typed")
-@allow(rules.may_manage, agenda_item=queries.get_item_sheet)
+@allow(may_manage, agenda_item=get_item_sheet)
 def save_typed(agenda_item: ItemSheet) -> Response | Redirect:
     """Save what is being typed, as the page does by itself; answers with the line below the text alone."""
     form = _minute_form(agenda_item.item.id)
@@ -67,40 +82,40 @@ def save_typed(agenda_item: ItemSheet) -> Response | Redirect:
 
 
 @bp.post("/items/<int:agenda_item_id>/tasks")
-@allow(rules.may_manage, agenda_item=queries.get_item_sheet)
+@allow(may_manage, agenda_item=get_item_sheet)
 def assign_task(agenda_item: ItemSheet) -> Response | Redirect:
     """Turn an action item into a task with an owner and a day; what was typed above it is saved with it."""
     return _save(agenda_item, _sent(agenda_item), with_task=True)
 
 
 @bp.post("/items/<int:agenda_item_id>/outcome")
-@allow(rules.may_manage, agenda_item=queries.get_item_sheet)
+@allow(may_manage, agenda_item=get_item_sheet)
 def note_outcome(agenda_item: ItemSheet) -> Redirect:
     """The meeting did not reach the item, or did so after all (without ``outcome``)."""
-    reached = request.form.get("outcome") != rules.Outcome.NOT_REACHED
-    actions.note_outcome(actor(), agenda_item.item, None if reached else rules.Outcome.NOT_REACHED)
+    reached = request.form.get("outcome") != Outcome.NOT_REACHED
+    outcomes.note_outcome(actor(), agenda_item.item, None if reached else Outcome.NOT_REACHED)
     return _back(agenda_item)
 
 
 @bp.get("/items/<int:agenda_item_id>/versions")
-@allow(rules.may_manage, agenda_item=queries.get_item_sheet)
+@allow(may_manage, agenda_item=get_item_sheet)
 def versions(agenda_item: ItemSheet) -> Response:
     """Every text that was typed under an item, newest first."""
     return page(
         "meetings/versions.html",
         meeting=agenda_item.sheet,
         item=agenda_item.item,
-        versions=queries.list_versions(agenda_item.item.id),
-        writable=agenda_item.minutes_state is rules.MinutesState.DRAFT,
+        versions=list_versions(agenda_item.item.id),
+        writable=agenda_item.minutes_state is MinutesState.DRAFT,
     )
 
 
 @bp.post("/items/<int:agenda_item_id>/versions")
-@allow(rules.may_manage, agenda_item=queries.get_item_sheet)
+@allow(may_manage, agenda_item=get_item_sheet)
 def take_back(agenda_item: ItemSheet) -> Redirect:
     """Put an earlier text in the place of the one that stands, which is kept in its turn."""
-    version = queries.get_version(agenda_item.item.id, request.form.get("version", type=int) or 0)
-    actions.write_minute(actor(), agenda_item.item, version.text)
+    version = get_version(agenda_item.item.id, request.form.get("version", type=int) or 0)
+    minuting.write_minute(actor(), agenda_item.item, version.text)
     say(_("The earlier text is restored. The other one is saved under “Earlier texts”."))
     return _back(agenda_item)
 
@@ -135,13 +150,13 @@ def _sent(agenda_item: ItemSheet) -> ItemForms:
 def _store(agenda_item: ItemSheet, form: MinuteForm) -> None:
     """Save the text. Where another one stands by now, or nothing is written any more, what was typed is still kept."""
     item, text = agenda_item.item, form.minute.data or ""
-    seen = None if form.over.data and form.over.data == rules.text_mark(item.minute) else form.seen.data or None
+    seen = None if form.over.data and form.over.data == text_mark(item.minute) else form.seen.data or None
     if form.join.data and item.minute not in text:
-        text, seen = rules.join_texts(item.minute, text), None
-    attempt(form, lambda: actions.write_minute(actor(), item, text, seen=seen))
+        text, seen = join_texts(item.minute, text), None
+    attempt(form, lambda: minuting.write_minute(actor(), item, text, seen=seen))
     if form.form_errors:
-        actions.keep_text(actor(), item, text)
-        writes = queries.get_meeting(item.meeting_id).minutes_state is rules.MinutesState.DRAFT
+        keep_text(actor(), item, text)
+        writes = get_meeting(item.meeting_id).minutes_state is MinutesState.DRAFT
         form.differs = item.minute if writes else None
     else:
         form.minute.data = item.minute
@@ -155,7 +170,7 @@ def _save(agenda_item: ItemSheet, forms: ItemForms, *, with_task: bool) -> Respo
     if with_task and not minute.errors and task.validate() and task.due_on.data:
         given: dict[str, Any] = {"title": task.title.data or "", "detail": task.detail.data or ""}
         given["due_on"] = task.due_on.data
-        attempt(task, lambda: actions.assign_task(actor(), item, **task.chosen._asdict(), **given))
+        attempt(task, lambda: minutes.assign_task(actor(), item, **task.chosen._asdict(), **given))
         said = _("The task is assigned.")
     return _written(agenda_item, forms, said)
 
@@ -172,16 +187,16 @@ def _context(line: ItemLine, owners: Owners, tried: ItemForms | None = None) -> 
 
 
 def _write(meeting: Sheet, tried: ItemForms | None = None, item_id: int | None = None) -> Response:
-    rules.check_room(meeting.meeting, clock.now())
+    check_room(meeting.meeting, clock.now())
     owners = tried.owners if tried else _owners(meeting)
-    lines = queries.list_item_lines(actor(), meeting.id)
+    lines = list_item_lines(actor(), meeting.id)
     return page(
         "meetings/edit_minutes.html",
         form=tried.refused if tried else None,
         meeting=meeting,
         blocks=[_context(line, owners, tried if line.item.id == item_id else None) for line in lines],
         words=words,
-        to_approve=queries.list_to_approve(meeting.meeting),
+        to_approve=list_to_approve(meeting.meeting),
         **register.context(meeting),
     )
 
@@ -196,7 +211,7 @@ def _written(agenda_item: ItemSheet, forms: ItemForms, said: str) -> Response | 
             form=forms.refused,
             meeting=agenda_item.sheet,
             said=None if tried else said,
-            block=_context(queries.get_item_line(actor(), agenda_item.item), forms.owners, tried),
+            block=_context(get_item_line(actor(), agenda_item.item), forms.owners, tried),
             words=words,
         )
     if forms.refused:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from json import dumps, loads
 from typing import Literal, NamedTuple
 
-from govern.bylaws.rules import RollLine, groups
+from govern.bylaws.rules.roll import RollLine, groups
 from govern.counting.motion import count_motion_groups
 from govern.counting.rule import Rule
 

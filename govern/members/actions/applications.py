@@ -33,7 +33,7 @@ from govern.members.rules.admission import (
     motion_text,
     state_of,
 )
-from govern.members.rules.calendar import add_months
+from govern.tariffs.years import add_months
 
 SERIES = "application"
 

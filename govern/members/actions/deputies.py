@@ -2,10 +2,10 @@
 
 from datetime import date
 
-from govern.accounts.actions import dismiss
-from govern.accounts.queries import Appointment, User
+from govern.accounts.actions.people import dismiss
+from govern.accounts.models import Appointment, User
 from govern.accounts.queries.posts import list_deputies
-from govern.accounts.rules.deputies import check_absence
+from govern.accounts.rules import check_absence
 from govern.cluster.queries import as_stored, today_here
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError

@@ -5,8 +5,10 @@ from collections.abc import Collection, Mapping
 from flask_babel import gettext as _
 from sqlalchemy import delete
 
-from govern.accounts.actions import invite, tell_others
-from govern.accounts.queries import Appointment, User, find_person, list_people_at
+from govern.accounts.actions.changes import tell_others
+from govern.accounts.actions.people import invite
+from govern.accounts.models import Appointment, User
+from govern.accounts.queries.mailboxes import find_person, list_people_at
 from govern.accounts.rules import AGREED_FIRST, looks_like_email, plain_words
 from govern.audit.actions import record
 from govern.cluster.queries import today_here

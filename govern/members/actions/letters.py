@@ -5,7 +5,7 @@ from flask_babel import gettext as _
 from govern.cluster.queries import get_cluster, translated_for
 from govern.members.models import Application
 from govern.members.rules.admission import ADMITTED, appeal_by
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text
 
 

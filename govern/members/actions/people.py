@@ -3,17 +3,11 @@
 from collections.abc import Collection
 from datetime import date
 
-from govern.accounts.actions import (
-    appoint,
-    ask_or_tell,
-    awaited,
-    check_mandate,
-    dismiss,
-    end_appointment,
-    tell_ended,
-    tell_others,
-)
-from govern.accounts.queries import Appointment, User, list_held
+from govern.accounts.actions.asking import awaited
+from govern.accounts.actions.changes import tell_ended, tell_others
+from govern.accounts.actions.people import appoint, ask_or_tell, check_mandate, dismiss, end_appointment
+from govern.accounts.models import Appointment, User
+from govern.accounts.queries.people import list_held
 from govern.accounts.rules import AGREED_FIRST, Awaits, check_other
 from govern.cluster.queries import today_here
 from govern.kernel.actor import Actor, HatKind, Role

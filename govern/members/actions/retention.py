@@ -2,7 +2,7 @@
 
 from sqlalchemy import and_, func, or_, select
 
-from govern.accounts.queries import Appointment, User
+from govern.accounts.models import Appointment, User
 from govern.audit.actions import record
 from govern.cluster.queries import find_cluster
 from govern.extensions import db
@@ -12,7 +12,7 @@ from govern.members.actions.invitations import settle_contact
 from govern.members.models import Application, Contact
 from govern.members.queries.membership import get_by_laws
 from govern.members.rules.admission import ended_on
-from govern.members.rules.calendar import add_months
+from govern.tariffs.years import add_months
 
 
 def forget_contacts(_arguments: object = None) -> None:

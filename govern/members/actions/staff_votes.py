@@ -6,14 +6,15 @@ from typing import Any
 from flask_babel import gettext as _
 from sqlalchemy import select
 
-from govern.accounts.queries import User, list_representatives
+from govern.accounts.models import User
 from govern.accounts.queries.asked import list_staff
+from govern.accounts.queries.people import list_representatives
 from govern.accounts.rules import CASTS_VOTES, hat_key
 from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.extensions import db
 from govern.kernel.actor import HatKind
 from govern.members.models import Member
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import link
 
 

@@ -2,13 +2,13 @@
 
 from flask_babel import gettext as _
 
-from govern.accounts.queries import list_representatives
+from govern.accounts.queries.people import list_representatives
 from govern.cluster.queries import find_cluster, translated_for
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.members.queries.composition import list_expiring
 from govern.members.rules.rights import warning_due
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text
 
 TOLD = frozenset({Role.DELEGATE, Role.MEMBER_ADMIN})

@@ -2,7 +2,7 @@
 
 from sqlalchemy import func, select
 
-from govern.accounts.queries import Appointment, User
+from govern.accounts.models import Appointment, User
 from govern.accounts.rules import Awaits
 from govern.kernel.actor import Role
 from govern.members.models import Contact, Member

@@ -11,8 +11,6 @@ from govern.kernel.errors import NotFoundError
 from govern.members.models import Application, ApplicationAnswer, Category, Criterion, Member
 from govern.members.queries.register import on_the_roll
 
-__all__ = ["Application", "ApplicationAnswer", "Criterion"]
-
 
 def find_application(number: str) -> Application | None:
     """The application with this number, or None."""

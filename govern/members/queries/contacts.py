@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, and_, exists, or_, select
 
-from govern.accounts.queries import Appointment, User
+from govern.accounts.models import Appointment, User
 from govern.accounts.queries.signed_in import stands_on
 from govern.database import fetch
 from govern.extensions import db

@@ -23,8 +23,6 @@ from govern.members.models import (
 from govern.members.rules import MemberStatus
 from govern.members.rules.rights import ByLaws
 
-__all__ = ["MembershipClass", "Restriction", "StatusChange", "Succession"]
-
 
 def recorded_status(day: date) -> ColumnElement[MemberStatus | None]:
     """The member's status on ``day`` as its recorded changes say; NULL for a member whose status never changed."""

@@ -15,22 +15,15 @@ from govern.kernel.errors import NotFoundError
 from govern.members.models import (
     Category,
     College,
-    ImportRun,
-    Licence,
     Member,
     MembershipClass,
-    Site,
     Succession,
-    UnitReport,
 )
 from govern.members.queries.contacts import has_invitees
 from govern.members.queries.membership import class_on, recorded_status, restricted_on, status_on
 from govern.members.rules import GONE, JOINING, ON_THE_ROLL, RollMember
 from govern.members.rules.intake import last_code
 from govern.members.rules.rights import FULL, Rights
-
-# The row types are offered here for annotations above; the tables themselves stay private to this area.
-__all__ = ["Category", "College", "ImportRun", "Licence", "Member", "Site", "UnitReport"]
 
 member_card = (
     select(

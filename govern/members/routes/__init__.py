@@ -20,21 +20,3 @@ from govern.members.routes import (  # noqa: E402 - they hang on bp
     settings,
     status,
 )
-
-__all__ = [
-    "applications",
-    "apply",
-    "bp",
-    "composition",
-    "deputies",
-    "details",
-    "exports",
-    "importing",
-    "invitations",
-    "membership",
-    "people",
-    "public",
-    "register",
-    "settings",
-    "status",
-]

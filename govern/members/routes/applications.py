@@ -7,29 +7,21 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import today_here
-from govern.members import queries, rules
+from govern.members import rules
 from govern.members.actions import applications as deeds
-from govern.members.forms.admission import (
-    FINDING_NAMES,
-    STATE_NAMES,
-    AnswerForm,
-    AppealForm,
-    CriterionForm,
-    ask,
-    examination,
-)
+from govern.members.forms import FINDING_NAMES, STATE_NAMES, AnswerForm, AppealForm, CriterionForm, ask, examination
+from govern.members.models import Application, Criterion
+from govern.members.queries.applications import get_application as load
 from govern.members.queries.applications import (
-    Application,
-    Criterion,
     get_criterion,
     list_answers,
     list_applications,
     list_criteria,
     list_rivals,
 )
-from govern.members.queries.applications import get_application as load
 from govern.members.queries.composition import share_inside
 from govern.members.queries.membership import get_by_laws
+from govern.members.queries.register import get_category, get_category_by_id, list_categories
 from govern.members.routes import bp
 from govern.members.routes.links import status_address
 from govern.members.rules.admission import appeal_by, state_of
@@ -76,7 +68,7 @@ def _page(found: Application, form: Any = None) -> Response:
         states=STATE_NAMES,
         findings=FINDING_NAMES,
         answers=answers,
-        category=queries.get_category_by_id(found.category_id),
+        category=get_category_by_id(found.category_id),
         rivals=list_rivals(found, today),
         share=share,
         after=share.with_applicant(inside=found.inside_territory),
@@ -94,8 +86,8 @@ def new_application() -> Response:
     """Choose the category, then enter the application that came on paper."""
     code = request.args.get("category", "")
     if not code:
-        return page("members/apply_category.html", categories=queries.list_categories(), office=True, closed=False)
-    category = queries.get_category(code)
+        return page("members/apply_category.html", categories=list_categories(), office=True, closed=False)
+    category = get_category(code)
     criteria = list_criteria(category.id)
     return page("members/new_application.html", form=ask(criteria, blank=True), category=category, criteria=criteria)
 
@@ -104,7 +96,7 @@ def new_application() -> Response:
 @allow(rules.may_keep)
 def create_application() -> Response:
     """Receive it."""
-    category = queries.get_category(request.args.get("category", ""))
+    category = get_category(request.args.get("category", ""))
     criteria = list_criteria(category.id)
     form = ask(criteria, blank=False)
     if form.validate_on_submit() and (made := attempt(form, lambda: receive(form, category, criteria))):
@@ -208,12 +200,12 @@ def appeal_application(application: Application) -> Response:
 @allow(rules.may_keep)
 def criteria() -> Response:
     """List the published questions, and add one."""
-    categories = queries.list_categories()
+    categories = list_categories()
     form = CriterionForm().offer(categories)
     names = {category.id: category.name for category in categories}
 
     def act() -> None:
-        category = queries.get_category(typed(form.category)) if typed(form.category) else None
+        category = get_category(typed(form.category)) if typed(form.category) else None
         deeds.add_criterion(actor(), question=typed(form.question), evidence=typed(form.evidence), category=category)
 
     if submitted(form, act, _("The criterion is added.")):

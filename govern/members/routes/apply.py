@@ -6,18 +6,18 @@ from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.accounts.actions import count_attempt
+from govern.accounts.actions.guards import count_attempt
 from govern.accounts.rules import Limit
 from govern.cluster.queries import today_here
 from govern.jobs.rules import submission_key
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
-from govern.members import queries
 from govern.members.actions import applications as deeds
-from govern.members.forms.admission import STATE_NAMES, AppealForm, ApplicationForm, ask
-from govern.members.queries import Category
-from govern.members.queries.applications import Application, Criterion, list_criteria
+from govern.members.forms import STATE_NAMES, AppealForm, ApplicationForm, ask
+from govern.members.models import Application, Category, Criterion
+from govern.members.queries.applications import list_criteria
 from govern.members.queries.membership import get_by_laws
+from govern.members.queries.register import get_category, get_category_by_id, list_categories
 from govern.members.routes import bp
 from govern.members.routes.links import application_behind, status_address
 from govern.members.rules.admission import ApplicationState, appeal_by, state_of
@@ -39,9 +39,9 @@ def apply_form() -> Response:
     """Choose the category, then answer its questions."""
     code, closed = request.args.get("category", ""), not get_by_laws().open_to_public
     if not code or closed:
-        categories = [] if closed else queries.list_categories()
+        categories = [] if closed else list_categories()
         return page("members/apply_category.html", categories=categories, office=False, closed=closed)
-    category = queries.get_category(code)
+    category = get_category(code)
     criteria = list_criteria(category.id)
     return page("members/apply.html", form=ask(criteria, blank=True), category=category, criteria=criteria)
 
@@ -53,7 +53,7 @@ def apply_create() -> Response:
     count_attempt((BY_ADDRESS, request.remote_addr or ""))
     if not get_by_laws().open_to_public:
         raise NotFoundError
-    category = queries.get_category(request.args.get("category", ""))
+    category = get_category(request.args.get("category", ""))
     criteria = list_criteria(category.id)
     form = ask(criteria, blank=False)
     if form.validate_on_submit() and (made := attempt(form, lambda: _receive(form, category, list(criteria)))):
@@ -90,7 +90,7 @@ def _status(token: str, form: AppealForm) -> Response:
         state=state,
         states=STATE_NAMES,
         told=told,
-        category=queries.get_category_by_id(found.category_id),
+        category=get_category_by_id(found.category_id),
         answer_on=found.answer_on,
         appeal_on=appeal_on,
         may_appeal=state is ApplicationState.REFUSED and appeal_on is not None and today <= appeal_on,

@@ -5,11 +5,14 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import today_here
-from govern.members import actions, queries, rules
-from govern.members.forms.membership import MinimumForm
+from govern.members import rules
+from govern.members.actions import composition as composition_actions
+from govern.members.actions.composition import add_minimum
+from govern.members.forms import MinimumForm
 from govern.members.models import CompositionMinimum
 from govern.members.queries.composition import get_minimum, list_expiring, list_minima, share_inside
 from govern.members.queries.membership import get_by_laws
+from govern.members.queries.register import get_category, list_categories
 from govern.members.routes import bp
 from govern.members.rules.rights import warning_due
 from govern.web.access import actor, allow
@@ -36,12 +39,12 @@ def composition() -> Response:
 @allow(rules.may_keep)
 def new_minimum() -> Response:
     """Add a minimum that holds from now on."""
-    form = MinimumForm().offer(queries.list_categories())
+    form = MinimumForm().offer(list_categories())
 
     def act() -> None:
-        category = queries.get_category(typed(form.category))
+        category = get_category(typed(form.category))
         label, scope, least = typed(form.label), typed(form.scope), a_number(form.least)
-        actions.add_minimum(actor(), label=label, category=category, least=least, scope=scope)
+        add_minimum(actor(), label=label, category=category, least=least, scope=scope)
 
     if submitted(form, act, _("The minimum is added.")):
         return redirect(url_for("members.composition"), code=303)
@@ -61,7 +64,7 @@ def new_minimum() -> Response:
 def remove_minimum(minimum: CompositionMinimum) -> Response:
     """No longer ask for it."""
     if PlainForm().validate_on_submit():
-        actions.remove_minimum(actor(), minimum)
+        composition_actions.remove_minimum(actor(), minimum)
         say(_("The minimum is removed."))
     return redirect(url_for("members.composition"), code=303)
 

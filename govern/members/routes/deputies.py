@@ -6,14 +6,15 @@ from werkzeug.wrappers import Response
 
 from govern.accounts.actions.asking import told_after
 from govern.accounts.forms import knows_whose
-from govern.accounts.queries import Appointment, get_appointment, get_user, list_representatives
+from govern.accounts.models import Appointment
+from govern.accounts.queries.people import get_appointment, get_user, list_representatives
 from govern.accounts.queries.posts import list_deputies
-from govern.accounts.rules.deputies import may_end_deputy, may_name_deputy
+from govern.accounts.rules import may_end_deputy, may_name_deputy
 from govern.cluster.queries import today_here
-from govern.members import queries
 from govern.members.actions import deputies as deeds
 from govern.members.forms import DeputyForm
 from govern.members.models import Member
+from govern.members.queries.register import get_member
 from govern.members.routes import bp
 from govern.members.routes.people import person_of
 from govern.web.access import actor, allow
@@ -22,7 +23,7 @@ from govern.web.pages import page
 
 
 @bp.route("/<int:member_id>/deputy", methods=["GET", "POST"])
-@allow(may_name_deputy, member=queries.get_member)
+@allow(may_name_deputy, member=get_member)
 def deputy(member: Member) -> Response:
     """Show who stands in, and name somebody for the days of the next absence."""
     today = today_here()
@@ -48,7 +49,7 @@ def _colleagues(member: Member) -> dict[int, str]:
 
 
 @bp.post("/<int:member_id>/deputy/<int:appointment_id>/end")
-@allow(may_end_deputy, member=queries.get_member, appointment=get_appointment)
+@allow(may_end_deputy, member=get_member, appointment=get_appointment)
 def end_deputy(member: Member, appointment: Appointment) -> Response:
     """The delegate is back earlier, or somebody else shall stand in."""
     name = get_user(appointment.user_id).name

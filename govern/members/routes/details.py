@@ -7,10 +7,13 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import today_here
-from govern.members import actions, queries, rules
+from govern.members import rules
+from govern.members.actions import register
+from govern.members.actions.register import add_licence, add_site, report_units
 from govern.members.forms import LicenceEndForm, LicenceForm, SiteForm, UnitsForm
 from govern.members.models import Licence, Member, Site
-from govern.members.queries import Card
+from govern.members.queries.details import get_licence, get_site
+from govern.members.queries.register import Card, get_card, get_member
 from govern.members.routes import bp
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, a_day, a_number, prefilled, say, submitted, typed
@@ -23,7 +26,7 @@ def to_member(member_id: int, place: str | None = None) -> Response:
 
 
 @bp.route("/<int:member_id>/units/new", methods=["GET", "POST"])
-@allow(rules.may_keep, member=queries.get_card)
+@allow(rules.may_keep, member=get_card)
 def new_units(member: Card) -> Response:
     """Record or correct the figure of a year."""
     today = today_here()
@@ -31,7 +34,7 @@ def new_units(member: Card) -> Response:
 
     def act() -> None:
         year, units, evidence = a_number(form.year), a_number(form.units), typed(form.evidence)
-        actions.report_units(actor(), member.member, year=year, units=units, evidence=evidence, reported_on=today)
+        report_units(actor(), member.member, year=year, units=units, evidence=evidence, reported_on=today)
 
     if submitted(form, act, _("The figure is recorded.")):
         return to_member(member.member.id, "units")
@@ -39,26 +42,26 @@ def new_units(member: Card) -> Response:
 
 
 @bp.route("/<int:member_id>/licences/new", methods=["GET", "POST"])
-@allow(rules.may_keep, member=queries.get_member)
+@allow(rules.may_keep, member=get_member)
 def new_licence(member: Member) -> Response:
     """Add a licence."""
     form = LicenceForm().offer()
-    if submitted(form, lambda: actions.add_licence(actor(), member, **form.values()), _("The licence is recorded.")):
+    if submitted(form, lambda: add_licence(actor(), member, **form.values()), _("The licence is recorded.")):
         return to_member(member.id, "licences")
     return page("members/new_licence.html", form=form, member=member)
 
 
 @bp.route("/licences/<int:licence_id>/renew", methods=["GET", "POST"])
-@allow(rules.may_keep, licence=queries.get_licence)
+@allow(rules.may_keep, licence=get_licence)
 def renew_licence(licence: Licence) -> Response:
     """Add the licence that takes its place; the old one stays as it was."""
-    form, member = prefilled(LicenceForm, obj=licence).offer(), queries.get_member(licence.member_id)
+    form, member = prefilled(LicenceForm, obj=licence).offer(), get_member(licence.member_id)
     if not form.is_submitted():
         form.valid_from.data = licence.valid_to + timedelta(days=1) if licence.valid_to else None
         form.valid_to.data, form.document.data = None, ""
     if submitted(
         form,
-        lambda: actions.add_licence(actor(), member, renews=licence, **form.values()),
+        lambda: add_licence(actor(), member, renews=licence, **form.values()),
         _("The renewal is recorded."),
     ):
         return to_member(member.id, "licences")
@@ -66,13 +69,13 @@ def renew_licence(licence: Licence) -> Response:
 
 
 @bp.route("/licences/<int:licence_id>/end", methods=["GET", "POST"])
-@allow(rules.may_keep, licence=queries.get_licence)
+@allow(rules.may_keep, licence=get_licence)
 def end_licence(licence: Licence) -> Response:
     """Set the last day of a licence."""
     form = prefilled(LicenceEndForm, obj=licence)
     if submitted(
         form,
-        lambda: actions.end_licence(
+        lambda: register.end_licence(
             actor(), licence, valid_to=a_day(form.valid_to), not_renewed=typed(form.not_renewed)
         ),
         _("The last day is recorded."),
@@ -82,7 +85,7 @@ def end_licence(licence: Licence) -> Response:
 
 
 @bp.route("/<int:member_id>/sites/new", methods=["GET", "POST"])
-@allow(rules.may_keep, member=queries.get_member)
+@allow(rules.may_keep, member=get_member)
 def new_site(member: Member) -> Response:
     """Add a site."""
     form = SiteForm()
@@ -90,7 +93,7 @@ def new_site(member: Member) -> Response:
     def act() -> None:
         name, address, inside = typed(form.name), typed(form.address), bool(form.inside_territory.data)
         where = typed(form.jurisdiction)
-        actions.add_site(actor(), member, name=name, address=address, inside_territory=inside, jurisdiction=where)
+        add_site(actor(), member, name=name, address=address, inside_territory=inside, jurisdiction=where)
 
     if submitted(form, act, _("The site is recorded.")):
         return to_member(member.id, "sites")
@@ -98,17 +101,17 @@ def new_site(member: Member) -> Response:
 
 
 @bp.get("/sites/<int:site_id>/remove")
-@allow(rules.may_keep, site=queries.get_site)
+@allow(rules.may_keep, site=get_site)
 def remove_site(site: Site) -> Response:
     """Ask once more."""
-    return page("members/remove_site.html", site=site, member=queries.get_member(site.member_id))
+    return page("members/remove_site.html", site=site, member=get_member(site.member_id))
 
 
 @bp.post("/sites/<int:site_id>/remove")
-@allow(rules.may_keep, site=queries.get_site)
+@allow(rules.may_keep, site=get_site)
 def remove_site_create(site: Site) -> Response:
     """The member no longer works there."""
     if PlainForm().validate_on_submit():
-        actions.remove_site(actor(), site)
+        register.remove_site(actor(), site)
         say(_("The site is removed."))
     return to_member(site.member_id, "sites")

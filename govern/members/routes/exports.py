@@ -8,9 +8,10 @@ from werkzeug.wrappers import Response
 
 from govern.cluster.queries import today_here
 from govern.files.routes import send_table
-from govern.members import queries, rules
+from govern.members import rules
 from govern.members.forms import STATUS_NAMES
 from govern.members.queries.membership import list_statuses
+from govern.members.queries.register import list_members
 from govern.members.routes import bp
 from govern.members.routes.register import chosen_members, find_late, shows_vote
 from govern.web.access import actor, allow
@@ -23,7 +24,7 @@ def export() -> Response:
     """All pages of the list as it is filtered, with its columns."""
     late = find_late()
     _view, chosen = chosen_members(late or {})
-    rows = queries.list_members(chosen, sort=request.args.get("sort", "name"))
+    rows = list_members(chosen, sort=request.args.get("sort", "name"))
     then = list_statuses([row[0].id for row in rows], chosen.on) if chosen.on else {}
     head = [_("Code"), _("Member"), _("Category"), _("College"), _("Joined"), _("Status")]
     table: list[list[Cell]] = [

@@ -11,7 +11,7 @@ from werkzeug.wrappers import Response
 
 from govern.cluster.queries import today_here
 from govern.kernel.errors import InputError
-from govern.members import queries, rules
+from govern.members import rules
 from govern.members.actions.importing import (
     apply_import,
     discard_import,
@@ -23,7 +23,7 @@ from govern.members.actions.importing import (
 )
 from govern.members.forms import FIELD_NAMES, ROLE_NAMES, ApplyForm, UploadForm
 from govern.members.models import ImportRun
-from govern.members.queries.imports import find_progress
+from govern.members.queries.imports import find_progress, get_run, list_runs, plan_of
 from govern.members.routes import bp
 from govern.members.rules.cells import columns_of
 from govern.members.rules.intake import Plan
@@ -46,7 +46,7 @@ def _at(run: ImportRun) -> Response:
 @allow(rules.may_keep)
 def imports() -> Response:
     """What was imported, and a form for the next file."""
-    return page("members/imports.html", form=UploadForm(formdata=None), runs=queries.list_runs())
+    return page("members/imports.html", form=UploadForm(formdata=None), runs=list_runs())
 
 
 @bp.post("/imports")
@@ -57,7 +57,7 @@ def upload() -> Response:
     form = UploadForm()
     if form.validate_on_submit() and (run := attempt(form, lambda: _upload(form))):
         return _at(run)
-    return page("members/imports.html", form=form, runs=queries.list_runs())
+    return page("members/imports.html", form=form, runs=list_runs())
 
 
 def _upload(form: UploadForm) -> ImportRun:
@@ -67,7 +67,7 @@ def _upload(form: UploadForm) -> ImportRun:
 
 
 @bp.get("/imports/<int:run_id>")
-@allow(rules.may_keep, run=queries.get_run)
+@allow(rules.may_keep, run=get_run)
 def show_import(run: ImportRun) -> Response:
     """The check before, the result after."""
     return _import_page(run, ApplyForm(formdata=None))
@@ -78,7 +78,7 @@ def _import_page(run: ImportRun, form: ApplyForm) -> Response:
     progress = find_progress(run.id)
     if run.content is not None and (progress is None or progress.finished):
         try:
-            plan = queries.plan_of(run.content, json.loads(run.mapping), today=today_here())
+            plan = plan_of(run.content, json.loads(run.mapping), today=today_here())
         except InputError as unclear:  # the columns cannot be told: somebody has to say which is which
             return _columns_page(run, unclear.faults)
     return page(
@@ -94,7 +94,7 @@ def _import_page(run: ImportRun, form: ApplyForm) -> Response:
 
 
 @bp.get("/imports/<int:run_id>/columns")
-@allow(rules.may_keep, run=queries.get_run)
+@allow(rules.may_keep, run=get_run)
 def columns(run: ImportRun) -> Response:
     """Which column holds which field."""
     return _columns_page(run, [])
@@ -121,18 +121,18 @@ def _columns_page(run: ImportRun, unclear: Sequence[str], form: PlainForm | None
 
 
 @bp.post("/imports/<int:run_id>/columns")
-@allow(rules.may_keep, run=queries.get_run)
+@allow(rules.may_keep, run=get_run)
 @reads_first
 def map_import(run: ImportRun) -> Response:
     """Keep what was said, and go on to the check."""
     form, key = PlainForm(), run.id
-    if columns_kept(form, lambda given, name: map_columns(actor(), queries.get_run(key), given, name=name)):
-        return _at(queries.get_run(key))
-    return _columns_page(queries.get_run(key), [], form)
+    if columns_kept(form, lambda given, name: map_columns(actor(), get_run(key), given, name=name)):
+        return _at(get_run(key))
+    return _columns_page(get_run(key), [], form)
 
 
 @bp.post("/imports/<int:run_id>/apply")
-@allow(rules.may_keep, run=queries.get_run)
+@allow(rules.may_keep, run=get_run)
 @reads_first
 def apply(run: ImportRun) -> Response:
     """Write it all, or nothing and say why; a large file is written by the worker."""
@@ -142,12 +142,12 @@ def apply(run: ImportRun) -> Response:
     rows = len(read_import(run).rows) if run.content else 0
     if rows > MOST_AT_ONCE:
         skip = bool(form.skip_refused.data)
-        if accepted(form, lambda: _hand_over(queries.get_run(run.id), rows, skip=skip)):
+        if accepted(form, lambda: _hand_over(get_run(run.id), rows, skip=skip)):
             return _at(run)
-        return _import_page(queries.get_run(run.id), form)
+        return _import_page(get_run(run.id), form)
     plan = attempt(form, lambda: _apply(run, form))
     if plan is None:
-        return _import_page(queries.get_run(run.id), form)
+        return _import_page(get_run(run.id), form)
     count = len(plan.created) + len(plan.changed)
     way = {"href": url_for("members.invitations"), "href_text": _("Invite people")} if plan.people else {}
     say(ngettext("%(num)s member imported.", "%(num)s members imported.", count), **way)
@@ -173,7 +173,7 @@ def _apply(run: ImportRun, form: ApplyForm) -> Plan:
 
 
 @bp.post("/imports/<int:run_id>/discard")
-@allow(rules.may_keep, run=queries.get_run)
+@allow(rules.may_keep, run=get_run)
 def discard(run: ImportRun) -> Response:
     """Throw an uploaded file away."""
     if PlainForm().validate_on_submit():
@@ -183,7 +183,7 @@ def discard(run: ImportRun) -> Response:
 
 
 @bp.route("/imports/<int:run_id>/undo", methods=["GET", "POST"])
-@allow(rules.may_keep, run=queries.get_run)
+@allow(rules.may_keep, run=get_run)
 def undo(run: ImportRun) -> Response:
     """Take the import back as a whole."""
     form = PlainForm()

@@ -4,7 +4,8 @@ from flask import current_app, url_for
 from itsdangerous import BadSignature, URLSafeSerializer
 
 from govern.kernel.errors import NotFoundError
-from govern.members.queries.applications import Application, get_application_by_number
+from govern.members.models import Application
+from govern.members.queries.applications import get_application_by_number
 
 
 def _signer() -> URLSafeSerializer:

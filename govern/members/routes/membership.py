@@ -7,10 +7,13 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import today_here
-from govern.members import actions, queries, rules
-from govern.members.forms.membership import AssignForm, ByLawsForm, ClassForm, LiftForm, RestrictForm
-from govern.members.queries import Member, membership
-from govern.members.queries.membership import MembershipClass, Restriction
+from govern.members import rules
+from govern.members.actions import status
+from govern.members.actions.status import lift_restriction, restrict_vote, save_class, set_by_laws
+from govern.members.forms import AssignForm, ByLawsForm, ClassForm, LiftForm, RestrictForm
+from govern.members.models import Member, MembershipClass, Restriction
+from govern.members.queries import membership
+from govern.members.queries.register import get_member
 from govern.members.routes import bp
 from govern.web.access import actor, allow
 from govern.web.forms import a_day, prefilled, submitted, typed
@@ -29,14 +32,14 @@ def _back(member_id: int) -> Response:
 
 
 @bp.route("/<int:member_id>/class", methods=["GET", "POST"])
-@allow(rules.may_keep, member=queries.get_member)
+@allow(rules.may_keep, member=get_member)
 def assign_class(member: Member) -> Response:
     """Give the member another class."""
     form = prefilled(AssignForm, valid_from=today_here()).offer(row[0] for row in membership.list_classes())
 
     def act() -> None:
         chosen = membership.get_class(int(typed(form.chosen)))
-        actions.assign_class(
+        status.assign_class(
             actor(),
             member,
             chosen,
@@ -57,7 +60,7 @@ def assign_class(member: Member) -> Response:
 
 
 @bp.route("/<int:member_id>/restrict", methods=["GET", "POST"])
-@allow(rules.may_keep, member=queries.get_member)
+@allow(rules.may_keep, member=get_member)
 def restrict(member: Member) -> Response:
     """Take the vote for a while, by a decision."""
     form = prefilled(RestrictForm, valid_from=today_here())
@@ -65,7 +68,7 @@ def restrict(member: Member) -> Response:
     def act() -> None:
         first, last = a_day(form.valid_from), form.valid_to.data
         reason, document = typed(form.reason), typed(form.document)
-        actions.restrict_vote(actor(), member, valid_from=first, valid_to=last, reason=reason, document=document)
+        restrict_vote(actor(), member, valid_from=first, valid_to=last, reason=reason, document=document)
 
     if submitted(form, act, _("The restriction is recorded.")):
         return _back(member.id)
@@ -82,10 +85,10 @@ def restrict(member: Member) -> Response:
 @allow(rules.may_keep, restriction=membership.get_restriction)
 def lift(restriction: Restriction) -> Response:
     """Give the vote back early."""
-    form, member = prefilled(LiftForm, on=today_here()), queries.get_member(restriction.member_id)
+    form, member = prefilled(LiftForm, on=today_here()), get_member(restriction.member_id)
     if submitted(
         form,
-        lambda: actions.lift_restriction(actor(), restriction, on=a_day(form.on), reason=typed(form.reason)),
+        lambda: lift_restriction(actor(), restriction, on=a_day(form.on), reason=typed(form.reason)),
         _("The vote is back."),
     ):
         return _back(restriction.member_id)
@@ -94,7 +97,7 @@ def lift(restriction: Restriction) -> Response:
 
 
 @bp.get("/<int:member_id>/merge")
-@allow(rules.may_keep, member=queries.get_member)
+@allow(rules.may_keep, member=get_member)
 def merge(member: Member) -> Response:
     """Joining another member is one of the ways to leave."""
     return redirect(url_for("desk.leaving", member_id=member.id, how="merged"), code=303)
@@ -124,7 +127,7 @@ def _class_form_page(form: ClassForm, found: MembershipClass | None) -> Response
 def new_class() -> Response:
     """Add a class."""
     form = prefilled(ClassForm, guest_months=0)
-    if submitted(form, lambda: actions.save_class(actor(), None, **form.values()), _("The class is recorded.")):
+    if submitted(form, lambda: save_class(actor(), None, **form.values()), _("The class is recorded.")):
         return redirect(url_for("members.classes"), code=303)
     return _class_form_page(form, None)
 
@@ -134,7 +137,7 @@ def new_class() -> Response:
 def edit_class(found: MembershipClass) -> Response:
     """Change a class."""
     form = prefilled(ClassForm, obj=found)
-    if submitted(form, lambda: actions.save_class(actor(), found, **form.values()), _("The class is changed.")):
+    if submitted(form, lambda: save_class(actor(), found, **form.values()), _("The class is changed.")):
         return redirect(url_for("members.classes"), code=303)
     return _class_form_page(form, found)
 
@@ -144,7 +147,7 @@ def edit_class(found: MembershipClass) -> Response:
 def by_laws() -> Response:
     """Set the by-laws' figures about membership from now on."""
     form = prefilled(ByLawsForm, obj=membership.get_by_laws())
-    if submitted(form, lambda: actions.set_by_laws(actor(), form.figures()), _("The figures are recorded.")):
+    if submitted(form, lambda: set_by_laws(actor(), form.figures()), _("The figures are recorded.")):
         return redirect(url_for("members.by_laws"), code=303)
     return page(
         "members/deed.html",

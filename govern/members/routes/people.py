@@ -7,19 +7,24 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
-from govern.accounts.actions import add_user
 from govern.accounts.actions.asking import told_after
 from govern.accounts.actions.mails import ROLE_NAMES as POSTS
+from govern.accounts.actions.people import add_user
 from govern.accounts.forms import knows_whose
-from govern.accounts.queries import Appointment, User, find_person, get_appointment, get_user, list_held
+from govern.accounts.models import Appointment, User
+from govern.accounts.queries.mailboxes import find_person
+from govern.accounts.queries.people import get_appointment, get_user, list_held
 from govern.cluster.queries import today_here
 from govern.kernel.actor import Role
 from govern.kernel.errors import InputError
-from govern.members import actions, queries, rules
+from govern.members import rules
+from govern.members.actions import people
+from govern.members.actions.people import appoint_representative
 from govern.members.forms import ROLE_MEANINGS, ROLE_NAMES, EndForm, ReplaceForm, RepresentativeForm
 from govern.members.models import Member
 from govern.members.queries.contacts import list_contacts
 from govern.members.queries.membership import get_by_laws
+from govern.members.queries.register import get_member
 from govern.members.routes import bp
 from govern.members.routes.details import to_member
 from govern.members.rules.rights import late_notice
@@ -37,7 +42,7 @@ def person_of(email: str, name: str) -> User:
 
 
 @bp.route("/<int:member_id>/representatives/new", methods=["GET", "POST"])
-@allow(rules.may_keep, member=queries.get_member)
+@allow(rules.may_keep, member=get_member)
 def new_representative(member: Member) -> Response:
     """Appoint a person; ``?role=`` and ``?contact=`` fill in the form."""
     form = prefilled(RepresentativeForm, valid_from=today_here()).offer()
@@ -50,7 +55,7 @@ def new_representative(member: Member) -> Response:
 
     def act() -> Appointment:
         role = Role(form.role.data)
-        return actions.appoint_representative(
+        return appoint_representative(
             actor(),
             member,
             person_of(typed(form.email), typed(form.name)),
@@ -69,7 +74,7 @@ def new_representative(member: Member) -> Response:
 
 
 @bp.route("/<int:member_id>/representatives/<int:appointment_id>/replace", methods=["GET", "POST"])
-@allow(rules.may_keep, member=queries.get_member, appointment=get_appointment)
+@allow(rules.may_keep, member=get_member, appointment=get_appointment)
 def replace_representative(member: Member, appointment: Appointment) -> Response:
     """End the old appointment and begin the new one, in one act."""
     others = _others(appointment)
@@ -82,7 +87,7 @@ def replace_representative(member: Member, appointment: Appointment) -> Response
     def act() -> Appointment:
         person = person_of(typed(form.email), typed(form.name))
         day, document = a_day(form.valid_from), typed(form.document)
-        return actions.replace_representative(
+        return people.replace_representative(
             actor(), member, appointment, person, document=document, valid_from=day, also_end=form.ends.data or ()
         )
 
@@ -118,13 +123,13 @@ def _warn_when_late(changed_on: date) -> None:
 
 
 @bp.route("/<int:member_id>/representatives/<int:appointment_id>/end", methods=["GET", "POST"])
-@allow(rules.may_keep, member=queries.get_member, appointment=get_appointment)
+@allow(rules.may_keep, member=get_member, appointment=get_appointment)
 def end_representative(member: Member, appointment: Appointment) -> Response:
     """End an appointment now, by a document."""
     form = EndForm()
     if submitted(
         form,
-        lambda: actions.end_representative(actor(), member, appointment, document=typed(form.document)),
+        lambda: people.end_representative(actor(), member, appointment, document=typed(form.document)),
         _("The appointment has ended. Votes already cast stay valid."),
     ):
         return to_member(member.id, "people")

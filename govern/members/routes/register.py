@@ -10,18 +10,29 @@ from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
 from govern.accounts.actions.asking import AWAITED
-from govern.accounts.queries import list_representatives
+from govern.accounts.queries.people import list_representatives
 from govern.accounts.queries.terms import list_terms
 from govern.accounts.routes.terms import day_asked, terms_shown
-from govern.accounts.rules import MEMBER_ROLES
-from govern.accounts.rules.deputies import may_name_deputy
+from govern.accounts.rules import MEMBER_ROLES, may_name_deputy
 from govern.cluster.queries import get_cluster, today_here
-from govern.members import actions, queries, rules
+from govern.members import rules
+from govern.members.actions.register import add_member, change_member
 from govern.members.forms import ROLE_NAMES, STATUS_NAMES, MemberForm, NewMemberForm
 from govern.members.handlers import find_dues
 from govern.members.models import Member
-from govern.members.queries import Card, MemberFilter, membership
+from govern.members.queries import membership
 from govern.members.queries.membership import list_statuses
+from govern.members.queries.register import (
+    NO_COLLEGE,
+    Card,
+    MemberFilter,
+    count_views,
+    get_card,
+    get_category,
+    list_categories,
+    list_colleges,
+    list_members,
+)
 from govern.members.routes import bp
 from govern.members.routes.details import to_member
 from govern.members.rules import MemberStatus
@@ -42,7 +53,7 @@ def index() -> Response:
     late = find_late()
     view, chosen = chosen_members(late or {})
     number, sort = max(1, request.args.get("page", 1, type=int)), request.args.get("sort", "name")
-    rows = queries.list_members(chosen, sort=sort, limit=PAGE_SIZE + 1, offset=(number - 1) * PAGE_SIZE)
+    rows = list_members(chosen, sort=sort, limit=PAGE_SIZE + 1, offset=(number - 1) * PAGE_SIZE)
     then = list_statuses([row[0].id for row in rows], chosen.on) if chosen.on else {}
     return page(
         "members/index.html",
@@ -56,12 +67,12 @@ def index() -> Response:
         shows_vote=shows_vote(late, chosen),
         sees_days=rules.may_see_money(actor(), 0),
         view=view,
-        counts=queries.count_views(),
+        counts=count_views(),
         number=number,
         sort=sort,
         sort_labels=SORT_LABELS,
-        categories=queries.list_categories(),
-        colleges=queries.list_colleges(),
+        categories=list_categories(),
+        colleges=list_colleges(),
         status_names=STATUS_NAMES,
         keeps=rules.may_keep(actor()),
         query={name: request.args.get(name, "") for name in FILTERS},
@@ -87,7 +98,7 @@ def chosen_members(late: Mapping[int, Any]) -> tuple[str, MemberFilter]:
         text=request.args.get("q", "").strip(),
         category=request.args.get("category", ""),
         status=request.args.get("status", ""),
-        college=queries.NO_COLLEGE if view == "no-college" else request.args.get("college", ""),
+        college=NO_COLLEGE if view == "no-college" else request.args.get("college", ""),
         gone=view == "former",
         joining=view == "joining",
         on=day_asked(),
@@ -96,7 +107,7 @@ def chosen_members(late: Mapping[int, Any]) -> tuple[str, MemberFilter]:
 
 
 @bp.get("/<int:member_id>/history")
-@allow(rules.may_read, member=queries.get_card)
+@allow(rules.may_read, member=get_card)
 def history(member: Card) -> Response:
     """Every change of status, class and vote, and the mergers, each with its day; with the reason for whom it is."""
     key, who = member.member.id, actor()
@@ -117,7 +128,7 @@ def history(member: Card) -> Response:
 
 
 @bp.get("/<int:member_id>")
-@allow(rules.may_read, member=queries.get_card)
+@allow(rules.may_read, member=get_card)
 def show(member: Card) -> Response:
     """Everything about one member that this hat may see."""
     today, who, key = today_here(), actor(), member.member.id
@@ -184,13 +195,13 @@ def _place(row: Any) -> tuple[int, int]:
 def new() -> Response:
     """Add a member."""
     form = NewMemberForm()
-    form.offer(queries.list_categories())
+    form.offer(list_categories())
     begins = (MemberStatus.ACTIVE, MemberStatus.APPLICANT, MemberStatus.ADMITTED)
     form.status.choices = {status.value: str(STATUS_NAMES[status]) for status in begins}
 
     def act() -> Member:
-        category = queries.get_category(typed(form.category))
-        return actions.add_member(actor(), category=category, status=MemberStatus(form.status.data), **form.values())
+        category = get_category(typed(form.category))
+        return add_member(actor(), category=category, status=MemberStatus(form.status.data), **form.values())
 
     if form.validate_on_submit() and (member := attempt(form, act)):
         say(_("%(name)s is in the register.", name=member.name))
@@ -199,16 +210,16 @@ def new() -> Response:
 
 
 @bp.route("/<int:member_id>/edit", methods=["GET", "POST"])
-@allow(rules.may_keep, member=queries.get_card)
+@allow(rules.may_keep, member=get_card)
 def edit(member: Card) -> Response:
     """Change the member's fields."""
-    form = prefilled(MemberForm, obj=member.member).offer(queries.list_categories(), member.member.country)
+    form = prefilled(MemberForm, obj=member.member).offer(list_categories(), member.member.country)
     if not form.is_submitted():
         form.category.data = member.category.code
 
     def act() -> None:
-        category = queries.get_category(typed(form.category))
-        actions.change_member(actor(), member.member, category_id=category.id, **form.values())
+        category = get_category(typed(form.category))
+        change_member(actor(), member.member, category_id=category.id, **form.values())
 
     if submitted(form, act, _("The change is recorded.")):
         return to_member(member.member.id)

@@ -4,9 +4,18 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.members import actions, queries, rules
+from govern.members import rules
+from govern.members.actions.register import add_category, add_college, change_category, change_college
 from govern.members.forms import CategoryForm, CollegeForm
 from govern.members.models import Category, College
+from govern.members.queries.register import (
+    count_by_category,
+    get_category_by_id,
+    get_college,
+    get_college_by_id,
+    list_categories,
+    list_colleges,
+)
 from govern.members.routes import bp
 from govern.web.access import actor, allow
 from govern.web.forms import prefilled, say, submitted, typed
@@ -21,13 +30,13 @@ def _back() -> Response:
 @allow(rules.may_keep)
 def categories() -> Response:
     """Categories with their colleges and how many members they have."""
-    colleges = queries.list_colleges()
+    colleges = list_colleges()
     return page(
         "members/categories.html",
-        categories=queries.list_categories(),
+        categories=list_categories(),
         colleges=colleges,
         college_of={college.id: college for college in colleges},
-        counts=queries.count_by_category(),
+        counts=count_by_category(),
     )
 
 
@@ -35,13 +44,11 @@ def categories() -> Response:
 @allow(rules.may_keep)
 def new_category() -> Response:
     """Add a category."""
-    form = CategoryForm().offer(queries.list_colleges())
+    form = CategoryForm().offer(list_colleges())
 
     def act() -> None:
-        college = queries.get_college(typed(form.college)) if typed(form.college) else None
-        actions.add_category(
-            actor(), code=typed(form.code), name=typed(form.name), unit=typed(form.unit), college=college
-        )
+        college = get_college(typed(form.college)) if typed(form.college) else None
+        add_category(actor(), code=typed(form.code), name=typed(form.name), unit=typed(form.unit), college=college)
 
     if submitted(form, act, _("The category is recorded.")):
         return _back()
@@ -49,17 +56,17 @@ def new_category() -> Response:
 
 
 @bp.route("/categories/<int:category_id>/edit", methods=["GET", "POST"])
-@allow(rules.may_keep, category=queries.get_category_by_id)
+@allow(rules.may_keep, category=get_category_by_id)
 def edit_category(category: Category) -> Response:
     """Change the category; its code stays."""
-    colleges = queries.list_colleges()
+    colleges = list_colleges()
     form = prefilled(CategoryForm, obj=category).offer(colleges)
     if not form.is_submitted():
         form.college.data = next((college.code for college in colleges if college.id == category.college_id), "")
 
     def act() -> None:
-        college = queries.get_college(typed(form.college)) if typed(form.college) else None
-        actions.change_category(actor(), category, name=typed(form.name), unit=typed(form.unit), college=college)
+        college = get_college(typed(form.college)) if typed(form.college) else None
+        change_category(actor(), category, name=typed(form.name), unit=typed(form.unit), college=college)
 
     if submitted(form, act, _("The category is changed.")):
         return _back()
@@ -73,7 +80,7 @@ def new_college() -> Response:
     form = CollegeForm()
     if submitted(
         form,
-        lambda: actions.add_college(actor(), code=typed(form.code), name=typed(form.name)),
+        lambda: add_college(actor(), code=typed(form.code), name=typed(form.name)),
         _("The college is recorded."),
     ):
         return _back()
@@ -81,12 +88,12 @@ def new_college() -> Response:
 
 
 @bp.route("/colleges/<int:college_id>/edit", methods=["GET", "POST"])
-@allow(rules.may_keep, college=queries.get_college_by_id)
+@allow(rules.may_keep, college=get_college_by_id)
 def edit_college(college: College) -> Response:
     """Change the name of a college; its code stays."""
     form = prefilled(CollegeForm, obj=college)
     if form.validate_on_submit():
-        actions.change_college(actor(), college, name=typed(form.name))
+        change_college(actor(), college, name=typed(form.name))
         say(_("The college is changed."))
         return _back()
     return page("members/college.html", form=form, college=college)

@@ -5,13 +5,17 @@ from collections.abc import Sequence
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.accounts.queries import Appointment, get_user
+from govern.accounts.models import Appointment
 from govern.accounts.queries.leaving import list_lost
+from govern.accounts.queries.people import get_user
 from govern.cluster.queries import today_here
-from govern.members import actions, queries, rules
+from govern.members import rules
+from govern.members.actions.people import appoint_representative
+from govern.members.actions.status import move_member
 from govern.members.forms import ROLE_NAMES, STATUS_NAMES, StatusForm
-from govern.members.queries import Card
-from govern.members.queries.membership import StatusChange, list_changes
+from govern.members.models import StatusChange
+from govern.members.queries.membership import list_changes
+from govern.members.queries.register import Card, get_card
 from govern.members.routes import bp
 from govern.members.routes.details import to_member
 from govern.members.rules import GONE, ON_THE_ROLL, TRANSITIONS, MemberStatus
@@ -21,7 +25,7 @@ from govern.web.pages import page
 
 
 @bp.get("/<int:member_id>/status")
-@allow(rules.may_keep, member=queries.get_card)
+@allow(rules.may_keep, member=get_card)
 def status(member: Card) -> Response:
     """Where the member can go from where it stands."""
     return _status_page(member, StatusForm(formdata=None))
@@ -74,7 +78,7 @@ def _acted(card: Card) -> list[Appointment]:
 
 
 @bp.post("/<int:member_id>/status")
-@allow(rules.may_keep, member=queries.get_card)
+@allow(rules.may_keep, member=get_card)
 def move(member: Card) -> Response:
     """Move the member to another status."""
     form, key = StatusForm(), member.member.id
@@ -82,13 +86,13 @@ def move(member: Card) -> Response:
     if form.validate_on_submit() and accepted(form, lambda: _move(member, form)):
         say(_("The new status is recorded."))
         return to_member(key, "people")
-    return _status_page(queries.get_card(key), form)
+    return _status_page(get_card(key), form)
 
 
 def _move(card: Card, form: StatusForm) -> None:
     invited = [post for post in _acted(card) if post.id in (form.again.data or ())]
     on, document = a_day(form.on), typed(form.document)
-    actions.move_member(
+    move_member(
         actor(),
         card.member,
         MemberStatus(form.status.data),
@@ -98,7 +102,7 @@ def _move(card: Card, form: StatusForm) -> None:
         notice_on=form.notice_on.data,
     )
     for post in invited:
-        actions.appoint_representative(
+        appoint_representative(
             actor(),
             card.member,
             get_user(post.user_id),

@@ -4,8 +4,6 @@ from datetime import date, timedelta
 
 from govern.tariffs.years import add_months
 
-__all__ = ["add_months", "last_day"]
-
 _DAY = timedelta(days=1)
 
 

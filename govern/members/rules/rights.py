@@ -6,7 +6,7 @@ from datetime import date
 
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.rules.calendar import add_months
+from govern.tariffs.years import add_months
 
 WARN_DAYS = (90, 30)
 """Days before a licence ends at which its member and the secretariat are told."""

@@ -14,10 +14,8 @@ from govern.kernel.messages import gettext as _
 from govern.reviews import queries, rules
 from govern.reviews.actions import mails
 from govern.reviews.models import LateReaction, Review, ReviewPause
-from govern.reviews.queries import ReviewLine
-from govern.reviews.queries.deputies import list_liaisons
-from govern.reviews.rules import Answer, Ground
-from govern.reviews.rules.record import ANSWERED, PAUSED, REACTED_LATE, RESUMED
+from govern.reviews.queries import ReviewLine, list_liaisons
+from govern.reviews.rules import ANSWERED, PAUSED, REACTED_LATE, RESUMED, Answer, Ground
 
 Reaction = Callable[[Actor, ReviewLine], object]
 reactions: dict[str, Reaction] = {}

@@ -6,17 +6,17 @@ from typing import Protocol
 
 from flask_babel import gettext as _
 
-from govern.accounts.queries import list_holders
+from govern.accounts.queries.people import list_holders
 from govern.accounts.rules import hat_key
 from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.clock import local_day
-from govern.notifications.actions import Words, queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text, link
+from govern.notifications.rules import Words
 from govern.reviews.models import ReviewPause
-from govern.reviews.queries import ReviewLine
-from govern.reviews.queries.deputies import list_liaisons
+from govern.reviews.queries import ReviewLine, list_liaisons
 
 Letter = Callable[[str], Words]
 """Writes the mail in the language now in force; its links open in the role that is given."""

@@ -9,7 +9,7 @@ from govern.jobs.actions import do_each
 from govern.kernel import clock
 from govern.reviews import queries, rules
 from govern.reviews.actions import mails
-from govern.reviews.rules.reminders import is_due, is_reply_due
+from govern.reviews.rules import is_due, is_reply_due
 
 
 def remind_departments() -> int:

@@ -12,7 +12,7 @@ from govern.kernel.actor import SYSTEM
 from govern.reviews import queries, rules
 from govern.reviews.actions import mails
 from govern.reviews.models import Review
-from govern.reviews.rules.record import STARTED
+from govern.reviews.rules import STARTED
 
 ADOPTED = "adopted"
 

@@ -9,7 +9,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.reviews import queries, rules
 from govern.reviews.actions import mails
-from govern.reviews.rules.record import WITHDRAWN
+from govern.reviews.rules import WITHDRAWN
 
 
 class Annulled(Protocol):

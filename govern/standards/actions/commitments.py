@@ -13,10 +13,10 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.queries import member_card
+from govern.members.queries.register import member_card
 from govern.standards.models import Answer, Waiting
-from govern.standards.queries.commitments import Book, Line
-from govern.standards.rules.commitments import Choice, check_answer
+from govern.standards.queries import Book, Line
+from govern.standards.rules import Choice, check_answer
 
 
 def answer_clause(  # noqa: PLR0913 - the parts of an answer

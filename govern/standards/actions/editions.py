@@ -7,26 +7,27 @@ from datetime import date
 
 from govern import texts
 from govern.audit.actions import record
-from govern.bodies.queries import Body, get_body_by_id
-from govern.bylaws.queries import RuleProfile, find_profile_in_force
-from govern.bylaws.queries.profiles import find_profile_for
-from govern.cluster.queries import Department, as_stored, get_department_by_id, today_here
+from govern.bodies.models import Body
+from govern.bodies.queries import get_body_by_id
+from govern.bylaws.models import RuleProfile
+from govern.bylaws.queries import find_profile_for, find_profile_in_force
+from govern.cluster.models import Department
+from govern.cluster.queries import as_stored, get_department_by_id, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.queries import list_categories
+from govern.members.queries.register import list_categories
 from govern.standards.models import Edition, Standard, StandardReviewer
-from govern.standards.queries.editions import list_courses
-from govern.standards.queries.sources import list_instruments
-from govern.standards.rules import Clause, read_clauses, write_clause
-from govern.standards.rules.clauses import spell_out
-from govern.standards.rules.names import check_code, parts_of
-from govern.votes.actions import draft_motion, prepare_vote
-from govern.votes.queries import Decision, Motion, Vote, get_motion
-from govern.votes.rules import SubjectDraft
+from govern.standards.queries import list_courses, list_instruments
+from govern.standards.rules import Clause, check_code, parts_of, read_clauses, spell_out, write_clause
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import prepare_vote
+from govern.votes.models import Decision, Motion, Vote
+from govern.votes.queries.records import get_motion
+from govern.votes.rules.course import SubjectDraft
 from govern.votes.rules.register import TAKES_EFFECT
 
 

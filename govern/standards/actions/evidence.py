@@ -10,12 +10,12 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.members.queries import get_member
+from govern.members.queries.register import get_member
 from govern.papers.actions import Upload, add_papers
 from govern.papers.queries import find_place
 from govern.standards.actions.mails import Said, tell_member
 from govern.standards.models import Evidence, EvidenceClause
-from govern.standards.queries.evidence import lock_evidence
+from govern.standards.queries import lock_evidence
 
 
 def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence

@@ -14,14 +14,14 @@ from govern.bodies.rules import BodyKind
 from govern.cluster.queries import find_cluster, translated_for
 from govern.extensions import db
 from govern.kernel import clock
-from govern.members.queries import list_roll
-from govern.notifications.actions import queue_mail
+from govern.members.queries.register import list_roll
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text, link
 from govern.standards.actions.commitments import count_waiting
 from govern.standards.actions.mails import Said, tell_member
 from govern.standards.models import Waiting
-from govern.standards.queries.commitments import Line, open_book
-from govern.standards.rules.commitments import NAMED, WARNED, State
+from govern.standards.queries import Line, open_book
+from govern.standards.rules import NAMED, WARNED, State
 from govern.tasks.actions.mails import owners
 from govern.tasks.rules import Owner
 

@@ -8,7 +8,7 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.standards.actions.editions import draft_edition, found_standard
 from govern.standards.models import Edition, Standard
-from govern.standards.rules.reading import Reading
+from govern.standards.rules import Reading
 
 LONGEST_CODE = 12
 

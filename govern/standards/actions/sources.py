@@ -10,11 +10,9 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.standards.models import Instrument, SourceChange
-from govern.standards.queries.editions import in_force
-from govern.standards.queries.sources import CHANGED
-from govern.standards.rules import comes_from
-from govern.standards.rules.names import Reach
-from govern.tasks.actions import assign_task
+from govern.standards.queries import CHANGED, in_force
+from govern.standards.rules import Reach, comes_from
+from govern.tasks.actions.life import assign_task
 
 
 def add_instrument(actor: Actor, *, code: str, title: str, level: Reach, link: str = "") -> Instrument:

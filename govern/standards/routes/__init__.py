@@ -5,5 +5,3 @@ from flask import Blueprint
 bp = Blueprint("standards", __name__, url_prefix="/standards")
 
 from govern.standards.routes import commitments, drafts, evidence, laws, matrix, register  # noqa: E402 - need bp
-
-__all__ = ["bp", "commitments", "drafts", "evidence", "laws", "matrix", "register"]

@@ -10,10 +10,10 @@ from werkzeug.wrappers import Response as Redirect
 from govern.cluster.queries import today_here
 from govern.kernel.errors import NotFoundError
 from govern.standards.actions.commitments import answer_clause, count_waiting
-from govern.standards.forms.commitments import AnswerForm
-from govern.standards.queries.commitments import Book, Line, Party, find_party, open_book
+from govern.standards.forms import AnswerForm
+from govern.standards.queries import Book, Line, Party, find_party, open_book
 from govern.standards.routes import bp
-from govern.standards.rules.commitments import WARNED, Choice, State, may_answer, may_read_answers
+from govern.standards.rules import WARNED, Choice, State, may_answer, may_read_answers
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, say, typed
 from govern.web.pages import page, wants_fragment

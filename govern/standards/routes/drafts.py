@@ -11,15 +11,12 @@ from werkzeug.wrappers import Response as Redirect
 from govern.bodies.queries import get_body_by_id, list_bodies
 from govern.cluster.queries import list_departments, today_here
 from govern.database import start_writing
-from govern.members.queries import list_categories
+from govern.members.queries.register import list_categories
 from govern.standards import rules
 from govern.standards.actions import editions as actions
-from govern.standards.forms.drafts import ClauseForm, EditionForm, SourceForm, StandardForm
+from govern.standards.forms import ClauseForm, EditionForm, SourceForm, StandardForm
 from govern.standards.models import Instrument, Standard
-from govern.standards.queries import editions as queries
-from govern.standards.queries.checks import faults_of
-from govern.standards.queries.editions import Draft, get_draft
-from govern.standards.queries.sources import list_instruments
+from govern.standards.queries import Draft, faults_of, get_by_code, get_draft, in_force, list_courses, list_instruments
 from govern.standards.routes import bp, words
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, say
@@ -46,14 +43,14 @@ def new() -> Response | Redirect:
 
 
 @bp.post("/<string:standard_id>/drafts")
-@allow(rules.may_draft, standard=queries.get_by_code)
+@allow(rules.may_draft, standard=get_by_code)
 def draft(standard: Standard) -> Redirect:
     """Go on with the draft there is, or begin a new edition with the text in force."""
-    courses = [each for each in queries.list_courses(today_here()) if each.standard.id == standard.id]
+    courses = [each for each in list_courses(today_here()) if each.standard.id == standard.id]
     begun = next((each.edition.id for each in courses if each.is_draft and each.vote is None), None)
     if begun is not None:
         return redirect(url_for(".edition", draft_id=begun), code=303)
-    held = queries.in_force(today_here(), courses)
+    held = in_force(today_here(), courses)
     label = rules.next_code(each.edition.label for each in courses) or "1.0"
     edition = actions.draft_edition(actor(), standard, label=label, text=held[0].text if held else "")
     return redirect(url_for(".edition", draft_id=edition.id), code=303)

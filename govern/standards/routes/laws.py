@@ -12,8 +12,8 @@ from werkzeug.wrappers import Response as Redirect
 from govern.kernel.errors import NotAllowedError
 from govern.standards import rules
 from govern.standards.actions import sources as actions
-from govern.standards.forms.laws import ChangeForm, LawForm
-from govern.standards.queries.sources import list_changes, list_instruments, reviews_standards
+from govern.standards.forms import ChangeForm, LawForm
+from govern.standards.queries import list_changes, list_instruments, reviews_standards
 from govern.standards.routes import bp, words
 from govern.web.access import actor, allow
 from govern.web.forms import attempt

@@ -4,11 +4,10 @@ from flask import Response, request, url_for
 from flask_babel import gettext as _
 
 from govern.cluster.queries import today_here
-from govern.members.queries import list_roll
-from govern.standards.queries.commitments import open_book
+from govern.members.queries.register import list_roll
+from govern.standards.queries import open_book
 from govern.standards.routes import bp
-from govern.standards.rules import Clause
-from govern.standards.rules.commitments import may_compare, may_see_network, reads_states
+from govern.standards.rules import Clause, may_compare, may_see_network, reads_states
 from govern.tasks.rules import answers_for
 from govern.web.access import actor, allow
 from govern.web.pages import page

@@ -9,13 +9,10 @@ from flask_login import current_user
 
 from govern.cluster.queries import today_here
 from govern.kernel.errors import NotFoundError
-from govern.members.queries import list_categories
+from govern.members.queries.register import list_categories
 from govern.standards import rules
 from govern.standards.models import Standard
-from govern.standards.queries import editions as queries
-from govern.standards.queries.clauses import history_of
-from govern.standards.queries.commitments import find_party
-from govern.standards.queries.sources import list_instruments
+from govern.standards.queries import find_party, get_by_code, history_of, in_force, list_courses, list_instruments
 from govern.standards.routes import bp, words
 from govern.standards.routes.matrix import links
 from govern.web.access import actor, allow
@@ -32,7 +29,7 @@ EVERYBODY = "all"
 def index() -> Response:
     """The clauses in force on a day, today by default: those that bind the reader's member, or whoever is asked for."""
     day, categories = _day(), list_categories()
-    courses = queries.list_courses(day)
+    courses = list_courses(day)
     own = actor().member_id
     whom = request.args.get("whom") or (EVERYBODY if own is None else find_party(own).category_code)
     return page(
@@ -42,7 +39,7 @@ def index() -> Response:
         today=today_here(),
         whom=whom,
         names=[(each.code, each.name) for each in categories],
-        held=queries.in_force(day, courses),
+        held=in_force(day, courses),
         coming=[each for each in courses if each.is_ahead or (each.is_draft and _drafts(each.standard))],
         may_found=rules.may_found(actor()),
         words=words,
@@ -69,12 +66,12 @@ def _day() -> date:
 
 
 @bp.get("/<string:standard_id>")
-@allow(rules.may_read, standard=queries.get_by_code)
+@allow(rules.may_read, standard=get_by_code)
 def show(standard: Standard) -> Response:
     """The text in force, and every edition; drafts for those who draft."""
     drafts = rules.may_draft(actor(), standard)
-    courses = [each for each in queries.list_courses(today_here()) if each.standard.id == standard.id]
-    now = queries.in_force(today_here(), courses)
+    courses = [each for each in list_courses(today_here()) if each.standard.id == standard.id]
+    now = in_force(today_here(), courses)
     return page(
         "standards/show.html",
         standard=standard,
@@ -87,10 +84,10 @@ def show(standard: Standard) -> Response:
 
 
 @bp.get("/<string:standard_id>/text.md")
-@allow(rules.may_read, standard=queries.get_by_code)
+@allow(rules.may_read, standard=get_by_code)
 def text_file(standard: Standard) -> Response:
     """The text in force as a Markdown file, which ``govern import standard`` reads."""
-    held = next((each for each in queries.in_force(today_here()) if each.standard.id == standard.id), None)
+    held = next((each for each in in_force(today_here()) if each.standard.id == standard.id), None)
     if held is None:
         raise NotFoundError
     written = rules.write_standard(standard.title, standard.code, held.edition.label, held.text)

@@ -4,9 +4,8 @@ from flask import url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 
-from govern.standards.queries.editions import Course, Held
-from govern.standards.rules import Clause, Level, Relation
-from govern.standards.rules.names import Reach
+from govern.standards.queries import Course, Held
+from govern.standards.rules import Clause, Level, Reach, Relation
 from govern.votes.routes.words import tag_of
 
 LEVELS = {

@@ -7,13 +7,15 @@ from flask_babel import LazyString, ngettext
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 
-from govern.accounts.queries import User, get_user, list_holders, list_representatives, list_seat_holders
+from govern.accounts.models import User
+from govern.accounts.queries.people import get_user, list_holders, list_representatives, list_seat_holders
 from govern.accounts.rules import hat_key
 from govern.bodies.queries import list_seats
 from govern.cluster.queries import today_here, translated_for
 from govern.kernel.actor import Actor, HatKind, Role
-from govern.notifications.actions import MailKind, queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text, link
+from govern.notifications.rules import MailKind
 from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.queries import list_kept
 from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, TO_DO, Deed, Owned, Owner, judge_of, owner_of

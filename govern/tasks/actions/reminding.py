@@ -3,7 +3,7 @@
 from collections import defaultdict
 from datetime import date
 
-from govern.accounts.queries import User
+from govern.accounts.models import User
 from govern.cluster.queries import find_cluster
 from govern.extensions import db
 from govern.kernel import clock

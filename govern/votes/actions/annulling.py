@@ -11,11 +11,13 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.votes import queries, rules
 from govern.votes.actions import mails
 from govern.votes.actions.register import end_act
 from govern.votes.models import Annulment, Decision
+from govern.votes.queries.life import list_appeal_bodies
+from govern.votes.queries.records import get_sheet, lock_vote
 from govern.votes.queries.register import list_done_by
+from govern.votes.rules.access import check_annulling
 from govern.votes.rules.register import ActKind
 
 Effect = Callable[[Actor, Decision, str], Sequence[str]]
@@ -29,11 +31,9 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
     What it brought into force ends in the same transaction; the annulment's effects say so line by line, and everybody
     who voted is told. RuleBrokenError when the rule names somebody else.
     """
-    vote = queries.lock_vote(decision.vote_id)
-    terms, sheet = terms_of(vote), queries.get_sheet(vote.id)
-    rules.check_annulling(
-        actor, terms.annulling, sheet, queries.list_appeal_bodies(), annulled=vote.annulled_at is not None
-    )
+    vote = lock_vote(decision.vote_id)
+    terms, sheet = terms_of(vote), get_sheet(vote.id)
+    check_annulling(actor, terms.annulling, sheet, list_appeal_bodies(), annulled=vote.annulled_at is not None)
     reason = reason.strip()
     if not reason:
         raise InputError(_("Give the reason."))

@@ -9,12 +9,13 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.votes import queries
 from govern.votes.actions.recusals import tell_proposed
 from govern.votes.actions.versions import store_subjects
 from govern.votes.models import BallotMandate, Decision, Elector, Motion, Vote, VoteCall
-from govern.votes.queries import Opening
 from govern.votes.queries.kinds import KINDS
+from govern.votes.queries.life import find_call, find_call_after, find_earlier_call, known_mandates
+from govern.votes.queries.records import get_motion, lock_vote, subjects_of
+from govern.votes.queries.roll import Opening
 from govern.votes.rules.course import Room
 from govern.votes.rules.figures import told_subjects
 
@@ -26,11 +27,11 @@ def seal_roll(vote: Vote, planned: Opening) -> None:
     """
     if planned.terms.mandate_number:
         _ask_for_mandates(vote, planned)
-    made = queries.find_call(vote.id)
+    made = find_call(vote.id)
     if made is not None and planned.call == 1:
         db.session.delete(made)
     elif made is None and planned.call > 1:
-        earlier = queries.find_earlier_call(planned.motion, planned.profile.code, before=vote.id)
+        earlier = find_earlier_call(planned.motion, planned.profile.code, before=vote.id)
         if earlier is not None:
             _take_the_place(vote, earlier.vote_id)
             _add_call(vote, earlier.vote_id, planned.call, vote.text_hash)
@@ -40,10 +41,10 @@ def seal_roll(vote: Vote, planned: Opening) -> None:
 
 def _take_the_place(opened: Vote, earlier_id: int) -> None:
     """The call that was planned on the same words gives way to one opened by hand, unless it has opened itself."""
-    planned = queries.find_call_after(earlier_id)
+    planned = find_call_after(earlier_id)
     if planned is None:
         return
-    vote = queries.lock_vote(planned.vote_id)
+    vote = lock_vote(planned.vote_id)
     if vote.opens_at is not None:
         raise RuleBrokenError(_("The second vote has already opened: vote %(id)s.", id=str(vote.id)))
     vote.withdrawn_at = clock.now()
@@ -56,7 +57,7 @@ def _take_the_place(opened: Vote, earlier_id: int) -> None:
 def _ask_for_mandates(vote: Vote, planned: Opening) -> None:
     """One row for each elector that names a resolution; the one given for the same words before stays valid."""
     bound = {line.code for line in planned.roll if line.needs_mandate and line.entitled and not line.recused}
-    known = queries.known_mandates(planned.motion) if bound else {}
+    known = known_mandates(planned.motion) if bound else {}
     statement = db.select(Elector.id, Elector.code).where(Elector.vote_id == vote.id, Elector.code.in_(bound))
     for elector_id, code in db.session.execute(statement):
         db.session.add(BallotMandate(elector_id=elector_id, vote_id=vote.id, number=known.get(code, "")))
@@ -77,13 +78,13 @@ def plan_next_call(decision: Decision, vote: Vote) -> Vote | None:
     the roll of that day, or the secretariat where people still meet. None where there is no further call.
     """
     terms = terms_of(vote)
-    made = queries.find_call(vote.id)
+    made = find_call(vote.id)
     call = (made.call if made else 1) + 1
     if decision.outcome != NO_QUORUM or terms.second_call is None or call > terms.second_call.times + 1:
         return None
     if vote.closes_at is None:
         raise AssertionError("a declared vote has a closing time")
-    motion = queries.get_motion(vote.motion_id)
+    motion = get_motion(vote.motion_id)
     again = Motion(
         title=title_of_call(motion.title, call, as_stored),
         text=vote.text,
@@ -93,7 +94,7 @@ def plan_next_call(decision: Decision, vote: Vote) -> Vote | None:
     )
     db.session.add(again)
     db.session.flush()
-    subjects = queries.subjects_of(motion.id)
+    subjects = subjects_of(motion.id)
     store_subjects(again, subjects)
     further = Vote(
         motion_id=again.id,

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import Integer, bindparam, update
 
 from govern.audit.actions import record
-from govern.bylaws.rules import check_resolution, told_later
+from govern.bylaws.rules.roll import check_resolution, told_later
 from govern.cluster.queries import get_cluster
 from govern.compiled import Compiled, Work
 from govern.database import upsert_into
@@ -24,11 +24,12 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.votes import queries, rules
 from govern.votes.models import Ballot, BallotMandate, BallotReason, BallotReceipt, OptionBallot, Vote
-from govern.votes.rules import Choice, state_of
-from govern.votes.rules.course import VoteKind
-from govern.votes.rules.precedence import FIRST
+from govern.votes.queries.ballots import find_paper
+from govern.votes.rules import course
+from govern.votes.rules.access import may_cast
+from govern.votes.rules.course import Choice, VoteKind, check_elector, check_open, commitment, state_of
+from govern.votes.rules.precedence import FIRST, check_final, check_gates
 from govern.votes.rules.statements import check_statement
 
 CAST_FOR = "votes.tell_delegate"
@@ -155,12 +156,12 @@ def cast_and_store(actor: Actor, vote_id: int, choice: Choice, *, mandate: str =
 
 
 def _check(actor: Actor, vote_id: int, work: Work | None, mandate: str) -> Slot:
-    paper = queries.find_paper(actor, vote_id, work)
+    paper = find_paper(actor, vote_id, work)
     if paper is None:
         raise NotFoundError
     # The clock is read behind the lock: a ballot that waited for it beyond the closing time is too late.
     now = clock.now()
-    rules.check_open(state_of(paper, now))
+    check_open(state_of(paper, now))
     if paper.secret:
         raise RuleBrokenError(_("This vote is secret. Vote on its own page."))
     if paper.kind is not VoteKind.MOTION:
@@ -174,8 +175,8 @@ def check_paper(actor: Actor, paper: Any, now: datetime, mandate: str) -> Slot:
     ``mandate``: the number that was given for the resolution of the elector's own organ.
     """
     frozen_on = clock.local_day(paper.opens_at, get_cluster().zone) if paper.reason else None
-    rules.check_elector(
-        on_roll=paper.elector_id is not None and rules.may_cast(actor),
+    check_elector(
+        on_roll=paper.elector_id is not None and may_cast(actor),
         entitled=paper.entitled,
         reason=told_later(paper.reason or "", frozen_on, "you have"),
         recused=paper.recused,
@@ -188,8 +189,8 @@ def check_paper(actor: Actor, paper: Any, now: datetime, mandate: str) -> Slot:
                 elsewhere=paper.elsewhere,
             )
         )
-    rank = rules.check_gates(actor, paper, now)
-    rules.check_final(paper)
+    rank = check_gates(actor, paper, now)
+    check_final(paper)
     named = "" if paper.mandate is None else check_resolution(paper.code, mandate, str(paper.mandate))
     return Slot(paper.elector_id, paper.code, paper.block, actor.user_id, rank, paper.standing_user, now, named)
 
@@ -202,8 +203,8 @@ def put_ballot(  # noqa: PLR0913 - the parts of a ballot
     None, and nothing is stored, where another ballot of the elector has come between (``until_stored``).
     """
     salt = token_hex(16)
-    committed = rules.commitment(vote_id, slot.code, choice, salt)
-    receipt = rules.receipt(committed)
+    committed = commitment(vote_id, slot.code, choice, salt)
+    receipt = course.receipt(committed)
     values = {
         "elector_id": slot.elector_id,
         "vote_id": vote_id,

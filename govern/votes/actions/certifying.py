@@ -11,10 +11,10 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.votes import queries
 from govern.votes.models import Certificate, Decision, Vote
 from govern.votes.queries.certificates import certificate_document, verdict_hash
-from govern.votes.rules import VoteState, state_of
+from govern.votes.queries.records import lock_vote
+from govern.votes.rules.course import VoteState, state_of
 
 if TYPE_CHECKING:
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
@@ -48,7 +48,7 @@ def check_seen(vote: Vote, seen: str) -> None:
 
 def record_tally(actor: Actor, vote: Vote) -> None:
     """Note in the log that the count of a closed vote was made, for an officer to certify; once only."""
-    vote = queries.lock_vote(vote.id)
+    vote = lock_vote(vote.id)
     if vote.tallied_at is not None or state_of(vote, clock.now()) is not VoteState.CLOSED:
         return
     vote.tallied_at = clock.now()

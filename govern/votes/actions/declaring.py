@@ -17,12 +17,14 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.members.actions.applications import hand_on_application
-from govern.votes import queries, rules
 from govern.votes.actions.calls import plan_next_call
 from govern.votes.actions.certifying import certify, check_seen, record_tally
 from govern.votes.models import Ballot, BallotReason, Decision, Vote
-from govern.votes.queries import verdict_of
-from govern.votes.rules import SubjectDraft, VoteState, state_of
+from govern.votes.queries.decisions import find_decision_of
+from govern.votes.queries.lists import list_undeclared
+from govern.votes.queries.records import get_motion, get_vote, lock_vote, subjects_of
+from govern.votes.queries.verdicts import verdict_of
+from govern.votes.rules.course import SubjectDraft, VoteState, check_declaring, decision_number, state_of
 
 SERIES = "decision"
 ADOPTED = "adopted"
@@ -38,12 +40,12 @@ def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
     A second call returns the first decision. RuleBrokenError before closing. The number belongs to the year of the
     closing in the cluster's zone.
     """
-    vote = queries.lock_vote(vote.id)
+    vote = lock_vote(vote.id)
     state = state_of(vote, clock.now())
-    existing = queries.find_decision_of(vote.id) if state is VoteState.DECLARED else None
+    existing = find_decision_of(vote.id) if state is VoteState.DECLARED else None
     if existing is not None:
         return existing
-    rules.check_declaring(state)
+    check_declaring(state)
     if vote.room and vote.tallied_at is None:
         raise RuleBrokenError(_("This vote takes place in a meeting. Close it from its agenda item."))
     check_seen(vote, seen)
@@ -56,7 +58,7 @@ def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
     _forget_replaced_reasons(vote)
     certify(actor, decision)
     _settle_bylaw(decision, vote, plan_next_call(decision, vote))
-    profile, subjects = get_profile(vote.profile_id), queries.subjects_of(vote.motion_id)
+    profile, subjects = get_profile(vote.profile_id), subjects_of(vote.motion_id)
     for react in reactions.values():
         react(decision, vote, profile, subjects)
     return decision
@@ -92,11 +94,11 @@ def _number(actor: Actor, vote: Vote) -> Decision:
     year = clock.local_day(decided_at, zone).year
     sequence = draw_number(SERIES, year)
     decision = Decision(
-        number=rules.decision_number(year, sequence),
+        number=decision_number(year, sequence),
         year=year,
         sequence=sequence,
         vote_id=vote.id,
-        title=queries.get_motion(vote.motion_id).title,
+        title=get_motion(vote.motion_id).title,
         outcome=counted.outcome,
         result=result,
         result_hash=sha256_hex(result.encode()),
@@ -115,7 +117,7 @@ def declare_due() -> int:
     Where the rule leaves declaring to an officer, the count alone is noted. For the worker: each in a transaction of
     its own, so that one that cannot be declared does not stop the others.
     """
-    waiting = [key for key in queries.list_undeclared() if not _awaits_officer(queries.get_vote(key))]
+    waiting = [key for key in list_undeclared() if not _awaits_officer(get_vote(key))]
     return do_each("vote to declare", waiting, _declare_or_tally)
 
 
@@ -124,7 +126,7 @@ def _awaits_officer(vote: Vote) -> bool:
 
 
 def _declare_or_tally(vote_id: int) -> None:
-    vote = queries.get_vote(vote_id)
+    vote = get_vote(vote_id)
     if terms_of(vote).declaring == "officer":
         record_tally(SYSTEM, vote)
     else:

@@ -15,13 +15,13 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.votes import queries
 from govern.votes.actions import mails
 from govern.votes.models import Vote, VoteExtension
 from govern.votes.queries.lists import is_sealed
+from govern.votes.queries.records import get_motion, lock_vote
+from govern.votes.queries.roll import holidays_between
 from govern.votes.queries.wording import check_wording
-from govern.votes.rules import VoteState, check_withdrawing, state_of
-from govern.votes.rules.course import VoteKind
+from govern.votes.rules.course import VoteKind, VoteState, check_withdrawing, state_of
 
 Withdrawal = Callable[[Vote], None]
 withdrawals: dict[str, Withdrawal] = {}
@@ -38,13 +38,13 @@ def announce_vote(actor: Actor, vote: Vote, *, expires_at: datetime | None = Non
     InputError for a text with faults.
     ``by_mail``: False for a notice that went out on paper.
     """
-    vote = queries.lock_vote(vote.id)
+    vote = lock_vote(vote.id)
     now = clock.now()
     if state_of(vote, now) is not VoteState.PREPARED:
         raise RuleBrokenError(_("This vote has already opened. Notice is given before."))
     if expires_at is not None and expires_at <= now:
         raise InputError(_("This day has passed. Choose a later one."))
-    motion = queries.get_motion(vote.motion_id)
+    motion = get_motion(vote.motion_id)
     check_wording(motion)
     vote.announced_at, vote.expires_at = now, expires_at
     db.session.flush()
@@ -69,7 +69,7 @@ def withdraw_vote(actor: Actor, vote: Vote, *, reason: str = "") -> None:
 
     Whoever had notice of it, or stands on its roll, is told why.
     """
-    vote = queries.lock_vote(vote.id)
+    vote = lock_vote(vote.id)
     check_withdrawing(state_of(vote, clock.now()), sealed=is_sealed(vote))
     vote.withdrawn_at = clock.now()
     settle_draft(vote.motion_id, "", adopted_on=None)
@@ -92,7 +92,7 @@ def withdraw_vote(actor: Actor, vote: Vote, *, reason: str = "") -> None:
 
 def extend_vote(actor: Actor, vote: Vote, *, closes_at: datetime, reason: str) -> VoteExtension:
     """Close an open vote later, for a reason that everybody is told; RuleBrokenError once it has closed (T14)."""
-    vote = queries.lock_vote(vote.id)
+    vote = lock_vote(vote.id)
     closed_at = check_extension(vote, closes_at=closes_at, reason=reason)
     extension = VoteExtension(
         vote_id=vote.id,
@@ -128,7 +128,7 @@ def _check_bounds(vote: Vote, closes_at: datetime) -> None:
     if vote.record_date is None:
         raise AssertionError("an open vote has a record date")
     last = clock.local_day(closes_at - timedelta(microseconds=1), zone)
-    schedule.check_days(terms, vote.record_date, last, queries.holidays_between(vote.record_date, last))
+    schedule.check_days(terms, vote.record_date, last, holidays_between(vote.record_date, last))
 
 
 def _tell_of_extension(vote: Vote, extension: VoteExtension) -> None:

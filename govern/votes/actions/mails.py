@@ -7,22 +7,25 @@ from typing import Any
 from flask_babel import gettext as _
 from sqlalchemy import select
 
-from govern.accounts.queries import User, get_user, hat_of, list_held
+from govern.accounts.models import User
+from govern.accounts.queries.people import get_user, list_held
 from govern.accounts.queries.posts import list_voting_posts
+from govern.accounts.queries.signed_in import hat_of
 from govern.bylaws.queries import get_profile
-from govern.cluster.queries import Cluster, get_cluster, today_here, translated_for
+from govern.cluster.models import Cluster
+from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import HatKind, Role
 from govern.kernel.canonical import canonical_text, sha256_hex
-from govern.notifications.actions import queue_mail
+from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import closing_text, link, zone_text
-from govern.votes import queries
 from govern.votes.models import Elector, Vote
 from govern.votes.queries.notes import name_of_carrier
 from govern.votes.queries.papers import find_ground, seat_holder
+from govern.votes.queries.records import get_motion, get_vote
 from govern.votes.queries.roll import roll_of_prepared
-from govern.votes.rules import VoteState, state_of
+from govern.votes.rules.course import VoteState, state_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +50,7 @@ Reader = tuple[User, str]
 
 def tell(vote: Vote, readers: Iterable[Reader], key: str, write: Writer) -> None:
     """Write to each of them once under this ``key``, which stands for what happened."""
-    cluster, title = get_cluster(), queries.get_motion(vote.motion_id).title
+    cluster, title = get_cluster(), get_motion(vote.motion_id).title
     for user, role in readers:
         with translated_for(user):
             letter = write()
@@ -109,7 +112,7 @@ def tell_delegate(arguments: Mapping[str, Any]) -> None:
         said = _("%(name)s has cast the vote of %(member)s.", name=name, member=elector.label)
         return Letter(_("Somebody else has cast your vote"), said, _("See whether you can still change it"))
 
-    tell(queries.get_vote(elector.vote_id), delegates, f"cast-for-{elector.id}-{caster}", write)
+    tell(get_vote(elector.vote_id), delegates, f"cast-for-{elector.id}-{caster}", write)
 
 
 def _people(electors: Iterable[Any]) -> Sequence[Reader]:

@@ -10,13 +10,13 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.votes import queries
 from govern.votes.actions.recusals import tell_proposed
 from govern.votes.actions.versions import keep_version, store_subjects
 from govern.votes.models import Decision, Motion
 from govern.votes.queries.figures import judge, write_text
 from govern.votes.queries.proposals import check_free_words
-from govern.votes.rules import SubjectDraft, check_subjects
+from govern.votes.queries.records import get_motion, get_vote, lock_motion, subjects_of, votes_of
+from govern.votes.rules.course import SubjectDraft, check_subjects
 from govern.votes.rules.figures import told_subjects
 
 REVISED = _("Revised by the secretariat")
@@ -65,14 +65,14 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
 
     Notice was given of a question, its text and what it touches: it holds no longer once one of them is another.
     """
-    motion = queries.lock_motion(motion.id)
-    votes = queries.votes_of(motion.id)
+    motion = lock_motion(motion.id)
+    votes = votes_of(motion.id)
     if any(vote.opens_at is not None for vote in votes):
         raise RuleBrokenError(
             _("The vote on this text has opened, so it can no longer change. Start a new vote on it.")
         )
     check_subjects(subjects)
-    stored = queries.subjects_of(motion.id)
+    stored = subjects_of(motion.id)
     if votes:
         judge(motion, subjects, stored)
     before = _told(motion, stored)
@@ -99,7 +99,7 @@ def _lines(text: str) -> str:
 
 def _motion_of(follows: Motion | Decision | None) -> Motion | None:
     if isinstance(follows, Decision):
-        return queries.get_motion(queries.get_vote(follows.vote_id).motion_id)
+        return get_motion(get_vote(follows.vote_id).motion_id)
     return follows
 
 

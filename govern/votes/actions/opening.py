@@ -9,8 +9,7 @@ from sqlalchemy import insert
 from govern.audit.actions import record
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import get_profile
-from govern.bylaws.rules import Block, RollLine, block_of
-from govern.bylaws.rules.roll import FROZEN
+from govern.bylaws.rules.roll import FROZEN, Block, RollLine, block_of
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -18,15 +17,14 @@ from govern.kernel.canonical import canonical_text, digest, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.papers.queries import tell_papers
-from govern.votes import queries
 from govern.votes.actions.calls import seal_roll
 from govern.votes.actions.recusals import tell_proposed, tell_recused
 from govern.votes.models import Conflict, Elector, Motion, RollBlock, Vote
-from govern.votes.queries import Opening
 from govern.votes.queries.figures import judge
+from govern.votes.queries.records import get_vote, lock_motion, lock_vote, subjects_of, votes_of
 from govern.votes.queries.recusals import list_conflicts
-from govern.votes.rules import VoteState, state_of
-from govern.votes.rules.course import Room, check_confidential
+from govern.votes.queries.roll import Opening, plan_opening
+from govern.votes.rules.course import Room, VoteState, check_confidential, state_of
 
 AtOpening = Callable[[Actor, Vote, Opening, str], None]
 openings: dict[str, AtOpening] = {}
@@ -42,11 +40,11 @@ def prepare_vote(
     ``follows``: a vote on the same matter. The new one keeps its conflicts of interest, and is confidential if it is.
     """
     pending = {VoteState.PREPARED, VoteState.OPEN}
-    queries.lock_motion(motion.id)
+    lock_motion(motion.id)
     now = clock.now()
-    if any(state_of(vote, now) in pending for vote in queries.votes_of(motion.id)):
+    if any(state_of(vote, now) in pending for vote in votes_of(motion.id)):
         raise RuleBrokenError(_("There is already a vote on this motion."))
-    judge(motion, queries.subjects_of(motion.id))
+    judge(motion, subjects_of(motion.id))
     vote = Vote(
         motion_id=motion.id, profile_id=profile.id, body_id=profile.body_id, counting=profile.counting, created_at=now
     )
@@ -65,7 +63,7 @@ def prepare_vote(
 def set_confidential(actor: Actor, vote: Vote, *, confidential: bool) -> None:
     """Keep the words and the result of a vote with its body, or no longer; RuleBrokenError where others must read."""
     if confidential:
-        check_confidential(queries.subjects_of(vote.motion_id))
+        check_confidential(subjects_of(vote.motion_id))
     if vote.confidential != confidential:
         vote.confidential = confidential
         record(actor, "vote.readers_changed", "vote", vote.id, after={"closed": confidential})
@@ -74,9 +72,9 @@ def set_confidential(actor: Actor, vote: Vote, *, confidential: bool) -> None:
 
 def follow(vote: Vote, earlier_id: int) -> None:
     """Have an unopened vote keep the conflicts of interest of an earlier one on the same matter."""
-    earlier: Vote | None = queries.get_vote(earlier_id)
+    earlier: Vote | None = get_vote(earlier_id)
     while earlier is not None and earlier is not vote:  # never in a circle
-        earlier = queries.get_vote(earlier.follows_id) if earlier.follows_id else None
+        earlier = get_vote(earlier.follows_id) if earlier.follows_id else None
     if earlier is None and vote.opens_at is None and vote.follows_id is None:
         vote.follows_id = earlier_id
         db.session.flush()
@@ -85,7 +83,7 @@ def follow(vote: Vote, earlier_id: int) -> None:
 
 def change_profile(actor: Actor, vote: Vote, profile: RuleProfile) -> None:
     """Put a prepared vote under another rule, and so perhaps to another body, which had no notice of it."""
-    vote = queries.lock_vote(vote.id)
+    vote = lock_vote(vote.id)
     if state_of(vote, clock.now()) is not VoteState.PREPARED:
         raise RuleBrokenError(_("This vote has opened. Its rule can no longer change."))
     if vote.profile_id == profile.id:
@@ -113,11 +111,11 @@ def open_vote(
     where people meet (govern.room_votes). RuleBrokenError or InputError when the by-laws or the input do not allow it;
     nothing is written then.
     """
-    vote = queries.lock_vote(vote.id)
-    queries.lock_motion(vote.motion_id)
-    planned = queries.plan_opening(vote, closes_at=closes_at, recusals=recusals or {})
+    vote = lock_vote(vote.id)
+    lock_motion(vote.motion_id)
+    planned = plan_opening(vote, closes_at=closes_at, recusals=recusals or {})
     if vote.confidential:
-        check_confidential(queries.subjects_of(vote.motion_id))
+        check_confidential(subjects_of(vote.motion_id))
     conflicts = list_conflicts(vote, planned.roll, planned.day)
     db.session.add_all(Conflict(vote_id=vote.id, member_id=key, ground=ground) for key, ground in conflicts.items())
     vote.room = room

@@ -6,11 +6,10 @@ from govern.bodies.queries import list_bodies
 from govern.bodies.rules import BodyKind
 from govern.bylaws.actions import ProfileDraft, carry_version, draft_version, renew_draft
 from govern.bylaws.models import RuleProfile
-from govern.bylaws.queries import find_profile_for
-from govern.bylaws.queries.profiles import text_of_version
+from govern.bylaws.queries import find_profile_for, text_of_version
 from govern.cluster.queries import as_stored, today_here
 from govern.dues.actions.documents import fix_draft
-from govern.dues.handlers.adoption import TARIFF
+from govern.dues.handlers import TARIFF
 from govern.dues.models import TariffDraft
 from govern.dues.queries.words import text_of_draft
 from govern.extensions import db
@@ -18,13 +17,12 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.members.actions.applications import hand_on_application
-from govern.votes import queries
 from govern.votes.actions.motions import draft_motion
 from govern.votes.actions.opening import prepare_vote
 from govern.votes.models import Motion, Subject, Vote
-from govern.votes.queries import Sheet
 from govern.votes.queries.proposals import rule_for_bylaws
-from govern.votes.rules import SubjectDraft, VoteState
+from govern.votes.queries.records import Sheet, get_sheet, lock_motion, subjects_of
+from govern.votes.rules.course import SubjectDraft, VoteState
 
 ENDED = {VoteState.WITHDRAWN, VoteState.DECLARED}
 
@@ -64,16 +62,16 @@ def propose_tariff(actor: Actor, draft: TariffDraft) -> Vote:
 def _find_running(draft: TariffDraft) -> Vote | None:
     motions = db.select(Subject.motion_id).where(Subject.kind == TARIFF, Subject.code == str(draft.id))
     votes = db.session.scalars(db.select(Vote).where(Vote.motion_id.in_(motions)))
-    return next((vote for vote in votes if queries.get_sheet(vote.id).state not in ENDED), None)
+    return next((vote for vote in votes if get_sheet(vote.id).state not in ENDED), None)
 
 
 def repeat_proposal(actor: Actor, earlier: Sheet, profile: RuleProfile, *, mover: str, follows: Vote | None) -> Vote:
     """Prepare a new vote with the words and the proposal of one that has ended; RuleBrokenError while it has not."""
-    motion = queries.lock_motion(earlier.motion.id)
+    motion = lock_motion(earlier.motion.id)
     later = db.select(Vote.id).where(Vote.motion_id.in_(db.select(Motion.id).where(Motion.follows_id == motion.id)))
-    if any(queries.get_sheet(key).state not in ENDED for key in (earlier.vote.id, *db.session.scalars(later))):
+    if any(get_sheet(key).state not in ENDED for key in (earlier.vote.id, *db.session.scalars(later))):
         raise RuleBrokenError(_("There is already a vote on this motion."))
-    subjects = queries.subjects_of(motion.id)
+    subjects = subjects_of(motion.id)
     again = draft_motion(actor, title=motion.title, text=motion.text, mover=mover, subjects=subjects, follows=motion)
     renew_draft(actor, motion.id, again.id)
     vote = prepare_vote(actor, again, profile, follows=follows)

@@ -9,10 +9,10 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.votes import queries
-from govern.votes.models.recounts import Recount
-from govern.votes.queries import verdict_of
+from govern.votes.models import Recount
+from govern.votes.queries.records import lock_vote
 from govern.votes.queries.recounts import Corrected, get_corrected, list_uncompared
+from govern.votes.queries.verdicts import verdict_of
 from govern.votes.rules.results import correction
 
 
@@ -29,7 +29,7 @@ def compare_counts(_arguments: object = None) -> int:
 
 def confirm_result(actor: Actor, corrected: Corrected, *, reason: str) -> None:
     """The declared result stands although today's count decides otherwise; ``reason`` says who decided that."""
-    queries.lock_vote(corrected.decision.vote_id)
+    lock_vote(corrected.decision.vote_id)
     if not get_corrected(corrected.decision.id).waits:
         raise RuleBrokenError(_("This result has already been confirmed, annulled or replaced."))
     if not reason.strip():

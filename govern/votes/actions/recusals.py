@@ -6,7 +6,7 @@ from functools import partial
 from flask_babel import gettext as _
 
 from govern.audit.actions import record
-from govern.bylaws.rules import RollLine
+from govern.bylaws.rules.roll import RollLine
 from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
@@ -16,7 +16,8 @@ from govern.votes.actions import mails
 from govern.votes.models import RecusalContest, Vote
 from govern.votes.queries.records import lock_vote
 from govern.votes.queries.recusals import Recusals, get_recusals
-from govern.votes.rules import VoteState, recusals
+from govern.votes.rules import recusals
+from govern.votes.rules.course import VoteState
 
 
 def contest(actor: Actor, vote: Vote, code: str, *, reason: str) -> RecusalContest:

@@ -9,9 +9,9 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.votes import queries
-from govern.votes.models import Decision
-from govern.votes.models.register import RegisterAct
+from govern.votes.models import Decision, RegisterAct
+from govern.votes.queries.decisions import get_decision, get_decision_by_number
+from govern.votes.queries.records import get_vote, lock_vote
 from govern.votes.queries.register import acts_of, marks_of
 from govern.votes.rules.register import BY_DECISION, ActKind, check_act, check_other
 
@@ -30,7 +30,7 @@ def enter_act(  # noqa: PLR0913 - the fields of an act
 
     RuleBrokenError or InputError when that cannot be; a second act of the same kind is refused while the first stands.
     """
-    vote = queries.lock_vote(decision.vote_id)
+    vote = lock_vote(decision.vote_id)
     zone = get_cluster().zone
     check_act(
         kind,
@@ -65,10 +65,10 @@ def enter_act(  # noqa: PLR0913 - the fields of an act
 
 def _other(decision: Decision, number: str) -> Decision:
     try:
-        other = queries.get_decision_by_number(number.strip())
+        other = get_decision_by_number(number.strip())
     except NotFoundError:
         raise InputError(_("There is no decision with this number. Numbers look like 2026-014.")) from None
-    vote = queries.get_vote(other.vote_id)
+    vote = get_vote(other.vote_id)
     check_other(
         own=other.id == decision.id,
         outcome=other.outcome,
@@ -80,8 +80,8 @@ def _other(decision: Decision, number: str) -> Decision:
 
 def end_act(actor: Actor, act: RegisterAct, *, reason: str, effective_on: date) -> RegisterAct:
     """Lift a stay, or take back an entry, from ``effective_on`` on; the entry itself stays in the register."""
-    decision = queries.get_decision(act.decision_id)
-    queries.lock_vote(decision.vote_id)
+    decision = get_decision(act.decision_id)
+    lock_vote(decision.vote_id)
     db.session.refresh(act)
     if act.kind is ActKind.ENDED or any(line.act.ends_id == act.id for line in acts_of(decision.id)):
         raise RuleBrokenError(_("This entry has already ended."))

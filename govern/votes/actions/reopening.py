@@ -10,16 +10,17 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.votes import queries
 from govern.votes.actions.opening import open_vote
 from govern.votes.models import Vote, VoteCall
 from govern.votes.queries.kinds import KINDS
+from govern.votes.queries.life import find_call, list_waiting_calls
+from govern.votes.queries.records import get_motion, get_vote
 
 
 def list_due_calls() -> list[int]:
     """Keys of the prepared further calls whose time has come and whose words are still the same."""
     now = clock.now()
-    return [each.vote_id for each in queries.list_waiting_calls() if each.opens_at <= now and not each.trouble]
+    return [each.vote_id for each in list_waiting_calls() if each.opens_at <= now and not each.trouble]
 
 
 def open_due_calls() -> int:
@@ -29,14 +30,14 @@ def open_due_calls() -> int:
 
 def open_call(vote_id: int) -> None:
     """Open a further call as the clock, for the days of its rule; what stands against it is kept."""
-    call, vote = queries.find_call(vote_id), queries.get_vote(vote_id)
+    call, vote = find_call(vote_id), get_vote(vote_id)
     if call is None:
         raise AssertionError("only further calls are opened by the clock")
     if changed := _changed(call, vote):
         call.trouble = as_stored(changed)
         db.session.flush()
         return
-    terms = terms_of(queries.get_vote(call.earlier_id))
+    terms = terms_of(get_vote(call.earlier_id))
     days = terms.second_call.opening_days if terms.second_call else get_profile(vote.profile_id).opening_days
     try:
         closes_at = later(clock.now(), days, get_cluster().zone)
@@ -48,7 +49,7 @@ def open_call(vote_id: int) -> None:
 
 def _changed(call: VoteCall, vote: Vote) -> str:
     """That something is no longer as the earlier call asked it, or nothing."""
-    if sha256_hex(queries.get_motion(vote.motion_id).text.encode()) != call.text_hash:
+    if sha256_hex(get_motion(vote.motion_id).text.encode()) != call.text_hash:
         return _("The text was changed, so this is a new first vote. Open it yourself when it is ready.")
     kind = KINDS.get(vote.kind)
     if kind and not kind.repeats(kind.get(vote), call.earlier_id):

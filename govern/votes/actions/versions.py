@@ -10,11 +10,11 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.texts import Clause
-from govern.votes import queries
 from govern.votes.models import Motion, Subject, SubjectShare, TextVersion
 from govern.votes.queries.proposals import check_free_words
+from govern.votes.queries.records import lock_motion
 from govern.votes.queries.texts import Version, count_versions, first_version
-from govern.votes.rules import SubjectDraft
+from govern.votes.rules.course import SubjectDraft
 from govern.votes.rules.figures import told_subjects
 
 
@@ -59,7 +59,7 @@ def adopt_text(  # noqa: PLR0913 - a text with its figures
 
     Notice of its vote stands: it was given for this.
     """
-    motion = queries.lock_motion(motion.id)
+    motion = lock_motion(motion.id)
     check_free_words(motion)
     before = sha256_hex(motion.text.encode())
     number = keep_version(actor, motion, text, reason=reason, rewritten=rewritten)

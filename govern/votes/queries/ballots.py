@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import ColumnElement, Integer, Row, Select, and_, bindparam, func, or_, select
 from sqlalchemy.orm import aliased
 
-from govern.bylaws.rules import ElectorKind
+from govern.bylaws.rules.roll import ElectorKind
 from govern.compiled import Compiled, Work
 from govern.counting.electors import Elector as CountedElector
 from govern.counting.electors import Group, MotionFile
@@ -36,8 +36,7 @@ from govern.votes.queries.notes import PROXIES
 from govern.votes.queries.own import own
 from govern.votes.queries.papers import find_ground
 from govern.votes.queries.sealed import HELD, OPENED
-from govern.votes.rules import Choice, check_closed, state_of
-from govern.votes.rules.course import VoteKind
+from govern.votes.rules.course import Choice, VoteKind, check_closed, state_of
 
 MOST_SHOWN = 100
 

@@ -7,7 +7,7 @@ from json import loads
 from flask_babel import get_locale
 from sqlalchemy import select
 
-from govern.bylaws.rules import sentences
+from govern.bylaws.rules.sentences import sentences
 from govern.extensions import db
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.votes.models import Decision, Elector, Vote

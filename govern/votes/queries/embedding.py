@@ -10,7 +10,7 @@ from govern.votes.models import Motion, Vote
 from govern.votes.queries.lists import in_state
 from govern.votes.queries.notes import Notes, list_notes
 from govern.votes.queries.records import Sheet, sheet_statement
-from govern.votes.rules import VoteState
+from govern.votes.rules.course import VoteState
 
 MOST_OFFERED = 50
 

@@ -9,7 +9,7 @@ from govern.bylaws.rules.roll import FROZEN
 from govern.extensions import db
 from govern.kernel import clock
 from govern.votes.models import Ballot, Elector, OptionBallot, RollBlock, Vote
-from govern.votes.rules import check_closed, state_of
+from govern.votes.rules.course import check_closed, state_of
 
 
 class Exported(NamedTuple):

@@ -5,7 +5,8 @@ from collections.abc import Callable, Sequence
 from govern.cluster.queries import get_cluster, list_departments
 from govern.votes.models import Motion
 from govern.votes.queries.records import subjects_of
-from govern.votes.rules import SubjectDraft, check_subjects, figures
+from govern.votes.rules import figures
+from govern.votes.rules.course import SubjectDraft, check_subjects
 
 Judge = Callable[[Motion, Sequence[SubjectDraft], Sequence[SubjectDraft]], None]
 judges: dict[str, Judge] = {}

@@ -13,7 +13,7 @@ from govern.kernel.findings import Finding
 from govern.votes.models import Ballot, BallotMandate, BallotReason, Decision, Elector, RollBlock, Vote
 from govern.votes.queries.evidence import list_frozen_roll
 from govern.votes.queries.recounts import check_results
-from govern.votes.rules import commitment, receipt
+from govern.votes.rules.course import commitment, receipt
 
 CASTING = [f"{kind}.{how}" for kind in ("ballot", "marks", "sealed_ballot") for how in ("cast", "replaced")]
 

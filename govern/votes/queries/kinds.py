@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, Protocol
 
-from govern.bylaws.queries import RuleProfile
-from govern.bylaws.rules import Bylaw
+from govern.bylaws.models import RuleProfile
+from govern.bylaws.rules.sentences import Bylaw
 from govern.votes.models import Vote
 from govern.votes.rules.contents import Paper
 from govern.votes.rules.course import VoteKind

@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, Date, Select, String, cast, exists, litera
 from govern.bodies.models import Body
 from govern.votes.models import Elector, Motion, Vote
 from govern.votes.queries.lists import in_state
-from govern.votes.rules import VoteState
+from govern.votes.rules.course import VoteState
 
 
 def held_by(member_id: int) -> Select[*tuple[Any, ...]]:

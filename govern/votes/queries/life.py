@@ -9,8 +9,9 @@ from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import bylaw_of, terms_of
-from govern.bylaws.rules import Bylaw, Terms
 from govern.bylaws.rules.schedule import NO_QUORUM, EarlierCall
+from govern.bylaws.rules.sentences import Bylaw
+from govern.bylaws.rules.terms import Terms
 from govern.extensions import db
 from govern.kernel.canonical import sha256_hex
 from govern.votes.models import (
@@ -26,7 +27,7 @@ from govern.votes.models import (
 )
 from govern.votes.queries.lists import in_state
 from govern.votes.queries.records import Sheet, votes_of
-from govern.votes.rules import VoteState
+from govern.votes.rules.course import VoteState
 
 
 def sheet_terms(sheet: Sheet) -> Terms:

@@ -32,10 +32,10 @@ from govern.bylaws.models import RuleProfile
 from govern.database import at_this_instant
 from govern.extensions import db
 from govern.kernel.actor import Actor, HatKind
-from govern.votes import rules
 from govern.votes.models import Ballot, BallotReceipt, Decision, Elector, Motion, OptionBallot, Vote, VoteCall
 from govern.votes.queries.own import TOOK_PART, own
-from govern.votes.rules import VoteState
+from govern.votes.rules.access import keeps_record, may_cast, may_manage, may_propose_declaring, sees_everything
+from govern.votes.rules.course import VoteState
 
 VOTE_KEY: InstrumentedAttribute[int] = Vote.id
 """What pages of the list are cut by."""
@@ -78,7 +78,7 @@ def closed_votes() -> Select[int]:
 
 def outside(actor: Actor, body_id: Any) -> ColumnElement[bool]:
     """Condition: what this body keeps to itself is not for the actor; rules.belongs_to and keeps_record, negated."""
-    if rules.keeps_record(actor):
+    if keeps_record(actor):
         return false()
     if actor.hat not in {HatKind.MEMBER, HatKind.SEAT}:
         return true()
@@ -95,7 +95,7 @@ def visible(actor: Actor) -> ColumnElement[bool]:
     """rules.may_see as a condition."""
     if actor.hat is HatKind.NONE:
         return false()
-    if rules.sees_everything(actor):
+    if sees_everything(actor):
         return ~closed_to(actor)
     if actor.hat is HatKind.MEMBER:
         electorate: ColumnElement[bool] = Body.kind == BodyKind.ASSEMBLY
@@ -196,20 +196,20 @@ def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     "call" = a further call that could not open by itself.
     """
     waiting: list[Select[*tuple[Any, ...]]] = []
-    if rules.may_cast(actor):
+    if may_cast(actor):
         waiting.append(
             need("vote", Elector.label)
             .join(Elector, and_(Elector.vote_id == Vote.id, own(actor)))
             .where(in_state(VoteState.OPEN), Elector.entitled.is_(True), Elector.recused.is_(False), ~TOOK_PART)
         )
-    if rules.may_propose_declaring(actor):
+    if may_propose_declaring(actor):
         waiting.append(
             need("declare", RuleProfile.name)
             .join(RuleProfile, RuleProfile.id == Vote.profile_id)
             .join(Body, Body.id == Vote.body_id)
             .where(in_state(VoteState.CLOSED), readable(), *_own_body(actor))
         )
-    if rules.may_manage(actor):
+    if may_manage(actor):
         waiting.append(
             need("call", VoteCall.trouble)
             .join(VoteCall, VoteCall.vote_id == Vote.id)

@@ -4,9 +4,9 @@ from typing import Any
 
 from sqlalchemy import ColumnElement, FromClause, and_, exists, false, func, or_, select
 
-from govern.accounts.queries import Appointment
+from govern.accounts.models import Appointment
 from govern.bodies.models import Seat
-from govern.bylaws.rules import ElectorKind
+from govern.bylaws.rules.roll import ElectorKind
 from govern.kernel.actor import Actor, HatKind
 from govern.votes.models import Ballot, BallotReceipt, Conflict, Elector, OptionBallot, Vote
 

@@ -35,8 +35,9 @@ from sqlalchemy import (
     union_all,
 )
 
-from govern.accounts.queries import Appointment, sitting, valid_on
-from govern.accounts.queries.posts import list_posts_of
+from govern.accounts.models import Appointment
+from govern.accounts.queries.posts import list_posts_of, sitting
+from govern.accounts.queries.signed_in import valid_on
 from govern.bodies.models import Body, Seat
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import today_here, translated_for
@@ -45,13 +46,14 @@ from govern.interests.models import Interest
 from govern.interests.queries import holds_on
 from govern.interests.rules import Counterparty, InterestKind
 from govern.kernel.actor import Actor, HatKind, Role
-from govern.members.queries import Member
+from govern.members.models import Member
 from govern.members.queries.applications import competitors
 from govern.members.rules.admission import SUBJECT
-from govern.votes import rules
 from govern.votes.models import Conflict, Elector, RecusalContest, Subject, SubjectShare, Vote
 from govern.votes.queries.lists import closed_to
-from govern.votes.rules import SubjectDraft, recusals
+from govern.votes.rules import recusals
+from govern.votes.rules.access import keeps_record
+from govern.votes.rules.course import SubjectDraft
 from govern.votes.rules.recusals import Holder, Tie
 
 MEMBERS, OWN_SEATS = (bindparam(name, type_=Integer, expanding=True) for name in ("members", "seats"))
@@ -80,7 +82,7 @@ def barred_for(actor: Actor, about: Vote | None = None) -> Barred:
 
     ``about``: the only vote that is asked about; one statement does where it has opened.
     """
-    if rules.keeps_record(actor):
+    if keeps_record(actor):
         return Barred({}, frozenset())
     mine = {"members": _keys(*actor.members, actor.member_id), "seats": _keys(*actor.seats, actor.seat_id)}
     own = or_(Elector.member_id.in_(MEMBERS), Elector.seat_id.in_(OWN_SEATS))

@@ -10,8 +10,7 @@ from govern.kernel import clock
 from govern.votes.models import Elector, Vote
 from govern.votes.queries.lists import in_state
 from govern.votes.queries.own import TOOK_PART
-from govern.votes.rules import VoteState
-from govern.votes.rules.course import Room
+from govern.votes.rules.course import Room, VoteState
 
 
 def turnout_lately(votes: int) -> Select[int, int, int]:

@@ -11,10 +11,9 @@ from govern.bodies.models import Body
 from govern.bodies.queries import get_body_by_id
 from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleProfile
-from govern.bylaws.queries import find_draft, find_profile_for, find_profile_in_force
-from govern.bylaws.queries.profiles import text_of_version
-from govern.bylaws.rules import ProfileStatus
-from govern.dues.handlers.adoption import TARIFF
+from govern.bylaws.queries import find_draft, find_profile_for, find_profile_in_force, text_of_version
+from govern.bylaws.rules.choices import ProfileStatus
+from govern.dues.handlers import TARIFF
 from govern.dues.models import TariffDraft
 from govern.dues.queries.declarations import find_voted_tariff
 from govern.extensions import db

@@ -19,7 +19,7 @@ from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
 from govern.votes.models import Decision, Motion, Subject, SubjectShare, Vote
 from govern.votes.queries.lists import is_sealed
-from govern.votes.rules import SubjectDraft, VoteState, state_of
+from govern.votes.rules.course import SubjectDraft, VoteState, state_of
 from govern.votes.rules.figures import split
 from govern.votes.rules.results import count_of
 

@@ -17,9 +17,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.findings import Finding
-from govern.votes.models import Decision, Motion, Vote
-from govern.votes.models.recounts import Recount
-from govern.votes.models.register import RegisterAct
+from govern.votes.models import Decision, Motion, Recount, RegisterAct, Vote
 from govern.votes.queries.records import Sheet
 from govern.votes.queries.verdicts import verdict_of
 from govern.votes.rules.register import BY_DECISION, may_keep_register

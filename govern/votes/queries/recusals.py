@@ -6,21 +6,23 @@ from datetime import date
 
 from sqlalchemy import select
 
-from govern.accounts.queries import list_seat_holders, sitting
+from govern.accounts.queries.people import list_seat_holders
+from govern.accounts.queries.posts import sitting
 from govern.bodies.queries import list_seat_lines
 from govern.bodies.rules import BodyKind
-from govern.bylaws.rules import ElectorKind, RollLine
+from govern.bylaws.rules.roll import ElectorKind, RollLine
 from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.interests.queries import list_ties
 from govern.interests.rules import Counterparty, InterestKind
-from govern.members.queries import list_roll
 from govern.members.queries.applications import competitors
+from govern.members.queries.register import list_roll
 from govern.members.rules.admission import SUBJECT
 from govern.votes.models import Conflict, Elector, RecusalContest, Vote
 from govern.votes.queries.papers import read_grounds
 from govern.votes.queries.records import Sheet, get_sheet, subjects_of
-from govern.votes.rules import SubjectDraft, VoteState, recusals
+from govern.votes.rules import recusals
+from govern.votes.rules.course import SubjectDraft, VoteState
 from govern.votes.rules.recusals import Holder, Proposal, Tie
 
 

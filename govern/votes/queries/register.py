@@ -12,14 +12,10 @@ from govern.bodies.models import Body
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.votes.models import Decision, Subject, SubjectShare, Vote
-from govern.votes.models.register import RegisterAct
+from govern.votes.models import Decision, RegisterAct, Subject, SubjectShare, Vote
 from govern.votes.queries.decisions import decisions_statement
 from govern.votes.queries.lists import closed_to, visible
 from govern.votes.rules.register import TAKES_EFFECT, ActKind, standing_act
-
-# The row type is offered here for annotations above; the tables themselves stay private to this area.
-__all__ = ["RegisterAct"]
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,30 +11,21 @@ from sqlalchemy import select
 from govern.accounts.queries.posts import list_voting_posts
 from govern.bodies.queries import get_body_by_id
 from govern.bylaws.models import RuleProfile
-from govern.bylaws.queries import find_profile_in_force, get_profile, terms_of
-from govern.bylaws.queries.roll import draw_up_roll
-from govern.bylaws.rules import (
-    BY_WEIGHT,
-    RollLine,
-    Terms,
-    check_mandates,
-    check_roll,
-    recuse,
-    rule_of_call,
-    schedule,
-)
+from govern.bylaws.queries import draw_up_roll, find_profile_in_force, get_profile, terms_of
+from govern.bylaws.rules import schedule
+from govern.bylaws.rules.roll import BY_WEIGHT, RollLine, check_mandates, check_roll, recuse
+from govern.bylaws.rules.terms import Terms, rule_of_call
 from govern.cluster.queries import find_stage, get_cluster, list_holidays, today_here
 from govern.cluster.rules import check_binding
 from govern.counting.rule import Rule, parse_rule
-from govern.dues.queries import category_cap
+from govern.dues.queries.tariffs import category_cap
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.queries import Member
+from govern.members.models import Member
 from govern.members.queries.register import on_the_roll
-from govern.votes import rules
 from govern.votes.models import Motion, Vote
 from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.life import find_earlier_call
@@ -42,8 +33,7 @@ from govern.votes.queries.proposals import check_proposal
 from govern.votes.queries.records import Sheet, get_motion, votes_of
 from govern.votes.queries.recusals import list_proposals
 from govern.votes.queries.wording import check_wording
-from govern.votes.rules import VoteState, state_of
-from govern.votes.rules.course import VoteKind
+from govern.votes.rules.course import VoteKind, VoteState, check_opening, state_of
 from govern.votes.rules.recusals import by_code, settled
 
 
@@ -96,7 +86,7 @@ def plan_opening(vote: Vote, *, closes_at: datetime, recusals: Mapping[str, str]
     from declared interests.
     """
     now, zone = clock.now(), get_cluster().zone
-    rules.check_opening(state_of(vote, now), now, closes_at)
+    check_opening(state_of(vote, now), now, closes_at)
     day = clock.local_day(now, zone)
     motion, profile = get_motion(vote.motion_id), profile_for_opening(vote, day)
     terms = terms_of(profile)

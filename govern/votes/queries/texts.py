@@ -9,7 +9,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import sha256_hex
 from govern.votes.models import Ballot, BallotReason, Elector, Motion, TextVersion, Vote
-from govern.votes.rules import Choice, check_closed, state_of
+from govern.votes.rules.course import Choice, check_closed, state_of
 
 
 @dataclass(frozen=True, slots=True)

@@ -5,5 +5,3 @@ from flask import Blueprint
 bp = Blueprint("votes", __name__, url_prefix="/votes")
 
 from govern.votes.routes import ballots, counting, keeping, life, lists, opening, recusals  # noqa: E402 - they hang their views on bp
-
-__all__ = ["ballots", "bp", "counting", "keeping", "life", "lists", "opening", "recusals"]

@@ -8,26 +8,46 @@ from flask_babel import gettext as _
 from flask_login import current_user
 
 from govern.bodies.rules import BodyKind
-from govern.bylaws.rules import deciding, sentences
+from govern.bylaws.rules.sentences import deciding, sentences
 from govern.counting.electors import HERE
 from govern.counting.motion import Roll, count_motion_groups, heard
 from govern.kernel.errors import InputError, NotAllowedError
-from govern.votes import actions, queries, rules
+from govern.votes.actions.casting import cast_and_store
 from govern.votes.forms import BallotForm, read_choice
-from govern.votes.queries import OwnLine, Sheet, count_bytes
+from govern.votes.queries.ballots import (
+    MOST_SHOWN,
+    OwnLine,
+    find_own_line,
+    groups_of,
+    list_electors,
+    list_named_ballots,
+    turnout_of,
+)
+from govern.votes.queries.life import bylaw_of_sheet, find_annulment, find_call, list_extensions, sheet_terms
 from govern.votes.queries.motion_papers import read_motion
 from govern.votes.queries.notes import find_withdrawal
 from govern.votes.queries.papers import find_ground
+from govern.votes.queries.records import Sheet, get_sheet
 from govern.votes.queries.recusals import get_recusals
 from govern.votes.queries.texts import list_statements
+from govern.votes.queries.verdicts import count_bytes
 from govern.votes.routes import bp, words
 from govern.votes.routes.beside import NOTHING, OWN, Sent, find_marked, shown_beside
 from govern.votes.routes.late import or_too_late
 from govern.votes.routes.locked import locked
 from govern.votes.routes.parts import LINKS, OTHER_KINDS, SECRET, tell_subjects
 from govern.votes.routes.results import own_vote
-from govern.votes.rules import VoteState
-from govern.votes.rules.course import VoteKind
+from govern.votes.rules.access import (
+    may_cast,
+    may_declare,
+    may_manage,
+    may_propose_annulling,
+    may_see,
+    may_see_ballots,
+    may_see_roll,
+    sees_reasons,
+)
+from govern.votes.rules.course import VoteKind, VoteState, check_open
 from govern.votes.rules.recusals import may_see_recusals
 from govern.web.access import actor, allow
 from govern.web.pages import page
@@ -36,7 +56,7 @@ COUNTED = {VoteState.CLOSED, VoteState.DECLARED}
 
 
 @bp.get("/<int:vote_id>")
-@allow(rules.may_see, vote=queries.get_sheet)
+@allow(may_see, vote=get_sheet)
 def show(vote: Sheet) -> Response:
     """The ballot, the result, or what a prepared vote still lacks."""
     if vote.vote.secret:
@@ -45,47 +65,47 @@ def show(vote: Sheet) -> Response:
 
 
 @bp.post("/<int:vote_id>/ballots")
-@allow(rules.may_cast)
+@allow(may_cast)
 @or_too_late
 def cast(vote_id: int) -> Response:
     """Cast or replace a ballot. The action takes the key, not the object: it reads all it needs in one statement."""
     choice = read_choice(request.form.get("choice"))
     if choice is None:
-        return ask_again(queries.get_sheet(vote_id), show_vote)
+        return ask_again(get_sheet(vote_id), show_vote)
     given = {name: request.form.get(name, "") for name in ("mandate", "reason")}
     try:
-        receipt = actions.cast_and_store(actor(), vote_id, choice, **given)
+        receipt = cast_and_store(actor(), vote_id, choice, **given)
     except InputError:  # what is missing stands beside its field
-        return ask_again(queries.get_sheet(vote_id), show_vote)
+        return ask_again(get_sheet(vote_id), show_vote)
     if marked := find_marked(vote_id, OWN):
         return show_again(marked, Sent(cast=OWN))
     return Response(status=303, headers={"Location": f"/votes/{vote_id}?receipt={receipt}#ballot"})
 
 
 @bp.get("/<int:vote_id>/ballots", endpoint="back")
-@allow(rules.may_see, vote=queries.get_sheet)
+@allow(may_see, vote=get_sheet)
 def back_to_vote(vote: Sheet) -> Response:
     """Whoever reloads the address a ballot was sent to comes back to the vote."""
     return Response(status=303, headers={"Location": f"/votes/{vote.vote.id}"})
 
 
 @bp.get("/<int:vote_id>/roll")
-@allow(rules.may_see_roll, vote=queries.get_sheet)
+@allow(may_see_roll, vote=get_sheet)
 def roll(vote: Sheet) -> Response:
     """The frozen roll by code, with who took part; how, once a named vote on a motion has closed."""
     closed = vote.state in COUNTED and not vote.vote.unnamed and vote.vote.kind is VoteKind.MOTION
-    after, size = request.args.get("after", ""), queries.MOST_SHOWN
+    after, size = request.args.get("after", ""), MOST_SHOWN
     lines = (
-        queries.list_named_ballots(vote.vote, after=after, limit=size + 1)
+        list_named_ballots(vote.vote, after=after, limit=size + 1)
         if closed
-        else queries.list_electors(vote.vote.id, after=after, limit=size + 1)
+        else list_electors(vote.vote.id, after=after, limit=size + 1)
     )
     more = lines[size - 1][0].code if len(lines) > size else None
     return page("votes/roll.html", lines=lines[:size], closed=closed, after=after, more=more, **common(vote))
 
 
 @bp.get("/<int:vote_id>/count-file")
-@allow(rules.may_see_ballots, vote=queries.get_sheet)
+@allow(may_see_ballots, vote=get_sheet)
 def count_file(vote: Sheet) -> Response:
     """The file that ``govern count`` recounts."""
     response = Response(count_bytes(vote.vote), mimetype="application/json")
@@ -106,7 +126,7 @@ def show_named(vote: Sheet) -> Response:
 
 def show_vote(vote: Sheet, form: BallotForm | None = None, sent: Sent = NOTHING) -> Response:
     """The page for the vote's state and this reader; ``form``: a ballot that was sent without a choice."""
-    own = queries.find_own_line(actor(), vote.vote)
+    own = find_own_line(actor(), vote.vote)
     if vote.state in COUNTED:
         return _result(vote, own)
     if vote.state is VoteState.OPEN:
@@ -116,9 +136,9 @@ def show_vote(vote: Sheet, form: BallotForm | None = None, sent: Sent = NOTHING)
 
 def ask_again(vote: Sheet, show: Callable[[Sheet, BallotForm], Response]) -> Response:
     """The page as ``show`` gives it, with what is missing or wrong in the ballot beside its fields."""
-    if not rules.may_see(actor(), vote):
+    if not may_see(actor(), vote):
         raise NotAllowedError
-    rules.check_open(vote.state)
+    check_open(vote.state)
     form = BallotForm()
     form.validate()
     if read_choice(form.choice.data) is None:
@@ -140,12 +160,12 @@ def _ballot(vote: Sheet, own: OwnLine, form: BallotForm | None, sent: Sent) -> R
         own=own,
         ballot=ballot,
         mandate=mandate,
-        extensions=queries.list_extensions(vote.vote.id),
+        extensions=list_extensions(vote.vote.id),
         locked=lock,
         gate_shut=shut,
         votes_itself=own.elector is not None and lock is None and not shut,
         gate_next=url_for("votes.show", vote_id=vote.vote.id),
-        turnout=queries.turnout_of(vote.vote),
+        turnout=turnout_of(vote.vote),
         just_cast=ballot is not None and (sent.cast == OWN or request.args.get("receipt") == ballot.receipt),
         **common(vote),
         **papers(vote, own),
@@ -161,11 +181,11 @@ def own_form(given: dict[str, Any], sent: Sent) -> BallotForm:
 
 
 def _result(vote: Sheet, own: OwnLine) -> Response:
-    groups = queries.groups_of(vote.vote)
+    groups = groups_of(vote.vote)
     result, sums = count_motion_groups(vote.rule, groups, vote.count), Roll(groups)
     counted = Roll(heard(vote.rule, groups))  # where silence counts, the silent are not missing beside the bars
-    named = rules.may_see_ballots(actor(), vote) and not vote.vote.unnamed
-    lines = queries.list_named_ballots(vote.vote, limit=queries.MOST_SHOWN + 1) if named else []
+    named = may_see_ballots(actor(), vote) and not vote.vote.unnamed
+    lines = list_named_ballots(vote.vote, limit=MOST_SHOWN + 1) if named else []
     return page(
         "votes/result.html",
         own=own,
@@ -177,8 +197,8 @@ def _result(vote: Sheet, own: OwnLine) -> Response:
             words.bar_of(criterion, found, counted.within(criterion.within).of(criterion.count, None, HERE))
             for criterion, found in zip(vote.rule.criteria, result.criteria, strict=True)
         ],
-        lines=_own_first(lines[: queries.MOST_SHOWN], own),
-        more=len(lines) > queries.MOST_SHOWN,
+        lines=_own_first(lines[:MOST_SHOWN], own),
+        more=len(lines) > MOST_SHOWN,
         may_see_ballots=named,
         statements=list_statements(vote.vote) if named and not own.recused else [],
         mine=own_vote(own.elector, None if vote.vote.secret else own.ballot and own.ballot.choice, _caster(own)),
@@ -213,21 +233,21 @@ def waiting(vote: Sheet) -> dict[str, Any]:
     """What a vote that is not open waits for, or why it was withdrawn."""
     told = vote.state is VoteState.WITHDRAWN and find_ground(actor(), vote.vote) is None
     withdrawn = find_withdrawal(vote.vote.id) if told else ""
-    sealed = vote.state is VoteState.PREPARED and queries.sheet_terms(vote).secrecy == "secret"
+    sealed = vote.state is VoteState.PREPARED and sheet_terms(vote).secrecy == "secret"
     key = SECRET[0].key if sealed else None
 
     def may_object() -> bool:
         return may_see_recusals(actor(), get_recusals(vote.vote.id))
 
-    return {"planned": queries.find_call(vote.vote.id), "withdrawn": withdrawn, "key": key, "may_object": may_object}
+    return {"planned": find_call(vote.vote.id), "withdrawn": withdrawn, "key": key, "may_object": may_object}
 
 
 def declared(vote: Sheet) -> dict[str, Any]:
     """What became of a result, on the page of either kind of vote."""
     decision = vote.decision
     return {
-        "may_annul": rules.may_propose_annulling(actor(), vote) and queries.sheet_terms(vote).annulling != "nobody",
-        "annulment": queries.find_annulment(decision.id) if decision and vote.vote.annulled_at else None,
+        "may_annul": may_propose_annulling(actor(), vote) and sheet_terms(vote).annulling != "nobody",
+        "annulment": find_annulment(decision.id) if decision and vote.vote.annulled_at else None,
         "decision_href": words.decision_href(decision.number) if decision else None,
     }
 
@@ -235,7 +255,7 @@ def declared(vote: Sheet) -> dict[str, Any]:
 def common(vote: Sheet) -> dict[str, Any]:
     """What every page of a vote shows."""
     noun = _("members") if vote.body_kind is BodyKind.ASSEMBLY else _("seats")
-    bylaw, other = queries.bylaw_of_sheet(vote), OTHER_KINDS.get(vote.vote.kind)
+    bylaw, other = bylaw_of_sheet(vote), OTHER_KINDS.get(vote.vote.kind)
     return {
         "prepare_again": other.new if other else "votes.new",
         "vote": vote,
@@ -244,13 +264,13 @@ def common(vote: Sheet) -> dict[str, Any]:
         "stage": words.stage_of_sheet(vote),
         "rule": sentences(bylaw),
         "deciding": deciding(bylaw),
-        "terms": queries.sheet_terms(vote),
+        "terms": sheet_terms(vote),
         "noun": noun,
         "words": words,
-        "may_manage": rules.may_manage(actor()),
-        "may_declare": rules.may_declare(actor(), vote),
-        "may_see_roll": rules.may_see_roll(actor(), vote),
-        "sees_reasons": rules.sees_reasons(actor()),
+        "may_manage": may_manage(actor()),
+        "may_declare": may_declare(actor(), vote),
+        "may_see_roll": may_see_roll(actor(), vote),
+        "sees_reasons": sees_reasons(actor()),
         "currency": current_user.cluster.currency,
     }
 

@@ -12,9 +12,9 @@ from flask_wtf import FlaskForm
 
 from govern.kernel.actor import Role
 from govern.kernel.errors import NotAllowedError
-from govern.votes import queries
 from govern.votes.models import BallotMandate, Elector
-from govern.votes.queries import OwnLine, Sheet
+from govern.votes.queries.ballots import OwnLine, find_own_line
+from govern.votes.queries.records import Sheet, get_sheet
 from govern.votes.rules.contents import Content
 from govern.web.access import actor
 
@@ -122,7 +122,7 @@ def find_marked(vote_id: int, cast: str) -> Sheet | None:
     marks.pop(cast, None)
     if "all" not in request.form or not any(marks.values()):
         return None
-    vote = queries.get_sheet(vote_id)
-    stored = {OWN: stored_answer(vote, queries.find_own_line(actor(), vote.vote).ballot)}
+    vote = get_sheet(vote_id)
+    stored = {OWN: stored_answer(vote, find_own_line(actor(), vote.vote).ballot)}
     stored |= {other.place: stored_answer(vote, other.ballot) for other in list_others(vote)}
     return vote if any(value and value != stored.get(place) for place, value in marks.items()) else None

@@ -12,26 +12,28 @@ from govern.cluster.queries import list_departments, today_here
 from govern.dues.models import TariffDraft
 from govern.dues.queries.declarations import get_draft
 from govern.kernel.errors import InputError
-from govern.votes import actions, queries, rules
-from govern.votes.actions import proposing
-from govern.votes.actions.opening import set_confidential
+from govern.votes.actions import declaring, proposing
+from govern.votes.actions.lifetime import withdraw_vote
+from govern.votes.actions.motions import draft_motion, revise_motion
+from govern.votes.actions.opening import change_profile, prepare_vote, set_confidential
 from govern.votes.forms import KINDS, MotionForm, ReasonForm, motion_form, subject_data
 from govern.votes.models import Vote
-from govern.votes.queries import Sheet
 from govern.votes.queries.proposals import FIXED, find_proposed, has_brought_into_force, rule_for_bylaws
+from govern.votes.queries.records import Sheet, get_sheet, list_reviewers, subjects_of
 from govern.votes.routes import bp
 from govern.votes.rules import figures
+from govern.votes.rules.access import may_declare, may_manage, may_manage_prepared, may_withdraw
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, say
 from govern.web.pages import page
 
 
 @bp.get("/new")
-@allow(rules.may_manage)
+@allow(may_manage)
 def new() -> Response:
     """A form for a motion, prefilled from the vote that ``?follows=`` names; ``?part=``: from one subject of it."""
     key = request.args.get("follows", type=int)
-    earlier = queries.get_sheet(key) if key else None
+    earlier = get_sheet(key) if key else None
     data = _kept(earlier, request.args.get("part", "")) | {"follows": str(key)} if earlier else {}
     if earlier and has_brought_into_force(earlier.motion):  # the same words typed anew would bring nothing
         data = {name: data[name] for name in ("follows", "profile")}
@@ -39,11 +41,11 @@ def new() -> Response:
 
 
 @bp.post("/new")
-@allow(rules.may_manage)
+@allow(may_manage)
 def create() -> Response | Redirect:
     """Draft a motion and prepare the vote on it."""
     key = request.form.get("follows", type=int)
-    earlier = queries.get_sheet(key) if key else None
+    earlier = get_sheet(key) if key else None
     form = _form(earlier)
     vote = attempt(form, lambda: _draft(form, earlier)) if form.validate_on_submit() else None
     if vote is None:
@@ -52,7 +54,7 @@ def create() -> Response | Redirect:
 
 
 @bp.post("/tariffs/<int:draft_id>")
-@allow(rules.may_manage, draft=get_draft)
+@allow(may_manage, draft=get_draft)
 def propose_tariff(draft: TariffDraft) -> Redirect:
     """Put a drafted tariff to the vote."""
     return _prepared(proposing.propose_tariff(actor(), draft))
@@ -64,22 +66,22 @@ def _prepared(vote: Vote) -> Redirect:
 
 
 @bp.route("/<int:vote_id>/edit", methods=["GET", "POST"])
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
+@allow(may_manage_prepared, vote=get_sheet)
 def edit(vote: Sheet) -> Response | Redirect:
     """Change the motion or its rule while the vote is only prepared."""
     form, announced = _form(vote, None if request.method == "POST" else _kept(vote)), vote.announced
 
     def act() -> Vote:
         motion, free = vote.motion, "text" in form
-        actions.revise_motion(
+        revise_motion(
             actor(),
             motion,
             title=form.title.data or "" if free else motion.title,
             text=form.text.data or "" if free else motion.text,
             mover=form.mover.data or "",
-            subjects=form.drafts(current_user.cluster.currency) if free else queries.subjects_of(motion.id),
+            subjects=form.drafts(current_user.cluster.currency) if free else subjects_of(motion.id),
         )
-        actions.change_profile(actor(), vote.vote, chosen_rule(form.profile.data))
+        change_profile(actor(), vote.vote, chosen_rule(form.profile.data))
         set_confidential(actor(), vote.vote, confidential=form.confidential.data)
         return vote.vote
 
@@ -98,29 +100,29 @@ def say_saved(vote: Sheet, *, announced: bool) -> None:
 
 
 @bp.route("/<int:vote_id>/withdraw", methods=["GET", "POST"])
-@allow(rules.may_withdraw, vote=queries.get_sheet)
+@allow(may_withdraw, vote=get_sheet)
 def withdraw(vote: Sheet) -> Response | Redirect:
     """Take the vote back."""
     form = ReasonForm()
     if form.validate_on_submit():
-        actions.withdraw_vote(actor(), vote.vote, reason=form.reason.data or "")
+        withdraw_vote(actor(), vote.vote, reason=form.reason.data or "")
         say(_("The vote is withdrawn. Its ballots are not counted."))
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     return page("votes/withdraw.html", form=form, vote=vote)
 
 
 @bp.post("/<int:vote_id>/declare")
-@allow(rules.may_declare, vote=queries.get_sheet)
+@allow(may_declare, vote=get_sheet)
 def declare(vote: Sheet) -> Redirect:
     """Declare the result, which has been computed and shown since the closing."""
-    decision = actions.declare(actor(), vote.vote, seen=request.form.get("seen", ""))
+    decision = declaring.declare(actor(), vote.vote, seen=request.form.get("seen", ""))
     say(_("Decision %(number)s is in the register.", number=decision.number))
     return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
 
 
 def _kept(vote: Sheet, only: str = "") -> dict[str, object]:
     """What the form of a vote holds; ``only``: the code of a subject whose words are written anew."""
-    motion, touched = vote.motion, [each for each in queries.subjects_of(vote.motion.id) if each.kind in KINDS]
+    motion, touched = vote.motion, [each for each in subjects_of(vote.motion.id) if each.kind in KINDS]
     own = [each for each in touched if each.code == only]
     subjects = subject_data(own or touched, current_user.cluster.currency)
     if own:
@@ -142,7 +144,7 @@ def _form(source: Sheet | None, data: dict[str, object] | None = None) -> Motion
     if isinstance(proposed, RuleProfile):
         needed = rule_for_bylaws(proposed.code, today_here()).code
         offered = [rule for rule in offered if rule[0] == needed]
-    form = motion_form(list_departments(), offered, data, reviewers=queries.list_reviewers("standard"))
+    form = motion_form(list_departments(), offered, data, reviewers=list_reviewers("standard"))
     if proposed is not None:
         del form["title"], form["text"], form["subjects"]
     return form
@@ -170,7 +172,7 @@ def _draft(form: MotionForm, earlier: Sheet | None) -> Vote:
     if earlier and "text" not in form:
         vote = proposing.repeat_proposal(actor(), earlier, rule, mover=mover, follows=follows)
     else:
-        motion = actions.draft_motion(
+        motion = draft_motion(
             actor(),
             title=form.title.data or "",
             text=form.text.data or "",
@@ -178,7 +180,7 @@ def _draft(form: MotionForm, earlier: Sheet | None) -> Vote:
             subjects=form.drafts(current_user.cluster.currency),
             follows=earlier.motion if earlier else None,
         )
-        vote = actions.prepare_vote(actor(), motion, rule, follows=follows)
+        vote = prepare_vote(actor(), motion, rule, follows=follows)
     set_confidential(actor(), vote, confidential=form.confidential.data)
     return vote
 

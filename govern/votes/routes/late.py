@@ -10,13 +10,13 @@ from flask_babel import lazy_gettext as lazy
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.votes import queries, rules
 from govern.votes.forms import CHOICES, read_choice
-from govern.votes.queries import Sheet
+from govern.votes.queries.records import Sheet, get_sheet
 from govern.votes.routes import bp, words
 from govern.votes.routes.beside import list_others
 from govern.votes.routes.parts import OTHER_KINDS
-from govern.votes.rules import TooLateError, VoteState
+from govern.votes.rules.access import may_see
+from govern.votes.rules.course import TooLateError, VoteState
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.pages import page
@@ -29,7 +29,7 @@ WRITTEN = {
 
 
 @bp.get("/<int:vote_id>/deadline")
-@allow(rules.may_see, vote=queries.get_sheet)
+@allow(may_see, vote=get_sheet)
 def deadline(vote: Sheet) -> Response:
     """Whether the vote is open and until when, for an open page: the clock that counts is this one."""
     closes_at = vote.vote.closes_at
@@ -60,8 +60,8 @@ def or_too_late(view: Callable[..., Any]) -> Callable[..., Any]:
             return view(**given)
         except TooLateError as late:
             db.session.rollback()
-            vote = queries.get_sheet(given.get("vote_id") or given["ballot_id"])
-            if not rules.may_see(actor(), vote):
+            vote = get_sheet(given.get("vote_id") or given["ballot_id"])
+            if not may_see(actor(), vote):
                 raise
             now = clock.now().astimezone(formats.current().zone)
             came = f"{formats.current().day(now)}, {now:%H:%M:%S}"

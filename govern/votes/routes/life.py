@@ -10,16 +10,27 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.bylaws.queries import terms_of
 from govern.kernel.errors import NotFoundError
-from govern.votes import actions, queries, rules
-from govern.votes.forms import ReasonForm
-from govern.votes.forms.life import ExtensionForm, NoticeForm
-from govern.votes.queries import Sheet, verdict_of
+from govern.votes.actions import lifetime
+from govern.votes.actions.annulling import annul_decision
+from govern.votes.actions.lifetime import announce_vote, extend_vote
+from govern.votes.forms import ExtensionForm, NoticeForm, ReasonForm
 from govern.votes.queries.certificates import hash_of, in_words
+from govern.votes.queries.life import find_annulment, find_certificate, list_appeal_bodies, list_recused, sheet_terms
+from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.verdicts import verdict_of
 from govern.votes.queries.wording import faults_of
 from govern.votes.routes import bp, words
 from govern.votes.routes.closing import remarks
 from govern.votes.routes.parts import OTHER_KINDS
-from govern.votes.rules.access import reads_grounds
+from govern.votes.rules.access import (
+    annuls,
+    may_certify,
+    may_extend,
+    may_manage_prepared,
+    may_propose_annulling,
+    may_read_certificate,
+    reads_grounds,
+)
 from govern.votes.rules.results import steps_of
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, submitted
@@ -27,13 +38,13 @@ from govern.web.pages import page
 
 
 @bp.route("/<int:vote_id>/notice", methods=["GET", "POST"])
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
+@allow(may_manage_prepared, vote=get_sheet)
 def notice(vote: Sheet) -> Response | Redirect:
     """Give notice and open the discussion."""
     form = NoticeForm()
     if submitted(
         form,
-        lambda: actions.announce_vote(actor(), vote.vote, expires_at=form.expiry(current_user.cluster.zone)),
+        lambda: announce_vote(actor(), vote.vote, expires_at=form.expiry(current_user.cluster.zone)),
         _("Notice is given. All voters are told by e-mail."),
     ):
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
@@ -41,14 +52,14 @@ def notice(vote: Sheet) -> Response | Redirect:
 
 
 @bp.route("/<int:vote_id>/extension", methods=["GET", "POST"])
-@allow(rules.may_extend, vote=queries.get_sheet)
+@allow(may_extend, vote=get_sheet)
 def extension(vote: Sheet) -> Response | Redirect:
     """Close later, and tell everybody."""
     form = ExtensionForm()
 
     def act() -> None:
         closes_at = form.closing(current_user.cluster.zone)
-        actions.extend_vote(actor(), vote.vote, closes_at=closes_at, reason=form.reason.data or "")
+        extend_vote(actor(), vote.vote, closes_at=closes_at, reason=form.reason.data or "")
 
     if submitted(form, act, _("The vote closes later. All voters are told by e-mail.")):
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
@@ -56,7 +67,7 @@ def extension(vote: Sheet) -> Response | Redirect:
 
 
 @bp.post("/<int:vote_id>/extension/check")
-@allow(rules.may_extend, vote=queries.get_sheet)
+@allow(may_extend, vote=get_sheet)
 def check_extension(vote: Sheet) -> Response:
     """The later closing as it would be; nothing is written, nobody is told."""
     form = ExtensionForm()
@@ -69,12 +80,12 @@ def check_extension(vote: Sheet) -> Response:
 
 def _plan_extension(form: ExtensionForm, vote: Sheet) -> datetime:
     closes_at = form.closing(current_user.cluster.zone)
-    actions.check_extension(vote.vote, closes_at=closes_at, reason=form.reason.data or "")
+    lifetime.check_extension(vote.vote, closes_at=closes_at, reason=form.reason.data or "")
     return closes_at
 
 
 @bp.get("/<int:vote_id>/certification")
-@allow(rules.may_certify, vote=queries.get_sheet)
+@allow(may_certify, vote=get_sheet)
 def certification(vote: Sheet) -> Response:
     """The computed verdict with its arithmetic, for the officer who certifies it."""
     verdict = verdict_of(vote.vote)
@@ -89,10 +100,10 @@ def certification(vote: Sheet) -> Response:
 
 
 @bp.get("/<int:vote_id>/certificate")
-@allow(rules.may_read_certificate, vote=queries.get_sheet)
+@allow(may_read_certificate, vote=get_sheet)
 def certificate(vote: Sheet) -> Response:
     """What was certified, to read and to print."""
-    found = queries.find_certificate(vote.decision.id) if vote.decision else None
+    found = find_certificate(vote.decision.id) if vote.decision else None
     document, other = loads(found.document) if found else {}, OTHER_KINDS.get(vote.vote.kind)
     document |= {part: in_words(vote, document[part]) for part in ("sentences", "steps") if part in document}
     return page(
@@ -100,18 +111,18 @@ def certificate(vote: Sheet) -> Response:
         vote=vote,
         found=found,
         document=document,
-        grounds=queries.list_recused(vote.vote.id) if reads_grounds(actor()) else {},
+        grounds=list_recused(vote.vote.id) if reads_grounds(actor()) else {},
         paper_href=words.certificate_href(document["number"]) if document else None,
         part=other.certificate if other else None,
         **(other.certified(document) if other and document else {}),
         outcome=words.OUTCOMES.get(vote.decision.outcome if vote.decision else "", ("plain", "", "stamp")),
-        annulment=queries.find_annulment(vote.decision.id) if vote.decision and vote.vote.annulled_at else None,
+        annulment=find_annulment(vote.decision.id) if vote.decision and vote.vote.annulled_at else None,
         currency=current_user.cluster.currency,
     )
 
 
 @bp.route("/<int:vote_id>/annulment", methods=["GET", "POST"])
-@allow(rules.may_propose_annulling, vote=queries.get_sheet)
+@allow(may_propose_annulling, vote=get_sheet)
 def annul(vote: Sheet) -> Response | Redirect:
     """Annul a declared result, or tell why this person cannot."""
     form = ReasonForm()
@@ -119,10 +130,10 @@ def annul(vote: Sheet) -> Response | Redirect:
     def act() -> None:
         if vote.decision is None:
             raise NotFoundError
-        actions.annul_decision(actor(), vote.decision, reason=form.reason.data or "")
+        annul_decision(actor(), vote.decision, reason=form.reason.data or "")
 
     if submitted(form, act, _("The result is annulled. Its number stays in the register.")):
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
-    annulling = queries.sheet_terms(vote).annulling
-    may = vote.vote.annulled_at is None and rules.annuls(actor(), annulling, vote, queries.list_appeal_bodies())
+    annulling = sheet_terms(vote).annulling
+    may = vote.vote.annulled_at is None and annuls(actor(), annulling, vote, list_appeal_bodies())
     return page("votes/annulment.html", vote=vote, form=form, may=may)

@@ -11,11 +11,11 @@ from govern.cluster.queries import get_cluster, today_here
 from govern.extensions import db
 from govern.files.routes import send_table
 from govern.kernel import clock
-from govern.votes import queries, rules
-from govern.votes.queries import VoteFilter
+from govern.votes.queries.lists import VIEWS, VOTE_KEY, VoteFilter, votes_statement
 from govern.votes.routes import bp, words
 from govern.votes.routes.parts import OTHER_KINDS
-from govern.votes.rules import VoteState
+from govern.votes.rules.access import may_manage, may_read
+from govern.votes.rules.course import VoteState, state_of
 from govern.web import paging
 from govern.web.access import actor, allow
 from govern.web.pages import page
@@ -23,11 +23,11 @@ from govern.web.sheets import Cell
 
 
 @bp.get("/")
-@allow(rules.may_read)
+@allow(may_read)
 def index() -> Response:
     """Votes this person may see, newest first."""
     chosen = _chosen()
-    statement, backwards = paging.keyset(queries.votes_statement(actor(), chosen), queries.VOTE_KEY)
+    statement, backwards = paging.keyset(votes_statement(actor(), chosen), VOTE_KEY)
     rows = paging.cut(db.session.execute(statement).all(), backwards=backwards, key="key")
     return page(
         "votes/index.html",
@@ -35,20 +35,20 @@ def index() -> Response:
         chosen=chosen,
         found=rows,
         words=words,
-        state_of=lambda vote: rules.state_of(vote, clock.now()),
+        state_of=lambda vote: state_of(vote, clock.now()),
         own=_own,
-        may_manage=rules.may_manage(actor()),
+        may_manage=may_manage(actor()),
         others=OTHER_KINDS.values(),
     )
 
 
 def _chosen() -> VoteFilter:
     view = request.args.get("view", "open")
-    return VoteFilter(view if view in queries.VIEWS else "all", request.args.get("q", "").strip())
+    return VoteFilter(view if view in VIEWS else "all", request.args.get("q", "").strip())
 
 
 @bp.get("/export")
-@allow(rules.may_read)
+@allow(may_read)
 def export() -> File:
     """All pages of the list as it is filtered, for spreadsheets."""
     zone = clock.zone_of(get_cluster().zone)
@@ -62,7 +62,7 @@ def export() -> File:
             row.Vote.closes_at.astimezone(zone) if row.Vote.closes_at else "",
             _own(row)[1],
         ]
-        for row in db.session.execute(queries.votes_statement(actor(), _chosen()))
+        for row in db.session.execute(votes_statement(actor(), _chosen()))
     ]
     return send_table(f"votes-{today_here()}", head, rows)
 
@@ -77,6 +77,6 @@ def _own(row: Row[Any]) -> tuple[str, str]:
         return "mute", _("No vote")
     if row.ballot_at:
         return "ok", _("Voted")
-    if rules.state_of(row.Vote, clock.now()) is VoteState.OPEN:
+    if state_of(row.Vote, clock.now()) is VoteState.OPEN:
         return "warn", _("Not voted yet")
     return "mute", _("Did not vote")

@@ -7,13 +7,14 @@ from flask_babel import gettext as _
 from flask_login import current_user
 
 from govern.bodies.rules import BodyKind
-from govern.bylaws.rules import told_later
+from govern.bylaws.rules.roll import told_later
 from govern.cluster.queries import today_here
-from govern.dues.queries import standing_of
+from govern.dues.queries.standing import standing_of
 from govern.kernel.actor import HatKind
-from govern.votes import rules
-from govern.votes.queries import OwnLine, Sheet
+from govern.votes.queries.ballots import OwnLine
+from govern.votes.queries.records import Sheet
 from govern.votes.routes.words import by_another
+from govern.votes.rules.access import may_cast
 from govern.votes.rules.precedence import may_replace, rank_of
 from govern.web.access import actor
 
@@ -48,7 +49,7 @@ def locked(vote: Sheet, own: OwnLine) -> Locked | None:
         return Locked(_("You cannot vote here"), cause, ask, _("Write to the secretariat"))
     if not own.elector.entitled:
         return _without_vote(vote, own)
-    if not rules.may_cast(actor()):
+    if not may_cast(actor()):
         cause = _("Only the delegate or a deputy votes for %(name)s.", name=own.elector.label)
         return Locked(_("You cannot vote here"), cause, ask, _("Write to the secretariat"))
     return _outranked(own)

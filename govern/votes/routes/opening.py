@@ -11,24 +11,28 @@ from flask_babel import ngettext
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
-from govern.bylaws.queries.profiles import bylaw_of
-from govern.bylaws.rules import RollLine, sentences
+from govern.bylaws.queries import bylaw_of
+from govern.bylaws.rules.roll import RollLine
+from govern.bylaws.rules.sentences import sentences
 from govern.cluster.queries import today_here
 from govern.counting.electors import Elector
 from govern.counting.motion import count_motion
-from govern.dues.queries import list_late
+from govern.dues.queries.invoices import list_late
 from govern.dunning.queries import bank_known_until
 from govern.members.rules.admission import SUBJECT as ADMISSION
-from govern.votes import actions, queries, rules
+from govern.votes.actions import recusals as recusals_actions
+from govern.votes.actions.opening import open_vote
 from govern.votes.forms import OpeningForm
-from govern.votes.queries import Opening, Sheet
 from govern.votes.queries.kinds import KINDS
+from govern.votes.queries.life import list_recused
 from govern.votes.queries.motion_papers import read_motion
 from govern.votes.queries.proposals import find_proposed, has_brought_into_force
-from govern.votes.queries.roll import days_proposed
+from govern.votes.queries.records import Sheet, get_motion, get_sheet, get_vote, subjects_of
+from govern.votes.queries.roll import Opening, days_proposed, list_without_voter, plan_opening
 from govern.votes.routes import bp, words
 from govern.votes.routes.closing import Remark, remarks
 from govern.votes.routes.parts import OPENING, OTHER_KINDS, shown_by
+from govern.votes.rules.access import may_manage_prepared
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, say
@@ -36,18 +40,18 @@ from govern.web.pages import page
 
 
 @bp.get("/<int:vote_id>/opening")
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
+@allow(may_manage_prepared, vote=get_sheet)
 def opening(vote: Sheet) -> Response:
     """The form, with the closing the rule proposes, and who could not vote before the vote was withdrawn."""
-    earlier = queries.get_vote(vote.vote.follows_id) if vote.vote.follows_id else None
-    recused = queries.list_recused(earlier.id) if earlier and earlier.withdrawn_at else {}
+    earlier = get_vote(vote.vote.follows_id) if vote.vote.follows_id else None
+    recused = list_recused(earlier.id) if earlier and earlier.withdrawn_at else {}
     recusals = "\n".join(f"{code}: {ground}" for code, ground in recused.items())
     closes_on = today_here() + timedelta(days=days_proposed(vote))
     return _form_page(OpeningForm(data={"closes_on": closes_on, "recusals": recusals}), vote)
 
 
 @bp.post("/<int:vote_id>/check")
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
+@allow(may_manage_prepared, vote=get_sheet)
 def check(vote: Sheet) -> Response:
     """Everything that opening would freeze; nothing is written."""
     form = OpeningForm()
@@ -58,25 +62,25 @@ def check(vote: Sheet) -> Response:
 
 
 @bp.post("/<int:vote_id>/tell-recused")
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
+@allow(may_manage_prepared, vote=get_sheet)
 def tell_recused(vote: Sheet) -> Response:
     """Write to those recused by hand, so that they can object, and show the check again: the vote stays as it is."""
     form = OpeningForm()
     planned = attempt(form, lambda: _plan(form, vote)) if form.validate_on_submit() else None
     if planned is None:
         return _form_page(form, vote)
-    actions.tell_recused(vote.vote, planned.roll)
+    recusals_actions.tell_recused(vote.vote, planned.roll)
     return page("votes/check.html", vote=vote, form=form, told=True, **_shown(planned, vote))
 
 
 @bp.post("/<int:vote_id>/open")
-@allow(rules.may_manage_prepared, vote=queries.get_sheet)
+@allow(may_manage_prepared, vote=get_sheet)
 def open_now(vote: Sheet) -> Response | Redirect:
     """Freeze and open."""
     form = OpeningForm()
     opened = attempt(form, lambda: _open(form, vote)) if form.validate_on_submit() else None
     if opened:
-        told = len(_voting(opened)) - len(queries.list_without_voter(_voting(opened), opened.day))
+        told = len(_voting(opened)) - len(list_without_voter(_voting(opened), opened.day))
         say(
             ngettext(
                 "The vote is open. %(num)s member is being told by e-mail.",
@@ -97,12 +101,12 @@ def _form_page(form: OpeningForm, vote: Sheet) -> Response:
 
 def _plan(form: OpeningForm, vote: Sheet) -> Opening:
     closes_at = form.closing(current_user.cluster.zone)
-    return queries.plan_opening(vote.vote, closes_at=closes_at, recusals=form.recused())
+    return plan_opening(vote.vote, closes_at=closes_at, recusals=form.recused())
 
 
 def _open(form: OpeningForm, vote: Sheet) -> Opening:
     closes_at = form.closing(current_user.cluster.zone)
-    return actions.open_vote(actor(), vote.vote, closes_at=closes_at, recusals=form.recused())
+    return open_vote(actor(), vote.vote, closes_at=closes_at, recusals=form.recused())
 
 
 def _voting(planned: Opening) -> list[RollLine]:
@@ -144,9 +148,9 @@ def _shown(planned: Opening, vote: Sheet) -> dict[str, Any]:
 def _apart(planned: Opening) -> list[Remark]:
     """Where a motion takes up a rule, a tariff or an application, and would not change it."""
     earlier = planned.motion.follows_id
-    if earlier and has_brought_into_force(queries.get_motion(earlier)) and find_proposed(planned.motion) is None:
+    if earlier and has_brought_into_force(get_motion(earlier)) and find_proposed(planned.motion) is None:
         return [Remark(_("This vote changes no rule and no tariff"), _("To change one, start from its own page."))]
-    named = any(subject.kind == ADMISSION for subject in queries.subjects_of(planned.motion.id))
+    named = any(subject.kind == ADMISSION for subject in subjects_of(planned.motion.id))
     if not named or find_proposed(planned.motion) is not None:
         return []
     return [Remark(_("This vote admits nobody"), _("To admit an applicant, start the vote from its application."))]
@@ -169,7 +173,7 @@ def _arrears(planned: Opening) -> list[Remark]:
 
 def _voiceless(planned: Opening) -> list[Remark]:
     """Members that could vote, if only they had somebody to do it."""
-    names = [line.label for line in queries.list_without_voter(_voting(planned), planned.day)]
+    names = [line.label for line in list_without_voter(_voting(planned), planned.day)]
     if not names:
         return []
     title = ngettext("%(num)s member has no delegate", "%(num)s members have no delegate", len(names))

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from flask import Response
 from flask_babel import LazyString
 
-from govern.votes.queries import Sheet, SubjectLine
+from govern.votes.queries.records import Sheet, SubjectLine
 from govern.votes.routes.beside import Sent
 from govern.votes.rules.course import VoteKind
 

@@ -5,8 +5,8 @@ from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Redirect
 
-from govern.votes import actions
-from govern.votes.forms.recusals import ContestForm, RulingForm
+from govern.votes.actions.recusals import contest, rule_on
+from govern.votes.forms import ContestForm, RulingForm
 from govern.votes.queries.recusals import Recusals, get_recusals
 from govern.votes.routes import bp
 from govern.votes.rules import recusals
@@ -29,7 +29,7 @@ def contest_recusal(vote: Recusals) -> Response | Redirect:
     form = ContestForm()
     code, reason = form.code.data or "", form.reason.data or ""
     if not form.validate_on_submit() or not accepted(
-        form, lambda: actions.contest_recusal(actor(), vote.sheet.vote, code, reason=reason)
+        form, lambda: contest(actor(), vote.sheet.vote, code, reason=reason)
     ):
         return _page(get_recusals(vote.sheet.vote.id), form)
     say(_("Your objection is saved. The chair decides before the vote opens."))
@@ -49,7 +49,7 @@ def rule_recusal(vote: Recusals) -> Response | Redirect:
 
 def _rule(vote: Recusals, form: RulingForm) -> None:
     lifted, reason = form.lifted.data == "lifted", form.reason.data or ""
-    actions.rule_on_recusal(actor(), vote.sheet.vote, form.code.data or "", lifted=lifted, reason=reason)
+    rule_on(actor(), vote.sheet.vote, form.code.data or "", lifted=lifted, reason=reason)
 
 
 def _page(found: Recusals, tried: FlaskForm | None = None) -> Response:

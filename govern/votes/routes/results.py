@@ -10,7 +10,7 @@ from govern.counting.motion import CriterionResult, MotionResult
 from govern.counting.rule import Criterion, Rule
 from govern.votes.models import Elector
 from govern.votes.routes import words
-from govern.votes.rules import Choice
+from govern.votes.rules.course import Choice
 from govern.votes.rules.results import read_motion_result
 from govern.web.access import actor
 

@@ -13,7 +13,7 @@ from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 from markupsafe import Markup, escape
 
-from govern.bylaws.rules import told_later
+from govern.bylaws.rules.roll import told_later
 from govern.counting import phrases
 from govern.counting.choices import Base, Count
 from govern.counting.motion import CriterionResult, MotionResult, QuorumResult
@@ -21,9 +21,12 @@ from govern.counting.numbers import readable
 from govern.counting.rule import Criterion, Rule
 from govern.interests.rules import is_due
 from govern.kernel import clock
-from govern.votes.queries import Elector, OwnLine, Sheet, Turnout, Vote, sheet_terms
-from govern.votes.rules import PROXY, Choice, Stage, VoteState, stage_of, state_of
-from govern.votes.rules.course import FEW
+from govern.votes.models import Elector, Vote
+from govern.votes.queries.ballots import OwnLine, Turnout
+from govern.votes.queries.life import sheet_terms
+from govern.votes.queries.records import Sheet
+from govern.votes.rules.course import FEW, Choice, Stage, VoteState, stage_of, state_of
+from govern.votes.rules.precedence import PROXY
 from govern.votes.rules.results import winners_of
 from govern.web import formats
 from govern.web.access import actor

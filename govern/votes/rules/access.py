@@ -4,7 +4,7 @@ from collections.abc import Collection
 from typing import Protocol
 
 from govern.bodies.rules import BodyKind
-from govern.bylaws.rules import Annulling
+from govern.bylaws.rules.choices import Annulling
 from govern.kernel.actor import VOTING_ROLES, Actor, HatKind, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _

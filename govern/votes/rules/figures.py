@@ -13,9 +13,10 @@ from json import loads
 from typing import Any
 
 from govern.kernel.canonical import canonical_text
+from govern.kernel.currency import exponent, major_text
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.kernel.money import exponent, major_text, parse_major
+from govern.kernel.money import parse_major
 from govern.votes.rules.course import SubjectDraft
 
 KINDS = {"budget_line": "Budget line", "standard": "Standard", "admission": "Admission", "other": "Subject"}

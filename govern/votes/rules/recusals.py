@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import Protocol
 
-from govern.bylaws.rules import RollLine
+from govern.bylaws.rules.roll import RollLine
 from govern.interests.rules import Counterparty, InterestKind
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import InputError, RuleBrokenError

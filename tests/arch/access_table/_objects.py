@@ -7,20 +7,20 @@ from datetime import date, timedelta
 
 from sqlalchemy import select
 
-from govern.accounts.actions import add_user
+from govern.accounts.actions.people import add_user
 from govern.accounts.actions.privacy import request_erasure
 from govern.accounts.models import Appointment, Rescue, User
 from govern.audit.actions import seal
 from govern.banking.actions.past import record_past, upload_past
 from govern.budgets.actions import add_limit
-from govern.bylaws.actions.paper_votes import enter_tariff
+from govern.bylaws.actions import enter_tariff
 from govern.bylaws.models import RuleProfile
 from govern.discussion.actions.amendments import propose_amendment
 from govern.discussion.actions.comments import write_comment
 from govern.discussion.queries import get_forum
 from govern.dues.models import TariffDraft
 from govern.elections.actions.contests import prepare_contest
-from govern.elections.rules.contests import Asked, ContestDraft, Method, OptionDraft
+from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft
 from govern.extensions import db
 from govern.files.rules import check_upload
 from govern.insights.models import Engagement
@@ -29,24 +29,26 @@ from govern.kernel.actor import Actor, HatKind, Role
 from govern.ledger.actions import book_by_hand
 from govern.ledger.rules import LegDraft
 from govern.meetings.models import Proposal
-from govern.members.actions import appoint_representative
 from govern.members.actions.deputies import name_deputy
 from govern.members.actions.importing import apply_import, upload_import
+from govern.members.actions.people import appoint_representative
 from govern.members.models import Contact, Member
 from govern.papers.models import Paper
 from govern.proxies.models import Proxy
-from govern.reviews.actions import ask
+from govern.reviews.actions.answering import ask
 from govern.reviews.models import Review
 from govern.reviews.queries import pauses_of
 from govern.reviews.rules import ReviewState, state_of
 from govern.standards.actions.evidence import add_evidence
 from govern.standards.models import Edition, Standard
-from govern.tasks.actions import assign_task, complete, set_goal
+from govern.tasks.actions.goals import set_goal
+from govern.tasks.actions.life import assign_task, complete
 from govern.tasks.rules import Owner
-from govern.votes.actions import announce_vote, draft_motion, open_vote, prepare_vote
+from govern.votes.actions.lifetime import announce_vote
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote, prepare_vote
 from govern.votes.actions.register import enter_act
-from govern.votes.models import Decision, Vote
-from govern.votes.models.recounts import Recount
+from govern.votes.models import Decision, Recount, Vote
 from govern.votes.rules.course import VoteKind
 from govern.votes.rules.register import ActKind
 from tests.arch.access_table._secret_votes import secret_votes

@@ -8,12 +8,13 @@ from govern.accounts.models import User
 from govern.bodies.models import Body
 from govern.bylaws.actions import ProfileDraft, store_version
 from govern.bylaws.models import RuleProfile
-from govern.bylaws.rules import Terms
+from govern.bylaws.rules.terms import Terms
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, HatKind, Role
-from govern.secret_ballots.actions.sealing import locked_by, name_holders, seal_ballot, set_passphrase
-from govern.votes.actions import draft_motion, open_vote, prepare_vote
+from govern.secret_ballots.actions import locked_by, name_holders, seal_ballot, set_passphrase
+from govern.votes.actions.motions import draft_motion
+from govern.votes.actions.opening import open_vote, prepare_vote
 
 
 def secret_votes(staff, delegate):

@@ -2,8 +2,7 @@
 
 from sqlalchemy import select
 
-from govern.budgets.actions.orders import place_order
-from govern.budgets.actions.statements import send_statement
+from govern.budgets.actions import place_order, send_statement
 from govern.budgets.models import Booking, Budget
 from govern.budgets.queries.spending import get_place
 from govern.budgets.queries.statements import get_account

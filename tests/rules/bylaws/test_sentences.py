@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from govern.bylaws.rules import Bylaw, SecondCall, Terms, check_terms, parse_terms, rule_of_call, sentences
-from govern.bylaws.rules.sentences import compare
+from govern.bylaws.rules.sentences import Bylaw, compare, sentences
+from govern.bylaws.rules.terms import SecondCall, Terms, check_terms, parse_terms, rule_of_call
 from govern.counting.rule import Colleges, Criterion, Quorum, Rule
 from govern.kernel.errors import InputError
 

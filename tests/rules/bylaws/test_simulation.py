@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from govern.bylaws.rules import simulate, simulation
-from govern.bylaws.rules.simulation import Voice, category_shares, fewest, passes, sufficient
+from govern.bylaws.rules import simulation
+from govern.bylaws.rules.simulation import Voice, category_shares, fewest, passes, simulate, sufficient
 from govern.counting.rule import Colleges, Criterion, Quorum, Rule
 
 SHARES = st.sampled_from([Fraction(1, 3), Fraction(1, 2), Fraction(3, 5), Fraction(2, 3), Fraction(3, 4), Fraction(1)])

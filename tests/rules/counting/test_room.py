@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from govern.bylaws.rules import simulate, voices_of
+from govern.bylaws.rules.simulation import simulate, voices_of
 from govern.counting.command import run
 from govern.counting.electors import groups_of, parse_groups, parse_motion
 from govern.counting.errors import CountingError

@@ -5,10 +5,21 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from govern.counting.rule import Rule
-from govern.elections.rules import contests
-from govern.elections.rules.certificates import question_of
-from govern.elections.rules.contests import Asked, ContestDraft, Method, OptionDraft
-from govern.elections.rules.verdicts import freeze
+from govern.elections.rules import (
+    SMALLEST_GROUP,
+    Asked,
+    ContestDraft,
+    Method,
+    OptionDraft,
+    check_contest,
+    draw,
+    freeze,
+    question_of,
+    seed_of,
+    shown_groups,
+    surely_vacant,
+    vacancies,
+)
 from govern.kernel.errors import InputError
 
 TWO = (OptionDraft("Marsh", college="II"), OptionDraft("Feld", college="II"))
@@ -17,7 +28,7 @@ TWO = (OptionDraft("Marsh", college="II"), OptionDraft("Feld", college="II"))
 def faults(**given):
     values = {"asked": Asked.PERSONS, "method": Method.APPROVAL, "options": TWO, "seats": 2}
     try:
-        contests.check_contest(ContestDraft(**values | given), {"I", "II"})
+        check_contest(ContestDraft(**values | given), {"I", "II"})
     except InputError as refused:
         return "\n".join(refused.faults)
     return ""
@@ -68,19 +79,19 @@ def test_faults_of_a_draft(given, said):
 )
 def test_seats_that_nobody_can_take_are_known_beforehand(given, vacant):
     values = {"asked": Asked.PERSONS, "method": Method.APPROVAL, "options": TWO, "seats": 2}
-    assert contests.surely_vacant(ContestDraft(**values | given)) == vacant
+    assert surely_vacant(ContestDraft(**values | given)) == vacant
 
 
 def test_the_lot_follows_from_what_was_frozen_and_the_public_input():
-    seed = contests.seed_of("a" * 64, "b" * 64, "c" * 64, "7 11 23 31 40")
-    assert seed != contests.seed_of("a" * 64, "b" * 64, "c" * 64, "7 11 23 31 41")
-    drawn = contests.draw(seed, "tie", ["A", "B", "C", "D"])
+    seed = seed_of("a" * 64, "b" * 64, "c" * 64, "7 11 23 31 40")
+    assert seed != seed_of("a" * 64, "b" * 64, "c" * 64, "7 11 23 31 41")
+    drawn = draw(seed, "tie", ["A", "B", "C", "D"])
     assert sorted(drawn) == [1, 2, 3, 4]
-    assert drawn == contests.draw(seed, "tie", ["A", "B", "C", "D"])
+    assert drawn == draw(seed, "tie", ["A", "B", "C", "D"])
 
 
 def test_every_option_comes_first_about_equally_often():
-    firsts = [contests.draw(str(each), "tie", ["A", "B", "C"])[0] for each in range(3000)]
+    firsts = [draw(str(each), "tie", ["A", "B", "C"])[0] for each in range(3000)]
     assert all(900 < firsts.count(option) < 1100 for option in (1, 2, 3))
 
 
@@ -102,12 +113,12 @@ def test_a_certificate_has_seats_for_persons_alone(asked, said):
     ],
 )
 def test_a_reserved_seat_nobody_was_elected_to_is_vacant(seats, reserved, elected, left):
-    assert contests.vacancies(seats, reserved, elected) == left
+    assert vacancies(seats, reserved, elected) == left
 
 
 @given(st.dictionaries(st.sampled_from("ABCDEF"), st.integers(0, 12)))
 def test_no_small_group_shows_directly_or_by_subtraction(sizes):
-    shown = contests.shown_groups(sizes)
-    assert all(sizes[group] >= contests.SMALLEST_GROUP for group in shown)
+    shown = shown_groups(sizes)
+    assert all(sizes[group] >= SMALLEST_GROUP for group in shown)
     hidden = sum(size for group, size in sizes.items() if group not in shown)
-    assert hidden == 0 or hidden >= contests.SMALLEST_GROUP or not shown
+    assert hidden == 0 or hidden >= SMALLEST_GROUP or not shown

@@ -1,0 +1,330 @@
+"""What changes budgets."""
+
+from collections.abc import Collection, Iterable, Sequence
+from datetime import date
+from functools import partial
+from typing import Any
+
+from sqlalchemy import select, update
+
+from govern.accounts.queries.people import list_holders
+from govern.audit.actions import record
+from govern.budgets.models import Booking, Budget, Limit, Notice, Order, Statement, StatementBooking
+from govern.budgets.queries.held import TREASURER
+from govern.budgets.queries.limits import breaches_of
+from govern.budgets.queries.lines import BUDGET_LINE, Line
+from govern.budgets.queries.spending import ORDER, Place, get_place, list_usage
+from govern.budgets.queries.statements import Account, Claim, list_claims, was_told
+from govern.budgets.queries.years import year_of
+from govern.budgets.rules import read_share
+from govern.bylaws.models import RuleProfile
+from govern.cluster.queries import as_stored, get_cluster, today_here
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.canonical import canonical_text, digest
+from govern.kernel.clock import local_day
+from govern.kernel.currency import Money
+from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.ledger.models import Entry
+from govern.ledger.queries.uses import COSTS, select_legs_of
+from govern.ledger.rules import LegDraft, Use
+from govern.notifications.actions.words import link
+from govern.notifications.rules import Words
+from govern.papers.queries import LARGEST_KEY
+from govern.reviews.actions.mails import liaisons_of, secretariat, send
+from govern.reviews.rules import EffectState
+from govern.votes.actions.motions import REVISED, draft_motion, revise_motion
+from govern.votes.models import Decision, Motion, Vote
+from govern.votes.queries.records import subjects_of
+from govern.votes.rules.course import SubjectDraft
+
+# --- Orders: money of a line that is promised to a supplier.
+
+
+def place_order(actor: Actor, place: Place, *, what: str, supplier: str, minor: int) -> Order:
+    """Promise money of a line; RuleBrokenError while a review holds it, and for more than is left."""
+    if not what.strip() or not supplier.strip() or minor <= 0:
+        raise InputError(_("Say what is ordered, from whom, and for how much."))
+    db.session.scalars(select(Budget).where(Budget.year == place.year).with_for_update()).all()  # one order at a time
+    line = get_place(place.id).line
+    if line.effect.state is not EffectState.EFFECTIVE:
+        raise RuleBrokenError(*why_held(line))
+    _check_left(place.year, line, minor)
+    values = {"year": place.year, "line": line.code, "what": what.strip(), "supplier": supplier.strip(), "minor": minor}
+    order = Order(**values, ordered_on=today_here(), ordered_by=actor.signature)
+    db.session.add(order)
+    db.session.flush()
+    record(actor, "order.recorded", "budget_order", order.id, after=values)
+    return order
+
+
+def why_held(line: Line) -> tuple[str, str]:
+    """(why the line may not be used now, when an order may be tried again); empty where it is free."""
+    state, at, code = line.effect.state, line.effect.at, line.code
+    day = local_day(at, get_cluster().zone) if at else None
+    if state is EffectState.EFFECTIVE:
+        return "", ""
+    if state is EffectState.OBJECTED:
+        again = _("You can order after a new decision on this budget line and its review.")
+        return _("A department objected to %(code)s on %(day)s.", code=code, day=day), again
+    if day:
+        return _("%(code)s is under review.", code=code), _("The review ends on %(day)s. Order after that.", day=day)
+    again = _("The review continues after the reply.")
+    return _("%(code)s is under review. A department is waiting for a reply.", code=code), again
+
+
+def _check_left(year: int, line: Line, minor: int) -> None:
+    usage, currency = list_usage(year, [line])[line.code], get_cluster().currency
+    if minor > usage.left:
+        parts = {name: Money(getattr(usage, name), currency) for name in ("left", "planned", "ordered", "spent")}
+        raise RuleBrokenError(
+            _(
+                "%(left)s left on %(code)s: %(planned)s planned, %(ordered)s ordered, %(spent)s spent. "
+                "This order is %(over)s too high.",
+                code=line.code,
+                over=Money(minor - usage.left, currency),
+                **parts,
+            )
+        )
+
+
+def end_order(actor: Actor, order: Order) -> Order:
+    """It is billed in full or not needed any more: what nobody billed is free again."""
+    if order.ended_on is not None:
+        raise RuleBrokenError(_("This order was already closed."))
+    order.ended_on = today_here()
+    db.session.flush()
+    record(actor, "order.ended", "budget_order", order.id, after={"on": order.ended_on})
+    return order
+
+
+# --- What costs were for: told by the books when they are booked or reversed, or given later.
+
+
+def follow_entry(actor: Actor, entry: Entry, legs: Sequence[LegDraft]) -> None:
+    """Note what the costs of a new entry are for; a reversal goes back to the lines of what it reverses."""
+    keys = db.session.scalars(select_legs_of(entry.id)).all()
+    if entry.reverses_id is None:
+        for leg_id, leg in zip(keys, legs, strict=True):
+            if leg.use is not None:
+                assign_cost(actor, leg_id, leg.use)
+        return
+    answers = dict(zip(db.session.scalars(select_legs_of(entry.reverses_id)), keys, strict=True))
+    for booking in db.session.scalars(select(Booking).where(Booking.leg_id.in_(answers))).all():
+        _note(actor, Booking(**_booking_values(booking), leg_id=answers[booking.leg_id], held=""))
+        waiting = update(Notice).where(Notice.leg_id == booking.leg_id, Notice.noted_by == "")
+        db.session.execute(waiting.values(noted_by=actor.signature))
+
+
+def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
+    """Say which line or order a cost was for; it may be said anew until a department was told of it.
+
+    What was paid although the line is held is marked, and told to the treasurer and the departments that share it.
+    """
+    cost = db.session.execute(select(COSTS).where(COSTS.c.id == leg_id)).one_or_none()
+    if cost is None:
+        raise InputError(_("Only an expense can have a budget line. Choose an expense account."))
+    reversed_by = select(COSTS.c.id).where(COSTS.c.reverses_id == cost.entry_id)
+    if cost.reverses_id is not None or db.session.scalar(reversed_by.limit(1)) is not None:
+        raise RuleBrokenError(_("This cost was reversed."))
+    if was_told(leg_id):
+        raise RuleBrokenError(
+            _("This cost is already in a statement to a department. Reverse the entry and book it again.")
+        )
+    place, order = _find_use(use.key)
+    state = place.line.effect.state
+    booking = Booking(
+        leg_id=leg_id,
+        year=place.year,
+        line=place.line.code,
+        order_id=order.id if order else None,
+        supplier=order.supplier if order else use.supplier.strip(),
+        invoice=use.invoice.strip(),
+        held="" if state is EffectState.EFFECTIVE else state.value,
+    )
+    _note(actor, booking)
+    if booking.held and db.session.get(Notice, (leg_id, TREASURER)) is None:
+        _tell_held(place.line, leg_id, Money(cost.minor, cost.currency))
+    return booking
+
+
+def _find_use(key: str) -> tuple[Place, Order | None]:
+    kind, _colon, name = key.partition(":")
+    order = (
+        db.session.get(Order, int(name)) if kind == ORDER and name.isdecimal() and int(name) <= LARGEST_KEY else None
+    )
+    try:
+        return get_place(f"{order.year}-{order.line}" if order else name), order
+    except NotFoundError:
+        raise InputError(_("This budget line does not exist any more. Choose another one.")) from None
+
+
+def _booking_values(booking: Booking) -> dict[str, object]:
+    return {name: getattr(booking, name) for name in ("year", "line", "order_id", "supplier", "invoice")}
+
+
+def _note(actor: Actor, booking: Booking) -> None:
+    db.session.merge(booking)
+    db.session.flush()
+    record(actor, "cost.assigned", "leg", booking.leg_id, after=_booking_values(booking) | {"held": booking.held})
+
+
+def _tell_held(line: Line, leg_id: int, amount: Money) -> None:
+    """A mail to each, and a line on their home until they say that they know."""
+    db.session.add_all(Notice(leg_id=leg_id, department_id=key) for key in (TREASURER, *line.shares))
+    db.session.flush()
+    treasurers = [(user, HatKind.OFFICE) for user in list_holders({Role.TREASURER}, today_here())]
+    readers = [*(treasurers or secretariat()), *(one for key in line.shares for one in liaisons_of(key))]
+
+    def letter(role: str) -> Words:
+        told = {"line": f"{line.code} {line.title}", "amount": amount, "why": why_held(line)[0]}
+        return Words(
+            subject=_("Paid during a review or objection: %(line)s", **told),
+            text=_("%(amount)s were paid on budget line %(line)s.\n\n%(why)s", **told),
+            button=(_("See the payment"), link(f"/budgets/held/{leg_id}", role)),
+        )
+
+    send(f"held-cost:{leg_id}", readers, letter)
+
+
+def note_held(actor: Actor, notice: Notice) -> None:
+    """The treasurer or the department has seen that a held line was used."""
+    if not notice.noted_by:
+        notice.noted_by = actor.signature
+        db.session.flush()
+        record(actor, "held_cost.noted", "leg", notice.leg_id, after={"department": notice.department_id})
+
+
+# --- Drafting the budget of a year, and which motions set it.
+
+
+def save_draft(  # noqa: PLR0913 - the fields of a motion
+    actor: Actor, year: int, draft: Motion | None, *, text: str, mover: str, subjects: Sequence[SubjectDraft]
+) -> Motion:
+    """Keep the draft of a year's budget as it is, also where it breaks a limit: then it is not put to the vote.
+
+    Each version says why it took the place of the one before.
+    """
+    if draft is None:
+        title = as_stored(_("Budget %(year)s", year=year))
+        draft = draft_motion(actor, title=title, text=text, mover=mover, subjects=subjects)
+        db.session.add(Budget(motion_id=draft.id, year=year))
+        db.session.flush()
+        return draft
+    currency = get_cluster().currency
+    refused = " ".join(as_stored(breach.say(currency)) for breach in breaches_of(draft, subjects_of(draft.id)))
+    reason = as_stored(_("The version before was refused. %(why)s", why=refused)) if refused else REVISED
+    return revise_motion(actor, draft, title=draft.title, text=text, mover=mover, subjects=subjects, reason=reason)
+
+
+def enter_lines(_decision: Decision, vote: Vote, _profile: RuleProfile, subjects: Sequence[SubjectDraft]) -> None:
+    """What was decided on budget lines belongs to the budget of a year."""
+    motion = db.session.get_one(Motion, vote.motion_id)
+    if any(subject.kind == BUDGET_LINE for subject in subjects):
+        db.session.merge(Budget(motion_id=motion.id, year=year_of(motion)))
+
+
+# --- Limits of funds as their agreements have them.
+
+
+def add_limit(  # noqa: PLR0913 - the fields of a limit
+    actor: Actor,
+    *,
+    department_id: int | None,
+    cost: str,
+    on_total: bool,
+    share: str,
+    ceiling_minor: int | None,
+    document: str,
+    from_year: int,
+    proofs: Iterable[str] = (),
+) -> Limit:
+    """What an agreement allows from a year on; an earlier one for the same gives way. ``share``: as typed, or ""."""
+    if not share.strip() and ceiling_minor is None:
+        raise InputError(_("Give a share, an amount or both."))
+    if ceiling_minor is not None and ceiling_minor < 0:
+        raise InputError(_("An amount cannot be negative."))
+    limit = Limit(
+        department_id=department_id,
+        cost=" ".join(cost.split()),
+        on_total=on_total,
+        share=str(read_share(share)) if share.strip() else "",
+        ceiling_minor=ceiling_minor,
+        document=" ".join(document.split()),
+        from_year=from_year,
+        proofs=" ".join(sorted(proofs)),
+    )
+    db.session.add(limit)
+    db.session.flush()
+    record(actor, "limit.added", "budget_limit", limit.id, after=_limit_values(limit))
+    return limit
+
+
+def remove_limit(actor: Actor, limit: Limit) -> None:
+    """It no longer holds: the one before it does again, if there is any."""
+    record(actor, "limit.removed", "budget_limit", limit.id, before=_limit_values(limit))
+    db.session.delete(limit)
+    db.session.flush()
+
+
+def _limit_values(limit: Limit) -> dict[str, object]:
+    told = ("cost", "on_total", "share", "ceiling_minor", "document", "from_year", "proofs")
+    return {"department": limit.department_id} | {name: getattr(limit, name) for name in told}
+
+
+# --- Tell a department what became of its money. What was told stays as it was.
+
+
+def send_statement(actor: Actor, account: Account, *, until: date, chosen: Collection[int]) -> Statement:
+    """Tell the department of the ``chosen`` costs up to a day; the others come back in the next statement."""
+    db.session.scalars(select(Budget).with_for_update()).all()  # one statement at a time: shares follow each other
+    claims = list_claims(account.department_id, until, chosen)
+    if not claims:
+        raise InputError(_("Choose at least one cost."))
+    content = {
+        "department": account.department.name,
+        "from": min([last.to_on for last, _used in account.statements[-1:]] or [c.cost.booked_on for c in claims]),
+        "to": until,
+        "promised": account.promised,
+        "paid": account.paid,
+        "before": account.used,
+        "costs": [_statement_values(claim) for claim in claims],
+    }
+    given = {"department_id": account.department_id, "to_on": until, "content": canonical_text(content)}
+    statement = Statement(**given, sent_at=clock.now(), sent_by=actor.signature)
+    db.session.add(statement)
+    db.session.flush()
+    shares = [{"leg_id": claim.cost.id, "minor": claim.minor} for claim in claims]
+    common = {"department_id": account.department_id, "statement_id": statement.id}
+    db.session.add_all(StatementBooking(**common, **share) for share in shares)
+    db.session.flush()
+    after = {"department": account.department_id, "content": digest(statement.content), "shares": shares}
+    record(actor, "statement.sent", "use_statement", statement.id, after=after)
+    send(f"use:{statement.id}", liaisons_of(statement.department_id), partial(_letter, statement.id))
+    return statement
+
+
+def _statement_values(claim: Claim) -> dict[str, Any]:
+    cost, booking = claim.cost, claim.cost.Booking
+    return {
+        "line": f"{booking.year} {booking.line} {claim.line.title}",
+        "on": cost.booked_on,
+        "text": cost.text,
+        "bill": ", ".join(filter(None, (booking.supplier, booking.invoice))) or cost.document or "",
+        "entry": cost.entry_id,
+        "minor": cost.minor,
+        "share": claim.minor,
+        "missing": claim.missing,
+        "papers": [{"name": paper.name, "sha256": paper.sha256} for paper in claim.papers],
+        "files": [key for key in (cost.file_id, *(paper.file_id for paper in claim.papers)) if key],
+    }
+
+
+def _letter(statement_id: int, role: str) -> Words:
+    return Words(
+        subject=_("How your department's money was used"),
+        text=_("A new statement lists each cost with your share and its proofs."),
+        button=(_("See the statement"), link(f"/budgets/statements/{statement_id}", role)),
+    )

@@ -1,1 +1,0 @@
-"""What is done to invoices. Each action checks, changes, books, records; it flushes and never commits."""

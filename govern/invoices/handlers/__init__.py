@@ -1,1 +1,0 @@
-"""What the pages, the worker and the mail service make of invoices."""

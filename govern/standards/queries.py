@@ -1,0 +1,546 @@
+"""Reads of standards."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from itertools import groupby
+from typing import Any, NamedTuple
+
+from sqlalchemy import (
+    ColumnElement,
+    Date,
+    Row,
+    Select,
+    String,
+    cast,
+    exists,
+    func,
+    literal,
+    null,
+    or_,
+    select,
+    true,
+    union_all,
+)
+
+from govern import texts
+from govern.accounts.queries.belonging import has_left
+from govern.audit.queries.payloads import compare_with_entries
+from govern.cluster.queries import get_cluster, today_here
+from govern.database import Instant
+from govern.extensions import db
+from govern.kernel.actor import Actor
+from govern.kernel.canonical import sha256_hex
+from govern.kernel.clock import local_day
+from govern.kernel.errors import NotFoundError
+from govern.kernel.findings import Finding
+from govern.members.queries.details import LICENCES
+from govern.members.queries.register import list_categories, member_card
+from govern.reviews.queries import states_of
+from govern.reviews.rules import Effect, EffectState
+from govern.standards.models import (
+    Answer,
+    Edition,
+    Evidence,
+    EvidenceClause,
+    Instrument,
+    SourceChange,
+    Standard,
+    StandardReviewer,
+    Waiting,
+)
+from govern.standards.rules import (
+    ANSWERED_IN,
+    WAITING,
+    Clause,
+    Level,
+    Proof,
+    State,
+    Told,
+    faults_in,
+    last_proof,
+    read_clauses,
+    starts_on,
+    state_of,
+    told_of,
+)
+from govern.tasks.queries import STATES
+from govern.tasks.rules import TO_DO, answers_for
+from govern.votes.models import Decision, Motion, Vote
+from govern.votes.queries.records import subjects_of
+from govern.votes.queries.register import stands
+from govern.votes.rules.figures import split
+from govern.votes.rules.register import PRECEDENCE, TAKES_EFFECT
+
+# --- Every edition with what became of it, derived from votes, reviews, the register and the clock.
+
+
+@dataclass(frozen=True, slots=True)
+class Held:
+    """An edition that was adopted. ``since``: its first day in force; ``until``: the day on which it was annulled.
+
+    ``text``: as adopted; ``number``: of the decision, "" for one adopted on paper; ``decision_id``: its key.
+    ``ended``: an act of the register takes it away on the day that was asked for.
+    """
+
+    standard: Standard
+    edition: Edition
+    text: str
+    adopted_on: date
+    since: date
+    until: date | None = None
+    number: str = ""
+    decision_id: int | None = None
+    ended: bool = False
+
+    @property
+    def clauses(self) -> tuple[Clause, ...]:
+        """Its duties in their order."""
+        return read_clauses(self.text)
+
+
+def get_by_code(code: str) -> Standard:
+    """The standard that has this code in every address, or NotFoundError."""
+    found = db.session.scalar(select(Standard).where(Standard.code == code))
+    if found is None:
+        raise NotFoundError
+    return found
+
+
+@dataclass(frozen=True, slots=True)
+class Draft:
+    """An edition nobody has moved yet. ``body_id``: the committee that drafts it."""
+
+    standard: Standard
+    edition: Edition
+    body_id: int | None
+
+
+def get_draft(edition_id: int) -> Draft:
+    """The edition while it is a draft, or NotFoundError."""
+    drafts = select(Standard, Edition, Standard.body_id).join(Edition, Edition.standard_id == Standard.id)
+    drafts = drafts.where(Edition.motion_id.is_(None), Edition.adopted_on.is_(None))
+    found = db.session.execute(drafts.where(Edition.id == edition_id)).one_or_none()
+    if found is None:
+        raise NotFoundError
+    return Draft(*found)
+
+
+@dataclass(frozen=True, slots=True)
+class Course:
+    """An edition with the newest vote on it. ``held``: the times it is or was in force, the last one last."""
+
+    standard: Standard
+    edition: Edition
+    vote: Vote | None
+    decision: Decision | None
+    held: Sequence[Held]
+
+    @property
+    def is_draft(self) -> bool:
+        """Whether only those who draft it have seen it."""
+        vote = self.vote
+        return not self.held and (vote is None or (vote.announced_at or vote.opens_at or vote.withdrawn_at) is None)
+
+    @property
+    def is_ahead(self) -> bool:
+        """Whether it is being decided on, or adopted and not in force yet."""
+        if self.held:
+            return self.held[-1].until is None and not self.held[-1].ended and self.held[-1].since > today_here()
+        vote, decision = self.vote, self.decision
+        if vote is None or vote.withdrawn_at or vote.annulled_at or not (vote.announced_at or vote.opens_at):
+            return False
+        return decision is None or decision.outcome in TAKES_EFFECT
+
+
+def list_courses(day: date) -> list[Course]:
+    """Every edition in the order in which they were drafted, by standard; the register as of ``day``. Two reads."""
+    rows = db.session.execute(_votes(day)).all()
+    effects = states_of([row.Decision.id for row in rows if row.Decision is not None])
+    found: list[Course] = []
+    for _edition, votes in groupby(rows, key=lambda row: row.Edition.id):
+        held: list[Held] = []
+        for row in votes:
+            # What follows a motion after its text has come into force is about the edition, and no other text of it.
+            if not held or held[-1].until is not None:
+                held += filter(None, [_held(row, effects)])
+        found.append(Course(row.Standard, row.Edition, row.Vote, row.Decision, held))
+    return found
+
+
+def list_held(courses: Sequence[Course]) -> list[Held]:
+    """Every edition that is or was in force, or will be, by standard and first day."""
+    found = [held for course in courses for held in course.held]
+    return sorted(found, key=lambda held: (held.standard.code, held.since, held.edition.id))
+
+
+def _votes(day: date) -> Any:
+    """Each edition with the votes on its motion and on those that took it up again, oldest first."""
+    first = select(Edition.id.label("edition_id"), Edition.motion_id).where(Edition.motion_id.is_not(None))
+    chain = first.cte("edition_motion", recursive=True)
+    others = select(Edition.motion_id).where(Edition.motion_id.is_not(None))
+    again = select(chain.c.edition_id, Motion.id).join(Motion, Motion.follows_id == chain.c.motion_id)
+    chain = chain.union_all(again.where(Motion.id.not_in(others)))
+    ended = or_(*(stands(kind, day) for kind in PRECEDENCE)).label("ended")
+    return (
+        select(Standard, Edition, Motion, Vote, Decision, ended)
+        .join(Edition, Edition.standard_id == Standard.id)
+        .outerjoin(chain, chain.c.edition_id == Edition.id)
+        .outerjoin(Motion, Motion.id == chain.c.motion_id)
+        .outerjoin(Vote, Vote.motion_id == Motion.id)
+        .outerjoin(Decision, Decision.vote_id == Vote.id)
+        .order_by(Standard.code, Edition.id, Motion.id, Vote.id)
+    )
+
+
+def _held(row: Row[*tuple[Any, ...]], effects: Mapping[int, Effect]) -> Held | None:
+    """None where it never came into force: not adopted, held up by a review, annulled before its first day."""
+    edition, decision, zone = row.Edition, row.Decision, get_cluster().zone
+    told = {"from_on": edition.from_on, "months": edition.months}
+    if edition.adopted_on is not None:
+        return Held(
+            row.Standard, edition, edition.text, edition.adopted_on, starts_on(edition.adopted_on, None, **told)
+        )
+    if decision is None or decision.outcome not in TAKES_EFFECT:
+        return None
+    reviewed = effects[decision.id].overall
+    if reviewed.state is not EffectState.EFFECTIVE:
+        return None
+    adopted_on = local_day(decision.declared_at, zone)
+    since = starts_on(adopted_on, local_day(reviewed.at, zone) if reviewed.at else None, **told)
+    until = local_day(row.Vote.annulled_at, zone) if row.Vote.annulled_at else None
+    if until is not None and until <= since:
+        return None
+    words, _figures = split(row.Motion.text)
+    return Held(row.Standard, edition, words, adopted_on, since, until, decision.number, decision.id, row.ended)
+
+
+def in_force(day: date, courses: Sequence[Course] | None = None) -> Sequence[Held]:
+    """The edition of each standard in force on ``day``, by the code of the standard. ``courses``: as read for it."""
+    held = list_held(list_courses(day) if courses is None else courses)
+    found: dict[int, Held] = {}
+    for each in sorted(held, key=lambda one: (one.standard.code, one.adopted_on, one.edition.id)):
+        if each.since <= day and (each.until is None or day < each.until) and not each.ended:
+            found[each.standard.id] = each
+    return list(found.values())
+
+
+# --- What duties come from, and what changes there.
+
+CHANGED = "source_change"
+"""What tasks call a change of law they come from."""
+NAME = Instrument.code + " " + SourceChange.article
+UNSETTLED = exists().where(
+    STATES.c.source_kind == CHANGED, STATES.c.source_id == SourceChange.id, STATES.c.state.in_(TO_DO)
+)
+"""Condition on SourceChange: a committee still has to decide."""
+
+
+def list_instruments() -> Mapping[str, Instrument]:
+    """Every instrument by its code, in the order of the codes."""
+    found = db.session.scalars(select(Instrument).order_by(Instrument.code))
+    return {instrument.code: instrument for instrument in found}
+
+
+def list_changes() -> Sequence[Row[*tuple[Any, ...]]]:
+    """The changes that no committee has settled yet, each with its source as in ``FLR art. 22``, by day."""
+    statement = select(NAME, SourceChange).join(Instrument).where(UNSETTLED)
+    return db.session.execute(statement.order_by(SourceChange.from_on, SourceChange.id)).all()
+
+
+def reviews_standards(department_id: int | None) -> bool:
+    """Whether the department reviews any standard."""
+    own = select(StandardReviewer.standard_id).where(StandardReviewer.department_id == department_id)
+    return db.session.scalar(own.limit(1)) is not None
+
+
+def binds(member_id: int) -> ColumnElement[bool]:
+    """Condition on SourceChange: clauses that come from it bind the member."""
+    bound = SourceChange.binds.contains("," + member_card.c.category_code + ",")
+    return exists().where(member_card.c.id == member_id, or_(SourceChange.binds == "", bound))
+
+
+# --- What must be put right in a text before notice of it is given, and what ``govern check`` verifies of texts.
+
+
+def inspect(motion: Motion) -> Sequence[str]:
+    """The faults of a motion on a standard; nothing is asked of any other text."""
+    subject = next((each for each in subjects_of(motion.id) if each.kind == "standard"), None)
+    return faults_of(motion.text, subject.code.partition("-")[0], list_instruments()) if subject is not None else []
+
+
+def faults_of(text: str, standard_code: str, instruments: Collection[str]) -> Sequence[str]:
+    """The faults of a text that shall be the next edition of a standard."""
+    clauses = read_clauses(text)
+    if not clauses:
+        return []
+    held = [each for each in list_held(list_courses(today_here())) if each.standard.code == standard_code]
+    newest = max((each for each in held if each.until is None), key=lambda each: each.adopted_on, default=None)
+    now = {clause.code for clause in newest.clauses} if newest else set()
+    said = {clause.code: clause.hash for each in held for clause in each.clauses if clause.code not in now}
+    categories = [each.code for each in list_categories()]
+    return faults_in(clauses, instruments=instruments, categories=categories, retired=said)
+
+
+def check_editions() -> Finding:
+    """Every edition has the text that was last saved."""
+    rows = db.session.execute(db.select(Edition.id, Edition.text))
+    stored = {key: {"text_hash": sha256_hex(text.encode())} for key, text in rows}
+    faults = compare_with_entries("Edition", stored, "edition.drafted", "edition.revised")
+    return Finding("standards: texts as in the audit log", len(stored), faults)
+
+
+# --- One clause through the editions of its standard.
+
+
+@dataclass(frozen=True, slots=True)
+class Saying:
+    """What an edition says under a code. ``parts``: word by word against the one before it; ``holds``: today."""
+
+    held: Held
+    clause: Clause
+    parts: Sequence[texts.Part]
+    holds: bool
+
+    @property
+    def changed(self) -> bool:
+        """Whether the edition before it said something else, or nothing."""
+        return any(op != "same" for op, _words in self.parts)
+
+
+def history_of(standard_code: str, code: str) -> list[Saying]:
+    """What each edition that came or will come into force says under ``code``, the oldest first."""
+    courses = [each for each in list_courses(today_here()) if each.standard.code == standard_code]
+    now = {each.edition.id for each in in_force(today_here(), courses)}
+    found: list[Saying] = []
+    for each in list_held(courses):
+        clause = next((one for one in each.clauses if one.code == code), None)
+        if clause is None:
+            continue
+        before = _said(found[-1].clause) if found else ""
+        parts = texts.diff_words(before, _said(clause))
+        found.append(Saying(each, clause, parts, each.edition.id in now))
+    return found
+
+
+def _said(clause: Clause) -> str:
+    return f"{clause.level} {clause.words}"
+
+
+# --- What members showed to prove that they keep clauses.
+
+OWNER = member_card.alias("owner")
+
+
+def get_proof(evidence_id: int) -> Proof:
+    """The piece of evidence, or NotFoundError."""
+    found = list_proofs(Evidence.id == evidence_id)
+    if not found:
+        raise NotFoundError
+    return found[0]
+
+
+def lock_evidence(evidence_id: int) -> Evidence:
+    """The row, kept from others until we are done, or NotFoundError."""
+    found = db.session.scalar(select(Evidence).where(Evidence.id == evidence_id).with_for_update())
+    if found is None:
+        raise NotFoundError
+    return found
+
+
+def list_proofs(wanted: ColumnElement[bool]) -> list[Proof]:
+    """Proofs of all members that fulfil this condition, the oldest first; they end when a side leaves the cluster.
+
+    One statement.
+    """
+    today = today_here()
+    gone = or_(has_left(Evidence.member_id, today), has_left(Evidence.partner_id, today))
+    statement = (
+        select(Evidence, EvidenceClause, member_card.c.name, OWNER.c.name.label("owner"), LICENCES, gone.label("gone"))
+        .join(EvidenceClause, EvidenceClause.evidence_id == Evidence.id)
+        .join(OWNER, OWNER.c.id == Evidence.member_id)
+        .outerjoin(member_card, member_card.c.id == Evidence.partner_id)
+        .outerjoin(LICENCES, LICENCES.c.id == Evidence.licence_id)
+        .where(wanted)
+        .order_by(Evidence.id, EvidenceClause.standard_id, EvidenceClause.code)
+    )
+    pieces: dict[int, list[Row[*tuple[Any, ...]]]] = {}
+    for row in db.session.execute(statement):
+        pieces.setdefault(row.Evidence.id, []).append(row)
+    return [_proof(rows) for rows in pieces.values()]
+
+
+def _proof(rows: Sequence[Row[*tuple[Any, ...]]]) -> Proof:
+    """Of its rows, one for each clause; a licence has days of its own."""
+    piece, row = rows[0].Evidence, rows[0]
+    licensed = piece.licence_id is not None
+    return Proof(
+        id=piece.id,
+        member_id=piece.member_id,
+        owner=row.owner,
+        title=piece.title,
+        first=(row.valid_from if licensed else None) or piece.covers_from,
+        last=row.valid_to if licensed else piece.covers_to,
+        licensed=licensed,
+        partner_id=piece.partner_id,
+        partner=row.name or "",
+        confirmed=piece.partner_id is None or piece.confirmed_at is not None,
+        ended=piece.ended_at is not None or bool(row.gone),
+        serves=frozenset((each.EvidenceClause.standard_id, each.EvidenceClause.code) for each in rows),
+    )
+
+
+# --- Where members stand with the clauses that bind them.
+
+Key = tuple[int, int, str]
+"""Member, standard, code of a clause."""
+Party = Row[*tuple[Any, ...]]
+"""A member as lists show it, with the code of its category."""
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """One clause for one member. ``answer``: the one that counts; ``earlier``: all it gave to it, oldest first.
+
+    ``since``: the first day on which an edition asked this of the same members.
+    """
+
+    held: Held
+    clause: Clause
+    since: date
+    state: State
+    answer: Answer | None
+    earlier: Sequence[Answer]
+    proofs: Sequence[Proof]
+    last_proof: Proof | None = None
+
+    @property
+    def ends_on(self) -> date | None:
+        """The last day of its exception, or of all that proves it; None where there is none."""
+        if self.state is State.EXCEPTION and self.answer is not None:
+            return self.answer.until
+        return self.last_proof.last if self.state is State.PROVEN and self.last_proof is not None else None
+
+    @property
+    def key(self) -> tuple[int, str]:
+        """Standard and code."""
+        return self.held.standard.id, self.clause.code
+
+    @property
+    def waits(self) -> bool:
+        """Whether the member has to answer."""
+        return self.state in WAITING
+
+    @property
+    def told(self) -> Told:
+        """What others are told."""
+        return told_of(self.clause, self.state)
+
+    def due_on(self, joined: date | None) -> date:
+        """By when the member answers: counted from when the words came into force, it joined, or an exception ended."""
+        ended = self.answer.until if self.answer is not None else None
+        return max(self.since, joined or self.since, ended or self.since) + ANSWERED_IN
+
+
+class Book(NamedTuple):
+    """What is in force on ``day``, and all that members said and showed."""
+
+    day: date
+    held: Sequence[Held]
+    since: Mapping[Any, date]
+    answers: Mapping[Key, Sequence[Answer]]
+    proofs: Mapping[Key, Sequence[Proof]]
+
+    def lines_of(self, member_id: int, category: str) -> list[Line]:
+        """The clauses that bind a member of this category, in their order."""
+        return [
+            self._line(held, clause, (member_id, held.standard.id, clause.code))
+            for held, clause in binding(self.held, category)
+        ]
+
+    def with_us(self, member_id: int) -> list[Proof]:
+        """What others have agreed on with this member, the oldest first."""
+        found = {each.id: each for proofs in self.proofs.values() for each in proofs if each.partner_id == member_id}
+        return [found[key] for key in sorted(found) if not found[key].ended]
+
+    def _line(self, held: Held, clause: Clause, key: Key) -> Line:
+        answers, proofs = self.answers.get(key, ()), self.proofs.get(key, ())
+        # The newest that was given to these words, also when others stood there since.
+        words = clause.hash if answers else ""
+        said = next((each for each in reversed(answers) if each.words_hash == words), None)
+        state = State.CHANGED if answers else State.OPEN
+        if said is not None:
+            state = state_of(clause, said.choice, said.until, proofs, self.day)
+        since = self.since[_asked(held, clause)]
+        return Line(held, clause, since, state, said, answers, proofs, last_proof(clause, proofs, self.day))
+
+
+def find_party(member_id: int) -> Party:
+    """The member, or NotFoundError."""
+    found = db.session.execute(select(member_card).where(member_card.c.id == member_id)).one_or_none()
+    if found is None:
+        raise NotFoundError
+    return found
+
+
+def binding(held: Iterable[Held], category: str) -> Iterator[tuple[Held, Clause]]:
+    """The clauses that members of this category answer to, in their order; what is merely allowed binds nobody."""
+    for each in held:
+        for clause in each.clauses:
+            if clause.level is not Level.MAY and clause.binds_category(category):
+                yield each, clause
+
+
+def open_book(day: date, member_id: int | None = None) -> Book:
+    """Of one member, or of all: two statements beside those of ``in_force``."""
+    answers, sides = select(Answer).order_by(Answer.id), (Evidence.member_id, Evidence.partner_id)
+    if member_id is not None:
+        answers = answers.where(Answer.member_id == member_id)
+    proofs = list_proofs(or_(*(side == member_id for side in sides)) if member_id is not None else true())
+    said: defaultdict[Key, list[Answer]] = defaultdict(list)
+    for each in db.session.scalars(answers):
+        said[each.member_id, each.standard_id, each.code].append(each)
+    shown: defaultdict[Key, list[Proof]] = defaultdict(list)
+    for proof in proofs:
+        for standard_id, code in proof.serves:
+            shown[proof.member_id, standard_id, code].append(proof)
+            if proof.partner_id is not None and proof.confirmed:  # an agreement proves the same for both sides
+                shown[proof.partner_id, standard_id, code].append(proof)
+    courses = list_courses(day)
+    since = {_asked(held, clause): held.since for held in reversed(list_held(courses)) for clause in held.clauses}
+    return Book(day, in_force(day, courses), since, said, shown)
+
+
+def _asked(held: Held, clause: Clause) -> tuple[int, str, tuple[str, ...]]:
+    """What is asked of whom, whichever edition says it."""
+    return held.standard.id, clause.hash, clause.binds
+
+
+# --- What standards ask of people.
+
+
+def needs_you(actor: Actor) -> Select[Any] | None:
+    """ "commitments": clauses wait for the member's answer; "agreement": another one claims one; "law": one changes."""
+    own = answers_for(actor).member_id
+    if own is None:
+        return None
+    due_on, open_clauses = func.min(Waiting.due_on, type_=Date), cast(func.sum(Waiting.clauses), String)
+    waiting = _need("commitments", Waiting.member_id, open_clauses, literal(""), due_on).group_by(Waiting.member_id)
+    asked = _need("agreement", Evidence.id, OWNER.c.name, Evidence.title, cast(null(), Date))
+    unanswered = (Evidence.partner_id == own, Evidence.confirmed_at.is_(None), Evidence.ended_at.is_(None))
+    asked = asked.join(OWNER, OWNER.c.id == Evidence.member_id).where(*unanswered)
+    law = _need("law", SourceChange.id, NAME, SourceChange.note, SourceChange.from_on).join(Instrument)
+    law = law.where(UNSETTLED, binds(own))
+    return select(union_all(waiting.where(Waiting.member_id == own), asked, law).subquery("standard_needs"))
+
+
+def _need(kind: str, key: Any, title: Any, detail: Any, due_on: Any) -> Select[Any]:
+    return select(
+        cast(literal(kind), String).label("kind"),
+        key.label("object_id"),
+        title.label("title"),
+        cast(detail, String).label("detail"),
+        cast(null(), Instant).label("due_at"),
+        due_on.label("due_on"),
+    )
