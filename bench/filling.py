@@ -17,7 +17,7 @@ from govern.dues.models import Assessment, Payment
 from govern.extensions import db
 from govern.invoices.models import Instalment, Invoice
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.ledger.actions import post_entry
 from govern.ledger.rules import BANK, RECEIVABLES, LegDraft
 from govern.meetings.models import AgendaItem, Meeting
@@ -27,10 +27,10 @@ from govern.tasks.models import Task, TaskEvent
 from govern.votes.models import Decision, Motion, Vote
 
 PERSONAS = {
-    "secretariat": (HatKind.STAFF, Role.SECRETARIAT),
-    "delegate": (HatKind.MEMBER, Role.DELEGATE),
-    "liaison": (HatKind.LIAISON, Role.LIAISON),
-    "treasurer": (HatKind.OFFICE, Role.TREASURER),
+    "secretariat": (Capacity.STAFF, Role.SECRETARIAT),
+    "delegate": (Capacity.MEMBER, Role.DELEGATE),
+    "liaison": (Capacity.LIAISON, Role.LIAISON),
+    "treasurer": (Capacity.OFFICE, Role.TREASURER),
 }
 Each = Callable[[int], Any]
 
@@ -67,7 +67,7 @@ def _add(first: int, count: int) -> None:
     members = _copies(Member, numbers, code=lambda n: f"B{n:05}", name=lambda n: f"Further member {n}")
     users = _copies(User, numbers, email=lambda n: f"further{n}@example.org", name=lambda n: f"Further person {n}")
     of = {name: dict(zip(numbers, keys, strict=True)) for name, keys in (("member", members), ("user", users))}
-    role = select(Appointment).where(Appointment.kind == HatKind.MEMBER, Appointment.role == Role.DELEGATE)
+    role = select(Appointment).where(Appointment.kind == Capacity.MEMBER, Appointment.role == Role.DELEGATE)
     _copies(Appointment, numbers, role, user_id=of["user"].get, member_id=of["member"].get)
     motions = dict(zip(numbers, _copies(Motion, numbers, title=lambda n: f"Further motion {n}"), strict=True))
     decided = select(Vote).join(Decision, Decision.vote_id == Vote.id)

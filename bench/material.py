@@ -18,7 +18,7 @@ from govern.cluster.models import Cluster
 from govern.database import Instant
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.members.models import Category, College, Member
 from govern.members.rules import MemberStatus
 from govern.votes.actions import opening
@@ -90,8 +90,8 @@ def found_world() -> World:
     assembly = Body(code="GA", name="General assembly", kind=BodyKind.ASSEMBLY)
     db.session.add_all([*categories, assembly])
     db.session.flush()
-    staff = _people(1, "Secretary", [{"kind": HatKind.STAFF, "role": Role.SECRETARIAT, "title": "Secretariat"}])[0]
-    actor = Actor(staff.user_id, "Secretary 1", HatKind.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
+    staff = _people(1, "Secretary", [{"kind": Capacity.STAFF, "role": Role.SECRETARIAT, "title": "Secretariat"}])[0]
+    actor = Actor(staff.user_id, "Secretary 1", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
     profile = store_version(
         actor,
         ProfileDraft(
@@ -126,7 +126,7 @@ def add_members(world: World, count: int) -> list[Person]:
         for number in range(first, first + count)
     ]
     ids = _insert(Member, rows)
-    people = _people(first, "Delegate", [{"kind": HatKind.MEMBER, "role": Role.DELEGATE, "member_id": i} for i in ids])
+    people = _people(first, "Delegate", [{"kind": Capacity.MEMBER, "role": Role.DELEGATE, "member_id": i} for i in ids])
     db.session.commit()
     return people
 

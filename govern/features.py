@@ -34,7 +34,7 @@ from govern.discussion.routes.papers import PAPERS as PAPERS_OF_COMMENTS
 from govern.dues.routes.ledger import MORE as MORE_OF_DUES
 from govern.insights.actions import count_figures
 from govern.insights.queries import STANDARDS
-from govern.insights.queries import needs_you as engagement_needs
+from govern.insights.queries import pending_items as engagement_needs
 from govern.insights.routes import bp as insights
 from govern.insights.routes.elsewhere import PROOFS as PROOFS_OF_INDICATORS
 from govern.insights.routes.elsewhere import warn_of_promotion
@@ -53,7 +53,7 @@ from govern.room_votes import queries as room_votes
 from govern.standards.actions.editions import enter_adopted
 from govern.standards.actions.following import follow_commitments
 from govern.standards.queries import CHANGED, check_editions, in_force, inspect
-from govern.standards.queries import needs_you as standard_needs
+from govern.standards.queries import pending_items as standard_needs
 from govern.standards.routes import bp as standards
 from govern.standards.routes.evidence import PAPERS as PAPERS_OF_EVIDENCE
 from govern.standards.rules import may_read as may_read_standards
@@ -69,7 +69,7 @@ from govern.votes.handlers import (
     on_withdrawn,
 )
 from govern.votes.queries.evidence import Exported
-from govern.votes.queries.records import Sheet
+from govern.votes.queries.records import VoteDetail
 from govern.votes.routes import beside
 from govern.votes.routes.parts import LINKS as VOTE_LINKS
 from govern.votes.routes.parts import OPENING, TOUCHED, Part
@@ -89,7 +89,7 @@ class Feature:
     join: Callable[[], None]
     under: str = ""
     needs: Source | None = None
-    exports: Callable[[Sheet], Exported] | None = None
+    exports: Callable[[VoteDetail], Exported] | None = None
     checks: tuple[Check, ...] = ()
     entry: NavEntry | None = None
 
@@ -151,7 +151,7 @@ FEATURES = (
         discussion,
         under="votes",
         join=_join_discussion,
-        needs=discussion_queries.needs_you,
+        needs=discussion_queries.pending_items,
         exports=export_discussion,
         checks=(check_comments,),
     ),
@@ -159,7 +159,7 @@ FEATURES = (
         proxies,
         under="votes",
         join=_join_proxies,
-        needs=proxy_queries.needs_you,
+        needs=proxy_queries.pending_items,
         exports=proxy_queries.export_proxies,
     ),
     Feature(direct_debits, under="dues", join=_join_direct_debits),
@@ -179,7 +179,7 @@ FEATURES = (
     Feature(
         budgets,
         join=_join_budgets,
-        needs=held.needs_you,
+        needs=held.pending_items,
         checks=(check_spending,),
         entry=NavEntry(
             label=lambda: _("Budget"), icon="coins", endpoint="budgets.index", rule=may_read_budget, count_key="budgets"

@@ -12,7 +12,7 @@ from govern.cluster import rules as cluster_rules
 from govern.desk import rules as desk_rules
 from govern.dues import rules as dues_rules
 from govern.interests import rules as interest_rules
-from govern.kernel.actor import HatKind
+from govern.kernel.actor import Capacity
 from govern.ledger import rules as ledger_rules
 from govern.meetings.rules.access import acts
 from govern.members import rules as member_rules
@@ -27,7 +27,7 @@ NAVIGATION = (
         icon="house",
         endpoint="desk.home",
         rule=desk_rules.may_open_home,
-        tab_for=frozenset(HatKind),
+        tab_for=frozenset(Capacity),
     ),
     NavEntry(
         label=lambda: _("Voting"),
@@ -35,7 +35,7 @@ NAVIGATION = (
         endpoint="votes.index",
         rule=may_read,
         count_key="votes",
-        tab_for=frozenset({HatKind.MEMBER, HatKind.SEAT, HatKind.STAFF, HatKind.OFFICE}),
+        tab_for=frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF, Capacity.OFFICE}),
     ),
     NavEntry(
         label=lambda: _("Decisions"),
@@ -43,7 +43,7 @@ NAVIGATION = (
         endpoint="desk.decisions",
         rule=desk_rules.may_read_register,
         count_key="decisions",
-        tab_for=frozenset({HatKind.LIAISON, HatKind.OFFICE}),
+        tab_for=frozenset({Capacity.LIAISON, Capacity.OFFICE}),
     ),
     NavEntry(
         label=lambda: _("Meetings"),
@@ -51,7 +51,7 @@ NAVIGATION = (
         endpoint="meetings.index",
         rule=acts,
         count_key="meetings",
-        tab_for=frozenset({HatKind.MEMBER, HatKind.SEAT, HatKind.LIAISON, HatKind.OFFICE}),
+        tab_for=frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.LIAISON, Capacity.OFFICE}),
     ),
     NavEntry(
         label=lambda: _("Tasks"),
@@ -59,7 +59,7 @@ NAVIGATION = (
         endpoint="tasks.index",
         rule=task_rules.may_read,
         count_key="tasks",
-        tab_for=frozenset({HatKind.MEMBER, HatKind.STAFF}),
+        tab_for=frozenset({Capacity.MEMBER, Capacity.STAFF}),
     ),
     NavEntry(
         label=lambda: _("Reviews"),
@@ -67,7 +67,7 @@ NAVIGATION = (
         endpoint="reviews.index",
         rule=review_rules.may_read,
         count_key="reviews",
-        tab_for=frozenset({HatKind.LIAISON}),
+        tab_for=frozenset({Capacity.LIAISON}),
     ),
     NavEntry(
         label=lambda: _("Our dues"),
@@ -151,7 +151,7 @@ NAVIGATION = (
         rule=dues_rules.may_read_ledger,
         group="money",
         count_key="dues",
-        tab_for=frozenset({HatKind.STAFF}),
+        tab_for=frozenset({Capacity.STAFF}),
     ),
     NavEntry(
         label=lambda: _("Bank"),

@@ -15,7 +15,7 @@ from govern.cluster.models import Cluster, Department
 from govern.extensions import db
 from govern.invoices.models import Billing
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.ledger.models import Fund
 from govern.members.models import Category, College, Member
 from govern.members.rules import MemberStatus
@@ -86,26 +86,26 @@ def appointment(user, kind, role, **given):
 def delegate(member, name=None, role=Role.DELEGATE, **given):
     """A person who represents ``member``; returns the user."""
     person = user(name)
-    appointment(person, HatKind.MEMBER, role, member_id=member.id, **given)
+    appointment(person, Capacity.MEMBER, role, member_id=member.id, **given)
     return person
 
 
 def staff(name="Petra Lund", role=Role.SECRETARIAT):
     person = user(name)
-    appointment(person, HatKind.STAFF, role, title="Secretariat")
+    appointment(person, Capacity.STAFF, role, title="Secretariat")
     return person
 
 
 def officer(role, name=None, title=""):
     """A person with an office (auditor, treasurer, observer)."""
     person = user(name)
-    appointment(person, HatKind.OFFICE, role, title=title or role.value)
+    appointment(person, Capacity.OFFICE, role, title=title or role.value)
     return person
 
 
 def liaison(department, name="Helena Voss"):
     person = user(name)
-    appointment(person, HatKind.LIAISON, Role.LIAISON, department_id=department.id)
+    appointment(person, Capacity.LIAISON, Role.LIAISON, department_id=department.id)
     return person
 
 
@@ -119,11 +119,11 @@ def seat(body, position, label, **given):
 
 def seat_holder(seat, name=None, role=Role.SEAT):
     person = user(name)
-    appointment(person, HatKind.SEAT, role, seat_id=seat.id)
+    appointment(person, Capacity.SEAT, role, seat_id=seat.id)
     return person
 
 
-def actor_of(user, hat=HatKind.NONE, *roles, **given):
+def actor_of(user, hat=Capacity.NONE, *roles, **given):
     """The Actor a signed-in ``user`` would be under that hat."""
     key = hat_key(hat, given.get(f"{hat.value}_id"))
     return Actor(user_id=user.id, name=user.name, hat=hat, hat_key=key, roles=frozenset(roles), **given)

@@ -17,7 +17,7 @@ from govern.accounts.queries.people import list_held
 from govern.cluster.forms import DayToCome
 from govern.cluster.queries import today_here
 from govern.kernel.actor import Actor
-from govern.web.forms import typed
+from govern.web.forms import text_value
 
 NEW = "new"
 LONGEST_NAME = 120
@@ -172,7 +172,7 @@ def knows_whose(form: Any, actor: Actor, member_id: int) -> bool:
     The secretariat says whether one of those people is meant, or somebody else with the same mailbox; so does whoever
     speaks for a member that all of them act for. Nobody else learns whose address it is.
     """
-    email, name = typed(form.email), typed(form.name)
+    email, name = text_value(form.email), text_value(form.name)
     people = {str(user.id): user for user in list_people_at(email)}
     if not people or find_person(email, name):
         return True

@@ -9,7 +9,7 @@ from govern.accounts.rules import Awaits
 from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 
 
 @certified(
@@ -73,7 +73,7 @@ class Appointment(Model):
 
     id: Mapped[int] = mapped_column(primary_key=True)
     user_id: Mapped[int] = mapped_column(ForeignKey("user.id"))
-    kind: Mapped[HatKind] = mapped_column(choice_type(HatKind))
+    kind: Mapped[Capacity] = mapped_column(choice_type(Capacity))
     role: Mapped[Role] = mapped_column(choice_type(Role))
     member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
     seat_id: Mapped[int | None] = mapped_column(ForeignKey("seat.id"))

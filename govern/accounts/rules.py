@@ -10,7 +10,7 @@ from typing import Any, Protocol
 from unicodedata import combining, normalize
 from urllib.parse import urlsplit
 
-from govern.kernel.actor import VOTING_ROLES, Actor, HatKind, Role
+from govern.kernel.actor import VOTING_ROLES, Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
@@ -69,18 +69,18 @@ RECOVERY_CODES = 10
 TOTP_DIGITS = 6
 
 KIND_OF = {
-    Role.DELEGATE: HatKind.MEMBER,
-    Role.ALTERNATE: HatKind.MEMBER,
-    Role.DUES_CONTACT: HatKind.MEMBER,
-    Role.MEMBER_ADMIN: HatKind.MEMBER,
-    Role.SEAT: HatKind.SEAT,
-    Role.CHAIR: HatKind.SEAT,
-    Role.SECRETARIAT: HatKind.STAFF,
-    Role.ADMIN: HatKind.STAFF,
-    Role.TREASURER: HatKind.OFFICE,
-    Role.AUDITOR: HatKind.OFFICE,
-    Role.OBSERVER: HatKind.OFFICE,
-    Role.LIAISON: HatKind.LIAISON,
+    Role.DELEGATE: Capacity.MEMBER,
+    Role.ALTERNATE: Capacity.MEMBER,
+    Role.DUES_CONTACT: Capacity.MEMBER,
+    Role.MEMBER_ADMIN: Capacity.MEMBER,
+    Role.SEAT: Capacity.SEAT,
+    Role.CHAIR: Capacity.SEAT,
+    Role.SECRETARIAT: Capacity.STAFF,
+    Role.ADMIN: Capacity.STAFF,
+    Role.TREASURER: Capacity.OFFICE,
+    Role.AUDITOR: Capacity.OFFICE,
+    Role.OBSERVER: Capacity.OFFICE,
+    Role.LIAISON: Capacity.LIAISON,
 }
 """As what a person acts who has the role."""
 
@@ -88,7 +88,7 @@ CASTS_VOTES = frozenset({Role.DELEGATE, Role.ALTERNATE})
 """Roles that cast a member's vote."""
 CONFIRMS = frozenset({Role.DELEGATE, Role.MEMBER_ADMIN})
 """Roles that confirm for a member who else may vote for it."""
-KINDS_WITH_TARGET = frozenset({HatKind.MEMBER, HatKind.SEAT, HatKind.LIAISON})
+KINDS_WITH_TARGET = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.LIAISON})
 MEMBER_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.DUES_CONTACT, Role.MEMBER_ADMIN)
 LAST_ONES = {
     Role.SECRETARIAT: _("Nobody else is in the secretariat. Invite a colleague first."),
@@ -119,7 +119,7 @@ def may_invite(actor: Actor) -> bool:
 
 def may_read_person(actor: Actor, person: object = None) -> bool:
     """The person itself, the secretariat and whoever looks into everything may see what somebody held and when."""
-    return actor.is_staff or actor.hat is HatKind.OFFICE or actor.user_id == getattr(person, "id", None)
+    return actor.is_staff or actor.hat is Capacity.OFFICE or actor.user_id == getattr(person, "id", None)
 
 
 def may_end_appointment(actor: Actor, appointment: object) -> bool:
@@ -238,7 +238,7 @@ def check_other(role: Role, actor: Actor, user_id: int) -> None:
     raise RuleBrokenError(refused)
 
 
-def hat_key(kind: HatKind, target: int | None) -> str:
+def hat_key(kind: Capacity, target: int | None) -> str:
     """Name of a hat: ``member:3``, ``seat:2``, ``liaison:1``; without a target the kind alone (``staff``)."""
     return f"{kind.value}:{target}" if target else kind.value
 

@@ -14,7 +14,7 @@ from wtforms.validators import InputRequired, Length
 from govern.kernel.errors import InputError
 from govern.ledger.forms import offer_use
 from govern.web.amounts import minor_typed
-from govern.web.forms import typed
+from govern.web.forms import text_value
 
 LONG = 300
 
@@ -102,7 +102,7 @@ class LineForm(FlaskForm):
     def read_parts(self, currency: str) -> list[tuple[str, int]]:
         """(member, minor units) of each line "M05 225.00"; InputError naming the lines that are not so."""
         parts, faults = [], []
-        for number, line in enumerate(typed(self.parts).splitlines(), 1):
+        for number, line in enumerate(text_value(self.parts).splitlines(), 1):
             try:
                 name, amount = line.rsplit(maxsplit=1)
                 parts.append((name, minor_typed(amount, currency)))

@@ -155,7 +155,7 @@ def list_ending(body_id: int, day: date) -> Sequence[Row[Appointment, User, date
     return db.session.execute(statement.order_by(Seat.position, Appointment.id)).all()
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kinds "vacancy" and "term".
 
     Vacancies are for the secretariat: seats that fell vacant when a member left or a term ended, until somebody has or

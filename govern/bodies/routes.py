@@ -16,7 +16,7 @@ from govern.bodies.rules import BodyKind
 from govern.cluster.queries import today_here
 from govern.members.queries.register import get_member, list_colleges, list_roll
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, prefilled, say, submitted
+from govern.web.forms import attempt, flash_message, prefilled, submitted
 from govern.web.pages import page
 
 bp = Blueprint("bodies", __name__, url_prefix="/bodies")
@@ -42,7 +42,7 @@ def new() -> Response | Redirect:
         return actions.add_body(actor(), kind=BodyKind(form.kind.data), **given)
 
     if form.validate_on_submit() and (body := attempt(form, act)):
-        say(_("The body is added."))
+        flash_message(_("The body is added."))
         return redirect(url_for(".show", body_id=body.id), code=303)
     return page("bodies/new.html", form=form)
 
@@ -63,7 +63,7 @@ def limit(body: Body) -> Response | Redirect:
         return _show(body, form)
     most, months = form.most.data or 0, form.term_months.data or 0
     actions.change_rules(actor(), body, most_seats=most, term_months=months, stays=form.stays.data)
-    say(_("Saved. Everybody keeps the present seat."))
+    flash_message(_("Saved. Everybody keeps the present seat."))
     return redirect(url_for(".show", body_id=body.id), code=303)
 
 
@@ -77,7 +77,7 @@ def renew(body: Body) -> Response | Redirect:
     )
     if not renewed:
         return _show(queries.get_body_by_id(key), form)
-    say(_("Another term for %(names)s. They get an e-mail.", names=", ".join(renewed)))
+    flash_message(_("Another term for %(names)s. They get an e-mail.", names=", ".join(renewed)))
     return redirect(url_for(".show", body_id=key), code=303)
 
 

@@ -6,7 +6,7 @@ from enum import StrEnum
 from itertools import count
 from typing import Protocol
 
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
@@ -70,7 +70,7 @@ def check_share(most: int, member: str, held: Sequence[str], who: str = "") -> N
 
 def may_read(actor: Actor, *_objects: object) -> bool:
     """Everybody may read which bodies there are, and who sits where."""
-    return actor.hat is not HatKind.NONE
+    return actor.hat is not Capacity.NONE
 
 
 def may_change(actor: Actor, *_objects: object) -> bool:

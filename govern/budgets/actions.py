@@ -18,10 +18,10 @@ from govern.budgets.queries.statements import Account, Claim, list_claims, was_t
 from govern.budgets.queries.years import year_of
 from govern.budgets.rules import read_share
 from govern.bylaws.models import RuleProfile
-from govern.cluster.queries import as_stored, get_cluster, today_here
+from govern.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.canonical import canonical_text, digest
 from govern.kernel.clock import local_day
 from govern.kernel.currency import Money
@@ -175,7 +175,7 @@ def _tell_held(line: Line, leg_id: int, amount: Money) -> None:
     """A mail to each, and a line on their home until they say that they know."""
     db.session.add_all(Notice(leg_id=leg_id, department_id=key) for key in (TREASURER, *line.shares))
     db.session.flush()
-    treasurers = [(user, HatKind.OFFICE) for user in list_holders({Role.TREASURER}, today_here())]
+    treasurers = [(user, Capacity.OFFICE) for user in list_holders({Role.TREASURER}, today_here())]
     readers = [*(treasurers or secretariat()), *(one for key in line.shares for one in liaisons_of(key))]
 
     def letter(role: str) -> Words:
@@ -208,14 +208,16 @@ def save_draft(  # noqa: PLR0913 - the fields of a motion
     Each version says why it took the place of the one before.
     """
     if draft is None:
-        title = as_stored(_("Budget %(year)s", year=year))
+        title = in_cluster_language(_("Budget %(year)s", year=year))
         draft = draft_motion(actor, title=title, text=text, mover=mover, subjects=subjects)
         db.session.add(Budget(motion_id=draft.id, year=year))
         db.session.flush()
         return draft
     currency = get_cluster().currency
-    refused = " ".join(as_stored(breach.say(currency)) for breach in breaches_of(draft, subjects_of(draft.id)))
-    reason = as_stored(_("The version before was refused. %(why)s", why=refused)) if refused else REVISED
+    refused = " ".join(
+        in_cluster_language(breach.say(currency)) for breach in breaches_of(draft, subjects_of(draft.id))
+    )
+    reason = in_cluster_language(_("The version before was refused. %(why)s", why=refused)) if refused else REVISED
     return revise_motion(actor, draft, title=draft.title, text=text, mover=mover, subjects=subjects, reason=reason)
 
 

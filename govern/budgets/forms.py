@@ -23,7 +23,7 @@ from govern.tables.sheet import SUMS, ZIP, read_sheet
 from govern.votes.forms import LONGEST_TEXT, LONGEST_TITLE
 from govern.votes.rules.course import SubjectDraft
 from govern.web.amounts import read_amounts
-from govern.web.forms import SharedForm, Ticks
+from govern.web.forms import CheckboxList, SharedForm
 
 # --- What stands beside the grid of a draft.
 
@@ -195,7 +195,7 @@ class LimitForm(FlaskForm):
     share = StringField(_l("At most this share"), [Length(max=SHORT)])
     ceiling = StringField(_l("At most this amount"), [Length(max=SHORT)])
     document = StringField(_l("Document"), [InputRequired(_l("Name the agreement or decision.")), Length(max=LONGEST)])
-    proofs = Ticks(
+    proofs = CheckboxList(
         _l("Papers it asks for"),
         choices=[SelectChoice(key, PROOF_NAMES[key]) for key in PROOFS],
         default=sorted(USUAL),

@@ -7,7 +7,7 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any, Protocol
 
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.currency import Money, round_half_up
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
@@ -19,7 +19,7 @@ from govern.ledger.rules import may_read_books
 
 def may_read(actor: Actor, *_: object) -> bool:
     """Everybody who acts for somebody may read the budget; observers may not."""
-    return actor.hat is not HatKind.NONE and not actor.has(Role.OBSERVER)
+    return actor.hat is not Capacity.NONE and not actor.has(Role.OBSERVER)
 
 
 def may_manage(actor: Actor, *_: object) -> bool:
@@ -38,13 +38,13 @@ class Costed(Protocol):
     """A line with its kind of cost and everybody's share in minor units, by department."""
 
     @property
-    def code(self) -> str: ...  # noqa: D102 - as the class says
+    def code(self) -> str: ...
     @property
-    def cost(self) -> str: ...  # noqa: D102 - as the class says
+    def cost(self) -> str: ...
     @property
-    def own_minor(self) -> int: ...  # noqa: D102 - as the class says
+    def own_minor(self) -> int: ...
     @property
-    def shares(self) -> Mapping[int, int]: ...  # noqa: D102 - as the class says
+    def shares(self) -> Mapping[int, int]: ...
 
 
 @dataclass(frozen=True, slots=True)

@@ -27,7 +27,7 @@ from govern.bylaws.rules.choices import ProfileStatus
 from govern.bylaws.rules.patterns import ORDINARY
 from govern.bylaws.rules.roll import BY_HEADS, BY_WEIGHT
 from govern.bylaws.rules.terms import Terms, check_body, check_method, check_terms
-from govern.cluster.queries import as_stored, today_here, translated_for
+from govern.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.counting.errors import CountingError
 from govern.counting.rule import Rule, parse_rule
 from govern.dues.actions.documents import fix_draft, put_in_force
@@ -129,13 +129,13 @@ def adopt_ordinary(actor: Actor, body: Body) -> RuleProfile:
     code = f"ordinary-{body.code.lower()}"
     draft = ProfileDraft(
         code=code,
-        name=as_stored(_("Ordinary decisions: %(body)s", body=body.name)),
+        name=in_cluster_language(_("Ordinary decisions: %(body)s", body=body.name)),
         body=body,
         rule=dict(ORDINARY),
         counting=BY_HEADS,
         opening_days=14,
         review_days=15,
-        source=as_stored(_("Set up with the body")),
+        source=in_cluster_language(_("Set up with the body")),
         in_force_from=today_here(),
     )
     return store_version(actor, draft)
@@ -222,7 +222,7 @@ def enter_rule(actor: Actor, draft: ProfileDraft) -> PaperVote:
     """Draft a version of a rule that waits for the second person."""
     profile = draft_version(actor, draft)
     _check_latest(profile)
-    title = as_stored(_("By-laws: %(name)s", name=profile.name))
+    title = in_cluster_language(_("By-laws: %(name)s", name=profile.name))
     return _enter(actor, PaperVote(profile_id=profile.id, title=title, text=text_of_version(profile)), draft.source)
 
 
@@ -244,7 +244,7 @@ def enter_tariff(actor: Actor, draft: TariffDraft, *, source: str) -> PaperVote:
     """Let a drafted tariff, which stays as it is from now on, wait for the second person; or return what waits."""
     fix_draft(actor, draft)
     waiting = db.select(PaperVote).where(PaperVote.tariff_draft_id == draft.id, PaperVote.settled_at.is_(None))
-    title = as_stored(_("Adoption of %(name)s", name=draft.name))
+    title = in_cluster_language(_("Adoption of %(name)s", name=draft.name))
     entered = PaperVote(tariff_draft_id=draft.id, title=title, text=text_of_draft(draft))
     return db.session.scalar(waiting) or _enter(actor, entered, source)
 

@@ -27,7 +27,7 @@ from wtforms.validators import InputRequired, Length, NumberRange, Optional, Val
 from govern.bylaws.rules.sentences import COURSE, Bylaw
 from govern.bylaws.rules.shares import read_share, third_meant
 from govern.bylaws.rules.terms import Terms
-from govern.cluster.queries import as_stored
+from govern.cluster.queries import in_cluster_language
 from govern.counting.document import REQUIRED
 from govern.counting.numbers import NumberFormatError, share_text, share_words
 from govern.counting.parameters import (
@@ -345,7 +345,7 @@ class BylawForm(FlaskForm):
 
 def _condition(at: int) -> str:
     """What a condition without a name is called: it stands in the rule, which everybody reads."""
-    return as_stored(messages.gettext("Condition %(number)s", number=at))
+    return in_cluster_language(messages.gettext("Condition %(number)s", number=at))
 
 
 MAJORITY = Criterion("Majority", "heads", "cast", Fraction(1, 2), "more_than")

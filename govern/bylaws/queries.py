@@ -20,7 +20,7 @@ from govern.bylaws.rules.schedule import restrict
 from govern.bylaws.rules.sentences import Bylaw, sentences
 from govern.bylaws.rules.simulation import Simulation, category_shares, simulate, voices_of
 from govern.bylaws.rules.terms import Terms, parse_terms
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.counting.errors import CountingError
 from govern.counting.rule import Rule, parse_rule
 from govern.database import Instant, fetch
@@ -174,7 +174,7 @@ def text_of_version(profile: RuleProfile) -> str:
     """Write what a version says, in the cluster's language: the words on which members vote."""
     body = get_body_by_id(profile.body_id)
     begins = _("This rule is in force from %(day)s:", day=profile.in_force_from)
-    return "\n\n".join(map(as_stored, [begins, *sentences(bylaw_of(profile, body.name, body.kind))]))
+    return "\n\n".join(map(in_cluster_language, [begins, *sentences(bylaw_of(profile, body.name, body.kind))]))
 
 
 def list_versions(code: str) -> Sequence[Row[*tuple[Any, ...]]]:
@@ -233,7 +233,7 @@ def find_voted_rule(code: str, body_id: int, purpose: str) -> RuleProfile | None
     return None
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "paper_vote": one that waits for its second person."""
     if not may_confirm(actor):
         return None

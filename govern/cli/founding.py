@@ -7,8 +7,8 @@ from flask import Flask, url_for
 
 from govern.cli.running import COMMAND_LINE, make_app, opened
 from govern.cli.upgrading import upgrade_database
-from govern.cluster.queries import as_stored, today_here
-from govern.kernel.actor import HatKind, Role
+from govern.cluster.queries import in_cluster_language, today_here
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.catalogues import languages
 from govern.kernel.clock import is_zone
 from govern.kernel.errors import RuleBrokenError
@@ -140,12 +140,12 @@ def _found(app: Flask, answers: dict[str, str], *, email: str, person: str) -> s
         locale=answers["locale"],
         help_email=email,
     )
-    add_body(COMMAND_LINE, code="GA", name=as_stored(_("General assembly")), kind=BodyKind.ASSEMBLY)
+    add_body(COMMAND_LINE, code="GA", name=in_cluster_language(_("General assembly")), kind=BodyKind.ASSEMBLY)
     user = add_user(COMMAND_LINE, email=email, name=person)
     today = clock.today(answers["zone"])
     # Both roles are one hat: who installs it can also work in it, until the secretariat's own people are invited.
     for role, title in ((Role.ADMIN, _("Administrator")), (Role.SECRETARIAT, _("Secretariat"))):
-        appoint(COMMAND_LINE, user, HatKind.STAFF, role, valid_from=today, title=as_stored(title))
+        appoint(COMMAND_LINE, user, Capacity.STAFF, role, valid_from=today, title=in_cluster_language(title))
     return _link(app, user.id)
 
 

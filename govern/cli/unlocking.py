@@ -15,7 +15,7 @@ def unlock(email: str, name: str) -> None:
     For whoever runs the server. A secretariat of two or more people does it under People.
     """
     from govern import database
-    from govern.accounts.actions.ways_in import stop_second_step
+    from govern.accounts.actions.auth_methods import stop_second_step
     from govern.accounts.queries.mailboxes import list_people_at
     from govern.accounts.rules import same_name
     from govern.cli.checking import require_database

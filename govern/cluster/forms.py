@@ -14,7 +14,7 @@ from wtforms.validators import DataRequired, Length, Optional, Regexp, StopValid
 
 from govern.cluster.queries import today_here
 from govern.kernel.clock import is_zone
-from govern.web.forms import typed
+from govern.web.forms import text_value
 
 LONG, SHORT = 300, 20
 LONGEST_LIST = 20_000
@@ -58,14 +58,14 @@ def in_year_to_come(day: date, today: date) -> date:
 
 
 def _a_zone(_form: FlaskForm, field: Field) -> None:
-    if not is_zone(typed(field)):
+    if not is_zone(text_value(field)):
         raise ValidationError(_l("Type a time zone such as Europe/Lisbon."))
 
 
 def _a_currency(_form: FlaskForm, field: Field) -> None:
     from babel.numbers import list_currencies  # noqa: PLC0415 - a table no other page needs
 
-    field.data = typed(field).upper()
+    field.data = text_value(field).upper()
     if field.data not in list_currencies():
         raise ValidationError(_l("Type the three letters of the currency, such as EUR."))
 

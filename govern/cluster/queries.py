@@ -66,7 +66,7 @@ class Post(NamedTuple):
     valid_from: date
 
 
-def as_stored(text: str | GovernError) -> str:
+def in_cluster_language(text: str | GovernError) -> str:
     """What is written into the record, such as the title of a task: a message in the cluster's language.
 
     Of an error what it says.

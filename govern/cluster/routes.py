@@ -31,7 +31,7 @@ from govern.kernel.actor import Role
 from govern.kernel.catalogues import languages
 from govern.kernel.errors import NotFoundError
 from govern.web.access import actor, allow, public
-from govern.web.forms import a_day, accepted, attempt, prefilled, say, submitted, typed
+from govern.web.forms import accepted, attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -78,7 +78,7 @@ def edit() -> Response | Redirect:
     """Change the cluster's profile."""
     form = prefilled(ProfileForm, obj=queries.get_cluster()).offer(languages())
     if form.validate_on_submit() and accepted(form, lambda: _change(form)):
-        say(_("The profile is saved."))
+        flash_message(_("The profile is saved."))
         return _to("cluster.index")
     return page("cluster/edit.html", form=form, fixed=queries.has_amounts(), cluster=queries.get_cluster())
 
@@ -87,15 +87,15 @@ def _change(form: ProfileForm) -> None:
     actions.change_profile(
         actor(),
         queries.get_cluster(),
-        name=typed(form.name),
-        legal_form=typed(form.legal_form),
-        territory=typed(form.territory),
+        name=text_value(form.name),
+        legal_form=text_value(form.legal_form),
+        territory=text_value(form.territory),
         founded_on=form.founded_on.data,
-        zone=typed(form.zone),
-        currency=typed(form.currency),
-        locale=typed(form.locale),
-        help_email=typed(form.help_email),
-        competition_statement=typed(form.competition_statement),
+        zone=text_value(form.zone),
+        currency=text_value(form.currency),
+        locale=text_value(form.locale),
+        help_email=text_value(form.help_email),
+        competition_statement=text_value(form.competition_statement),
     )
 
 
@@ -121,7 +121,7 @@ def set_logo() -> Response | Redirect:
     form, removed = LogoForm(), "remove" in request.form
     chosen = None if removed else form.file.data.read() if form.file.data else b""
     if form.validate_on_submit() and accepted(form, lambda: actions.set_logo(actor(), chosen)):
-        say(_("The logo is removed.") if removed else _("The logo is saved."))
+        flash_message(_("The logo is removed.") if removed else _("The logo is saved."))
         return _to("cluster.logo")
     return _logo(form)
 
@@ -181,11 +181,11 @@ def stage() -> Response | Redirect:
 def _draft(form: StageForm) -> rules.StageDraft:
     return rules.StageDraft(
         rules.Stage(form.stage.data),
-        a_day(form.valid_from),
-        typed(form.document),
-        typed(form.reason),
-        typed(form.obstacle),
-        typed(form.owner),
+        date_value(form.valid_from),
+        text_value(form.document),
+        text_value(form.reason),
+        text_value(form.obstacle),
+        text_value(form.owner),
         form.decide_by.data,
     )
 
@@ -200,9 +200,9 @@ def holidays() -> Response | Redirect:
     form = HolidayForm(prefix="one")
 
     def act() -> None:
-        day = a_day(form.on)
+        day = date_value(form.on)
         year = None if form.yearly.data else day.year
-        actions.add_holiday(actor(), month=day.month, day=day.day, year=year, name=typed(form.name))
+        actions.add_holiday(actor(), month=day.month, day=day.day, year=year, name=text_value(form.name))
 
     if submitted(form, act, _("The day is added.")):
         return _to("cluster.holidays")
@@ -222,10 +222,10 @@ def import_holidays() -> Response | Redirect:
     """Add every day of a pasted list."""
     form = HolidayListForm()
     if form.validate_on_submit() and (
-        found := attempt(form, lambda: actions.import_holidays(actor(), typed(form.days)))
+        found := attempt(form, lambda: actions.import_holidays(actor(), text_value(form.days)))
     ):
         added, known = found
-        say(
+        flash_message(
             ngettext("%(num)s day is added.", "%(num)s days are added.", added)
             if added or not known
             else _("These days are in the list already.")
@@ -239,7 +239,7 @@ def import_holidays() -> Response | Redirect:
 def remove_holiday(holiday: Holiday) -> Redirect:
     """Take a day off the list."""
     actions.remove_holiday(actor(), holiday)
-    say(_("The day is removed. Existing deadlines do not change."))
+    flash_message(_("The day is removed. Existing deadlines do not change."))
     return _to("cluster.holidays")
 
 
@@ -269,7 +269,7 @@ def new_department() -> Response | Redirect:
     form = DepartmentForm()
     if submitted(
         form,
-        lambda: actions.add_department(actor(), code=typed(form.code), name=typed(form.name)),
+        lambda: actions.add_department(actor(), code=text_value(form.code), name=text_value(form.name)),
         _("The department is added. Appoint its liaison next."),
     ):
         return _to("cluster.departments")
@@ -282,8 +282,8 @@ def edit_department(department: Department) -> Response | Redirect:
     """Rename a department; its code stays."""
     form = prefilled(RenameForm, obj=department)
     if form.validate_on_submit():
-        actions.rename_department(actor(), department, name=typed(form.name))
-        say(_("The department is renamed."))
+        actions.rename_department(actor(), department, name=text_value(form.name))
+        flash_message(_("The department is renamed."))
         return _to("cluster.departments")
     return page("cluster/department.html", form=form, department=department)
 
@@ -295,7 +295,7 @@ def end_department(department: Department) -> Response | Redirect:
     form, today = EndForm(), clock.today(current_user.cluster.zone)
     if submitted(
         form,
-        lambda: actions.end_department(actor(), department, on=today, reason=typed(form.reason)),
+        lambda: actions.end_department(actor(), department, on=today, reason=text_value(form.reason)),
         _("The department has ended. Its open reviews remain."),
     ):
         return _to("cluster.departments")

@@ -4,7 +4,7 @@ from datetime import date
 
 from govern.demo.founding import World
 from govern.demo.people import FINANCE, TREASURER
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.ledger.actions import add_fund, book_by_hand, book_opening, close_period, note_delivery, record_promise
 from govern.ledger.queries.closing import closing_points
 from govern.ledger.rules import BANK, FundKind, LegDraft
@@ -26,7 +26,7 @@ def plan(world: World) -> None:
 def treasurer(world: World) -> Actor:
     """The treasurer under the hat of the office."""
     person = world.person(TREASURER)
-    return Actor(person.id, person.name, HatKind.OFFICE, "office", "Treasurer", frozenset({Role.TREASURER}))
+    return Actor(person.id, person.name, Capacity.OFFICE, "office", "Treasurer", frozenset({Role.TREASURER}))
 
 
 def _begin(world: World) -> None:

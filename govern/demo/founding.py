@@ -32,7 +32,7 @@ from govern.demo.people import (
     email_of,
 )
 from govern.demo.timeline import HOLIDAYS, ZONE, Timeline
-from govern.kernel.actor import SYSTEM, Actor, HatKind, Role
+from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.members.actions.people import appoint_representative
 from govern.members.actions.register import add_category, add_college, add_licence, add_member, add_site, report_units
 from govern.members.models import Category, Member
@@ -55,7 +55,7 @@ class World:
         return Actor(
             user_id=self.people[name].id,
             name=name,
-            hat=HatKind.STAFF,
+            hat=Capacity.STAFF,
             hat_key="staff",
             label="Secretariat",
             roles=frozenset({Role.SECRETARIAT}),
@@ -68,7 +68,7 @@ class World:
         return Actor(
             user_id=self.people[name].id,
             name=name,
-            hat=HatKind.MEMBER,
+            hat=Capacity.MEMBER,
             hat_key=f"member:{member.id}",
             label=member.name,
             roles=frozenset({Role.DELEGATE}),
@@ -82,7 +82,7 @@ class World:
         return Actor(
             user_id=self.people[name].id,
             name=name,
-            hat=HatKind.SEAT,
+            hat=Capacity.SEAT,
             hat_key=f"seat:{seat.id}",
             label=seat.label,
             roles=frozenset({Role.CHAIR, Role.SEAT} if code == "chair" else {Role.SEAT}),
@@ -96,7 +96,7 @@ class World:
         return Actor(
             user_id=self.people[name].id,
             name=name,
-            hat=HatKind.LIAISON,
+            hat=Capacity.LIAISON,
             hat_key=f"liaison:{found.id}",
             label=found.name,
             roles=frozenset({Role.LIAISON}),
@@ -212,14 +212,14 @@ def _organs(world: World) -> None:
     chair = add_seat(SYSTEM, world.bodies["BOARD"], position=1, label="Board: independent chair", is_chair=True)
     world.seats["chair"] = chair
     for role in (Role.SEAT, Role.CHAIR):
-        appoint(SYSTEM, world.person(CHAIR), HatKind.SEAT, role, valid_from=started, seat_id=chair.id)
+        appoint(SYSTEM, world.person(CHAIR), Capacity.SEAT, role, valid_from=started, seat_id=chair.id)
     for body, codes in (("BOARD", BOARD), ("STD", COMMITTEE)):
         for position, code in enumerate(codes, 2):
             organisation = next(o for o in ORGANISATIONS if o.code == code)
             label = f"{world.bodies[body].name}: {organisation.name}"
             seat = add_seat(SYSTEM, world.bodies[body], position=position, label=label, member=world.members[code])
             holder = world.person(organisation.delegate)
-            appoint(SYSTEM, holder, HatKind.SEAT, Role.SEAT, valid_from=started, seat_id=seat.id)
+            appoint(SYSTEM, holder, Capacity.SEAT, Role.SEAT, valid_from=started, seat_id=seat.id)
             if body == "BOARD":
                 world.seats[code] = seat
 
@@ -227,20 +227,20 @@ def _organs(world: World) -> None:
 def _posts(world: World, founded: date) -> None:
     for name, title in ((SECRETARY, "Director"), (FINANCE, "Finance and membership"), (RECORDS, "Records")):
         person = world.person(name)
-        appoint(SYSTEM, person, HatKind.STAFF, Role.SECRETARIAT, valid_from=founded, title=f"Secretariat, {title}")
+        appoint(SYSTEM, person, Capacity.STAFF, Role.SECRETARIAT, valid_from=founded, title=f"Secretariat, {title}")
     offices = [
         (TREASURER, Role.TREASURER, "Treasurer"),
         (OBSERVER, Role.OBSERVER, "Competition Council, observer"),
         *((name, Role.AUDITOR, "Internal auditor") for name in AUDITORS),
     ]
     for name, role, title in offices:
-        appoint(SYSTEM, world.person(name), HatKind.OFFICE, role, valid_from=founded, title=title)
+        appoint(SYSTEM, world.person(name), Capacity.OFFICE, role, valid_from=founded, title=title)
     liaisons = ((TOURISM_LIAISON, "tourism"), (TOURISM_DEPUTY, "tourism"), (HEALTH_LIAISON, "health"))
     for name, department in liaisons:
         appoint(
             SYSTEM,
             world.person(name),
-            HatKind.LIAISON,
+            Capacity.LIAISON,
             Role.LIAISON,
             valid_from=founded,
             department_id=world.departments[department].id,

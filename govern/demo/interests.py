@@ -16,7 +16,7 @@ from govern.demo.people import (
 )
 from govern.interests.actions import ask_yearly, confirm, declare
 from govern.interests.rules import Counterparty, InterestDraft, InterestKind
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 
 DECLARED, CONFIRMED, COMPETES, ASKED = -300, -290, -41, -5
 SILENT = "Renata Voss"
@@ -80,7 +80,7 @@ def _alternate(world: World, code: str, name: str) -> Actor:
     member = world.members[code]
     roles = frozenset({Role.ALTERNATE})
     return Actor(
-        world.people[name].id, name, HatKind.MEMBER, f"member:{member.id}", member.name, roles, member_id=member.id
+        world.people[name].id, name, Capacity.MEMBER, f"member:{member.id}", member.name, roles, member_id=member.id
     )
 
 

@@ -9,7 +9,7 @@ from govern.bodies.rules import BodyKind
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import find_profile_in_force, in_force, list_profiles
 from govern.bylaws.rules.roll import BY_HEADS
-from govern.cluster.queries import as_stored, today_here, translated_for
+from govern.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.desk.queries.dossier import tasks_behind
 from govern.dunning.actions import Exclusion, withdraw_exclusions
 from govern.kernel.actor import SYSTEM, Actor
@@ -51,7 +51,7 @@ def propose_admission(actor: Actor, proposal: Proposal) -> int:
         actor,
         title=proposal.title,
         text=proposal.text,
-        mover=proposal.name if proposal.appeal else as_stored(_("Secretariat")),
+        mover=proposal.name if proposal.appeal else in_cluster_language(_("Secretariat")),
         subjects=[SubjectDraft(SUBJECT, proposal.number, proposal.name)],
     )
     return prepare_vote(actor, motion, profile).id
@@ -85,7 +85,7 @@ def answer_shortfall(actor: Actor, alert: Alert) -> None:
                 text=f"{sentence}\n\n{alert.cause}\n",
                 user_id=user.id,
             )
-    said = f"{as_stored(sentence)} {as_stored(alert.cause)}".strip()
+    said = f"{in_cluster_language(sentence)} {in_cluster_language(alert.cause)}".strip()
     meeting = find_prepared_meeting(board.id)
     if meeting is None:
         assign_task(
@@ -101,7 +101,7 @@ def answer_shortfall(actor: Actor, alert: Alert) -> None:
     add_item(
         actor,
         meeting,
-        title=as_stored(_("Composition: %(label)s", label=alert.label)),
+        title=in_cluster_language(_("Composition: %(label)s", label=alert.label)),
         kind=ItemKind.DISCUSSION,
         purpose=said,
     )
@@ -126,7 +126,7 @@ def end_tasks(actor: Actor, decision: Decision, reason: str) -> list[str]:
             actor,
             title=_("Correct what followed from the annulled decision %(number)s", number=decision.number),
             due_on=today_here() + WEEKS_TO_ACT,
-            detail="\n".join(map(as_stored, left)),
+            detail="\n".join(map(in_cluster_language, left)),
             source_kind="decision",
             source_id=decision.id,
             source_label=_("Decision %(number)s", number=decision.number),
@@ -171,7 +171,7 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
         actor,
         title=title,
         due_on=today_here() + WEEKS_TO_ACT,
-        detail=" ".join(map(as_stored, filter(None, (who, more, ways)))),
+        detail=" ".join(map(in_cluster_language, filter(None, (who, more, ways)))),
         source_kind=EXCLUSION,
         source_id=first.instalment_id,
         source_label=_("%(number)s members", number=len(late)) if others else first.name,

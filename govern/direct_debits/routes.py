@@ -20,7 +20,7 @@ from govern.ledger.forms import ReasonForm
 from govern.members.queries.register import get_card, list_names
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
-from govern.web.forms import PlainForm, a_day, accepted, attempt, prefilled, say, submitted, typed
+from govern.web.forms import PlainForm, accepted, attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
 bp = Blueprint("direct_debits", __name__, url_prefix="/dues")
@@ -48,18 +48,18 @@ def new_mandate() -> Response:
     def act() -> Mandate:
         return actions.add_mandate(
             actor(),
-            get_payer(typed(form.member)),
+            get_payer(text_value(form.member)),
             scheme=Scheme(form.scheme.data),
-            iban=typed(form.iban),
-            bic=typed(form.bic),
-            holder=typed(form.holder),
-            signed_on=a_day(form.signed_on),
-            reference=typed(form.reference),
+            iban=text_value(form.iban),
+            bic=text_value(form.bic),
+            holder=text_value(form.holder),
+            signed_on=date_value(form.signed_on),
+            reference=text_value(form.reference),
             one_off=bool(form.one_off.data),
         )
 
     if form.validate_on_submit() and (made := attempt(form, act)):
-        say(_("Mandate %(reference)s is recorded.", reference=made.reference))
+        flash_message(_("Mandate %(reference)s is recorded.", reference=made.reference))
         return redirect(url_for("direct_debits.mandates"), code=303)
     return page("direct_debits/new_mandate.html", form=form, members=list_names())
 
@@ -71,7 +71,7 @@ def end_mandate(mandate: Mandate) -> Response:
     form = prefilled(ReasonForm, on=today_here())
     if submitted(
         form,
-        lambda: actions.end_mandate(actor(), mandate, on=a_day(form.on), reason=typed(form.reason)),
+        lambda: actions.end_mandate(actor(), mandate, on=date_value(form.on), reason=text_value(form.reason)),
         _("The mandate has ended."),
     ):
         return redirect(url_for("direct_debits.mandates"), code=303)
@@ -84,9 +84,9 @@ def renew_reference(mandate: Mandate) -> Response:
     """Another reference for a mandate whose own banks refuse."""
     form, key = PlainForm(), mandate.id
     if form.validate_on_submit() and accepted(form, lambda: actions.renew_reference(actor(), mandate)):
-        say(_("The new reference of the mandate is %(text)s.", text=queries.get_mandate(key).reference))
+        flash_message(_("The new reference of the mandate is %(text)s.", text=queries.get_mandate(key).reference))
     elif form.form_errors:
-        say(str(form.form_errors[0]), kind="warn")
+        flash_message(str(form.form_errors[0]), kind="warn")
     return redirect(url_for("direct_debits.mandates"), code=303)
 
 
@@ -128,13 +128,13 @@ def create_batch() -> Response:
     """Make the file and tell the members."""
     form = BatchForm()
     if form.validate_on_submit() and (batch := attempt(form, lambda: _prepare(form))):
-        say(_("Batch %(message)s is ready. Members get an e-mail.", message=batch.message))
+        flash_message(_("Batch %(message)s is ready. Members get an e-mail.", message=batch.message))
         return redirect(url_for("direct_debits.batch", batch_id=batch.id), code=303)
     return _batch_page(form)
 
 
 def _prepare(form: BatchForm) -> DebitBatch:
-    scheme, day = Scheme(form.scheme.data), a_day(form.collect_on)
+    scheme, day = Scheme(form.scheme.data), date_value(form.collect_on)
     return actions.prepare_batch(actor(), scheme=scheme, collect_on=day, version=form.version.data)
 
 
@@ -168,8 +168,8 @@ def batch_file(batch: DebitBatch) -> Response:
 
 def _moved(batch: DebitBatch, act: Callable[..., None], told: str) -> Response:
     form = DayForm()
-    if form.validate_on_submit() and accepted(form, lambda: act(actor(), batch, on=a_day(form.on))):
-        say(told)
+    if form.validate_on_submit() and accepted(form, lambda: act(actor(), batch, on=date_value(form.on))):
+        flash_message(told)
         return redirect(url_for("direct_debits.batch", batch_id=batch.id), code=303)
     return _show(queries.get_batch(batch.id), form)
 
@@ -204,12 +204,12 @@ def return_debit(debit: Debit) -> Response:
     form = prefilled(ReturnForm, on=today_here())
 
     def act() -> None:
-        charges = minor_typed(typed(form.charges), get_cluster().currency) if typed(form.charges) else 0
+        charges = minor_typed(text_value(form.charges), get_cluster().currency) if text_value(form.charges) else 0
         actions.return_debit(
             actor(),
             debit,
-            on=a_day(form.on),
-            reason=typed(form.reason),
+            on=date_value(form.on),
+            reason=text_value(form.reason),
             charges_minor=charges,
             pass_on=bool(form.pass_on.data),
         )

@@ -22,7 +22,7 @@ from govern.discussion.models import Amendment, Comment, CommentWording, Discuss
 from govern.discussion.rules import UNDECIDED, AmendmentState, Window
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import NotFoundError
 from govern.kernel.findings import Finding
@@ -31,7 +31,7 @@ from govern.votes.models import Motion, Subject, SubjectShare, Vote
 from govern.votes.queries.evidence import Exported
 from govern.votes.queries.lists import in_state
 from govern.votes.queries.papers import barred_for
-from govern.votes.queries.records import Sheet, get_sheet, get_vote
+from govern.votes.queries.records import VoteDetail, get_sheet, get_vote
 from govern.votes.queries.roll import Opening
 from govern.votes.queries.texts import Version, list_versions_of
 from govern.votes.rules.course import VoteKind, VoteState, state_of
@@ -46,7 +46,7 @@ _PREPARED = in_state(VoteState.PREPARED)
 class Forum:
     """A vote with its discussion. ``kept_from``: what ``hides_from`` has found for each reader."""
 
-    sheet: Sheet
+    sheet: VoteDetail
     kept_from: dict[Actor, bool] = field(default_factory=dict)
 
     @property
@@ -236,7 +236,7 @@ def list_concerned(motion_id: int) -> list[tuple[int, str, list[str]]]:
     return [(*department, codes) for department, codes in found.items()]
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]]:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]]:
     """Votes in discussion: what waits for staff and for liaisons, and for a week what became of one's own comments.
 
     "comment": one without an answer; "amendment": one undecided; "consultation": the department has not commented on
@@ -249,7 +249,7 @@ def needs_you(actor: Actor) -> Select[*tuple[Any, ...]]:
     parts = [_need("answered", cast(null(), Instant)).where(undeclared, answers)]
     if actor.is_staff:
         parts += _needs_of_staff()
-    if actor.hat is HatKind.LIAISON:
+    if actor.hat is Capacity.LIAISON:
         parts.append(_consultations(actor))
     return select(union_all(*parts).subquery())
 
@@ -330,7 +330,7 @@ def check_comments() -> Finding:
 COMMENTS, AMENDMENTS = "comments.json", "amendments.json"
 
 
-def export_discussion(sheet: Sheet) -> Exported:
+def export_discussion(sheet: VoteDetail) -> Exported:
     """Comments with their answers, versions of the text, amendments."""
     comments, amendments = list_comments(sheet.motion.id, limit=None), list_amendments(sheet.motion.id, limit=None)
     versions = _versions(sheet.motion, list_versions_of(sheet.motion))

@@ -11,7 +11,7 @@ from sqlalchemy.orm import aliased
 
 from govern.accounts.rules import hat_key
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored, find_cluster, get_cluster
+from govern.cluster.queries import find_cluster, get_cluster, in_cluster_language
 from govern.dues.actions.invoicing import charge_costs
 from govern.dues.actions.payments import book_alone
 from govern.dues.queries.tariffs import find_tariff
@@ -44,7 +44,7 @@ from govern.invoices.queries.papers import party_of
 from govern.invoices.rules import reference_of, title_of
 from govern.jobs.actions import enqueue
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, Actor, HatKind
+from govern.kernel.actor import SYSTEM, Actor, Capacity
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -162,7 +162,7 @@ def send_in_worker(arguments: Mapping[str, Any]) -> None:
     run = db.session.get_one(DunningRun, arguments["run"], with_for_update=True)
     if run.ended_at is not None:
         return
-    actor = Actor(run.asked_by_id, run.asked_by, HatKind.STAFF)
+    actor = Actor(run.asked_by_id, run.asked_by, Capacity.STAFF)
     cluster = get_cluster()
     on = clock.today(cluster.zone)
     found = preview(on, cluster.currency)
@@ -171,7 +171,7 @@ def send_in_worker(arguments: Mapping[str, Any]) -> None:
         for one in found.due:
             _send(actor, run, one, contacts.get(one.case.member_id, []), on)
         run.notices = len(found.due)
-    run.ended_at, run.outcome = clock.now(), as_stored(found.stopped)
+    run.ended_at, run.outcome = clock.now(), in_cluster_language(found.stopped)
     db.session.flush()
     record(actor, "dunning.sent", "dunning_run", run.id, after={"notices": run.notices, "stopped": run.outcome})
 
@@ -187,7 +187,7 @@ def _send(actor: Actor, run: DunningRun, one: Answer, people: list[Contact], on:
     with force_locale(language):
         subject, body = find_text(one.level, language)
         subject, body = text_of(str(subject), values := _values(one, on)), text_of(str(body), values)
-        way = (_("Pay, or ask for instalments"), link("/dues/mine", hat_key(HatKind.MEMBER, case.member_id)))
+        way = (_("Pay, or ask for instalments"), link("/dues/mine", hat_key(Capacity.MEMBER, case.member_id)))
     notice = DunningNotice(
         run_id=run.id,
         member_id=case.member_id,

@@ -13,7 +13,7 @@ from govern.dunning.rules import Level, Terms
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.web.amounts import minor_typed
-from govern.web.forms import typed
+from govern.web.forms import text_value
 
 LINE = re.compile(r"(\d{1,4})(?:\s+(\S+))?")
 
@@ -41,7 +41,7 @@ class TermsForm(FlaskForm):
     def read(self, currency: str) -> Terms:
         """The terms as typed; InputError naming the lines that are no level."""
         levels, faults = [], []
-        for number, line in enumerate(typed(self.levels).splitlines(), 1):
+        for number, line in enumerate(text_value(self.levels).splitlines(), 1):
             found = LINE.fullmatch(line.strip())
             if found is None:
                 faults.append(_("Line %(number)s must be days and a fee, such as 45 or 75 10.00.", number=number))
@@ -49,7 +49,7 @@ class TermsForm(FlaskForm):
             levels.append(Level(int(found[1]), minor_typed(found[2], currency) if found[2] else 0))
         if faults:
             raise InputError(faults)
-        tolerance = minor_typed(typed(self.tolerance) or "0", currency)
+        tolerance = minor_typed(text_value(self.tolerance) or "0", currency)
         return Terms(tuple(levels), tolerance, self.bank_days.data, self.gap_days.data or 0)
 
 

@@ -14,7 +14,7 @@ from govern.invoices.queries.contacts import contacts_of
 from govern.kernel import clock
 from govern.members.queries.register import Card, get_card
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, accepted, attempt, press, say, submitted, typed
+from govern.web.forms import PlainForm, accepted, attempt, flash_message, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 bp = Blueprint("dunning", __name__, url_prefix="/reminders")
@@ -43,9 +43,9 @@ def send() -> Response:
     """Have the worker send what is due."""
     form = PlainForm()
     if form.validate_on_submit() and attempt(form, lambda: actions.ask_sending(actor())):
-        say(_("The reminders are being sent."))
+        flash_message(_("The reminders are being sent."))
         return redirect(url_for("dunning.sent"), code=303)
-    say(str(form.form_errors[0]) if form.form_errors else _("Nothing was sent."), kind="warn")
+    flash_message(str(form.form_errors[0]) if form.form_errors else _("Nothing was sent."), kind="warn")
     return redirect(url_for("dunning.index"), code=303)
 
 
@@ -86,7 +86,7 @@ def print_letter(notice: DunningNotice) -> Response:
 @allow(rules.may_remind, notice=queries.get_notice)
 def post_letter(notice: DunningNotice) -> Response:
     """The letter is in the post."""
-    press(lambda: actions.note_posted(actor(), notice, on=today_here()), _("The letter is marked as posted."))
+    run_and_flash(lambda: actions.note_posted(actor(), notice, on=today_here()), _("The letter is marked as posted."))
     return redirect(url_for("dunning.sent"), code=303)
 
 
@@ -127,14 +127,16 @@ def set_text() -> Response:
     """The text of a level in a language."""
     form = TextForm()
     if form.validate_on_submit() and accepted(form, lambda: _set_text(form)):
-        say(_("The text is saved."))
+        flash_message(_("The text is saved."))
         return redirect(url_for("dunning.terms"), code=303)
     return _terms(_terms_in_force(), form, form)
 
 
 def _set_text(form: TextForm) -> None:
-    subject, body = typed(form.subject), str(form.body.data or "")
-    actions.set_text(actor(), level=form.level.data or 1, language=typed(form.language), subject=subject, body=body)
+    subject, body = text_value(form.subject), str(form.body.data or "")
+    actions.set_text(
+        actor(), level=form.level.data or 1, language=text_value(form.language), subject=subject, body=body
+    )
 
 
 def _member(card: Card, override: OverrideForm, hold: HoldForm, shown: OverrideForm | HoldForm) -> Response:
@@ -173,14 +175,14 @@ def set_override(member: Card) -> Response:
     """More days, another language, no fee."""
     form, key = OverrideForm(), member.member.id
     if form.validate_on_submit() and accepted(form, lambda: _set_override(member, form)):
-        say(_("The exception is saved."))
+        flash_message(_("The exception is saved."))
         return redirect(url_for("dunning.member", member_id=key), code=303)
     return _member(get_card(key), form, HoldForm(formdata=None), form)
 
 
 def _set_override(card: Card, form: OverrideForm) -> None:
     extra, no_fee = form.extra_days.data or 0, bool(form.no_fee.data)
-    actions.set_override(actor(), card.member, extra_days=extra, language=typed(form.language), no_fee=no_fee)
+    actions.set_override(actor(), card.member, extra_days=extra, language=text_value(form.language), no_fee=no_fee)
 
 
 @bp.post("/members/<int:member_id>/hold")
@@ -189,7 +191,7 @@ def hold(member: Card) -> Response:
     """No reminders until a day."""
     form, key = HoldForm(), member.member.id
     if form.validate_on_submit() and attempt(form, lambda: _hold(member, form)):
-        say(_("Reminders are paused until then."))
+        flash_message(_("Reminders are paused until then."))
         return redirect(url_for("dunning.member", member_id=key), code=303)
     return _member(get_card(key), _override_of(key), form, form)
 
@@ -197,7 +199,7 @@ def hold(member: Card) -> Response:
 def _hold(card: Card, form: HoldForm) -> DunningHold:
     today = today_here()
     until = form.until_on.data or today
-    return actions.hold(actor(), card.member, until_on=until, reason=typed(form.reason), today=today)
+    return actions.hold(actor(), card.member, until_on=until, reason=text_value(form.reason), today=today)
 
 
 @bp.post("/holds/<int:hold_id>/lift")
@@ -205,5 +207,5 @@ def _hold(card: Card, form: HoldForm) -> DunningHold:
 def lift(hold: DunningHold) -> Response:
     """End a hold before its day."""
     key = hold.member_id
-    press(lambda: actions.lift(actor(), hold), _("Reminders are sent again."))
+    run_and_flash(lambda: actions.lift(actor(), hold), _("Reminders are sent again."))
     return redirect(url_for("dunning.member", member_id=key), code=303)

@@ -10,7 +10,7 @@ from govern.bodies.queries import list_seats
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import terms_of
 from govern.bylaws.rules.sentences import Bylaw
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.elections.actions.contests import copy_contest
 from govern.elections.queries import (
     ContestSheet,
@@ -29,7 +29,7 @@ from govern.secret_ballots.queries import list_holders
 from govern.votes.models import Decision, Vote
 from govern.votes.queries.records import get_vote
 from govern.votes.queries.roll import Opening
-from govern.votes.rules.contents import Paper
+from govern.votes.rules.contents import BallotPaper
 from govern.votes.rules.course import VoteKind
 
 
@@ -48,7 +48,7 @@ class Options:
         check_bylaw(sheet.draft, terms_of(profile))
         return sheet
 
-    def paper(self, vote: Vote) -> Paper:
+    def paper(self, vote: Vote) -> BallotPaper:
         """The options and how they can be marked."""
         return get_contest(vote.id).paper
 
@@ -85,7 +85,7 @@ def empty_seats(actor: Actor, decision: Decision, _reason: str) -> Sequence[str]
     if body_id is None:
         return []
     said, today = list[str](), today_here()
-    why = as_stored(_("Decision %(number)s is annulled.", number=decision.number))
+    why = in_cluster_language(_("Decision %(number)s is annulled.", number=decision.number))
     seats = {seat.id: seat.label for seat in list_seats(body_id)}
     for appointment, user in list_seat_holders(seats, today, coming=True):
         if appointment.document.endswith(f" {decision.number}"):  # whatever language says "Decision"

@@ -64,7 +64,7 @@ from govern.votes.queries.leaving import running_votes
 from govern.votes.queries.lists import in_state
 from govern.votes.queries.notes import PROXIES
 from govern.votes.queries.own import own
-from govern.votes.rules.contents import Content, Paper, is_blank, numbers_of, parse
+from govern.votes.rules.contents import BallotPaper, Content, is_blank, numbers_of, parse
 from govern.votes.rules.course import VoteState, check_closed, receipt, state_of
 
 # --- Self-checks that ``govern check`` runs over votes between options.
@@ -170,7 +170,7 @@ class ContestSheet:
         return [option for option in self.options if not option.barred and option.id not in self.barred]
 
     @property
-    def paper(self) -> Paper:
+    def paper(self) -> BallotPaper:
         """The ballot paper."""
         return paper_of(self.frozen)
 
@@ -449,7 +449,7 @@ def list_candidacies(user_id: int) -> list[Duty]:
 # --- What waits for those nominated.
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]]:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]]:
     """Kind "nomination": this person is nominated and has neither accepted nor declined."""
     return (
         select(

@@ -18,7 +18,7 @@ from govern.kernel.canonical import digest, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import Message, ngettext
 from govern.kernel.messages import gettext as _
-from govern.votes.rules.contents import Content, ContentKind, Paper
+from govern.votes.rules.contents import BallotPaper, Content, ContentKind
 
 # --- Votes between options: what may be prepared, what is frozen at opening, the lot, and what a count means. Pure.
 #
@@ -347,11 +347,11 @@ def freeze(draft: ContestDraft, counting: str) -> dict[str, object]:
     }
 
 
-def paper_of(frozen: Frozen) -> Paper:
+def paper_of(frozen: Frozen) -> BallotPaper:
     """The ballot paper."""
     method = Method(frozen["method"])
     most = 1 if method is Method.PLURALITY else frozen["most"]
-    return Paper(content_kind(method), labels_of(frozen), most, frozen["top"], frozen["equal"])
+    return BallotPaper(content_kind(method), labels_of(frozen), most, frozen["top"], frozen["equal"])
 
 
 def labels_of(frozen: Frozen) -> tuple[str, ...]:

@@ -10,10 +10,10 @@ from typing import Any
 from sqlalchemy import ColumnElement, delete, select, update
 
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored
+from govern.cluster.queries import in_cluster_language
 from govern.database import upsert_into
 from govern.extensions import db
-from govern.files.models import FileContent, Making, MakingPart, StoredFile
+from govern.files.models import ExportJob, FileContent, MakingPart, StoredFile
 from govern.files.rules import KEPT_MADE, PDF, ZIP, Checked, clean_name
 from govern.jobs.actions import enqueue
 from govern.kernel import clock
@@ -119,15 +119,15 @@ def start_making(  # noqa: PLR0913 - what a making is
     total: int,
     back: str = "/",
     for_staff: bool = False,
-) -> Making:
+) -> ExportJob:
     """Queue work of ``total`` units; ``arguments`` are plain JSON values, ``back`` the path of the page it came from.
 
     ``for_staff``: the whole secretariat sees it. RuleBrokenError when there is nothing to do.
     """
     if total <= 0:
         raise RuleBrokenError(_("There is nothing to do."))
-    title = as_stored(title)
-    making = Making(
+    title = in_cluster_language(title)
+    making = ExportJob(
         kind=kind,
         title=title,
         arguments=json.dumps(dict(arguments)),
@@ -147,7 +147,7 @@ def start_making(  # noqa: PLR0913 - what a making is
     return making
 
 
-def cancel_making(actor: Actor, making: Making) -> None:
+def cancel_making(actor: Actor, making: ExportJob) -> None:
     """Stop after the present step; what is done stays done. RuleBrokenError when it has ended."""
     db.session.refresh(making, with_for_update=True)
     if making.ended_at is not None:
@@ -163,7 +163,7 @@ def _queue(making_id: int, done: int) -> None:
 
 def step(arguments: dict[str, Any]) -> Callable[[], None]:
     """One step of a making, for ``jobs.slow_handler``: make files while reading, then write in one transaction."""
-    making = db.session.get(Making, arguments["making"])
+    making = db.session.get(ExportJob, arguments["making"])
     if making is None or making.ended_at is not None:
         return lambda: None
     made_by = _makers[making.kind]
@@ -173,19 +173,19 @@ def step(arguments: dict[str, Any]) -> Callable[[], None]:
     try:
         parts = made_by.make(now)
     except GovernError as error:
-        told = as_stored(error)
+        told = in_cluster_language(error)
         return lambda: _fail(key, told)
     return lambda: _advance(key, parts)
 
 
-def _step_of(making: Making) -> Step:
+def _step_of(making: ExportJob) -> Step:
     actor = Actor(user_id=making.user_id, name=making.name, hat_key=making.hat_key, label=making.label)
     return Step(json.loads(making.arguments), making.done, making.total, actor)
 
 
-def _locked(making_id: int) -> Making | None:
+def _locked(making_id: int) -> ExportJob | None:
     """The making while nobody else changes it; None once it has ended."""
-    making = db.session.get(Making, making_id, with_for_update=True, populate_existing=True)
+    making = db.session.get(ExportJob, making_id, with_for_update=True, populate_existing=True)
     return making if making is not None and making.ended_at is None else None
 
 
@@ -198,7 +198,7 @@ def _advance(making_id: int, parts: Sequence[Part]) -> None:
         with db.session.begin_nested():  # what a refused step wrote is taken back, what earlier ones wrote stays
             count = write(_step_of(making)) if write is not None else len(parts)
     except GovernError as error:
-        _fail(making_id, as_stored(error))
+        _fail(making_id, in_cluster_language(error))
         return
     for position, part in enumerate(parts, making.done):
         db.session.add(MakingPart(making_id=making_id, position=position, name=part.name, content=part.content))
@@ -217,7 +217,7 @@ def _fail(making_id: int, fault: str) -> None:
         _end(making)
 
 
-def _end(making: Making) -> None:
+def _end(making: ExportJob) -> None:
     parts = select(MakingPart).where(MakingPart.making_id == making.id).order_by(MakingPart.position)
     if not making.cancelled and not making.fault and (found := db.session.scalars(parts).all()):
         name, media_type, content = found[0].name, PDF, found[0].content
@@ -241,19 +241,19 @@ def zipped(parts: Sequence[Part]) -> bytes:
 
 def forget_made(_arguments: Mapping[str, Any]) -> None:
     """Daily job: the files of makings that ended a month ago are dropped; they can be made again."""
-    _drop_made(Making.ended_at < clock.now() - KEPT_MADE)
+    _drop_made(ExportJob.ended_at < clock.now() - KEPT_MADE)
 
 
 def forget_kind(kind: str) -> None:
     """Drop what was made of this kind, and what is being made: something in it had to go."""
-    running = update(Making).where(Making.kind == kind, Making.ended_at.is_(None))
+    running = update(ExportJob).where(ExportJob.kind == kind, ExportJob.ended_at.is_(None))
     db.session.execute(running.values(cancelled=True, ended_at=clock.now()))
-    _drop_made(Making.kind == kind)
+    _drop_made(ExportJob.kind == kind)
 
 
 def _drop_made(which: ColumnElement[bool]) -> None:
-    for making in db.session.scalars(select(Making).where(which, Making.file_id.is_not(None))).all():
+    for making in db.session.scalars(select(ExportJob).where(which, ExportJob.file_id.is_not(None))).all():
         file = db.session.get(StoredFile, making.file_id)
-        db.session.execute(update(Making).where(Making.id == making.id).values(file_id=None))
+        db.session.execute(update(ExportJob).where(ExportJob.id == making.id).values(file_id=None))
         if file is not None:
             drop_file(file)

@@ -37,7 +37,7 @@ class StoredFile(Model):
     stored_at: Mapped[datetime] = mapped_column(Instant)
 
 
-class Making(Model):
+class ExportJob(Model):
     """Work in steps: ``done`` of ``total``; ``name`` and ``label`` are those of who asked, for the record."""
 
     __tablename__ = "making"

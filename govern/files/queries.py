@@ -9,7 +9,7 @@ from sqlalchemy import and_, or_, select
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.files.models import FileContent, Making, StoredFile
+from govern.files.models import ExportJob, FileContent, StoredFile
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
@@ -40,24 +40,24 @@ def content_of(file: StoredFile) -> bytes:
     return content
 
 
-def get_making(making_id: int) -> Making:
+def get_making(making_id: int) -> ExportJob:
     """The making, or NotFoundError."""
-    return fetch(Making, making_id)
+    return fetch(ExportJob, making_id)
 
 
-def find_making(kind: str, arguments: Mapping[str, Any]) -> Making | None:
+def find_making(kind: str, arguments: Mapping[str, Any]) -> ExportJob | None:
     """The newest making of this kind with exactly these arguments that was not cancelled and can still be fetched."""
-    asked = (Making.kind == kind, Making.arguments == json.dumps(dict(arguments)), Making.cancelled.is_(False))
-    runs = and_(Making.ended_at.is_(None), Making.asked_at > clock.now() - LONGEST)
-    kept = or_(runs, Making.file_id.is_not(None), Making.fault != "")
-    return db.session.scalar(select(Making).where(*asked, kept).order_by(Making.id.desc()).limit(1))
+    asked = (ExportJob.kind == kind, ExportJob.arguments == json.dumps(dict(arguments)), ExportJob.cancelled.is_(False))
+    runs = and_(ExportJob.ended_at.is_(None), ExportJob.asked_at > clock.now() - LONGEST)
+    kept = or_(runs, ExportJob.file_id.is_not(None), ExportJob.fault != "")
+    return db.session.scalar(select(ExportJob).where(*asked, kept).order_by(ExportJob.id.desc()).limit(1))
 
 
-def list_makings(actor: Actor, kind: str) -> Sequence[Making]:
+def list_makings(actor: Actor, kind: str) -> Sequence[ExportJob]:
     """What ``actor`` asked for of this kind, and what concerns the secretariat, newest first."""
-    mine = (Making.user_id == actor.user_id) & (Making.hat_key == actor.hat_key)
-    visible = mine | Making.for_staff.is_(True) if actor.is_staff else mine
-    statement = select(Making).where(Making.kind == kind, visible).order_by(Making.id.desc()).limit(SHOWN)
+    mine = (ExportJob.user_id == actor.user_id) & (ExportJob.hat_key == actor.hat_key)
+    visible = mine | ExportJob.for_staff.is_(True) if actor.is_staff else mine
+    statement = select(ExportJob).where(ExportJob.kind == kind, visible).order_by(ExportJob.id.desc()).limit(SHOWN)
     return db.session.scalars(statement).all()
 
 

@@ -8,11 +8,11 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.files import actions, queries, rules
-from govern.files.models import Making, StoredFile
+from govern.files.models import ExportJob, StoredFile
 from govern.files.rules import MakingState
 from govern.kernel.errors import NotFoundError
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, accepted, say
+from govern.web.forms import PlainForm, accepted, flash_message
 from govern.web.pages import page, wants_fragment
 from govern.web.pdf import Document, PdfMissingError, render
 from govern.web.sheets import XLSX, Cell, csv_file, xlsx_file
@@ -73,29 +73,29 @@ def send_file(file: StoredFile, *, inline: bool = False) -> Response:
 
 @bp.get("/<int:making_id>")
 @allow(rules.may_read_making, making=queries.get_making)
-def show(making: Making) -> Response:
+def show(making: ExportJob) -> Response:
     """How far it is; the block asks for itself again while it runs, and goes back where nothing is to be fetched."""
     answer = page("files/show.html", fragment="progress", making=making, form=PlainForm(formdata=None))
     if making.state is MakingState.FINISHED and making.file_id is None and wants_fragment():
-        say(_("%(title)s: done.", title=making.title))
+        flash_message(_("%(title)s: done.", title=making.title))
         answer.headers["HX-Redirect"] = making.back
     return answer
 
 
 @bp.post("/<int:making_id>/cancel")
 @allow(rules.may_read_making, making=queries.get_making)
-def cancel(making: Making) -> Response:
+def cancel(making: ExportJob) -> Response:
     """Stop after the present step."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: actions.cancel_making(actor(), making)):
-        say(_("Stopped. What is done already stays."), kind="info")
+        flash_message(_("Stopped. What is done already stays."), kind="info")
         return redirect(url_for("files.show", making_id=making.id), code=303)
     return page("files/show.html", making=queries.get_making(making.id), form=form)
 
 
 @bp.get("/<int:making_id>/file")
 @allow(rules.may_read_making, making=queries.get_making)
-def download(making: Making) -> Response:
+def download(making: ExportJob) -> Response:
     """The finished file."""
     if making.file_id is None:
         raise NotFoundError

@@ -406,7 +406,7 @@ def list_falling(day: date) -> Sequence[Row[Engagement, str]]:
     return db.session.execute(statement.where(_to_talk_with(day)).order_by(Engagement.points, Member.name)).all()
 
 
-def needs_you(actor: Actor) -> Select[Any] | None:
+def pending_items(actor: Actor) -> Select[Any] | None:
     """Kind "engagement", for the secretariat alone: how many members take part less and less."""
     if not actor.is_staff:
         return None

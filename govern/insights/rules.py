@@ -8,7 +8,7 @@ from fractions import Fraction
 from functools import cache
 from typing import NamedTuple
 
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.catalogues import catalogue, languages
 from govern.kernel.errors import InputError
 from govern.kernel.messages import Message
@@ -19,7 +19,7 @@ from govern.kernel.messages import gettext as _
 
 def reads_all(actor: Actor, *_: object) -> bool:
     """Holders of seats, liaisons, the secretariat, the treasurer and auditors may read how the cluster stands."""
-    return actor.hat in {HatKind.SEAT, HatKind.LIAISON} or actor.is_staff or actor.has(Role.TREASURER, Role.AUDITOR)
+    return actor.hat in {Capacity.SEAT, Capacity.LIAISON} or actor.is_staff or actor.has(Role.TREASURER, Role.AUDITOR)
 
 
 def may_open(actor: Actor, *_: object) -> bool:

@@ -58,7 +58,7 @@ def list_alarms() -> Sequence[ServerEvent]:
     return db.session.scalars(statement.order_by(ServerEvent.at, ServerEvent.id)).all()
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "alarm" for the administrator, with the event as its title."""
     if not rules.may_answer_alarms(actor):
         return None

@@ -18,7 +18,7 @@ from govern.notifications.actions.sending import server_url
 from govern.notifications.queries import find_pause
 from govern.notifications.rules import Server
 from govern.web.access import actor, allow, public
-from govern.web.forms import PlainForm, accepted, say, typed
+from govern.web.forms import PlainForm, accepted, flash_message, text_value
 from govern.web.pages import page
 from govern.web.transaction import release
 
@@ -65,7 +65,7 @@ def confirm_restore() -> Response | Redirect:
     """The restored copy replaces the original."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: actions.confirm_restore(actor())):
-        say(_("Confirmed. Mails go out again."))
+        flash_message(_("Confirmed. Mails go out again."))
         return redirect(url_for("cluster.index"), code=303)
     return _alarms(form)
 
@@ -120,8 +120,8 @@ def set_mail() -> Response | Redirect:
 
 
 def _set(form: MailForm) -> None:
-    place = f"{typed(form.host)}:{form.port.data}"
-    _use(actions.choose_server(place, typed(form.user), form.password.data or ""), typed(form.sender))
+    place = f"{text_value(form.host)}:{form.port.data}"
+    _use(actions.choose_server(place, text_value(form.user), form.password.data or ""), text_value(form.sender))
 
 
 @bp.route("/settings/mail/microsoft", methods=["GET", "POST"])
@@ -141,9 +141,9 @@ def microsoft() -> Response | Redirect:
 
 
 def _set_microsoft(form: MicrosoftForm) -> None:
-    mailbox, tenant, client = typed(form.mailbox), typed(form.tenant), typed(form.client)
+    mailbox, tenant, client = text_value(form.mailbox), text_value(form.tenant), text_value(form.client)
     place = signing_in.MICROSOFT_SERVER
-    _use(actions.choose_server(place, mailbox, typed(form.secret), tenant=tenant, client=client), mailbox)
+    _use(actions.choose_server(place, mailbox, text_value(form.secret), tenant=tenant, client=client), mailbox)
 
 
 def _use(server: Server, sender: str) -> None:
@@ -161,7 +161,7 @@ def _try(settings: Settings) -> None:
 
 
 def _sent() -> Redirect:
-    say(_("The mail server took a test mail to %(email)s. Look into your inbox.", email=_email()))
+    flash_message(_("The mail server took a test mail to %(email)s. Look into your inbox.", email=_email()))
     return redirect(url_for("installation.mail"), code=303)
 
 

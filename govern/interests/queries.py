@@ -153,7 +153,7 @@ def is_due(actor: Actor) -> bool:
     return rules.is_due(asked_at, valid_until, clock.now())
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """ "interests": the yearly confirmation is due, or will be within thirty days."""
     if not rules.has_to_confirm(actor):
         return None

@@ -16,7 +16,7 @@ from govern.interests.models import Interest
 from govern.kernel import clock
 from govern.members.queries.register import list_roll
 from govern.web.access import actor, allow, public
-from govern.web.forms import prefilled, say, submitted
+from govern.web.forms import flash_message, prefilled, submitted
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
 
@@ -58,7 +58,7 @@ def confirmation() -> Response:
 def confirm() -> Redirect:
     """Nothing has changed: this counts for a year, and leads back to where it was asked for."""
     actions.confirm(actor())
-    say(_("Your interests are confirmed for a year."))
+    flash_message(_("Your interests are confirmed for a year."))
     return redirect(local_path(request.form.get("next")) or url_for(".index"), code=303)
 
 
@@ -82,7 +82,7 @@ def new() -> Response | Redirect:
 def end(interest: Interest) -> Redirect:
     """Say that it is over."""
     actions.end(actor(), interest)
-    say(_("The interest has ended."))
+    flash_message(_("The interest has ended."))
     return redirect(url_for(".index"), code=303)
 
 
@@ -103,7 +103,7 @@ def ask_yearly() -> Response | Redirect:
     if not form.validate_on_submit():
         return page("interests/yearly.html", form=form, since=None)
     actions.ask_yearly(actor(), form.since.data)
-    say(
+    flash_message(
         _("Everybody confirms their interests once a year.")
         if form.since.data
         else _("Yearly confirmation is turned off.")

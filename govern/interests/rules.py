@@ -6,7 +6,7 @@ from enum import StrEnum
 from typing import Protocol
 
 from govern.kernel import clock
-from govern.kernel.actor import VOTING_ROLES, Actor, HatKind, Role
+from govern.kernel.actor import VOTING_ROLES, Actor, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError
 from govern.kernel.messages import gettext as _
 
@@ -119,12 +119,12 @@ def check_confirmed(asked_at: datetime | None, valid_until: datetime | None, now
 
 def may_open(actor: Actor) -> bool:
     """Everybody may declare interests, and confirm every year that they are complete."""
-    return actor.hat is not HatKind.NONE
+    return actor.hat is not Capacity.NONE
 
 
 def reads_register(actor: Actor) -> bool:
     """The whole register: members, bodies, secretariat, auditor and observer."""
-    return actor.hat in {HatKind.MEMBER, HatKind.SEAT, HatKind.STAFF} or actor.has(Role.AUDITOR, Role.OBSERVER)
+    return actor.hat in {Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF} or actor.has(Role.AUDITOR, Role.OBSERVER)
 
 
 def has_to_confirm(actor: Actor) -> bool:

@@ -14,7 +14,7 @@ from govern.extensions import db
 from govern.invoices.models import Billing, EarlyOffer, Instalment, Invoice, InvoiceParty, InvoiceSending
 from govern.invoices.queries import agreed_on, find_order, is_cancelled
 from govern.invoices.queries.contacts import Contact, contacts_of
-from govern.invoices.queries.papers import Paper, papers_of
+from govern.invoices.queries.papers import InvoiceDocument, papers_of
 from govern.invoices.rules import (
     CHARGE,
     CREDIT_NOTE,
@@ -33,7 +33,7 @@ from govern.invoices.rules import (
     title_of,
 )
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.kernel.countries import country_code
 from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
@@ -297,7 +297,7 @@ def send_invoices(actor: Actor, invoices: Sequence[Invoice], *, on: date) -> lis
     return made
 
 
-def _mail(paper: Paper, sending: InvoiceSending, person: Contact) -> None:
+def _mail(paper: InvoiceDocument, sending: InvoiceSending, person: Contact) -> None:
     """In the language of the person; the PDF is in that of the cluster."""
     invoice = paper.invoice
     with translated_for(person):
@@ -313,14 +313,14 @@ def _mail(paper: Paper, sending: InvoiceSending, person: Contact) -> None:
             text="\n".join(map(str, _asked(paper))),
             button=(
                 _("See the invoice"),
-                link(f"/dues/invoices/{invoice.id}", hat_key(HatKind.MEMBER, invoice.member_id)),
+                link(f"/dues/invoices/{invoice.id}", hat_key(Capacity.MEMBER, invoice.member_id)),
             ),
             user_id=person.id,
             enclosure=f"{ENCLOSURE}:{invoice.id}",
         )
 
 
-def _asked(paper: Paper) -> Iterator[str]:
+def _asked(paper: InvoiceDocument) -> Iterator[str]:
     """What the invoice is for, and how and when it is paid."""
     invoice, currency = paper.invoice, paper.invoice.currency
     yield _("%(member)s: %(text)s", member=paper.party.name, text=title_of(invoice.text))

@@ -9,7 +9,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length
 
 from govern.invoices.rules import Sender
-from govern.web.forms import countries, typed
+from govern.web.forms import countries, text_value
 
 LONG = 300
 
@@ -42,7 +42,7 @@ class SenderForm(FlaskForm):
 
     def read(self, before: Sender) -> Sender:
         """What was typed; what this form does not ask stays as ``before``."""
-        return replace(before, **{name: typed(self[name]) for name in Sender.__dataclass_fields__ if name in self})
+        return replace(before, **{name: text_value(self[name]) for name in Sender.__dataclass_fields__ if name in self})
 
 
 class BillingForm(SenderForm):

@@ -12,7 +12,7 @@ from markupsafe import Markup
 from govern.cluster.queries import get_cluster, translated_for
 from govern.files.actions import Maker, Part, Step
 from govern.invoices.queries import get_invoice, list_issued
-from govern.invoices.queries.papers import Paper, get_paper, papers_of
+from govern.invoices.queries.papers import InvoiceDocument, get_paper, papers_of
 from govern.invoices.rules import FILE_NAME, Sender, facturx_metadata, may_have_qr, transfer_text, write_xml
 from govern.kernel.errors import RuleBrokenError
 from govern.notifications.actions.composing import Enclosure
@@ -77,7 +77,7 @@ Drawing = Callable[[Sender, str, int, str], Markup | None]
 """``payment_code`` for a page, ``printed_code`` for a PDF."""
 
 
-def _codes(paper: Paper, draw: Drawing) -> list[tuple[str, Markup]]:
+def _codes(paper: InvoiceDocument, draw: Drawing) -> list[tuple[str, Markup]]:
     """(caption, code) of each way to pay: less and early, or by instalments.
 
     None for a credit note, a direct debit or a long plan.
@@ -97,7 +97,7 @@ def _codes(paper: Paper, draw: Drawing) -> list[tuple[str, Markup]]:
     return [(title, code) for title, code in drawn if code is not None]
 
 
-def _context(paper: Paper, draw: Drawing) -> dict[str, Any]:
+def _context(paper: InvoiceDocument, draw: Drawing) -> dict[str, Any]:
     with translated_for():
         codes = _codes(paper, draw)
     return {
@@ -110,19 +110,19 @@ def _context(paper: Paper, draw: Drawing) -> dict[str, Any]:
     }
 
 
-def invoice_print(paper: Paper, notice: str = "") -> str:
+def invoice_print(paper: InvoiceDocument, notice: str = "") -> str:
     """The invoice as a page to be printed."""
     context = _context(paper, payment_code)
     return render_print("invoices/paper.html", language=get_cluster().locale, notice=notice, **context)
 
 
-def e_invoice_file(paper: Paper) -> bytes:
+def e_invoice_file(paper: InvoiceDocument) -> bytes:
     """The e-invoice in the language of the cluster; RuleBrokenError where it says too little for one."""
     with translated_for():
         return write_xml(paper.e_invoice)
 
 
-def invoice_document(paper: Paper) -> pdf.Document:
+def invoice_document(paper: InvoiceDocument) -> pdf.Document:
     """The invoice to be made a PDF, with the e-invoice inside (Factur-X) where it can be one."""
     context = _context(paper, printed_code)
     html = render_paper("invoices/paper.html", language=get_cluster().locale, **context)
@@ -133,7 +133,7 @@ def invoice_document(paper: Paper) -> pdf.Document:
     return pdf.Document(html, [pdf.Attachment(FILE_NAME, xml, "Factur-X")], [facturx_metadata()])
 
 
-def invoice_name(paper: Paper) -> str:
+def invoice_name(paper: InvoiceDocument) -> str:
     """``invoice-2026-0001.pdf``: the same in every language, so that programs find it."""
     return f"{'credit-note' if paper.original else 'invoice'}-{paper.invoice.number}"
 

@@ -16,7 +16,7 @@ from govern.invoices.queries.billing import list_billings, sender_on
 from govern.invoices.queries.papers import get_paper
 from govern.invoices.rules import title_of
 from govern.web.access import actor, allow
-from govern.web.forms import prefilled, say, submitted, typed
+from govern.web.forms import flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
 bp = Blueprint("invoices", __name__, url_prefix="/dues")
@@ -53,8 +53,8 @@ def order(invoice: Invoice) -> Response:
     """Put the payer's purchase order on the invoice."""
     form = prefilled(OrderForm, purchase_order=queries.find_order(invoice))
     if form.validate_on_submit():
-        name_order(actor(), invoice, typed(form.purchase_order))
-        say(_("The purchase order is on the invoice."))
+        name_order(actor(), invoice, text_value(form.purchase_order))
+        flash_message(_("The purchase order is on the invoice."))
         return redirect(url_for("dues.invoice", invoice_id=invoice.id), code=303)
     return page("invoices/order.html", form=form, invoice=invoice)
 

@@ -26,7 +26,7 @@ class Role(StrEnum):
     ADMIN = "admin"
 
 
-class HatKind(StrEnum):
+class Capacity(StrEnum):
     """As what a person acts."""
 
     MEMBER = "member"
@@ -53,7 +53,7 @@ class Actor:
 
     user_id: int
     name: str
-    hat: HatKind = HatKind.NONE
+    hat: Capacity = Capacity.NONE
     hat_key: str = "none"
     label: str = ""
     roles: frozenset[Role] = field(default_factory=frozenset)

@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import func, insert, select, text, update
 
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored, get_cluster
+from govern.cluster.queries import get_cluster, in_cluster_language
 from govern.extensions import db
 from govern.files.actions import put_file
 from govern.files.rules import Checked
@@ -155,7 +155,7 @@ def close_period(  # noqa: PLR0913 - a period, its checklist and what is remarke
         closed_at=clock.now(),
         closed_by_id=actor.user_id or 0,
         closed_by=actor.name,
-        remarks=" ".join([remarks.strip(), *map(as_stored, open_points)]).strip(),
+        remarks=" ".join([remarks.strip(), *map(in_cluster_language, open_points)]).strip(),
     )
     db.session.add(closing)
     db.session.flush()
@@ -208,7 +208,7 @@ def seed_chart(actor: Actor) -> None:
     """Add the accounts of the chart that are missing."""
     there = set(db.session.scalars(select(Account.code)))
     missing: list[dict[str, str | bool]] = [
-        {"code": code, "name": as_stored(name), "kind": kind, "cash": code in CASH}
+        {"code": code, "name": in_cluster_language(name), "kind": kind, "cash": code in CASH}
         for code, name, kind in CHART
         if code not in there
     ]

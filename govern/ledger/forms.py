@@ -28,7 +28,7 @@ from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError
 from govern.ledger.rules import AccountKind, ClosingPoint, FundKind, LegDraft, Use
 from govern.web.amounts import minor_typed
-from govern.web.forms import typed
+from govern.web.forms import text_value
 
 LONG = 300
 KEY_BYTES = 16
@@ -50,7 +50,7 @@ class OnceForm(FlaskForm):
         """What ``jobs.actions.find_made`` is asked with; whoever changes a field asks for something else."""
         apart = {"once", "csrf_token", "file"}
         content = {field.name: str(field.data) for field in self if field.name not in apart}
-        return submission_key(typed(self.once), kind, user_id, object_id, content)
+        return submission_key(text_value(self.once), kind, user_id, object_id, content)
 
 
 class LineForm(Form):
@@ -94,7 +94,7 @@ class EntryForm(OnceForm):
         """The lines that are filled in; InputError naming those that are not a leg."""
         legs, faults = [], []
         for number, line in enumerate(self.lines, 1):
-            account, debit, credit = typed(line.account), typed(line.debit), typed(line.credit)
+            account, debit, credit = text_value(line.account), text_value(line.debit), text_value(line.credit)
             if not debit and not credit:
                 if account:
                     faults.append(_("Line %(number)s: type an amount.", number=number))
@@ -107,8 +107,12 @@ class EntryForm(OnceForm):
             except InputError as wrong:
                 faults.append(_("Line %(number)s: %(why)s", number=number, why=wrong.faults[0]))
                 continue
-            use = Use(typed(line.use), typed(self.supplier), typed(self.invoice)) if typed(line.use) else None
-            legs.append(LegDraft(account, minor if debit else -minor, fund=typed(line.fund), use=use))
+            use = (
+                Use(text_value(line.use), text_value(self.supplier), text_value(self.invoice))
+                if text_value(line.use)
+                else None
+            )
+            legs.append(LegDraft(account, minor if debit else -minor, fund=text_value(line.fund), use=use))
         if faults:
             raise InputError(faults)
         return legs
@@ -181,7 +185,7 @@ class PromiseForm(FlaskForm):
     def read_parts(self, currency: str) -> list[tuple[date, int]]:
         """(day, minor units) of each line "2027-03-01 16800.00"; InputError naming the lines that are not so."""
         parts, faults = [], []
-        for number, line in enumerate(typed(self.parts).splitlines(), 1):
+        for number, line in enumerate(text_value(self.parts).splitlines(), 1):
             day, _blank, amount = line.strip().partition(" ")
             try:
                 parts.append((date.fromisoformat(day), minor_typed(amount.strip(), currency) if amount.strip() else 0))
@@ -203,7 +207,7 @@ class CloseForm(FlaskForm):
 
     def ask_once(self, points: Iterable[ClosingPoint]) -> None:
         """InputError when something does not agree on the day typed, and this has not been shown yet."""
-        day = typed(self.last_on)
+        day = text_value(self.last_on)
         mark = digest([day, *(point.text for point in points if not point.holds)])
         if mark != digest([day]) and mark != self.seen.data:
             self.seen.data = mark

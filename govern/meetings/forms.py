@@ -33,7 +33,7 @@ from govern.room_votes.queries import Voice
 from govern.room_votes.rules import Numbers
 from govern.votes.forms import RecusingForm
 from govern.votes.rules.course import Choice
-from govern.web.forms import typed
+from govern.web.forms import text_value
 from govern.web.years import asked_year
 
 # --- Who is there, and what is minuted.
@@ -173,7 +173,7 @@ class ListAnswerForm(AnswerForm):
             return None
         off = self.presence.data == OFF
         presence = Presence(self.presence.data) if self.presence.data and not off else None
-        return ListChange(self.person.data or None, typed(self.name), typed(self.organisation), presence, off)
+        return ListChange(self.person.data or None, text_value(self.name), text_value(self.organisation), presence, off)
 
 
 # --- What the list's address asks for.

@@ -28,7 +28,7 @@ from govern.members.rules import MemberStatus
 from govern.members.rules.admission import ApplicationState, Finding
 from govern.members.rules.persons import mailboxes
 from govern.members.rules.rights import ByLaws
-from govern.web.forms import countries, typed
+from govern.web.forms import countries, text_value
 
 SHORT, LONG = 40, 300
 STATUS_NAMES = {
@@ -81,13 +81,13 @@ FIELD_NAMES = {
 
 def an_email(_form: FlaskForm, field: Field) -> None:
     """Refuse what cannot be the e-mail address of an organisation."""
-    if not looks_like_email(typed(field)) or "." not in typed(field).rpartition("@")[2]:
+    if not looks_like_email(text_value(field)) or "." not in text_value(field).rpartition("@")[2]:
         raise ValidationError(_l("Type an e-mail address like name@example.org."))
 
 
 def only_emails(_form: FlaskForm, field: Field) -> None:
     """Refuse what is no e-mail address; the member lists of many clusters have several."""
-    if not all(address for _whose, address in mailboxes(typed(field))):
+    if not all(address for _whose, address in mailboxes(text_value(field))):
         raise ValidationError(_l("Type an e-mail address like name@example.org."))
 
 
@@ -117,7 +117,7 @@ class MemberForm(FlaskForm):
         """Everything but the category, as ``add_member`` and ``change_member`` take it."""
         texts = ("name", "code", "website", "email", "address", "country", "buyer_reference")
         flags = ("joined_on", "public_body", "needs_mandate", "start_up")
-        return {name: typed(self[name]) for name in texts} | {name: self[name].data for name in flags}
+        return {name: text_value(self[name]) for name in texts} | {name: self[name].data for name in flags}
 
 
 class NewMemberForm(MemberForm):
@@ -183,7 +183,7 @@ class DeputyForm(WhoseForm):
 
     def validate_name(self, field: Field) -> None:
         """Needed for somebody else only."""
-        if self.deputy.data == 0 and not typed(field):
+        if self.deputy.data == 0 and not text_value(field):
             raise ValidationError(_l("Type the person's full name."))
 
 
@@ -232,7 +232,7 @@ class LicenceForm(FlaskForm):
     def values(self) -> dict[str, Any]:
         """What ``add_licence`` takes."""
         texts = ("number", "issuer", "scope", "kind", "document")
-        found: dict[str, Any] = {name: typed(self[name]) for name in texts}
+        found: dict[str, Any] = {name: text_value(self[name]) for name in texts}
         return found | {"valid_from": self.valid_from.data, "valid_to": self.valid_to.data}
 
 
@@ -320,12 +320,12 @@ class ApplicationForm(FlaskForm):
     def values(self) -> dict[str, Any]:
         """What ``submit_application`` takes, without category and answers."""
         texts = ("name", "contact", "email", "address", "country", "website", "licence", "statement")
-        found: dict[str, Any] = {name: typed(self[name]) for name in texts}
+        found: dict[str, Any] = {name: text_value(self[name]) for name in texts}
         return found | {"units": self.units.data, "inside_territory": bool(self.inside_territory.data)}
 
     def answers(self, criteria: Iterable[Any]) -> dict[int, str]:
         """What was said to each criterion."""
-        return {criterion.id: typed(self[f"answer_{criterion.id}"]) for criterion in criteria}
+        return {criterion.id: text_value(self[f"answer_{criterion.id}"]) for criterion in criteria}
 
 
 def ask(criteria: Iterable[Any], *, blank: bool) -> ApplicationForm:
@@ -342,7 +342,7 @@ class ExamineForm(FlaskForm):
     def findings(self, answers: Iterable[Any]) -> dict[int, tuple[Finding, str]]:
         """(finding, reason) of each criterion."""
         return {
-            criterion.id: (Finding(self[f"finding_{criterion.id}"].data), typed(self[f"reason_{criterion.id}"]))
+            criterion.id: (Finding(self[f"finding_{criterion.id}"].data), text_value(self[f"reason_{criterion.id}"]))
             for _answer, criterion in answers
         }
 
@@ -409,7 +409,7 @@ class ClassForm(FlaskForm):
 
     def values(self) -> dict[str, Any]:
         """What ``save_class`` takes."""
-        found: dict[str, Any] = {name: typed(self[name]) for name in ("name", "code", "note")}
+        found: dict[str, Any] = {name: text_value(self[name]) for name in ("name", "code", "note")}
         flags = {"votes": bool(self.votes.data), "fee_exempt": bool(self.fee_exempt.data)}
         return found | flags | {"guest_months": self.guest_months.data}
 

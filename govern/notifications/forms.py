@@ -5,7 +5,7 @@ from flask_wtf import FlaskForm
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.notifications.rules import MailKind
-from govern.web.forms import Ticks
+from govern.web.forms import CheckboxList
 
 NAMES = {MailKind.VOTES: _l("Reminders to vote"), MailKind.TASKS: _l("Reminders of tasks")}
 MEANINGS = {
@@ -17,4 +17,4 @@ MEANINGS = {
 class MailsForm(FlaskForm):
     """The kinds that a person can do without."""
 
-    kinds = Ticks(_l("You also get"), choices=[SelectChoice(*one) for one in NAMES.items()])
+    kinds = CheckboxList(_l("You also get"), choices=[SelectChoice(*one) for one in NAMES.items()])

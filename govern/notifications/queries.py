@@ -86,7 +86,7 @@ def list_undelivered() -> Sequence[Undelivered]:
     ]
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "mail" for the secretariat, with the number of addresses as its title; no row when all mail arrives."""
     if not actor.is_staff:
         return None
@@ -94,7 +94,7 @@ def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     return _need("mail", _undelivered(), number, case((number == 1, func.min(Mail.to)), else_=""))
 
 
-def pause_needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_pause(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "mail_paused" for the secretariat, with the number of mails that wait as its title."""
     return _need("mail_paused", _in_pause(), func.count(), literal("")) if actor.is_staff else None
 

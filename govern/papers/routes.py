@@ -18,7 +18,7 @@ from govern.papers.forms import PapersForm, TakeAwayForm, VersionForm, uploads
 from govern.papers.queries import Line
 from govern.papers.rules import Place
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, say, typed
+from govern.web.forms import accepted, attempt, flash_message, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first, take_files
 
@@ -45,13 +45,13 @@ def add(place: Place) -> Response:
     """Keep the files that can be kept, and say what is wrong with the others."""
     form = PapersForm()
     if form.validate_on_submit():
-        files, title = uploads(form.files.data), typed(form.title)
+        files, title = uploads(form.files.data), text_value(form.title)
         start_writing()
         done = attempt(form, lambda: actions.add_papers(actor(), place, files, title=title))
         if done:
-            say(ngettext("%(num)s paper is added.", "%(num)s papers are added.", len(done.papers)))
+            flash_message(ngettext("%(num)s paper is added.", "%(num)s papers are added.", len(done.papers)))
             for why in done.refused:
-                say(_("Not added: %(why)s", why=why), kind="warn")
+                flash_message(_("Not added: %(why)s", why=why), kind="warn")
             return redirect(url_for(".index", place_id=place.id), code=303)
     return _list(place, form)
 
@@ -82,8 +82,8 @@ def update(paper: Place) -> Response:
     if form.validate_on_submit():
         file = next(iter(uploads([form.file.data])), None)
         start_writing()
-        if attempt(form, lambda: actions.replace_paper(actor(), paper, file, title=typed(form.title))):
-            say(_("The new version is added. The earlier one can still be read."))
+        if attempt(form, lambda: actions.replace_paper(actor(), paper, file, title=text_value(form.title))):
+            flash_message(_("The new version is added. The earlier one can still be read."))
             return redirect(url_for(".index", place_id=paper.id), code=303)
     return _edit(paper, form)
 
@@ -94,9 +94,9 @@ def take_away(paper: Place) -> Response:
     """Delete its files; the reason stays."""
     form = TakeAwayForm()
     if form.validate_on_submit() and accepted(
-        form, lambda: actions.take_away(actor(), paper, reason=typed(form.reason))
+        form, lambda: actions.take_away(actor(), paper, reason=text_value(form.reason))
     ):
-        say(_("The paper is removed."))
+        flash_message(_("The paper is removed."))
         return redirect(url_for(".index", place_id=paper.id), code=303)
     return _edit(paper, form)
 

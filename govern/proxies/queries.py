@@ -45,7 +45,7 @@ from govern.votes.queries.evidence import Exported
 from govern.votes.queries.leaving import running_votes
 from govern.votes.queries.notes import cast_under
 from govern.votes.queries.own import is_bound
-from govern.votes.queries.records import Sheet
+from govern.votes.queries.records import VoteDetail
 from govern.votes.rules.precedence import PROXY
 
 # Agendas belong to an area above this one: read by column, so that no import runs upwards.
@@ -274,7 +274,7 @@ def find_elector(member_id: int, vote_id: int) -> Elector | None:
     return db.session.scalar(statement)
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """ "proxy": one waits to be accepted or declined by this person; "carry": a ballot it has not cast under one."""
     if not rules.may_list_proxies(actor):
         return None
@@ -317,7 +317,7 @@ def _need(kind: str, object_id: Any, title: Any, due_at: Any, detail: Any = "") 
     )
 
 
-def export_proxies(sheet: Sheet) -> Exported:
+def export_proxies(sheet: VoteDetail) -> Exported:
     """Its part of an exported decision: ballots cast by proxy, whose they are, who carried them, on which paper."""
     under = cast_under(sheet.vote.id)
     statement = (

@@ -29,7 +29,7 @@ from govern.proxies.queries import (
 )
 from govern.votes.queries.ballots import OwnLine
 from govern.votes.queries.life import sheet_terms
-from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.routes import words
 from govern.votes.routes.ballots import show_again
 from govern.votes.routes.beside import NOTHING, OWN, Other, Others, Sent, find_marked, stored_answer
@@ -38,7 +38,7 @@ from govern.votes.rules.access import may_cast
 from govern.votes.rules.contents import Content
 from govern.votes.rules.course import Choice, VoteKind, check_open, state_of
 from govern.web.access import actor, allow
-from govern.web.forms import say, submitted
+from govern.web.forms import flash_message, submitted
 from govern.web.pages import page
 
 bp = Blueprint("proxies", __name__, url_prefix="/votes")
@@ -56,7 +56,7 @@ def read_carried(proxy_id: int) -> CarriedForm:
     return CarriedForm(formdata=alone, prefix=prefix)
 
 
-def by_proxy(vote: Sheet, own: OwnLine, sent: Sent = NOTHING) -> dict[str, Any]:
+def by_proxy(vote: VoteDetail, own: OwnLine, sent: Sent = NOTHING) -> dict[str, Any]:
     """What the reader casts for other members in an open vote, and whether it may give a proxy away."""
     cap = sheet_terms(vote).proxies
     if not cap:
@@ -76,7 +76,7 @@ def by_proxy(vote: Sheet, own: OwnLine, sent: Sent = NOTHING) -> dict[str, Any]:
     }
 
 
-def _form(vote: Sheet, line: Carried, sent: Sent) -> CarriedForm:
+def _form(vote: VoteDetail, line: Carried, sent: Sent) -> CarriedForm:
     if sent.refused == line.place and isinstance(sent.form, CarriedForm):
         return sent.form
     known = {"choice": stored_answer(vote, line.ballot), "mandate": line.mandate.number if line.mandate else ""}
@@ -96,7 +96,7 @@ def _has_vote(own: OwnLine) -> bool:
     return own.elector is not None and own.elector.entitled and not own.recused
 
 
-def find_carried(vote: Sheet, key: str) -> Carried:
+def find_carried(vote: VoteDetail, key: str) -> Carried:
     """The ballot that the reader fills in under the proxy with this key; nobody who is recused sees it."""
     rules.check_not_recused(actor().name, recused=is_recused(actor().user_id, vote.vote.id))
     lines = list_ballots_carried(actor(), vote.vote)
@@ -106,7 +106,7 @@ def find_carried(vote: Sheet, key: str) -> Carried:
     return found
 
 
-def _list(vote: Sheet) -> Sequence[Other]:
+def _list(vote: VoteDetail) -> Sequence[Other]:
     return list_ballots_carried(actor(), vote.vote)
 
 
@@ -146,7 +146,7 @@ def index() -> Response:
 
 @bp.route("/<int:vote_id>/proxies/new", methods=["GET", "POST"])
 @allow(rules.may_grant, vote=get_sheet)
-def new(vote: Sheet) -> Response | Redirect:
+def new(vote: VoteDetail) -> Response | Redirect:
     """Give a proxy."""
     form = _offered(ProxyForm(), vote)
 
@@ -173,7 +173,9 @@ def answer(proxy: Proxy) -> Redirect:
     """Accept or decline."""
     accept = request.form.get("answer") == "accept"
     actions.answer_proxy(actor(), proxy, accept=accept)
-    say(_("The proxy is accepted. You can now vote for the member.") if accept else _("The proxy is declined."))
+    flash_message(
+        _("The proxy is accepted. You can now vote for the member.") if accept else _("The proxy is declined.")
+    )
     return redirect(url_for(".index"), code=303)
 
 
@@ -182,7 +184,7 @@ def answer(proxy: Proxy) -> Redirect:
 def revoke(proxy: Proxy) -> Redirect:
     """Take it back."""
     actions.revoke_proxy(actor(), proxy)
-    say(_("The proxy is revoked."))
+    flash_message(_("The proxy is revoked."))
     return redirect(url_for(".index"), code=303)
 
 
@@ -203,11 +205,11 @@ def cast(ballot_id: int, proxy: Proxy) -> Response | Redirect:
     actions.cast_by_proxy(actor(), ballot_id, proxy, Choice(form.choice.data), mandate=form.mandate.data or "")
     if marked := find_marked(ballot_id, place):
         return show_again(marked, Sent(cast=place))
-    say(_("The vote of %(name)s is recorded.", name=name))
+    flash_message(_("The vote of %(name)s is recorded.", name=name))
     return redirect(url_for("votes.show", vote_id=ballot_id), code=303)
 
 
-def _offered(form: ProxyForm, vote: Sheet) -> ProxyForm:
+def _offered(form: ProxyForm, vote: VoteDetail) -> ProxyForm:
     """The form with those who have a vote to give, and those who may carry it."""
     me = actor()
     members = [(each.id, each.name) for each in list_roll(today_here())]

@@ -392,7 +392,7 @@ def _shown(show: Show) -> ColumnElement[bool]:
 # --- What waits on home: clocks for liaisons; for the secretariat questions, and clocks that nobody can answer.
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """A liaison's running clocks ("review"); the secretariat's open questions ("question"), and "deputy".
 
     "deputy": silence would count although nobody can speak for the department.

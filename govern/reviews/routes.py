@@ -25,9 +25,9 @@ from govern.reviews.rules import Answer, changed_since
 from govern.votes.models import Vote
 from govern.votes.queries.motion_papers import read_motion
 from govern.votes.queries.papers import barred_for
-from govern.votes.queries.records import Sheet, get_sheet, get_vote
+from govern.votes.queries.records import VoteDetail, get_sheet, get_vote
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
 
@@ -84,7 +84,7 @@ def reply(review: Review) -> Response | Redirect:
         attempt(form, lambda: answering.reply(actor(), pauses[-1], form.reply.data or ""))
     if form.errors:
         return _show(queries.get_line(review.id), form)
-    say(_("The reply is sent. The deadline continues."))
+    flash_message(_("The reply is sent. The deadline continues."))
     return redirect(url_for(".show", review_id=review.id), code=303)
 
 
@@ -109,7 +109,7 @@ def _record(review: Review, form: AnswerForm) -> None:
     remark = form.remark.data or ""
     if form.answer.data == ASK:
         ask(actor(), review, remark)
-        say(_("The question is sent. The deadline is paused until the reply."))
+        flash_message(_("The question is sent. The deadline is paused until the reply."))
         return
     late = answering.answer(
         actor(),
@@ -120,16 +120,16 @@ def _record(review: Review, form: AnswerForm) -> None:
         remedy=form.remedy.data or "",
     )
     if late:
-        say(_("This review had already ended. Your answer is recorded without effect."), kind="warn")
+        flash_message(_("This review had already ended. Your answer is recorded without effect."), kind="warn")
         return
-    say(
+    flash_message(
         _("Your answer on %(subject)s is saved.", subject=review.subject_title),
         href=url_for(".show", review_id=review.id),
         href_text=_("Correct it"),
     )
 
 
-def _bar(sheet: Sheet) -> dict[str, Any] | None:
+def _bar(sheet: VoteDetail) -> dict[str, Any] | None:
     """The first criterion of the declared result as ui.result_bar draws it; the decision page shows them all."""
     told = loads(sheet.decision.result).get("criteria") if sheet.decision else None
     if not told:
@@ -159,7 +159,7 @@ def _given(line: ReviewLine) -> AnswerForm:
     return AnswerForm(formdata=None, obj=line.review)
 
 
-def _since(sheet: Sheet, line: ReviewLine) -> dict[str, Any] | None:
+def _since(sheet: VoteDetail, line: ReviewLine) -> dict[str, Any] | None:
     """The department's objection that this decision takes up again, and which words are others now."""
     found = find_earlier(sheet.motion.id, line) if sheet.motion.follows_id else None
     if found is None:

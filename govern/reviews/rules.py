@@ -13,7 +13,7 @@ from enum import StrEnum
 from typing import Any, Protocol
 
 from govern import texts
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.clock import at_local, end_of_day, local_day
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -68,7 +68,7 @@ PROPOSAL_DAYS = 14
 """Calendar days within which somebody must propose how to meet an objection."""
 REPLY_DAYS = 21
 """Calendar days within which the secretariat answers a question. No rule ends the wait: it is reminded."""
-READING_HATS = frozenset({HatKind.MEMBER, HatKind.SEAT, HatKind.STAFF, HatKind.OFFICE, HatKind.LIAISON})
+READING_HATS = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF, Capacity.OFFICE, Capacity.LIAISON})
 
 
 class Pause(Protocol):
@@ -302,7 +302,7 @@ def may_read(actor: Actor, *_: object) -> bool:
 
 def acts_as_liaison(actor: Actor) -> bool:
     """Whether this hat answers for some department."""
-    return actor.hat is HatKind.LIAISON and actor.has(Role.LIAISON) and actor.department_id is not None
+    return actor.hat is Capacity.LIAISON and actor.has(Role.LIAISON) and actor.department_id is not None
 
 
 def may_answer(actor: Actor, review: Owned) -> bool:

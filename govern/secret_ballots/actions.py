@@ -33,7 +33,7 @@ from govern.votes.models import BallotReceipt, Vote
 from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.records import get_vote, lock_vote
 from govern.votes.rules import contents
-from govern.votes.rules.contents import MOTION, Content, Paper
+from govern.votes.rules.contents import MOTION, BallotPaper, Content
 from govern.votes.rules.course import VoteState, check_open, state_of
 
 # --- Secret votes: who holds the key, sealing a ballot, opening all of them, and what must leave the disk afterwards.
@@ -55,7 +55,7 @@ def locked_by(passphrase: str, salt: bytes | None = None) -> Locked:
     return Locked(salt, sealing.key_from(passphrase, salt))
 
 
-def paper_of_vote(vote: Vote) -> Paper:
+def paper_of_vote(vote: Vote) -> BallotPaper:
     """The ballot paper of any vote."""
     kind = KINDS.get(vote.kind)
     return kind.paper(vote) if kind else MOTION

@@ -28,7 +28,7 @@ from govern.votes.models import BallotReceipt, Elector, Motion, RollBlock, Vote
 from govern.votes.queries.ballots import casting_paper
 from govern.votes.queries.lists import in_state, need, readable
 from govern.votes.queries.own import own
-from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.rules.course import VoteState, check_closed, state_of
 
 # --- Secret votes: the box, the holders of its key, receipts, and - once opened - what the ballots say.
@@ -46,7 +46,7 @@ class HolderLine:
 class KeyRing:
     """A vote with its box and the holders of its key; ``box`` is None before holders were named."""
 
-    sheet: Sheet
+    sheet: VoteDetail
     box: BallotBox | None
     holders: list[HolderLine]
 
@@ -81,7 +81,7 @@ def get_key_ring(vote_id: int) -> KeyRing:
     return key_ring_of(get_sheet(vote_id))
 
 
-def key_ring_of(sheet: Sheet) -> KeyRing:
+def key_ring_of(sheet: VoteDetail) -> KeyRing:
     """The same for a vote that was read already."""
     return KeyRing(sheet, find_box(sheet.vote.id), list_holders(sheet.vote.id))
 
@@ -428,7 +428,7 @@ def list_keys(user_id: int) -> list[Duty]:
 # --- What waits for the holders of keys.
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]]:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]]:
     """Secret votes: "key" = set a passphrase before it opens, "unseal" = give one's part of the key after closing."""
     mine = and_(KeyHolder.vote_id == Vote.id, KeyHolder.user_id == actor.user_id)
     key = need("key", RuleProfile.name).join(RuleProfile, RuleProfile.id == Vote.profile_id).join(KeyHolder, mine)

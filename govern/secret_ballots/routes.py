@@ -29,7 +29,7 @@ from govern.secret_ballots.queries import (
 from govern.votes.forms import BallotForm, read_choice
 from govern.votes.queries.ballots import find_own_line, turnout_of
 from govern.votes.queries.life import list_extensions
-from govern.votes.queries.records import Sheet, get_sheet, get_vote
+from govern.votes.queries.records import VoteDetail, get_sheet, get_vote
 from govern.votes.routes import words
 from govern.votes.routes.ballots import COUNTED, ask_again, common, own_form, papers, show_named
 from govern.votes.routes.beside import NOTHING, OWN, Sent, find_marked, shown_beside
@@ -39,7 +39,7 @@ from govern.votes.routes.parts import Part, Secret
 from govern.votes.rules.access import may_cast, may_manage_prepared, may_see, may_see_ballots
 from govern.votes.rules.course import FEW, VoteKind, VoteState
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, say
+from govern.web.forms import accepted, attempt, flash_message
 from govern.web.pages import page
 from govern.web.transaction import release
 
@@ -49,7 +49,7 @@ SHOWN = 200
 bp = Blueprint("secret_ballots", __name__, url_prefix="/votes")
 
 
-def show_secret(vote: Sheet, sent: Sent) -> Response:
+def show_secret(vote: VoteDetail, sent: Sent) -> Response:
     """The ballot, how far the opening of the ballots is, or the result without names."""
     box = find_box(vote.vote.id) if vote.state in COUNTED else None
     if box is not None and box.opened_at is None:
@@ -83,7 +83,7 @@ def seal(vote_id: int) -> Response | Redirect:
     return redirect(url_for("votes.show", vote_id=vote_id, _anchor="ballot"), code=303)
 
 
-def _ballot(vote: Sheet, form: BallotForm | None = None, sent: Sent = NOTHING) -> Response:
+def _ballot(vote: VoteDetail, form: BallotForm | None = None, sent: Sent = NOTHING) -> Response:
     own = find_own_line(actor(), vote.vote)
     if form is None:
         form = own_form({"mandate": own.mandate.number if own.mandate else ""}, sent)
@@ -107,7 +107,7 @@ def _ballot(vote: Sheet, form: BallotForm | None = None, sent: Sent = NOTHING) -
     )
 
 
-def _sealed(vote: Sheet, ring: KeyRing) -> Response:
+def _sealed(vote: VoteDetail, ring: KeyRing) -> Response:
     own = find_own_line(actor(), vote.vote)
     return page(
         "secret_ballots/closed.html",
@@ -123,7 +123,7 @@ def _sealed(vote: Sheet, ring: KeyRing) -> Response:
 
 @bp.get("/<int:vote_id>/key-holders")
 @allow(may_manage_prepared, vote=get_sheet)
-def key_holders(vote: Sheet) -> Response:
+def key_holders(vote: VoteDetail) -> Response:
     """Who holds the key, and a form to name them anew."""
     ring = get_key_ring(vote.vote.id)
     names = ("first", "second", "third", "fourth", "fifth")
@@ -133,13 +133,13 @@ def key_holders(vote: Sheet) -> Response:
 
 @bp.post("/<int:vote_id>/key-holders")
 @allow(may_manage_prepared, vote=get_sheet)
-def assign_key(vote: Sheet) -> Response | Redirect:
+def assign_key(vote: VoteDetail) -> Response | Redirect:
     """Say who holds the key, and how many are needed."""
     form = _holders_form()
     if form.validate_on_submit() and accepted(
         form, lambda: name_holders(actor(), vote.vote, form.chosen(), needed=form.needed.data or 0)
     ):
-        say(_("Saved. Each key holder must now sign in and set a passphrase."))
+        flash_message(_("Saved. Each key holder must now sign in and set a passphrase."))
         return redirect(url_for("secret_ballots.key_holders", vote_id=vote.vote.id), code=303)
     return _holders_page(get_key_ring(vote.vote.id), form)
 
@@ -166,7 +166,7 @@ def store_passphrase(vote: KeyRing) -> Response | Redirect:
     """Set it; only what it opens is stored."""
     form, vote_id = PassphraseForm(), vote.vote.id
     if form.validate_on_submit() and accepted(form, lambda: _set(form, vote_id)):
-        say(_("Your passphrase is set. You need it when the ballots are opened."))
+        flash_message(_("Your passphrase is set. You need it when the ballots are opened."))
         return redirect(url_for("votes.index"), code=303)
     return _passphrase_page(get_key_ring(vote_id), form)
 
@@ -223,7 +223,7 @@ def _ceremony_page(ring: KeyRing, form: CeremonyForm) -> Response:
 
 @bp.get("/<int:vote_id>/receipt")
 @allow(may_see, vote=get_sheet)
-def receipt(vote: Sheet) -> Response:
+def receipt(vote: VoteDetail) -> Response:
     """That the reader's sealed ballot is in the log, with the proof."""
     mine = find_own_receipt(actor(), vote.vote.id)
     proof = find_proof(mine[0]) if mine else None
@@ -232,7 +232,7 @@ def receipt(vote: Sheet) -> Response:
 
 @bp.get("/<int:vote_id>/receipt-file")
 @allow(may_see, vote=get_sheet)
-def receipt_file(vote: Sheet) -> Response:
+def receipt_file(vote: VoteDetail) -> Response:
     """The same as a file to keep."""
     mine = find_own_receipt(actor(), vote.vote.id)
     proof = find_proof(mine[0]) if mine else None
@@ -245,7 +245,7 @@ def receipt_file(vote: Sheet) -> Response:
 
 @bp.get("/<int:vote_id>/commitments")
 @allow(may_see_ballots, vote=get_sheet)
-def commitments(vote: Sheet) -> Response:
+def commitments(vote: VoteDetail) -> Response:
     """The hashes of all sealed ballots that count, published at closing."""
     if not vote.vote.secret:
         raise NotFoundError

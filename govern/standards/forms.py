@@ -37,7 +37,7 @@ from govern.standards.rules import (
 )
 from govern.texts.files import decode
 from govern.votes.forms import LONGEST_TEXT
-from govern.web.forms import SharedForm, Ticks, typed
+from govern.web.forms import CheckboxList, SharedForm, text_value
 
 # --- Shape of an answer to a clause.
 
@@ -77,7 +77,7 @@ class StandardForm(FlaskForm):
         description=_l("For example CARE. It cannot be changed later."),
     )
     body = SelectField(_l("Who can also draft it"))
-    reviewers = Ticks(_l("Departments that review every edition"))
+    reviewers = CheckboxList(_l("Departments that review every edition"))
 
 
 class EditionForm(SharedForm):
@@ -103,7 +103,7 @@ class ClauseForm(SharedForm):
     code = StringField(_l("Code"), [InputRequired(_l("Give the clause a code, such as C-11."))])
     level = SelectField(_l("Level"), choices=[SelectChoice(each.value, each.value) for each in Level])
     words = TextAreaField(_l("Words"), [InputRequired(_l("Write what must be done."))])
-    binds = Ticks(_l("Applies to"), description=_l("None selected means every member."))
+    binds = CheckboxList(_l("Applies to"), description=_l("None selected means every member."))
     why = TextAreaField(_l("Why"))
     judged = TextAreaField(_l("Judged by"))
     proof = StringField(_l("Proof"), description=_l("The document that proves it."))
@@ -133,7 +133,7 @@ class ClauseForm(SharedForm):
 class SourceForm(FlaskForm):
     """One source for several clauses."""
 
-    codes = Ticks(_l("Clauses"), [InputRequired(_l("Tick the clauses."))])
+    codes = CheckboxList(_l("Clauses"), [InputRequired(_l("Tick the clauses."))])
     relation = SelectField(_l("Relation to the law"))
     instrument = SelectField(_l("Law"))
     article = StringField(_l("Article"))
@@ -167,7 +167,7 @@ class EvidenceForm(FlaskForm):
     covers_from = DateField(_l("Valid from"), [InputRequired(_l("Choose the first day that it covers."))])
     covers_to = DateField(_l("Last day"), [Optional()])
     files = MultipleFileField(_l("Files"))
-    clauses = Ticks(_l("Evidence for"))
+    clauses = CheckboxList(_l("Evidence for"))
 
     def offer(self, sources: Mapping[str, str], clauses: Mapping[str, str]) -> None:
         """Fill both lists."""
@@ -180,7 +180,7 @@ class EvidenceForm(FlaskForm):
         kind, _dash, key = str(self.source.data).partition("-")
         clauses = (str(each).partition("-") for each in self.clauses.data or ())
         return {
-            "title": typed(self.title),
+            "title": text_value(self.title),
             "covers_from": self.covers_from.data,
             "covers_to": self.covers_to.data,
             "licence_id": int(key) if kind == "licence" else None,

@@ -520,7 +520,7 @@ def _asked(held: Held, clause: Clause) -> tuple[int, str, tuple[str, ...]]:
 # --- What standards ask of people.
 
 
-def needs_you(actor: Actor) -> Select[Any] | None:
+def pending_items(actor: Actor) -> Select[Any] | None:
     """ "commitments": clauses wait for the member's answer; "agreement": another one claims one; "law": one changes."""
     own = answers_for(actor).member_id
     if own is None:

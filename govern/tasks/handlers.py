@@ -16,7 +16,7 @@ from govern.tasks.actions.goals import Reaction as Follower
 from govern.tasks.actions.goals import missed
 from govern.tasks.actions.life import Reaction, assign_task, drop, mistakes
 from govern.tasks.queries import tasks_of
-from govern.tasks.rules import Deed
+from govern.tasks.rules import TaskAction
 from govern.votes.models import Decision, Vote
 from govern.votes.rules.course import SubjectDraft, VoteKind
 
@@ -66,7 +66,7 @@ def meet_objections(decision: Decision, vote: Vote, _profile: RuleProfile, subje
                 SYSTEM,
                 task,
                 reason=_("Decision %(number)s was adopted instead.", number=decision.number),
-                deed=Deed.COMPLETE,
+                deed=TaskAction.COMPLETE,
             )
 
 

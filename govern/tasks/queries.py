@@ -30,7 +30,7 @@ from govern.cluster.models import Department
 from govern.cluster.queries import get_cluster, today_here
 from govern.database import Instant, fetch, in_year
 from govern.extensions import db
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import NotFoundError
 from govern.members.models import Member
 from govern.members.queries.register import list_roll, member_card
@@ -239,7 +239,7 @@ def own(actor: Actor) -> ColumnElement[bool]:
     columns = (Task.member_id, Task.body_id, Task.department_id)
     if actor.is_staff:
         return or_(and_(*(column.is_(None) for column in columns)), has_left(Task.member_id, today_here()))
-    keys = Owner(member_id=actor.member_id) if actor.hat is HatKind.MEMBER else answers_for(actor)
+    keys = Owner(member_id=actor.member_id) if actor.hat is Capacity.MEMBER else answers_for(actor)
     named = [column == key for column, key in zip(columns, keys, strict=True) if key is not None]
     return and_(*named) if named else literal(value=False)
 
@@ -333,7 +333,7 @@ def _to_judge(today: date) -> ColumnElement[bool]:
     return and_(Goal.met.is_(None), ended)
 
 
-def goals_need_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_goals(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "goal": what this role has to judge."""
     if not actor.is_staff and all(key is None for key in answers_for(actor)):
         return None
@@ -348,7 +348,7 @@ def _judged_by(actor: Actor) -> ColumnElement[bool]:
     return and_(*named) if named else literal(value=False)
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Open tasks that the role answers for; for the secretariat its own, the declined ones (kind "task_declined") and
     those whose owner asks for more time ("task_longer")."""
     if actor.is_staff:

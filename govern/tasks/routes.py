@@ -33,9 +33,9 @@ from govern.tasks.forms import (
     task_filter,
 )
 from govern.tasks.models import Goal, Task
-from govern.tasks.rules import Deed, TaskState
+from govern.tasks.rules import TaskAction, TaskState
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, accepted, attempt, prefilled, say
+from govern.web.forms import accepted, attempt, date_value, flash_message, prefilled
 from govern.web.pages import page
 from govern.web.sheets import Cell
 
@@ -100,7 +100,7 @@ def new() -> Response | Redirect:
     """Assign a task that comes from no meeting; an address may name its ``title``."""
     form = _with_owners(prefilled(TaskForm, title=request.args.get("title")))
     if form.validate_on_submit() and (task := attempt(form, lambda: assign_task(actor(), **form.given))):
-        say(_("The task is assigned."))
+        flash_message(_("The task is assigned."))
         return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new.html", form=form)
 
@@ -123,7 +123,7 @@ def new_goal() -> Response | Redirect:
     """Set a goal."""
     form = _with_owners(GoalForm())
     if form.validate_on_submit() and (task := attempt(form, lambda: set_goal(actor(), **form.given))):
-        say(_("The goal is set. Its owner is asked to accept it."))
+        flash_message(_("The goal is set. Its owner is asked to accept it."))
         return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new_goal.html", form=form)
 
@@ -161,7 +161,7 @@ def show(task: Row[*tuple[Any, ...]]) -> Response:
 @allow(rules.may_answer, task=queries.get_task)
 def accept(task: Task) -> Response | Redirect:
     """Take the task on."""
-    return _do(task, Deed.ACCEPT, lambda _note: life.accept(actor(), task), _("You accepted the task."))
+    return _do(task, TaskAction.ACCEPT, lambda _note: life.accept(actor(), task), _("You accepted the task."))
 
 
 @bp.post("/<int:task_id>/decline")
@@ -169,14 +169,14 @@ def accept(task: Task) -> Response | Redirect:
 def decline(task: Task) -> Response | Redirect:
     """Refuse the task with a reason."""
     said = _("You declined the task. The secretariat will reassign or cancel it.")
-    return _do(task, Deed.DECLINE, lambda note: life.decline(actor(), task, reason=note), said)
+    return _do(task, TaskAction.DECLINE, lambda note: life.decline(actor(), task, reason=note), said)
 
 
 @bp.post("/<int:task_id>/complete")
 @allow(rules.may_report, task=queries.get_task)
 def complete(task: Task) -> Response | Redirect:
     """Report the task as done."""
-    return _do(task, Deed.COMPLETE, lambda note: life.complete(actor(), task, note=note), _("The task is done."))
+    return _do(task, TaskAction.COMPLETE, lambda note: life.complete(actor(), task, note=note), _("The task is done."))
 
 
 @bp.post("/<int:task_id>/reopen")
@@ -184,25 +184,25 @@ def complete(task: Task) -> Response | Redirect:
 def reopen(task: Task) -> Response | Redirect:
     """Open an ended task again."""
     said = _("The task is open again.")
-    return _do(task, Deed.REOPEN, lambda note: life.reopen(actor(), task, reason=note), said)
+    return _do(task, TaskAction.REOPEN, lambda note: life.reopen(actor(), task, reason=note), said)
 
 
 @bp.post("/<int:task_id>/cancel")
 @allow(rules.may_assign, task=queries.get_task)
 def cancel(task: Task) -> Response | Redirect:
     """Nobody has to do it any more."""
-    form, said = CancelForm(prefix=Deed.CANCEL), _("The task is cancelled.")
+    form, said = CancelForm(prefix=TaskAction.CANCEL), _("The task is cancelled.")
     end = partial(life.cancel, actor(), task, by_mistake=bool(form.mistake.data))
-    return _do(task, Deed.CANCEL, lambda note: end(reason=note), said, form)
+    return _do(task, TaskAction.CANCEL, lambda note: end(reason=note), said, form)
 
 
 @bp.post("/<int:task_id>/reassign")
 @allow(rules.may_assign, task=queries.get_task)
 def reassign(task: Task) -> Response | Redirect:
     """Give the task to another owner."""
-    form, said = _with_owners(ReassignForm(prefix=Deed.REASSIGN)), _("The task has a new owner.")
-    give = partial(life.reassign, actor(), task, due_on=a_day(form.due_on))
-    return _do(task, Deed.REASSIGN, lambda note: give(**form.chosen._asdict(), note=note), said, form)
+    form, said = _with_owners(ReassignForm(prefix=TaskAction.REASSIGN)), _("The task has a new owner.")
+    give = partial(life.reassign, actor(), task, due_on=date_value(form.due_on))
+    return _do(task, TaskAction.REASSIGN, lambda note: give(**form.chosen._asdict(), note=note), said, form)
 
 
 @bp.post("/<int:task_id>/longer")
@@ -211,7 +211,7 @@ def ask_longer(task: Task) -> Response | Redirect:
     """Ask for a later day, with the reason."""
     form = LongerForm(prefix="longer")
     said = _("Your request was sent to the secretariat. You will get an answer by e-mail.")
-    ask = partial(waiting.ask_longer, actor(), task, until=a_day(form.until))
+    ask = partial(waiting.ask_longer, actor(), task, until=date_value(form.until))
     return _do(task, "longer", lambda note: ask(reason=note), said, form)
 
 
@@ -243,7 +243,7 @@ def _do(
         raise NotAllowedError(_("You cannot open this task: it comes from something you cannot read."))
     form = sent or NoteForm(prefix=name)
     if form.validate_on_submit() and accepted(form, lambda: act(form.note.data or "")):
-        say(said)
+        flash_message(said)
         anchor = "history" if name == "comment" else None
         return redirect(url_for(".show", task_id=task.id, _anchor=anchor), code=303)
     return _show(queries.get_task_with_owner(task.id), form, name)
@@ -257,14 +257,14 @@ def _show(
         opens = queries.reach(actor(), row.Task)[1]
     deeds, goal = rules.open_deeds(actor(), row.Task, row.Task.state), _goal(row.Task)
     if goal and goal["found"].met is not None:
-        deeds -= {Deed.REOPEN}
+        deeds -= {TaskAction.REOPEN}
     noted = (*deeds, "answer", "comment", "finding", "closure")
     forms: dict[str, FlaskForm] = {name: NoteForm(prefix=name) for name in noted}
     forms["longer"] = LongerForm(prefix="longer")
-    forms[Deed.CANCEL] = CancelForm(prefix=Deed.CANCEL.value)
-    if Deed.REASSIGN in deeds:
+    forms[TaskAction.CANCEL] = CancelForm(prefix=TaskAction.CANCEL.value)
+    if TaskAction.REASSIGN in deeds:
         offered = ReassignForm(prefix="reassign", owner=key_of(rules.owner_of(row.Task)), due_on=row.Task.due_on)
-        forms[Deed.REASSIGN] = _with_owners(offered)
+        forms[TaskAction.REASSIGN] = _with_owners(offered)
     if tried is not None and deed is not None:
         forms[deed] = tried
     history, papers = queries.read_task(row.Task)
@@ -278,7 +278,7 @@ def _show(
         history=list(zip(history, notes, strict=True)),
         papers=papers,
         deeds=deeds,
-        accepts_first=Deed.ACCEPT in deeds and not rules.is_near(row.Task.due_on, today_here()),
+        accepts_first=TaskAction.ACCEPT in deeds and not rules.is_near(row.Task.due_on, today_here()),
         may_ask=rules.may_answer(actor(), row.Task) and not actor().is_staff and row.Task.state in rules.TO_DO,
         may_comment=rules.may_report(actor(), row.Task),
         forms=forms,

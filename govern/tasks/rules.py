@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple, Protocol
 
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 
@@ -20,7 +20,7 @@ class TaskState(StrEnum):
     CANCELLED = "cancelled"
 
 
-class Deed(StrEnum):
+class TaskAction(StrEnum):
     """What can be done to a task."""
 
     ACCEPT = "accept"
@@ -33,13 +33,13 @@ class Deed(StrEnum):
 
 TO_DO = frozenset({TaskState.OPEN, TaskState.ACCEPTED})
 ENDED = frozenset({TaskState.DONE, TaskState.DECLINED, TaskState.CANCELLED})
-TRANSITIONS: Mapping[Deed, tuple[frozenset[TaskState], TaskState]] = {
-    Deed.ACCEPT: (frozenset({TaskState.OPEN}), TaskState.ACCEPTED),
-    Deed.DECLINE: (TO_DO, TaskState.DECLINED),
-    Deed.COMPLETE: (TO_DO, TaskState.DONE),
-    Deed.REOPEN: (ENDED, TaskState.OPEN),
-    Deed.CANCEL: (TO_DO | {TaskState.DECLINED}, TaskState.CANCELLED),
-    Deed.REASSIGN: (TO_DO | {TaskState.DECLINED}, TaskState.OPEN),
+TRANSITIONS: Mapping[TaskAction, tuple[frozenset[TaskState], TaskState]] = {
+    TaskAction.ACCEPT: (frozenset({TaskState.OPEN}), TaskState.ACCEPTED),
+    TaskAction.DECLINE: (TO_DO, TaskState.DECLINED),
+    TaskAction.COMPLETE: (TO_DO, TaskState.DONE),
+    TaskAction.REOPEN: (ENDED, TaskState.OPEN),
+    TaskAction.CANCEL: (TO_DO | {TaskState.DECLINED}, TaskState.CANCELLED),
+    TaskAction.REASSIGN: (TO_DO | {TaskState.DECLINED}, TaskState.OPEN),
 }
 """Deed -> (states it may start from, state it leads to)."""
 
@@ -47,11 +47,11 @@ GIVEN = frozenset({"assigned", "reassigned"})
 """Events by which a task gets an owner."""
 RESULTS = frozenset({"done", "met", "missed", "closed"})
 """Events whose note whoever may open the task reads."""
-NEEDS_REASON = frozenset({Deed.DECLINE, Deed.CANCEL, Deed.REOPEN})
-OWNER_DEEDS = frozenset({Deed.ACCEPT, Deed.DECLINE, Deed.COMPLETE, Deed.REOPEN})
-STAFF_DEEDS = frozenset({Deed.COMPLETE, Deed.REOPEN, Deed.CANCEL, Deed.REASSIGN})
+NEEDS_REASON = frozenset({TaskAction.DECLINE, TaskAction.CANCEL, TaskAction.REOPEN})
+OWNER_DEEDS = frozenset({TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE, TaskAction.REOPEN})
+STAFF_DEEDS = frozenset({TaskAction.COMPLETE, TaskAction.REOPEN, TaskAction.CANCEL, TaskAction.REASSIGN})
 ANSWERING_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.MEMBER_ADMIN)
-READING_HATS = frozenset({HatKind.MEMBER, HatKind.SEAT, HatKind.STAFF, HatKind.OFFICE, HatKind.LIAISON})
+READING_HATS = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF, Capacity.OFFICE, Capacity.LIAISON})
 SOON = timedelta(days=3)
 """So long before its day the owner of a task is reminded."""
 AGAIN = timedelta(days=7)
@@ -97,14 +97,14 @@ def is_overdue(state: TaskState, due_on: date, today: date) -> bool:
 
 def answers_for(actor: Actor) -> Owner:
     """Whose tasks this role answers for: its member's, its body's, its department's; the secretariat's for no other."""
-    if actor.hat is HatKind.MEMBER and actor.has(*ANSWERING_ROLES):
+    if actor.hat is Capacity.MEMBER and actor.has(*ANSWERING_ROLES):
         return Owner(member_id=actor.member_id)
-    if actor.hat is HatKind.SEAT:
+    if actor.hat is Capacity.SEAT:
         return Owner(body_id=actor.body_id)
     return Owner(department_id=actor.department_id) if actor.has(Role.LIAISON) else SECRETARIAT
 
 
-def deeds_of(actor: Actor, task: Owned) -> frozenset[Deed]:
+def deeds_of(actor: Actor, task: Owned) -> frozenset[TaskAction]:
     """What ``actor`` may do to a task with this owner, whatever its state."""
     owner = owner_of(task)
     if actor.is_staff:
@@ -112,7 +112,7 @@ def deeds_of(actor: Actor, task: Owned) -> frozenset[Deed]:
     return OWNER_DEEDS if owner == answers_for(actor) != SECRETARIAT else frozenset()
 
 
-def open_deeds(actor: Actor, task: Owned, state: TaskState) -> frozenset[Deed]:
+def open_deeds(actor: Actor, task: Owned, state: TaskState) -> frozenset[TaskAction]:
     """What ``actor`` may do to the task now."""
     return frozenset(
         deed
@@ -121,12 +121,12 @@ def open_deeds(actor: Actor, task: Owned, state: TaskState) -> frozenset[Deed]:
     )
 
 
-def _cancelled_by_staff(actor: Actor, state: TaskState, deed: Deed) -> bool:
+def _cancelled_by_staff(actor: Actor, state: TaskState, deed: TaskAction) -> bool:
     """Only the secretariat cancels, so only the secretariat takes a cancelled task up again."""
-    return deed is Deed.REOPEN and state is TaskState.CANCELLED and not actor.is_staff
+    return deed is TaskAction.REOPEN and state is TaskState.CANCELLED and not actor.is_staff
 
 
-def check_deed(actor: Actor, task: Owned, state: TaskState, deed: Deed, reason: str = "") -> TaskState:
+def check_deed(actor: Actor, task: Owned, state: TaskState, deed: TaskAction, reason: str = "") -> TaskState:
     """The state after ``deed``; NotAllowedError for the wrong person, RuleBrokenError for the wrong moment."""
     if deed not in deeds_of(actor, task):
         raise NotAllowedError(_("Only the owner of a task can do this."))
@@ -158,7 +158,7 @@ def reads_everything(actor: Actor) -> bool:
 
 def reads_of_others(actor: Actor) -> bool:
     """Whether the role reads tasks that it does not answer for."""
-    return may_read(actor) and actor.hat is not HatKind.LIAISON
+    return may_read(actor) and actor.hat is not Capacity.LIAISON
 
 
 def readable_notes(actor: Actor, task: Owned, happened: Sequence[str]) -> list[bool]:
@@ -176,7 +176,7 @@ def readable_notes(actor: Actor, task: Owned, happened: Sequence[str]) -> list[b
 
 def _stands_for(actor: Actor) -> Owner:
     """Whose notes it reads: everybody of a member may, whether or not it answers for its tasks."""
-    return Owner(member_id=actor.member_id) if actor.hat is HatKind.MEMBER else answers_for(actor)
+    return Owner(member_id=actor.member_id) if actor.hat is Capacity.MEMBER else answers_for(actor)
 
 
 def may_assign(actor: Actor, *_: object) -> bool:
@@ -187,12 +187,12 @@ def may_assign(actor: Actor, *_: object) -> bool:
 def may_answer(actor: Actor, task: Owned) -> bool:
     """Delegates, deputies and administrators of members, holders of seats and liaisons may accept or decline a task
     of their member, body or department, and ask for more time."""
-    return Deed.ACCEPT in deeds_of(actor, task)
+    return TaskAction.ACCEPT in deeds_of(actor, task)
 
 
 def may_report(actor: Actor, task: Owned) -> bool:
     """Whoever answers for a task, and the secretariat, may report it done, open it again and comment on it."""
-    return Deed.COMPLETE in deeds_of(actor, task)
+    return TaskAction.COMPLETE in deeds_of(actor, task)
 
 
 def check_asking(state: TaskState, due_on: date, until: date, today: date, reason: str) -> None:

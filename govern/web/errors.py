@@ -54,7 +54,7 @@ def _answer(status: int, title: str, message: str, *, sign_in: str = "", role: s
     return response
 
 
-def _without_stroke() -> str:
+def _strip_trailing_slash() -> str:
     """The address of the page that has no stroke at its end, where one was typed; "" otherwise."""
     path, _mark, asked = request.full_path.partition("?")
     shorter = f"/{path.strip('/')}"  # one stroke at the beginning: two would name another host
@@ -66,7 +66,7 @@ def _without_stroke() -> str:
 
 
 def _not_found(_error: Exception) -> Response:
-    if meant := _without_stroke():
+    if meant := _strip_trailing_slash():
         return redirect(meant, code=308)
     return _answer(404, _("Page not found"), _("Check the address. Or you may not have access to this page."))
 

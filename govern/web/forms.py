@@ -46,7 +46,7 @@ class SharedForm(FlaskForm):
         return True
 
 
-class Ticks(SelectMultipleField):
+class CheckboxList(SelectMultipleField):
     """Some of several, each with a box to tick."""
 
     widget = ListWidget(prefix_label=False)
@@ -57,18 +57,18 @@ class Ticks(SelectMultipleField):
         self.choices = [SelectChoice(key, name) for key, name in names.items()]
 
 
-def typed(field: Field) -> str:
+def text_value(field: Field) -> str:
     """What was typed into a text field, without spaces around it."""
     return str(field.data or "").strip()
 
 
-def a_day(field: Field) -> date:
+def date_value(field: Field) -> date:
     """The day of a date field that must be filled (the form was validated)."""
     day: date = field.data
     return day
 
 
-def a_number(field: Field) -> int:
+def int_value(field: Field) -> int:
     """The whole number of a field that must be filled (the form was validated)."""
     number: int = field.data
     return number
@@ -108,21 +108,21 @@ def accepted(form: FlaskForm, act: Callable[[], object]) -> bool:
 def submitted(form: FlaskForm, act: Callable[[], object], done: str) -> bool:
     """Whether the form was sent, is valid and ``act`` went through; then the next page says ``done``."""
     if form.validate_on_submit() and accepted(form, act):
-        say(done)
+        flash_message(done)
         return True
     return False
 
 
-def press(act: Callable[[], object], done: str, *, kind: str = "ok") -> None:
+def run_and_flash(act: Callable[[], object], done: str, *, kind: str = "ok") -> None:
     """For a button without a page of its own: ``act``, and say on the next page that it is ``done`` or why not."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, act):
-        say(done, kind=kind)
+        flash_message(done, kind=kind)
     elif form.form_errors:
-        say(str(form.form_errors[0]), kind="warn")
+        flash_message(str(form.form_errors[0]), kind="warn")
 
 
-def say(text: str, *, kind: str = "ok", href: str | None = None, href_text: str | None = None) -> None:
+def flash_message(text: str, *, kind: str = "ok", href: str | None = None, href_text: str | None = None) -> None:
     """Put one message at the top of the next page; it stays until dismissed. ``kind``: ok, info, warn, bad."""
     flash(dumps({"text": str(text), "href": href, "href_text": href_text}), kind)
 

@@ -15,7 +15,7 @@ from flask_babel import get_locale
 from flask_babel import gettext as _
 from flask_login import current_user
 
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.kernel.writing import city_of
 from govern.web import acting
 
@@ -32,7 +32,7 @@ class NavEntry:
     rule: Callable[[Actor], bool]
     group: str = ""
     count_key: str = ""
-    tab_for: frozenset[HatKind] = frozenset()
+    tab_for: frozenset[Capacity] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,7 +118,7 @@ def build_shell(errors: Sequence[tuple[str, str]] = (), badges: dict[str, int] |
         theme=current_user.theme,
         nav=nav,
         tabs=tabs,
-        links=base.links if actor.hat is not HatKind.NONE else base.links | {"search": ""},
+        links=base.links if actor.hat is not Capacity.NONE else base.links | {"search": ""},
     )
 
 

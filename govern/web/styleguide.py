@@ -14,7 +14,7 @@ from wtforms.validators import InputRequired
 
 from govern.kernel import clock
 from govern.web.access import public
-from govern.web.forms import say
+from govern.web.forms import flash_message
 from govern.web.pages import page
 
 bp = Blueprint("web", __name__)
@@ -56,7 +56,7 @@ def styleguide() -> Response:
     """Every component; sending the form shows a refusal (422) or a flash."""
     form = SampleForm()
     if form.validate_on_submit():
-        say(_("The form is in order."), href=url_for("web.styleguide"), href_text=_("See it again"))
+        flash_message(_("The form is in order."), href=url_for("web.styleguide"), href_text=_("See it again"))
         return redirect(url_for("web.styleguide"), 303)
     today: date = clock.now().date()
     return page("styleguide/index.html", form=form, refused=refused_sample(), now=clock.now(), today=today)

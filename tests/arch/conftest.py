@@ -9,21 +9,21 @@ from sqlalchemy import select
 
 from govern.accounts.models import Appointment, User
 from govern.extensions import db
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from tests.arch.access_table._objects import make_objects
 from tests.conftest import make_app
 
 PERSONAS = {
-    "delegate": (HatKind.MEMBER, Role.DELEGATE),
-    "alternate": (HatKind.MEMBER, Role.ALTERNATE),
-    "dues_contact": (HatKind.MEMBER, Role.DUES_CONTACT),
-    "seat": (HatKind.SEAT, Role.SEAT),
-    "chair": (HatKind.SEAT, Role.CHAIR),
-    "secretariat": (HatKind.STAFF, Role.SECRETARIAT),
-    "treasurer": (HatKind.OFFICE, Role.TREASURER),
-    "auditor": (HatKind.OFFICE, Role.AUDITOR),
-    "liaison": (HatKind.LIAISON, Role.LIAISON),
-    "observer": (HatKind.OFFICE, Role.OBSERVER),
+    "delegate": (Capacity.MEMBER, Role.DELEGATE),
+    "alternate": (Capacity.MEMBER, Role.ALTERNATE),
+    "dues_contact": (Capacity.MEMBER, Role.DUES_CONTACT),
+    "seat": (Capacity.SEAT, Role.SEAT),
+    "chair": (Capacity.SEAT, Role.CHAIR),
+    "secretariat": (Capacity.STAFF, Role.SECRETARIAT),
+    "treasurer": (Capacity.OFFICE, Role.TREASURER),
+    "auditor": (Capacity.OFFICE, Role.AUDITOR),
+    "liaison": (Capacity.LIAISON, Role.LIAISON),
+    "observer": (Capacity.OFFICE, Role.OBSERVER),
 }
 
 

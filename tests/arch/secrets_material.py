@@ -25,7 +25,7 @@ from govern.dues.rules.declarations import ReliefKind
 from govern.dunning.actions import hold
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.actions.minuting import write_minute
 from govern.meetings.models import AgendaItem
@@ -86,7 +86,7 @@ def _owner(member_id):
     return Actor(
         db.session.scalar(held.limit(1)),
         "Its delegate",
-        HatKind.MEMBER,
+        Capacity.MEMBER,
         f"member:{member_id}",
         "",
         roles,

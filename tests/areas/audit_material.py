@@ -7,10 +7,10 @@ import psycopg
 
 from govern.audit.actions import record, seal
 from govern.extensions import db
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 
-PETRA = Actor(7, "Petra Lund", HatKind.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
-ODD = Actor(8, 'Zoë "Zed" \\ Ünal\n', HatKind.MEMBER, "member:3", "Aurel General")
+PETRA = Actor(7, "Petra Lund", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
+ODD = Actor(8, 'Zoë "Zed" \\ Ünal\n', Capacity.MEMBER, "member:3", "Aurel General")
 TABLES = ("audit_entry", "audit_seal", "audit_head")
 
 

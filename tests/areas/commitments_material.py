@@ -7,7 +7,7 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.standards.models import Edition, Standard
 from tests import factories as make
 
@@ -63,7 +63,7 @@ def client_of(world, name):
 def delegate_of(world, name):
     """The same, for actions."""
     person = make.User(id=world["people"][name], name=f"{name.title()} Delegate")
-    return make.actor_of(person, HatKind.MEMBER, Role.DELEGATE, member_id=world[name], label=name.title())
+    return make.actor_of(person, Capacity.MEMBER, Role.DELEGATE, member_id=world[name], label=name.title())
 
 
 def say(client, world, name, code, choice="kept", **given):

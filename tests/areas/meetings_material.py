@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 from govern.bodies.rules import BodyKind
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.minutes import circulate
@@ -45,12 +45,12 @@ def found():
     house.assembly, house.board = make.body(), make.body("BOARD", "Board", BodyKind.BOARD)
     petra = make.staff()
     house.people["petra"] = petra.id
-    house.hats["staff"] = make.actor_of(petra, HatKind.STAFF, Role.SECRETARIAT, label="Secretariat")
+    house.hats["staff"] = make.actor_of(petra, Capacity.STAFF, Role.SECRETARIAT, label="Secretariat")
     for code, name in (("M01", "hana"), ("M02", "owen"), ("M03", "grace")):
         member = make.member(care, code, f"Clinic {code}")
         person = make.delegate(member, name.title())
         house.members[code], house.people[name] = member.id, person.id
-        house.hats[name] = make.actor_of(person, HatKind.MEMBER, Role.DELEGATE, member_id=member.id, label=member.name)
+        house.hats[name] = make.actor_of(person, Capacity.MEMBER, Role.DELEGATE, member_id=member.id, label=member.name)
         if code != "M03":
             _seat(house, person, len(house.seats) + 2, f"Board: {member.name}", member_id=member.id)
     irene = make.user("Irene")
@@ -63,10 +63,12 @@ def _seat(house, person, position, label, **given):
     seat = make.seat(house.board, position, label, **given)
     roles = (Role.SEAT, Role.CHAIR) if given.get("is_chair") else (Role.SEAT,)
     for role in roles:
-        make.appointment(person, HatKind.SEAT, role, seat_id=seat.id)
+        make.appointment(person, Capacity.SEAT, role, seat_id=seat.id)
     name = "chair" if given.get("is_chair") else f"{person.name.lower()}_seat"
     house.seats[name] = seat.id
-    house.hats[name] = make.actor_of(person, HatKind.SEAT, *roles, seat_id=seat.id, body_id=house.board.id, label=label)
+    house.hats[name] = make.actor_of(
+        person, Capacity.SEAT, *roles, seat_id=seat.id, body_id=house.board.id, label=label
+    )
 
 
 def plan(house, body=None, start=START, agenda=AGENDA, title="Board meeting"):

@@ -2,7 +2,7 @@
 
 from govern.bylaws.rules.terms import Terms
 from govern.kernel import sealing
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.secret_ballots.actions import (
     give_share,
     locked_by,
@@ -29,7 +29,7 @@ def quick(monkeypatch):
 def trustees(*names):
     """People who act for the secretariat and can hold parts of a key."""
     found = [factories.staff(name) for name in names]
-    return [factories.actor_of(user, HatKind.STAFF, Role.SECRETARIAT) for user in found]
+    return [factories.actor_of(user, Capacity.STAFF, Role.SECRETARIAT) for user in found]
 
 
 def locked_up(house, vote, holders=(), needed=1):

@@ -14,7 +14,7 @@ from govern.accounts.models import Appointment, SignInLink, SignInSession, User
 from govern.cli.work import run_round
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.notifications.models import Mail
 from tests import factories
 from tests.areas.accounts_material import PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
@@ -258,7 +258,7 @@ def test_an_invitation_is_accepted_without_password(app, house):
 
 
 def appoint_admin(user, member):
-    factories.appointment(user, HatKind.MEMBER, Role.MEMBER_ADMIN, member_id=member.id)
+    factories.appointment(user, Capacity.MEMBER, Role.MEMBER_ADMIN, member_id=member.id)
     db.session.commit()
 
 

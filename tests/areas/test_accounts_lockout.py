@@ -10,7 +10,7 @@ from sqlalchemy import func, select
 from govern.accounts import rules
 from govern.accounts.actions.guards import Visitor, check_password
 from govern.accounts.models import SignInLink, User
-from govern.accounts.routes.door import let_in
+from govern.accounts.routes.login import let_in
 from govern.cli.work import run_round
 from govern.extensions import db
 from govern.kernel import clock

@@ -9,7 +9,7 @@ from sqlalchemy import select, update
 
 from govern import database
 from govern.accounts import keys, rules
-from govern.accounts.actions.ways_in import stop_second_step
+from govern.accounts.actions.auth_methods import stop_second_step
 from govern.accounts.models import Appointment, Rescue, User
 from govern.audit.models import AuditEntry
 from govern.cli.unlocking import unlock

@@ -17,7 +17,7 @@ from govern.accounts.queries.signed_in import load_signed_in
 from govern.audit.models import AuditEntry
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.notifications.models import Mail
 from tests import factories
@@ -165,7 +165,7 @@ def test_the_profile_is_saved_with_what_was_before(app, house):
 
 def test_a_person_with_several_hats_wears_one_at_a_time(app, house):
     _member, delegate, _staff = house
-    factories.appointment(delegate, HatKind.STAFF, Role.SECRETARIAT, title="Secretariat: helping out")
+    factories.appointment(delegate, Capacity.STAFF, Role.SECRETARIAT, title="Secretariat: helping out")
     db.session.commit()
     client = app.test_client()
     sign_in(client, delegate.email)
@@ -200,12 +200,12 @@ def test_an_ended_appointment_takes_its_rights_at_once(app, house):
 
 def test_the_new_representative_is_in_place_at_once(app, house):
     member, delegate, staff = house
-    actor = factories.actor_of(staff, HatKind.STAFF, Role.SECRETARIAT)
+    actor = factories.actor_of(staff, Capacity.STAFF, Role.SECRETARIAT)
     today = clock.now().date()
     held = db.session.scalars(select(Appointment).where(Appointment.user_id == delegate.id)).one()
     end_appointment(actor, held, document="Letter of 20 November")
     new = add_user(actor, email="joana@example.org", name="Joana Pires")
-    appoint(actor, new, HatKind.MEMBER, Role.DELEGATE, valid_from=today, member_id=member.id, document="Letter")
+    appoint(actor, new, Capacity.MEMBER, Role.DELEGATE, valid_from=today, member_id=member.id, document="Letter")
     db.session.commit()
     assert [row.User.name for row in list_representatives(member.id, today)] == ["Joana Pires"]
     signed = load_signed_in(make_session(new))
@@ -216,7 +216,7 @@ def test_the_new_representative_is_in_place_at_once(app, house):
 
 def test_an_appointment_ends_once_and_the_instant_stays(app, house):
     _member, delegate, staff = house
-    actor = factories.actor_of(staff, HatKind.STAFF, Role.SECRETARIAT)
+    actor = factories.actor_of(staff, Capacity.STAFF, Role.SECRETARIAT)
     held = db.session.scalars(select(Appointment).where(Appointment.user_id == delegate.id)).one()
     with clock.frozen_at(clock.now() - timedelta(days=1)):
         end_appointment(actor, held)
@@ -252,7 +252,7 @@ def test_appointments_hold_from_the_first_to_the_last_day(app, house):
 def test_who_is_signed_in_costs_one_statement(app, house):
     token = make_session(house[1])
     for number in range(5):
-        factories.appointment(house[1], HatKind.OFFICE, Role.OBSERVER, title=f"Office {number}")
+        factories.appointment(house[1], Capacity.OFFICE, Role.OBSERVER, title=f"Office {number}")
     db.session.commit()
     with counted_statements() as seen:
         assert load_signed_in(token).hats
@@ -261,7 +261,7 @@ def test_who_is_signed_in_costs_one_statement(app, house):
 
 def test_a_member_admin_ends_others_of_the_own_member_only(app, house):
     member, delegate, staff = house
-    factories.appointment(delegate, HatKind.MEMBER, Role.MEMBER_ADMIN, member_id=member.id)
+    factories.appointment(delegate, Capacity.MEMBER, Role.MEMBER_ADMIN, member_id=member.id)
     alternate = factories.delegate(member, "Joana Pires", Role.ALTERNATE).id
     db.session.commit()
     client = app.test_client()

@@ -6,7 +6,7 @@ import pytest
 
 from govern.accounts.models import Appointment
 from govern.extensions import db
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.votes.models import Ballot, Elector
 from tests import factories
 from tests.areas import votes_material as story
@@ -27,7 +27,7 @@ def vote(house):
 def both(house):
     """The delegate of M01, who now acts for M02 too; the keys of the two roles."""
     person = house.delegates["M01"]
-    factories.appointment(person, HatKind.MEMBER, Role.DELEGATE, member_id=house.members["M02"].id)
+    factories.appointment(person, Capacity.MEMBER, Role.DELEGATE, member_id=house.members["M02"].id)
     db.session.commit()
     return person, [f"member:{house.members[code].id}" for code in ("M01", "M02")]
 
@@ -87,8 +87,8 @@ def test_what_was_written_for_somebody_else_is_not_saved(lite_app, house, vote, 
 
 def test_an_office_is_never_taken_by_itself(lite_app, house, vote):
     person = house.delegates["M03"]
-    factories.appointment(person, HatKind.STAFF, Role.SECRETARIAT, title="Secretariat")
-    factories.appointment(person, HatKind.OFFICE, Role.AUDITOR, title="Auditor")
+    factories.appointment(person, Capacity.STAFF, Role.SECRETARIAT, title="Secretariat")
+    factories.appointment(person, Capacity.OFFICE, Role.AUDITOR, title="Auditor")
     db.session.commit()
     page = lite_app.test_client().as_user(person).get("/").text
     assert "Member M03" in page.partition("</h1>")[2][:60]
@@ -108,7 +108,7 @@ def test_home_lists_what_waits_under_every_role(lite_app, house, vote, both):
 def test_a_page_of_another_role_is_offered_in_that_role(lite_app, house):
     """Who opens a link of the secretariat as a delegate is not sent away, but shown the way."""
     person = house.delegates["M01"]
-    factories.appointment(person, HatKind.STAFF, Role.SECRETARIAT, title="Secretariat: Records")
+    factories.appointment(person, Capacity.STAFF, Role.SECRETARIAT, title="Secretariat: Records")
     client = lite_app.test_client().as_user(person, f"member:{house.members['M01'].id}")
     other = lite_app.test_client().as_user(house.delegates["M02"], f"member:{house.members['M02'].id}")
     refused = client.get("/bodies/new")

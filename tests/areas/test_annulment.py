@@ -17,7 +17,7 @@ from govern.desk.rules.verification import verify
 from govern.elections.actions.marking import seat_elected
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.notifications.models import Mail
 from govern.reviews import queries as reviews
@@ -69,7 +69,7 @@ def test_clocks_end_and_answers_stay(house):
     first, second, third = (factories.department(code, code.title()) for code in ("tourism", "health", "works"))
     liaisons = [factories.liaison(department, department.name) for department in (first, second, third)]
     acting = [
-        factories.actor_of(person, HatKind.LIAISON, Role.LIAISON, department_id=department.id)
+        factories.actor_of(person, Capacity.LIAISON, Role.LIAISON, department_id=department.id)
         for person, department in zip(liaisons, (first, second, third), strict=True)
     ]
     decision = decide(house, *subjects_of_lines(first, second, third))
@@ -164,7 +164,7 @@ def test_the_elected_leave_their_seats(house):
         day = clock.local_day(decision.declared_at, "Europe/Lisbon")
         factories.appointment(
             house.delegates["M13"],
-            HatKind.SEAT,
+            Capacity.SEAT,
             Role.SEAT,
             seat_id=seat.id,
             valid_from=day,

@@ -66,7 +66,7 @@ def test_the_assembly_admits_whom_the_board_refused(app, house):
     others = [factories.member(hospitals, f"M0{n}", f"Hospital {n}") for n in (4, 5, 6)]
     voters = [
         factories.actor_of(
-            factories.delegate(member), factories.HatKind.MEMBER, factories.Role.DELEGATE, member_id=member.id
+            factories.delegate(member), factories.Capacity.MEMBER, factories.Role.DELEGATE, member_id=member.id
         )
         for member in others
     ]

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from govern.accounts.models import Appointment, User
 from govern.accounts.rules import Awaits, same_name
 from govern.extensions import db
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.members.actions.staff_votes import tell_of_staff_votes
 from govern.members.models import Category, Member
 from govern.notifications.models import Mail
@@ -27,10 +27,10 @@ def house(app, at_d):
     member, other = factories.member(clinics, name="St. Brannoc"), factories.member(clinics, name="Lumen Eye Clinic")
     conor = factories.delegate(member, "Conor Hale")
     for role in (Role.MEMBER_ADMIN, Role.DUES_CONTACT):
-        factories.appointment(conor, HatKind.MEMBER, role, member_id=member.id)
-    factories.appointment(conor, HatKind.MEMBER, Role.DUES_CONTACT, member_id=other.id)
+        factories.appointment(conor, Capacity.MEMBER, role, member_id=member.id)
+    factories.appointment(conor, Capacity.MEMBER, Role.DUES_CONTACT, member_id=other.id)
     seat = factories.seat(factories.body("BO", "Board"), 1, "Board: clinics")
-    factories.appointment(conor, HatKind.SEAT, Role.SEAT, seat_id=seat.id)
+    factories.appointment(conor, Capacity.SEAT, Role.SEAT, seat_id=seat.id)
     people = {
         "conor": conor,
         "ana": factories.delegate(member, "Ana Reis", Role.ALTERNATE, rank=1),
@@ -135,7 +135,7 @@ def test_nobody_appoints_himself_to_a_vote(app, house, role):
     for path in ("/people/invite", f"/members/{house['other']}/representatives/new"):
         refused = staff.post(path, data=me | {"target": f"member:{house['other']}"})
         assert (refused.status_code, "You cannot appoint yourself to a vote" in refused.text) == (422, True)
-    assert db.session.scalar(select(Appointment.id).filter_by(user_id=house["samir"], kind=HatKind.MEMBER)) is None
+    assert db.session.scalar(select(Appointment.id).filter_by(user_id=house["samir"], kind=Capacity.MEMBER)) is None
 
 
 def test_an_ended_appointment_is_told_to_whom_it_was_taken(app, house):
@@ -216,7 +216,7 @@ def test_a_member_nobody_can_confirm_for_gets_no_delegate_of_the_secretariat(app
 
 def test_members_are_told_once_of_votes_the_secretariat_holds_already(app, house):
     samir = db.session.get(User, house["samir"])
-    factories.appointment(samir, HatKind.MEMBER, Role.ALTERNATE, member_id=house["member"])
+    factories.appointment(samir, Capacity.MEMBER, Role.ALTERNATE, member_id=house["member"])
     for _run in range(2):
         tell_of_staff_votes({})
     to, texts = mails()

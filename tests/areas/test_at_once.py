@@ -13,7 +13,7 @@ from govern.bylaws.models import RuleProfile
 from govern.elections.actions.marking import cast_content
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.members.actions.importing import apply_import, undo_import, upload_import
@@ -149,7 +149,7 @@ def register(app):
     factories.cluster()
     category = factories.category(in_college=factories.college())
     keys = [factories.member(category, code).id for code in ("M01", "M02")]
-    actor = factories.actor_of(factories.staff(), HatKind.STAFF, Role.SECRETARIAT)
+    actor = factories.actor_of(factories.staff(), Capacity.STAFF, Role.SECRETARIAT)
     factories.user("Ana", "ana@example.org")
     db.session.commit()
     return actor, *keys
@@ -245,7 +245,7 @@ def test_a_ballot_that_comes_between_is_not_overwritten_by_who_ranks_behind(app,
         cast, table = (lambda actor: seal_ballot(actor, vote, {"choice": "yes"})), BallotReceipt
     delegate, member = house.delegate("M13"), house.members["M13"]
     alternate = factories.delegate(member, role=Role.ALTERNATE)
-    alternate = factories.actor_of(alternate, HatKind.MEMBER, Role.ALTERNATE, member_id=member.id)
+    alternate = factories.actor_of(alternate, Capacity.MEMBER, Role.ALTERNATE, member_id=member.id)
     db.session.commit()
     comes_between(app, monkeypatch, lambda: cast(delegate))
     with pytest.raises(RuleBrokenError, match="Your delegate has already voted"):

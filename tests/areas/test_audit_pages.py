@@ -14,11 +14,11 @@ from govern.audit.queries import Filters
 from govern.audit.rules.heads import parse_head
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, Actor, HatKind, Role
+from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from tests import factories
 
-PETRA = Actor(7, "Petra Lund", HatKind.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
-SAMIR = Actor(8, 'Samir "Sam" Okoye', HatKind.STAFF, "staff", "Finance", frozenset({Role.SECRETARIAT}))
+PETRA = Actor(7, "Petra Lund", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
+SAMIR = Actor(8, 'Samir "Sam" Okoye', Capacity.STAFF, "staff", "Finance", frozenset({Role.SECRETARIAT}))
 
 
 def write(count):

@@ -25,11 +25,11 @@ def test_the_clock_and_the_person_move_on(house, at_d):
     with clock.frozen_at(START - timedelta(minutes=1)):
         assert needs.badge_counts(house["hana"]) == {"meetings": 1}
         assert needs.badge_counts(house["owen"]) == {"meetings": 1, "tasks": 1}
-        assert [need.kind for need in needs.list_needs(house["owen"])] == ["meeting", "task"]
+        assert [need.kind for need in needs.list_pending(house["owen"])] == ["meeting", "task"]
     with clock.frozen_at(START + timedelta(minutes=1)):
         assert needs.badge_counts(house["hana"]) == {}
         assert needs.badge_counts(house["owen"]) == {"tasks": 1}
-        assert [need.kind for need in needs.list_needs(house["owen"])] == ["task"]
+        assert [need.kind for need in needs.list_pending(house["owen"])] == ["task"]
 
 
 def test_an_instant_that_would_stand_still_is_refused(house, monkeypatch):
@@ -40,14 +40,14 @@ def test_an_instant_that_would_stand_still_is_refused(house, monkeypatch):
     monkeypatch.setattr(needs, "SOURCES", (still,))
     needs._statement.cache_clear()
     with pytest.raises(RuntimeError, match="stand still"):
-        needs.count_needs(house["hana"])
+        needs.count_pending(house["hana"])
 
 
 def test_people_of_one_kind_ask_one_kept_statement(house):
     needs._statement.cache_clear()
     for name in ("hana", "owen"):
         signed_in = replace(house[name], members=frozenset({house[name].member_id}))
-        needs.count_needs(signed_in)
+        needs.count_pending(signed_in)
     assert needs._statement.cache_info().misses == 1
 
 

@@ -11,7 +11,7 @@ from govern.bylaws.queries import find_profile_for, rule_data
 from govern.counting.rule import parse_rule
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from tests import factories
 
@@ -23,7 +23,7 @@ def staff(app, at_d):
 
 
 def secretariat(staff):
-    return factories.actor_of(staff, HatKind.STAFF, Role.SECRETARIAT)
+    return factories.actor_of(staff, Capacity.STAFF, Role.SECRETARIAT)
 
 
 def test_bodies_and_seats_are_added(staff):

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from sqlalchemy import text
 
 from govern.extensions import db
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.ledger.actions import (
     add_account,
@@ -50,8 +50,8 @@ def books(app, at_d):
 
 @pytest.fixture
 def two(books):
-    staff = factories.actor_of(factories.staff(), HatKind.STAFF, Role.SECRETARIAT)
-    treasurer = factories.actor_of(factories.officer(Role.TREASURER), HatKind.OFFICE, Role.TREASURER)
+    staff = factories.actor_of(factories.staff(), Capacity.STAFF, Role.SECRETARIAT)
+    treasurer = factories.actor_of(factories.officer(Role.TREASURER), Capacity.OFFICE, Role.TREASURER)
     db.session.commit()
     return staff, treasurer
 

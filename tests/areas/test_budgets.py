@@ -11,7 +11,7 @@ from govern.bylaws.queries import get_profile
 from govern.cluster.models import Cluster
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.reviews.actions.answering import answer
 from govern.reviews.queries import reviews_of
 from govern.reviews.rules import Answer, EffectState, Ground
@@ -88,7 +88,7 @@ def test_a_line_that_was_objected_to_and_voted_again_is_that_of_the_second_vote(
     budget = adopt(house, "Budget 2027", line("L3", 12, {house.tourism.id: 12}), line("L8", 2))
     (review,) = reviews_of(budget.id)
     person = factories.liaison(house.tourism)
-    liaison = factories.actor_of(person, HatKind.LIAISON, Role.LIAISON, department_id=house.tourism.id)
+    liaison = factories.actor_of(person, Capacity.LIAISON, Role.LIAISON, department_id=house.tourism.id)
     with clock.frozen_at(budget.declared_at):
         answer(
             liaison,
@@ -140,7 +140,7 @@ def test_an_objection_leads_to_a_motion_on_its_line_alone(app, house):
     budget = adopt(house, "Budget 2027", line("L3", 12, {house.tourism.id: 12}), line("L8", 2))
     (review,) = reviews_of(budget.id)
     key, person = review.id, factories.liaison(house.tourism)
-    liaison = factories.actor_of(person, HatKind.LIAISON, Role.LIAISON, department_id=house.tourism.id)
+    liaison = factories.actor_of(person, Capacity.LIAISON, Role.LIAISON, department_id=house.tourism.id)
     with clock.frozen_at(budget.declared_at):
         answer(liaison, review, answer=Answer.OBJECTED, ground=Ground.EQUAL_ACCESS, remark="Two", remedy="Open it")
         db.session.commit()

@@ -9,7 +9,7 @@ from govern.accounts.queries.people import get_user, list_held
 from govern.accounts.rules import Awaits
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.notifications.models import Mail
 from tests import factories
 from tests.areas import votes_material as story
@@ -67,8 +67,8 @@ def test_a_closed_account_gets_no_link_and_a_new_invitation_opens_it(app, house)
 def test_a_members_administrator_ends_what_is_the_members_alone(app, house):
     """The person also acts for somebody else: that, and the account, stay."""
     admin = factories.user("Administrator", "admin@example.org")
-    factories.appointment(admin, HatKind.MEMBER, Role.MEMBER_ADMIN, member_id=house.keys["M01"])
-    factories.appointment(get_user(house.person), HatKind.MEMBER, Role.DUES_CONTACT, member_id=house.keys["M02"])
+    factories.appointment(admin, Capacity.MEMBER, Role.MEMBER_ADMIN, member_id=house.keys["M01"])
+    factories.appointment(get_user(house.person), Capacity.MEMBER, Role.DUES_CONTACT, member_id=house.keys["M02"])
     db.session.commit()
     client, person, rival = app.test_client().as_user(admin.id), house.person, house.delegates["M02"].id
     assert leave(client, person).status_code == 303
@@ -83,12 +83,12 @@ def test_a_members_administrator_ends_what_is_the_members_alone(app, house):
 )
 def test_an_administrator_signs_out_who_acts_for_its_member_alone(app, house, acts_for, invited_by, answer):
     admin, person = factories.user("Administrator", "admin@example.org"), factories.user("Somebody")
-    factories.appointment(admin, HatKind.MEMBER, Role.MEMBER_ADMIN, member_id=house.keys["M01"])
+    factories.appointment(admin, Capacity.MEMBER, Role.MEMBER_ADMIN, member_id=house.keys["M01"])
     for code in acts_for.split():
-        factories.appointment(person, HatKind.MEMBER, Role.DUES_CONTACT, member_id=house.keys[code])
+        factories.appointment(person, Capacity.MEMBER, Role.DUES_CONTACT, member_id=house.keys[code])
     if invited_by:
         asked = {"member_id": house.keys[invited_by], "awaits": Awaits.PERSON}
-        factories.appointment(person, HatKind.MEMBER, Role.DUES_CONTACT, **asked)
+        factories.appointment(person, Capacity.MEMBER, Role.DUES_CONTACT, **asked)
     db.session.commit()
     client, key = app.test_client().as_user(admin.id), person.id
     app.test_client().as_user(key)
@@ -101,7 +101,7 @@ def test_an_administrator_signs_out_who_acts_for_its_member_alone(app, house, ac
 def test_a_delegate_who_is_its_own_deputy_leaves_in_one_act(app, house):
     days = {"valid_from": today(), "valid_to": today() + timedelta(days=10)}
     own = {"member_id": house.keys["M01"]}
-    factories.appointment(get_user(house.person), HatKind.MEMBER, Role.ALTERNATE, **own, **days)
+    factories.appointment(get_user(house.person), Capacity.MEMBER, Role.ALTERNATE, **own, **days)
     db.session.commit()
     assert leave(app.test_client().as_user(house.keeper.user_id), house.person).status_code == 303
     assert list_held(house.person, today()) == []

@@ -16,7 +16,7 @@ from govern.cluster.rules import HolidayDraft, parse_holidays
 from govern.desk.rules.setup import Counts, is_over, steps_of
 from govern.dues.actions.tariffs import adopt_tariff
 from govern.extensions import db
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.members.models import Member
 from tests import factories
@@ -66,7 +66,7 @@ def test_a_wrong_profile_keeps_what_was_typed(petra, field, value):
 def test_the_currency_is_fixed_once_there_are_amounts(app):
     cluster, person = factories.cluster(), factories.staff()
     category = factories.category()
-    actor = factories.actor_of(person, HatKind.STAFF, Role.SECRETARIAT)
+    actor = factories.actor_of(person, Capacity.STAFF, Role.SECRETARIAT)
     adopt_tariff(
         actor,
         name="Tariff",
@@ -127,7 +127,7 @@ def test_a_line_that_is_no_day(line):
 
 def test_the_same_day_twice_in_a_pasted_list_is_one(app):
     factories.cluster()
-    actor = factories.actor_of(factories.staff(), HatKind.STAFF, Role.SECRETARIAT)
+    actor = factories.actor_of(factories.staff(), Capacity.STAFF, Role.SECRETARIAT)
     assert import_holidays(actor, "01-01\n01-01") == (1, 1)
 
 
@@ -164,7 +164,7 @@ def test_departments_are_added_renamed_staffed_and_ended(petra):
 def test_a_department_ends_once(app):
     factories.cluster()
     department = factories.department()
-    actor = factories.actor_of(factories.staff(), HatKind.STAFF, Role.SECRETARIAT)
+    actor = factories.actor_of(factories.staff(), Capacity.STAFF, Role.SECRETARIAT)
     with pytest.raises(RuleBrokenError, match="Say why"):
         end_department(actor, department, on=date(2026, 11, 20), reason=" ")
     end_department(actor, department, on=date(2026, 11, 20), reason="Merged")

@@ -8,7 +8,7 @@ from govern.bylaws.queries import find_newest_profile
 from govern.cluster.models import Cluster
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions.agenda import add_item, change_item
 from govern.meetings.actions.calling import call_meeting
@@ -40,7 +40,7 @@ FIXING = {
 @pytest.fixture
 def house(app, at_d):
     house, person = found(), make.user("Aud")
-    make.appointment(person, HatKind.OFFICE, Role.AUDITOR)
+    make.appointment(person, Capacity.OFFICE, Role.AUDITOR)
     house.people["aud"] = person.id
     return house
 

@@ -7,7 +7,7 @@ from govern.accounts.models import Appointment
 from govern.desk.queries.contributions import get_contribution
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.members.models import Member
 from tests.areas.test_documents import needs_pdf, pdf_text  # noqa: F401 - a fixture
 from tests.areas.test_dues_pages import browse
@@ -30,7 +30,7 @@ def test_a_year_adds_up_to_what_other_pages_say(demo_app, member):
 def test_the_member_has_it_on_paper_and_others_have_not(demo_app, member, needs_pdf):  # noqa: F811 - the fixture
     def delegate(of):
         chosen = select(Appointment.user_id).where(Appointment.role == Role.DELEGATE, Appointment.member_id == of)
-        return db.session.scalars(chosen.where(Appointment.kind == HatKind.MEMBER).limit(1)).one()
+        return db.session.scalars(chosen.where(Appointment.kind == Capacity.MEMBER).limit(1)).one()
 
     own, path = browse(demo_app, delegate(member), f"member:{member}"), f"/members/{member}/contribution"
     assert "Taking part" in own.get(path).text

@@ -7,13 +7,13 @@ import pytest
 from sqlalchemy import select
 
 from govern.bylaws.rules.terms import Terms
-from govern.desk.queries.needs import list_needs
+from govern.desk.queries.needs import list_pending
 from govern.discussion.actions import comments as discussion
 from govern.discussion.queries import get_forum
 from govern.discussion.rules import Disposition
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.notifications.models import Mail
 from govern.votes.actions.lifetime import announce_vote
 from govern.votes.rules.course import SubjectDraft
@@ -36,7 +36,7 @@ def ministries(house):
     for code, name in (("health", "Department of Health"), ("tourism", "Department of Tourism")):
         department = make.department(code, name)
         person = make.liaison(department, f"Liaison of {code}")
-        found[code] = make.actor_of(person, HatKind.LIAISON, Role.LIAISON, department_id=department.id, label=name)
+        found[code] = make.actor_of(person, Capacity.LIAISON, Role.LIAISON, department_id=department.id, label=name)
     return found
 
 
@@ -56,7 +56,7 @@ def mails_to(actor):
 
 
 def waits_for(actor):
-    return {(need.kind, need.due_at) for need in list_needs(actor)}
+    return {(need.kind, need.due_at) for need in list_pending(actor)}
 
 
 def test_notice_reaches_the_ministry_that_will_review_with_its_last_day(house, ministries):
@@ -94,5 +94,5 @@ def test_a_comment_ends_the_call_and_its_answer_comes_home(house, ministries):
 def test_nobody_in_office_is_told_to_the_secretariat(house):
     department = make.department("health", "Department of Health")
     staff = make.staff()
-    announced(house, make.actor_of(staff, HatKind.LIAISON, department_id=department.id))
+    announced(house, make.actor_of(staff, Capacity.LIAISON, department_id=department.id))
     assert any("The department has no representative now" in mail.text for mail in db.session.scalars(select(Mail)))

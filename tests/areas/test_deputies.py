@@ -12,7 +12,7 @@ from govern.bylaws.models import RuleProfile
 from govern.extensions import db
 from govern.jobs.actions import run_due
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.notifications.models import Mail
 from govern.vote_reminders.actions import remind_due
 from govern.votes.actions import opening
@@ -60,7 +60,7 @@ def named(app, house):
 
 
 def open_vote(house, *, until=None):
-    staff = factories.actor_of(db.session.get(User, house.staff_key), HatKind.STAFF, Role.SECRETARIAT)
+    staff = factories.actor_of(db.session.get(User, house.staff_key), Capacity.STAFF, Role.SECRETARIAT)
     motion = draft_motion(staff, title="Budget", text="Adopted.", mover="Board", subjects=[])
     vote = prepare_vote(staff, motion, db.session.get(RuleProfile, house.profile))
     opening.open_vote(staff, vote, closes_at=until or clock.now() + timedelta(days=14), recusals={})

@@ -8,14 +8,14 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.interests.actions import declare
 from govern.interests.rules import Counterparty, InterestDraft, InterestKind
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.notifications.models import Mail
 from govern.reviews import queries
 from govern.reviews.actions.answering import answer, ask
 from govern.reviews.actions.reminding import remind_departments
 from govern.reviews.actions.starting import record_deemings, start_reviews
-from govern.reviews.queries import needs_you
+from govern.reviews.queries import pending_items
 from govern.reviews.rules import Answer
 from tests import factories as make
 from tests.areas.test_reviews import DAY_0, _world, budget, decide, on_day, review
@@ -37,11 +37,11 @@ def tie(actor, **given):
 def name_deputy(world):
     department = db.session.get(make.Department, world["tourism"].department_id)
     person = make.liaison(department, "Marc Olin")
-    return make.actor_of(person, HatKind.LIAISON, Role.LIAISON, department_id=department.id)
+    return make.actor_of(person, Capacity.LIAISON, Role.LIAISON, department_id=department.id)
 
 
 def needs(actor):
-    return {(row.kind, row.title) for row in db.session.execute(needs_you(actor))}
+    return {(row.kind, row.title) for row in db.session.execute(pending_items(actor))}
 
 
 def test_the_deputy_answers_where_the_liaison_has_an_interest(world, app):
@@ -67,7 +67,7 @@ def test_the_deputy_answers_where_the_liaison_has_an_interest(world, app):
 def test_an_interest_in_whoever_supplies_the_line_counts_as_well(world):
     name_deputy(world)
     supplier = make.member(make.category())
-    delegate = make.actor_of(make.delegate(supplier), HatKind.MEMBER, Role.DELEGATE, member_id=supplier.id)
+    delegate = make.actor_of(make.delegate(supplier), Capacity.MEMBER, Role.DELEGATE, member_id=supplier.id)
     draft = InterestDraft(InterestKind.SUPPLIER, Counterparty.SUBJECT, "Line L4", SINCE, code="l4")
     declare(delegate, draft, member_id=supplier.id)
     tie(world["tourism"], kind=InterestKind.FAMILY, counterparty=Counterparty.MEMBER, member_id=supplier.id)
@@ -105,7 +105,7 @@ def test_the_secretariat_hears_where_nobody_can_answer(world, app):
 def test_a_question_has_a_day_and_nobody_consents_while_it_waits(world):
     line = review(world, "health", "L6")
     ask(world["health"], line, "Which nurses?")
-    ((kind, day),) = {(row.kind, row.due_on) for row in db.session.execute(needs_you(world["staff"]))}
+    ((kind, day),) = {(row.kind, row.due_on) for row in db.session.execute(pending_items(world["staff"]))}
     assert (kind, day) == ("question", DAY_0 + timedelta(days=21))
     told = []
     for number in range(1, 37):

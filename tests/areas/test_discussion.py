@@ -17,7 +17,7 @@ from govern.discussion.models import Comment
 from govern.discussion.rules import AmendmentState, Disposition, conflicts, may_accept
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.votes.actions.declaring import declare
@@ -56,7 +56,7 @@ def liaison():
     person = factories.user("Rui Mendes")
     roles = frozenset({Role.LIAISON})
     return Actor(
-        person.id, person.name, HatKind.LIAISON, label=department.name, roles=roles, department_id=department.id
+        person.id, person.name, Capacity.LIAISON, label=department.name, roles=roles, department_id=department.id
     )
 
 
@@ -229,7 +229,7 @@ def test_the_chair_of_the_body_that_moved_accepts_for_it(app, at_d):
     house = story.found(board=True)
     panel = factories.body("ETHICS", "Comiss\u00e3o de \u00e9tica", BodyKind.PANEL)
     chairs = [
-        Actor(0, "Chair", HatKind.SEAT, roles=frozenset({Role.CHAIR}), seat_id=0, body_id=body.id)
+        Actor(0, "Chair", Capacity.SEAT, roles=frozenset({Role.CHAIR}), seat_id=0, body_id=body.id)
         for body in (house.board, panel)
     ]
     forum = announced(house)
@@ -302,9 +302,9 @@ def test_what_waits_for_the_secretariat(house):
     forum = announced(house)
     discussion.write_comment(speaker(house, "M01"), forum, text="One.")
     propose(house, forum, "2. It begins in June.", key="/2")
-    rows = db.session.execute(read.needs_you(house.staff)).all()
+    rows = db.session.execute(read.pending_items(house.staff)).all()
     assert {(row.kind, row.object_id) for row in rows} == {("comment", forum.vote.id), ("amendment", forum.vote.id)}
-    assert db.session.execute(read.needs_you(house.delegate("M01"))).all() == []
+    assert db.session.execute(read.pending_items(house.delegate("M01"))).all() == []
 
 
 def test_comments_do_not_exist_before_the_notice(house):

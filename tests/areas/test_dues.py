@@ -16,7 +16,7 @@ from govern.extensions import db
 from govern.invoices.actions import agree_plan
 from govern.invoices.models import Invoice
 from govern.invoices.queries import find_live_invoice
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.ledger.queries.balances import balance_of, trial_balance
 from govern.ledger.rules import BANK, DUES_INCOME, PREPAYMENTS, RECEIVABLES
@@ -26,7 +26,7 @@ from govern.members.rules import MemberStatus
 from tests import factories
 
 EUR = 100
-STAFF = factories.actor_of(type("Person", (), {"id": 1, "name": "Petra Lund"}), HatKind.STAFF, Role.SECRETARIAT)
+STAFF = factories.actor_of(type("Person", (), {"id": 1, "name": "Petra Lund"}), Capacity.STAFF, Role.SECRETARIAT)
 # code: (fixed, per unit, cap, unit), and members: (code, category, units), as in the story of the Aurel Coast
 SCALES = {
     "HOS": (2000, 12, 8000, "licensed bed"),
@@ -284,12 +284,12 @@ def test_who_joined_before_the_year_was_billed_still_owes_its_joining_fee(cluste
 def test_invoices_are_private(billed, at_d):
     member = billed["M06"]
     contact = factories.actor_of(
-        factories.delegate(member, role=Role.DUES_CONTACT), HatKind.MEMBER, Role.DUES_CONTACT, member_id=member.id
+        factories.delegate(member, role=Role.DUES_CONTACT), Capacity.MEMBER, Role.DUES_CONTACT, member_id=member.id
     )
     assert {row.member_id for row in list_invoices(contact)} == {member.id}
     for role in (Role.TREASURER, Role.AUDITOR):
-        assert len(list_invoices(factories.actor_of(factories.user(), HatKind.OFFICE, role))) == 24
-    for hat, role in ((HatKind.LIAISON, Role.LIAISON), (HatKind.OFFICE, Role.OBSERVER), (HatKind.SEAT, Role.SEAT)):
+        assert len(list_invoices(factories.actor_of(factories.user(), Capacity.OFFICE, role))) == 24
+    for hat, role in ((Capacity.LIAISON, Role.LIAISON), (Capacity.OFFICE, Role.OBSERVER), (Capacity.SEAT, Role.SEAT)):
         assert list_invoices(factories.actor_of(factories.user(), hat, role)) == []
 
 

@@ -15,13 +15,13 @@ from govern.dues.actions.invoicing import issue_invoices
 from govern.dues.actions.payments import record_payment
 from govern.dues.actions.tariffs import adopt_tariff, open_year
 from govern.dues.models import Assessment, InvoicePlan, Payment, Tariff
-from govern.dues.queries.needs import first_unbilled, needs_you
+from govern.dues.queries.needs import first_unbilled, pending_items
 from govern.dues.queries.standing import standing_of
 from govern.extensions import db
 from govern.invoices.models import Invoice, InvoiceSending
 from govern.invoices.queries.billing import sender_on
 from govern.jobs.actions import run_chains
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.members.actions.register import report_units
 from govern.members.models import Member
 from govern.members.rules import MemberStatus
@@ -112,12 +112,12 @@ def test_what_is_late_needs_the_people_who_pay(app, keys):
     member = db.session.get(Member, keys["late"])
     person = factories.user()
     for role, count in ((Role.DUES_CONTACT, 1), (Role.DELEGATE, 1)):
-        actor = factories.actor_of(person, HatKind.MEMBER, role, member_id=member.id)
-        rows = db.session.execute(needs_you(actor)).all()
+        actor = factories.actor_of(person, Capacity.MEMBER, role, member_id=member.id)
+        rows = db.session.execute(pending_items(actor)).all()
         assert [(row.kind, row.title, row.due_on) for row in rows] == [("invoice", "156000", date(2026, 2, 28))] * count
-    assert needs_you(factories.actor_of(person, HatKind.MEMBER, Role.MEMBER_ADMIN, member_id=member.id)) is None
-    good = factories.actor_of(person, HatKind.MEMBER, Role.DELEGATE, member_id=keys["good"])
-    assert db.session.execute(needs_you(good)).all() == []
+    assert pending_items(factories.actor_of(person, Capacity.MEMBER, Role.MEMBER_ADMIN, member_id=member.id)) is None
+    good = factories.actor_of(person, Capacity.MEMBER, Role.DELEGATE, member_id=keys["good"])
+    assert db.session.execute(pending_items(good)).all() == []
 
 
 def test_a_year_is_previewed_opened_and_invoiced(app, keys):

@@ -21,7 +21,7 @@ from govern.extensions import db
 from govern.invoices.handlers import invoice_print
 from govern.invoices.queries.papers import get_paper
 from govern.invoices.rules import title_of
-from govern.kernel.actor import SYSTEM, Actor, HatKind, Role
+from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import Message
 from govern.ledger.models import Entry
@@ -29,7 +29,7 @@ from govern.ledger.queries.balances import balance_of
 from govern.ledger.rules import EARLY_DISCOUNTS
 from tests import factories
 
-STAFF = Actor(user_id=1, name="Petra Lund", hat=HatKind.STAFF, hat_key="staff", roles=frozenset({Role.SECRETARIAT}))
+STAFF = Actor(user_id=1, name="Petra Lund", hat=Capacity.STAFF, hat_key="staff", roles=frozenset({Role.SECRETARIAT}))
 TARIFF = {
     "format": "govern-tariff/1",
     "currency": "EUR",

@@ -12,19 +12,19 @@ from sqlalchemy import func, select, update
 
 from govern.extensions import db
 from govern.files import actions
-from govern.files.models import FileContent, Making, MakingPart, StoredFile
+from govern.files.models import ExportJob, FileContent, MakingPart, StoredFile
 from govern.files.queries import check_contents, content_of, get_making, list_makings
 from govern.files.rules import PDF, PNG, TEXT, XLSX, ZIP, MakingState, check_upload, clean_name, type_of
 from govern.jobs.actions import run_chains, run_due
 from govern.jobs.models import Job
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from tests import factories
 
-CLERK = Actor(7, "Clerk", HatKind.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
-OTHER = Actor(8, "Other", HatKind.MEMBER, "member:1", "Clinic", frozenset({Role.DELEGATE}), member_id=1)
+CLERK = Actor(7, "Clerk", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
+OTHER = Actor(8, "Other", Capacity.MEMBER, "member:1", "Clinic", frozenset({Role.DELEGATE}), member_id=1)
 PNG_BYTES = b"\x89PNG\r\n\x1a\n" + b"0" * 20
 
 
@@ -207,7 +207,7 @@ def test_made_files_are_forgotten_after_a_month(app, at_d, makers):
 def test_progress_is_seen_by_who_asked_for_it(lite_app, at_d, makers):
     factories.cluster()
     petra, other = factories.staff(), factories.staff("Other")
-    clerk = Actor(petra.id, "Petra", HatKind.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
+    clerk = Actor(petra.id, "Petra", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
     making = actions.start_making(clerk, "files", "Letters", arguments={}, total=7, back="/dues/").id
     assert [one.id for one in list_makings(clerk, "files")] == [making]
     assert not list_makings(OTHER, "files")
@@ -226,4 +226,4 @@ def test_progress_is_seen_by_who_asked_for_it(lite_app, at_d, makers):
     assert file.headers["Content-Disposition"].startswith('attachment; filename="Letters.zip"')
     assert "sandbox" in file.headers["Content-Security-Policy"]
     assert strange.get(f"{path}/file").status_code == 403
-    assert db.session.scalar(select(Making.cancelled)) is False
+    assert db.session.scalar(select(ExportJob.cancelled)) is False

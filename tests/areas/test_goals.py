@@ -7,10 +7,10 @@ import pytest
 from sqlalchemy import select
 
 from govern.bodies.rules import BodyKind
-from govern.desk.queries.needs import list_needs
+from govern.desk.queries.needs import list_pending
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.meetings.actions.agenda import plan_meeting
 from govern.meetings.actions.calling import call_meeting
@@ -32,7 +32,7 @@ def world(app, at_d):
     board = make.body("TB", "Tourist panel", BodyKind.COMMITTEE)
     seat = make.seat(board, 1, "Chair")
     panel = make.seat_holder(seat, "Rui Panel")
-    acts = make.actor_of(panel, HatKind.SEAT, Role.SEAT, seat_id=seat.id, body_id=board.id)
+    acts = make.actor_of(panel, Capacity.SEAT, Role.SEAT, seat_id=seat.id, body_id=board.id)
     return world | {"panel": board, "judge": acts}
 
 
@@ -115,13 +115,13 @@ def test_a_goal_is_judged_when_it_is_reported(world):
     with pytest.raises(RuleBrokenError, match="when its owner has reported"):
         judge_goal(world["judge"], task, met=True, finding="512 requests")
     complete(world["owner"], task, note="512 requests")
-    assert [need.kind for need in list_needs(world["judge"])] == ["goal"]
+    assert [need.kind for need in list_pending(world["judge"])] == ["goal"]
     assert db.session.scalars(select(Mail.subject).where(Mail.user_id == world["judge"].user_id)).all() == [
         "Is this goal reached? More patients from abroad find us"
     ]
     judge_goal(world["judge"], task, met=True, finding="The page counted 512 requests.")
     assert stands(task) is GoalState.MET
-    assert list_needs(world["judge"]) == []
+    assert list_pending(world["judge"]) == []
 
 
 def test_what_was_missed_stays_on_the_agenda_until_it_is_closed(world):

@@ -8,7 +8,7 @@ from govern.accounts.models import User
 from govern.dues.actions.payments import record_payment
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.members.models import Member
 from govern.tasks.actions.life import assign_task
 from govern.votes.actions.opening import open_vote
@@ -23,7 +23,7 @@ OVERDUE = "/tasks/?owner=all&amp;show=overdue"
 def keys(app, at_d):
     """Four clinics billed 1,560 each for 2026, two of them paid; one task late, one in time."""
     found = billed(4)
-    staff = make.actor_of(db.session.get(User, found["staff"]), HatKind.STAFF, Role.SECRETARIAT)
+    staff = make.actor_of(db.session.get(User, found["staff"]), Capacity.STAFF, Role.SECRETARIAT)
     for title, days in (("Send the report", -1), ("Book the room", 9)):
         task = assign_task(staff, title=title, due_on=at_d.date() + timedelta(days=30), member_id=found["good"])
         task.due_on = at_d.date() + timedelta(days=days)
@@ -46,7 +46,7 @@ def test_the_treasurer_records_an_expense_and_the_board_sees_no_sums_of_few(app,
     chair = make.user("Irene")
     seat = make.seat(make.body("BOARD", "Board"), 1, "Board: chair", is_chair=True)
     for role in (Role.SEAT, Role.CHAIR):
-        make.appointment(chair, HatKind.SEAT, role, seat_id=seat.id)
+        make.appointment(chair, Capacity.SEAT, role, seat_id=seat.id)
     page = app.test_client().as_user(chair).get("/").text
     assert f'href="{OVERDUE}"' in page
     assert "3,120.00" not in page, "two members' payments would be known from their sum"
@@ -62,7 +62,7 @@ def test_who_pays_reads_how_much_and_until_when(app, keys):
 
 
 def test_what_is_due_now_comes_before_what_was_never_done(app, keys, at_d):
-    late = make.actor_of(db.session.get(User, keys["staff"]), HatKind.STAFF, Role.SECRETARIAT)
+    late = make.actor_of(db.session.get(User, keys["staff"]), Capacity.STAFF, Role.SECRETARIAT)
     for title, days in (("Forgotten for years", 900), ("Late since yesterday", 1), ("Due tomorrow", -1)):
         task = assign_task(late, title=title, due_on=at_d.date() + timedelta(days=30))
         task.due_on = at_d.date() - timedelta(days=days)

@@ -10,7 +10,7 @@ from govern.interests import actions, queries, rules
 from govern.interests.models import Interest, InterestConfirmation
 from govern.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError
 from govern.votes.actions.casting import cast_ballot
 from govern.votes.models import Ballot
@@ -93,7 +93,7 @@ def test_who_declares_for_whom():
     with pytest.raises(NotAllowedError, match="your own interests"):
         actions.declare(house.delegate("M01"), LINE, member_id=other)
     actions.declare(house.staff, LINE, member_id=other)
-    contact = factories.actor_of(house.delegates["M01"], HatKind.MEMBER, Role.DUES_CONTACT, member_id=own)
+    contact = factories.actor_of(house.delegates["M01"], Capacity.MEMBER, Role.DUES_CONTACT, member_id=own)
     with pytest.raises(NotAllowedError):
         actions.declare(contact, LINE, member_id=own)
     with pytest.raises(NotAllowedError, match="You end your own"):
@@ -173,7 +173,7 @@ def test_home_asks_for_what_is_due():
     house = story.found(members=["M01"], weights=False)
 
     def waiting(actor):
-        statement = queries.needs_you(actor)
+        statement = queries.pending_items(actor)
         return None if statement is None else [row.kind for row in db.session.execute(statement)]
 
     assert waiting(house.delegate("M01")) == []
@@ -184,7 +184,7 @@ def test_home_asks_for_what_is_due():
     with clock.frozen_at(clock.now() + timedelta(days=340)):
         assert waiting(house.delegate("M01")) == ["interests"]
     contact = factories.actor_of(
-        house.delegates["M01"], HatKind.MEMBER, Role.DUES_CONTACT, member_id=house.members["M01"].id
+        house.delegates["M01"], Capacity.MEMBER, Role.DUES_CONTACT, member_id=house.members["M01"].id
     )
     assert waiting(contact) is None
     actions.ask_yearly(house.staff, None)

@@ -14,7 +14,7 @@ from govern.bylaws.actions import ProfileDraft, store_version
 from govern.extensions import db
 from govern.jobs.actions import run_chains
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.meetings.actions.agenda import add_item
 from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_meeting
@@ -129,7 +129,7 @@ def test_an_alternate_is_chosen_by_name_and_is_on_the_list(app, house):
     meeting = plan(house, body=house.assembly)
     call_meeting(house["staff"], meeting)
     rita = make.user("Rita")
-    make.appointment(rita, HatKind.MEMBER, Role.ALTERNATE, member_id=house.members["M01"], rank=1)
+    make.appointment(rita, Capacity.MEMBER, Role.ALTERNATE, member_id=house.members["M01"], rank=1)
     rita_id, key = rita.id, meeting.id
     address = f"/meetings/replies/{reply_token(key, house.people['hana'])}"
     client = app.test_client()
@@ -161,7 +161,7 @@ def alternates(house, *names):
     """People who may vote for Clinic M01 instead of its delegate Hana."""
     people = [make.user(name) for name in names]
     for rank, person in enumerate(people, 1):
-        make.appointment(person, HatKind.MEMBER, Role.ALTERNATE, member_id=house.members["M01"], rank=rank)
+        make.appointment(person, Capacity.MEMBER, Role.ALTERNATE, member_id=house.members["M01"], rank=rank)
     return people
 
 
@@ -171,7 +171,7 @@ def assembly(house):
     meeting = plan(house, body=house.assembly)
     call_meeting(house["staff"], meeting)
     alternates(house, "Rita", "Sami")
-    make.appointment(make.user("Bo"), HatKind.MEMBER, Role.DUES_CONTACT, member_id=house.members["M01"])
+    make.appointment(make.user("Bo"), Capacity.MEMBER, Role.DUES_CONTACT, member_id=house.members["M01"])
     return meeting
 
 

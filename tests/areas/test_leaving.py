@@ -12,10 +12,10 @@ from govern.accounts.queries.people import get_user, list_seat_holders
 from govern.audit.models import AuditEntry
 from govern.bodies.rules import BodyKind
 from govern.bylaws.rules.terms import Terms
-from govern.desk.queries.needs import list_needs
+from govern.desk.queries.needs import list_pending
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import NotAllowedError
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.models import AgendaItem, Meeting
@@ -49,7 +49,7 @@ def house(app, at_d):
     house.keeper = house.staff
     for position, code in enumerate(("M01", "M02", "M03"), 1):
         seat = factories.seat(house.board, position, f"Board: {code}", member_id=house.members[code].id)
-        factories.appointment(house.delegates[code], HatKind.SEAT, Role.SEAT, seat_id=seat.id)
+        factories.appointment(house.delegates[code], Capacity.SEAT, Role.SEAT, seat_id=seat.id)
         house.seats[code] = seat
     db.session.commit()
     house.keys = {code: member.id for code, member in house.members.items()}
@@ -107,20 +107,20 @@ def test_its_seat_is_vacant_on_the_roll_of_the_board_and_waits_for_the_secretari
     assert labels[after.id] == ["Board: M01", "Board: M03"]
     seat_id, other = house.seats["M02"].id, house.people["M04"]
     assert "Vacant seat: Board: M02" in app.test_client().as_user(house.keeper.user_id).get("/").text
-    factories.appointment(get_user(other), HatKind.SEAT, Role.SEAT, seat_id=seat_id)
+    factories.appointment(get_user(other), Capacity.SEAT, Role.SEAT, seat_id=seat_id)
     assert vacancies(house) == []
 
 
 def vacancies(house):
-    return [need.title for need in list_needs(house.keeper) if need.kind == "vacancy"]
+    return [need.title for need in list_pending(house.keeper) if need.kind == "vacancy"]
 
 
 def test_a_seat_that_fell_vacant_never_comes_back_by_itself(app, house):
     leaves(house, "M02")
     seat, person = house.seats["M02"].id, house.people["M02"]
-    factories.appointment(get_user(house.people["M04"]), HatKind.SEAT, Role.SEAT, seat_id=seat, valid_from=TODAY)
+    factories.appointment(get_user(house.people["M04"]), Capacity.SEAT, Role.SEAT, seat_id=seat, valid_from=TODAY)
     given = {"member_id": house.keys["M04"], "valid_from": TODAY}
-    factories.appointment(get_user(person), HatKind.MEMBER, Role.DUES_CONTACT, **given)
+    factories.appointment(get_user(person), Capacity.MEMBER, Role.DUES_CONTACT, **given)
     db.session.commit()
     assert sitting_on(seat) == ["Delegate M04"]
     assert app.test_client().as_user(person).get("/votes/").status_code == 200
@@ -135,7 +135,7 @@ def sitting_on(seat_id, day=TODAY):
 def test_a_seat_falls_vacant_with_the_member_it_or_its_holder_belongs_to(house, owner, holder):
     seat = factories.seat(house.board, 4, "Expert", member_id=owner and house.keys[owner]).id
     person = get_user(house.people[holder]) if holder else factories.user("Outsider")
-    factories.appointment(person, HatKind.SEAT, Role.SEAT, seat_id=seat)
+    factories.appointment(person, Capacity.SEAT, Role.SEAT, seat_id=seat)
     assert sitting_on(seat) == [person.name]
     leaves(house, "M02")
     assert sitting_on(seat) == []
@@ -144,7 +144,7 @@ def test_a_seat_falls_vacant_with_the_member_it_or_its_holder_belongs_to(house, 
 def test_who_acted_for_a_member_that_left_can_take_a_seat_of_its_own(app, house):
     leaves(house, "M02")
     free, person = factories.seat(house.board, 4, "Expert").id, house.people["M02"]
-    factories.appointment(get_user(person), HatKind.SEAT, Role.SEAT, seat_id=free, valid_from=TODAY)
+    factories.appointment(get_user(person), Capacity.SEAT, Role.SEAT, seat_id=free, valid_from=TODAY)
     db.session.commit()
     assert sitting_on(free) == ["Delegate M02"]
     assert opened(app, person, "/votes/") == 200
@@ -152,7 +152,7 @@ def test_who_acted_for_a_member_that_left_can_take_a_seat_of_its_own(app, house)
 
 def test_who_sits_for_another_member_keeps_the_seat_of_the_one_that_left(house):
     elected = factories.seat(house.board, 4, "Board: M02, second", member_id=house.keys["M02"])
-    factories.appointment(house.delegates["M04"], HatKind.SEAT, Role.SEAT, seat_id=elected.id)
+    factories.appointment(house.delegates["M04"], Capacity.SEAT, Role.SEAT, seat_id=elected.id)
     leaves(house, "M02")
     assert vacancies(house) == ["Board: M02"]
 
@@ -223,9 +223,9 @@ def test_its_tasks_fall_to_the_secretariat_on_the_day(house):
     given = {"title": "Send the figures", "due_on": LAST, "member_id": house.keys["M02"]}
     assign_task(house.keeper, **given)
     leaves(house, "M02", on=LAST)
-    assert "task" not in {need.kind for need in list_needs(house.keeper)}
+    assert "task" not in {need.kind for need in list_pending(house.keeper)}
     with at(LAST):
-        assert [need.title for need in list_needs(house.keeper) if need.kind == "task"] == ["Send the figures"]
+        assert [need.title for need in list_pending(house.keeper) if need.kind == "task"] == ["Send the figures"]
 
 
 def test_the_page_lists_what_it_holds_and_one_act_records_it(app, house):

@@ -21,7 +21,7 @@ from govern import config
 from govern.audit.models import AuditEntry
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.notifications.actions import signing_in
 from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.sending import send_due
@@ -119,7 +119,7 @@ def administrator(lite_app):
 def _administrator(app):
     factories.cluster()
     person = factories.user(email="ada@example.org")
-    factories.appointment(person, HatKind.STAFF, Role.ADMIN)
+    factories.appointment(person, Capacity.STAFF, Role.ADMIN)
     db.session.commit()
     return app.test_client().as_user(person, "staff")
 

@@ -16,7 +16,7 @@ from govern.audit.models import AuditEntry
 from govern.extensions import db
 from govern.installation.actions import note_round
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.notifications.actions.queue import queue_mail
 from tests import factories
 
@@ -60,7 +60,7 @@ def administrator(app):
     """The browser of the first administrator."""
     factories.cluster()
     person = factories.user(email="ada@example.org", name="Ada Keller")
-    factories.appointment(person, HatKind.STAFF, Role.ADMIN)
+    factories.appointment(person, Capacity.STAFF, Role.ADMIN)
     db.session.commit()
     return app.test_client().as_user(person, "staff")
 

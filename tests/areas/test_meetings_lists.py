@@ -10,13 +10,13 @@ from govern.bodies.rules import BodyKind
 from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.agenda import add_item, remove_item
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.corrections import answer_correction, ask_correction
 from govern.meetings.actions.minutes import circulate
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.lists import PAGE_SIZE, count_views, find_next_meeting, list_meetings, needs_you
+from govern.meetings.queries.lists import PAGE_SIZE, count_views, find_next_meeting, list_meetings, pending_items
 from govern.meetings.queries.sheets import list_items
 from govern.meetings.rules.course import ItemKind
 from tests import factories as make
@@ -32,7 +32,7 @@ def house(app, at_d):
 
 def test_needs_you_and_the_next_meeting(house, at_d):
     def needs(name):
-        statement = needs_you(house[name])
+        statement = pending_items(house[name])
         return sorted((row.kind, row.title, row.due_on) for row in db.session.execute(statement))
 
     plan(house, title="Not called")
@@ -44,11 +44,11 @@ def test_needs_you_and_the_next_meeting(house, at_d):
     assert needs("hana_seat") == needs("staff") == [("meeting", "Assembly", None), ("meeting", "Board meeting", None)]
     assert find_next_meeting(house["grace"]).id == assembly.id
     assert find_next_meeting(house["chair"]).id == board.id
-    liaison = make.actor_of(make.user(), HatKind.LIAISON, Role.LIAISON, department_id=1)
+    liaison = make.actor_of(make.user(), Capacity.LIAISON, Role.LIAISON, department_id=1)
     assert find_next_meeting(liaison).id == assembly.id
-    observer = make.actor_of(make.user(), HatKind.OFFICE, Role.OBSERVER)
-    assert needs_you(observer) is None
-    assert needs_you(make.actor_of(make.user())) is None
+    observer = make.actor_of(make.user(), Capacity.OFFICE, Role.OBSERVER)
+    assert pending_items(observer) is None
+    assert pending_items(make.actor_of(make.user())) is None
     with clock.frozen_at(AFTER):
         minute(house, board)
         circulate(house["staff"], board)
@@ -82,9 +82,9 @@ def test_lists_show_what_may_be_read(house, at_d):
     assert listed(house["chair"]) == everything - {closed.title}
     assert listed(house["owen_seat"]) == {board.title, assembly.title}
     assert listed(house["grace"]) == {assembly.title}
-    auditor = make.actor_of(make.user(), HatKind.OFFICE, Role.AUDITOR)
+    auditor = make.actor_of(make.user(), Capacity.OFFICE, Role.AUDITOR)
     assert listed(auditor) == everything - {planned.title}
-    assert listed(make.actor_of(make.user(), HatKind.LIAISON, Role.LIAISON)) == {assembly.title}
+    assert listed(make.actor_of(make.user(), Capacity.LIAISON, Role.LIAISON)) == {assembly.title}
     assert listed(make.actor_of(make.user())) == set()
     assert listed(house["staff"], q="standards") == {closed.title}
     assert listed(house["staff"], q="100%") == {assembly.title}

@@ -11,7 +11,7 @@ from govern.bodies.rules import BodyKind
 from govern.bylaws.actions import ProfileDraft, store_version
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.models import AgendaItem, Meeting
 from govern.members.actions.applications import add_criterion, conclude
@@ -26,7 +26,7 @@ from govern.members.actions.status import (
     set_by_laws,
 )
 from govern.members.models import Application, Category, Member
-from govern.members.queries.needs import needs_you
+from govern.members.queries.needs import pending_items
 from govern.members.queries.register import list_roll
 from govern.members.rules import MemberStatus, why_no_vote
 from govern.members.rules.rights import ByLaws
@@ -113,7 +113,7 @@ def decide(app, house, vote_id, *choices):
         person = db.session.get(factories.User, house[f"seat {name}"])
         seat = house[f"S {name}"]
         actor = factories.actor_of(
-            person, factories.HatKind.SEAT, factories.Role.SEAT, seat_id=seat, body_id=house["board"]
+            person, factories.Capacity.SEAT, factories.Role.SEAT, seat_id=seat, body_id=house["board"]
         )
         cast_ballot(actor, vote, choice)
     with clock.frozen_at(clock.now() + timedelta(hours=2)):
@@ -188,8 +188,8 @@ def test_a_refusal_needs_reasons_and_can_be_appealed_in_time(app, house):
     assert db.session.get(Application, key).appealed_on == TODAY
     assert client.post(f"/members/applications/{key}/propose-appeal").status_code == 422  # no rule of the assembly yet
     application = db.session.get(Application, key)
-    staff = factories.actor_of(db.session.get(factories.User, house["staff"]), HatKind.STAFF, Role.SECRETARIAT)
-    assert [(row.kind, row.due_on) for row in db.session.execute(needs_you(staff))] == [("application", None)]
+    staff = factories.actor_of(db.session.get(factories.User, house["staff"]), Capacity.STAFF, Role.SECRETARIAT)
+    assert [(row.kind, row.due_on) for row in db.session.execute(pending_items(staff))] == [("application", None)]
     conclude(SYSTEM, application, outcome="rejected", decision="2026-002", on=TODAY, appeal=True)
     answer = select(Mail).where(Mail.to == "noor@example.org").order_by(Mail.id.desc())
     assert "The assembly upheld the refusal" in db.session.scalars(answer).first().text

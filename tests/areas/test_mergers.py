@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.members.actions.register import add_licence, add_site, end_licence
 from govern.members.actions.status import assign_class, merge_member, move_member, save_class
@@ -15,7 +15,7 @@ from govern.members.actions.warnings import warn_of_licences
 from govern.members.models import Licence, Member, Site
 from govern.members.queries.composition import list_expiring
 from govern.members.queries.membership import list_heirs
-from govern.members.queries.needs import needs_you
+from govern.members.queries.needs import pending_items
 from govern.members.queries.register import list_roll
 from govern.members.rules import MemberStatus
 from govern.notifications.models import Mail
@@ -92,10 +92,10 @@ def test_a_licence_renewed_before_a_merger_stays_renewed(house):
 def test_a_class_given_by_mistake_is_corrected_on_the_same_day(house):
     guest = save_class(SYSTEM, None, code="GUEST", name="Guest", votes=False, fee_exempt=True, guest_months=1)
     full = save_class(SYSTEM, None, code="FULL", name="Full", votes=True, fee_exempt=False, guest_months=0)
-    staff = factories.actor_of(db.session.get(factories.User, house["staff"]), HatKind.STAFF, Role.SECRETARIAT)
+    staff = factories.actor_of(db.session.get(factories.User, house["staff"]), Capacity.STAFF, Role.SECRETARIAT)
 
     def waiting():
-        return [row.kind for row in db.session.execute(needs_you(staff))]
+        return [row.kind for row in db.session.execute(pending_items(staff))]
 
     given = assign_class(SYSTEM, member(house, "North"), guest, valid_from=date(2026, 11, 1), reason="Board")
     assert (given.until, waiting()) == (date(2026, 11, 30), ["guest"])

@@ -8,7 +8,7 @@ from govern.dues.actions.declarations import propose_relief, record_figure
 from govern.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices, reissue_invoice
 from govern.dues.actions.payments import Received, record_payment, record_payments
 from govern.dues.actions.tariffs import adopt_tariff, open_year, renew_unbilled
-from govern.dues.queries.needs import first_unbilled, needs_you
+from govern.dues.queries.needs import first_unbilled, pending_items
 from govern.dues.queries.payers import list_assessable
 from govern.dues.queries.standing import standing_of
 from govern.dues.queries.tariffs import find_assessment
@@ -18,7 +18,7 @@ from govern.invoices.models import Invoice
 from govern.invoices.queries import get_invoice
 from govern.jobs.actions import run_chains
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.ledger.actions import close_period
 from govern.members.actions.register import report_units
 from govern.members.actions.status import move_member
@@ -40,8 +40,8 @@ def keys(app, at_d):
 def asked(keys):
     """(kind, title) of what dues ask of the secretariat today."""
     person = type("Person", (), {"id": keys["staff"], "name": "Petra"})
-    staff = factories.actor_of(person, HatKind.STAFF, Role.SECRETARIAT)
-    return [(row.kind, row.title) for row in db.session.execute(needs_you(staff))]
+    staff = factories.actor_of(person, Capacity.STAFF, Role.SECRETARIAT)
+    return [(row.kind, row.title) for row in db.session.execute(pending_items(staff))]
 
 
 def test_the_coming_year_waits_on_home_from_december_on(keys):

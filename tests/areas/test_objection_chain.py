@@ -4,7 +4,7 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.reviews import queries as reviews
 from govern.reviews.actions.answering import answer
 from govern.reviews.rules import Answer, Ground
@@ -30,7 +30,9 @@ def house(app, at_d):
 def tourism(house):
     department = factories.department()
     person = factories.liaison(department)
-    return factories.actor_of(person, HatKind.LIAISON, Role.LIAISON, department_id=department.id, label=department.name)
+    return factories.actor_of(
+        person, Capacity.LIAISON, Role.LIAISON, department_id=department.id, label=department.name
+    )
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from pypdfium2 import PdfDocument
 
 from govern.cluster.models import Cluster
 from govern.extensions import db
-from govern.files.models import FileContent, Making, StoredFile
+from govern.files.models import ExportJob, FileContent, StoredFile
 from govern.jobs.actions import run_chains
 from govern.kernel import clock
 from govern.meetings.actions.agenda import attach_vote
@@ -118,7 +118,7 @@ def test_the_recused_get_a_pack_without_the_item(house, meeting, board):
     assert ("First offer" in whole, "Wide calendar" in whole) == (True, True)
     assert ("offer" in less.lower(), "Choose between" in less, "Wide calendar" in less) == (False, False, True)
     pack(board("owen"), meeting)
-    assert db.session.scalar(db.select(db.func.count(Making.id))) == 2, "one for each set of papers"
+    assert db.session.scalar(db.select(db.func.count(ExportJob.id))) == 2, "one for each set of papers"
 
 
 def test_a_pack_that_no_worker_could_make_is_offered_again(meeting, board):
@@ -136,7 +136,7 @@ def test_the_file_is_called_as_the_cluster_speaks(meeting, board):
     with clock.frozen_at(NOW):
         board("owen").post(f"/meetings/{meeting}/pack")
         run_chains()
-    (name,) = db.session.scalars(db.select(StoredFile.name).join(Making, Making.file_id == StoredFile.id))
+    (name,) = db.session.scalars(db.select(StoredFile.name).join(ExportJob, ExportJob.file_id == StoredFile.id))
     assert name.startswith("Documentos de ")
 
 

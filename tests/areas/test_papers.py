@@ -13,7 +13,7 @@ from govern.interests.actions import declare, end
 from govern.interests.models import Interest
 from govern.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.actions.calling import call_meeting
@@ -246,7 +246,7 @@ def test_a_recusal_that_the_chair_lifts_does_not_come_back_with_the_second_call(
 @pytest.mark.usefixtures("app")
 def test_nobody_votes_for_one_member_while_acting_for_a_recused_one(house):
     both = house.delegates["M01"]
-    factories.appointment(both, HatKind.MEMBER, Role.ALTERNATE, member_id=house.members["M17"].id)
+    factories.appointment(both, Capacity.MEMBER, Role.ALTERNATE, member_id=house.members["M17"].id)
     vote = story.open_now(house, prepared(house))
     with pytest.raises(RuleBrokenError, match="You also act for somebody with a conflict of interest"):
         cast_ballot(house.delegate("M01"), vote, story.YES)
@@ -256,7 +256,7 @@ def test_nobody_votes_for_one_member_while_acting_for_a_recused_one(house):
 def test_nor_while_sitting_elsewhere_for_the_recused_one(house):
     committee = factories.body("STD", "Standards committee", BodyKind.COMMITTEE)
     theirs = factories.seat(committee, 1, "Travel", member_id=house.members["M17"].id)
-    factories.appointment(house.holders["M01"], HatKind.SEAT, Role.SEAT, seat_id=theirs.id)
+    factories.appointment(house.holders["M01"], Capacity.SEAT, Role.SEAT, seat_id=theirs.id)
     vote = story.open_now(house, prepared(house, body=house.board))
     with pytest.raises(RuleBrokenError, match="You also act for somebody with a conflict of interest"):
         cast_ballot(house.seat("M01"), vote, story.YES)
@@ -264,7 +264,7 @@ def test_nor_while_sitting_elsewhere_for_the_recused_one(house):
 
 @pytest.mark.usefixtures("app")
 def test_whose_seat_it_was_before_binds_nobody_who_acts_for_another_member(house):
-    factories.appointment(house.delegates["M01"], HatKind.SEAT, Role.SEAT, seat_id=house.seats["M17"].id)
+    factories.appointment(house.delegates["M01"], Capacity.SEAT, Role.SEAT, seat_id=house.seats["M17"].id)
     vote = story.open_now(house, prepared(house))
     assert cast_ballot(house.delegate("M01"), vote, story.YES)
 
@@ -273,6 +273,6 @@ def test_whose_seat_it_was_before_binds_nobody_who_acts_for_another_member(house
 def test_who_acted_for_the_recused_one_before_or_will_afterwards_votes(house):
     for term in ({"valid_to": date(2026, 11, 19)}, {"valid_from": date(2027, 1, 1)}):
         given = {"member_id": house.members["M17"].id} | term
-        factories.appointment(house.delegates["M01"], HatKind.MEMBER, Role.ALTERNATE, **given)
+        factories.appointment(house.delegates["M01"], Capacity.MEMBER, Role.ALTERNATE, **given)
     vote = story.open_now(house, prepared(house))
     assert cast_ballot(house.delegate("M01"), vote, story.YES)

@@ -12,14 +12,14 @@ from govern.audit.actions import seal
 from govern.bodies.rules import BodyKind
 from govern.bylaws.rules.terms import Terms
 from govern.desk.queries.bundle import bundle
-from govern.desk.queries.needs import list_needs
+from govern.desk.queries.needs import list_pending
 from govern.desk.rules.archive import unpack
 from govern.desk.rules.proxy_verification import proxy_faults
 from govern.desk.rules.verification import verify
 from govern.elections.queries import get_contest, list_named_contents
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
 from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.rules.course import ItemKind
@@ -78,7 +78,7 @@ def ballots(vote):
 def alternate(house, code, rank):
     member = house.members[code]
     user = factories.delegate(member, role=Role.ALTERNATE, rank=rank)
-    return factories.actor_of(user, HatKind.MEMBER, Role.ALTERNATE, member_id=member.id, rank=rank)
+    return factories.actor_of(user, Capacity.MEMBER, Role.ALTERNATE, member_id=member.id, rank=rank)
 
 
 @pytest.mark.usefixtures("app")
@@ -185,7 +185,7 @@ def test_home_asks_for_no_ballot_that_a_proxy_for_the_meeting_cannot_cast():
     votes.append(opened(house, code="other", recusals={"M03": "supplier"}))
     meet_on(house, votes)
     answer_proxy(house.delegate("M03"), given(house, votes[0], "M01", "M03", whole_meeting=True), accept=True)
-    carried = [need.object_id for need in list_needs(house.delegate("M03")) if need.kind == "carry"]
+    carried = [need.object_id for need in list_pending(house.delegate("M03")) if need.kind == "carry"]
     assert carried == [votes[0].id]
 
 
@@ -303,7 +303,7 @@ def test_an_alternate_ranks_as_it_is_appointed_today(app):
     vote, hat = opened(house).id, f"member:{house.members['M01'].id}"
     first, second = (factories.delegate(house.members["M01"], role=Role.ALTERNATE, rank=rank) for rank in (1, 2))
     term = {"member_id": house.members["M01"].id, "valid_to": date(2026, 11, 19)}
-    factories.appointment(second, HatKind.MEMBER, Role.ALTERNATE, rank=0, **term)
+    factories.appointment(second, Capacity.MEMBER, Role.ALTERNATE, rank=0, **term)
     doors = [app.test_client().as_user(user.id, hat) for user in (second, first, second)]
     answers = [door.post(f"/votes/{vote}/ballots", data={"choice": "yes"}).status_code for door in doors]
     assert answers == [303, 303, 409]
@@ -395,7 +395,7 @@ def test_who_is_left_with_the_seat_of_a_recused_member_acts_for_it(app):
     accepted(house, vote, "M01", "M03")
     accepted(house, vote, "M03", "M01")
     holder = house.delegates["M01"]
-    factories.appointment(holder, HatKind.SEAT, Role.SEAT, seat_id=seat.id)
+    factories.appointment(holder, Capacity.SEAT, Role.SEAT, seat_id=seat.id)
     bound = db.select(Proxy.holder_id).where(is_bound(Proxy.holder_id, Proxy.vote_id))
     assert db.session.scalars(bound).all() == []
     replaced = db.update(Appointment).where(Appointment.member_id == house.members["M01"].id)

@@ -13,7 +13,7 @@ from govern.elections.queries import list_options
 from govern.elections.rules import Standing
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.search.rules import excerpt, words_of
@@ -153,7 +153,7 @@ def test_texts_are_found_by_beginnings_without_accents(house, rule):
 
 def test_recused_papers_are_not_found_before_and_after_closing(house, rule):
     prepared = story.prepare(house, rule, title="Award", text="The supplier is Quimera.")
-    outsider = factories.actor_of(house.staff_user, HatKind.LIAISON, Role.LIAISON, department_id=1)
+    outsider = factories.actor_of(house.staff_user, Capacity.LIAISON, Role.LIAISON, department_id=1)
     assert [hit.kind for hit in search_everything(house.staff, Search("quimera"))] == ["vote"]
     assert search_everything(house.delegate("M01"), Search("quimera")) == []
     vote = story.open_now(house, prepared, recusals={"M01": "supplier"})

@@ -20,7 +20,7 @@ from govern.dues.rules.declarations import ReliefKind
 from govern.dues.rules.requests import RequestState
 from govern.extensions import db
 from govern.invoices.queries import find_live_invoice
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.notifications.models import Mail
 from tests import factories
@@ -38,7 +38,7 @@ def late(at_d, cluster):
     member = cluster[0]["M02"]
     person = factories.delegate(member)
     roles = frozenset({Role.DELEGATE})
-    asker = Actor(person.id, person.name, HatKind.MEMBER, f"member:{member.id}", "", roles, member.id)
+    asker = Actor(person.id, person.name, Capacity.MEMBER, f"member:{member.id}", "", roles, member.id)
     assert not standing_of(member.id, ON).good
     return member, asker
 
@@ -88,7 +88,7 @@ def test_a_plan_leaves_what_is_not_due_yet_on_its_day(at_d, cluster):
     agreed = [(date(2026, 2, 28), 1000_00), (date(2026, 8, 31), 1000_00), (date(2026, 12, 15), 2160_00)]
     issue_invoices(STAFF, 2026, issued_on=date(2026, 1, 10), instalments={member.id: agreed})
     record_payment(STAFF, member, received_on=date(2026, 3, 1), amount_minor=400_00)
-    asker = Actor(person.id, person.name, HatKind.MEMBER, "", "", frozenset({Role.DELEGATE}), member.id)
+    asker = Actor(person.id, person.name, Capacity.MEMBER, "", "", frozenset({Role.DELEGATE}), member.id)
     relief = take_up(STAFF, ask_plan((member, asker), parts=2), member)
     assert relief.amount_minor == 1600_00
     approve_relief(OTHER, relief)

@@ -11,7 +11,7 @@ from sqlalchemy import select
 from govern.accounts.models import SignInLink, User
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.notifications.actions import preferences
 from govern.notifications.actions.composing import Letterhead, compose
 from govern.notifications.actions.queue import claim
@@ -269,5 +269,5 @@ def test_seat_holders_are_told_of_votes_of_their_body(app, at_d):
     remind_due()
     assert set(mails("opened")) == {address(user) for user in house.holders.values()}
     links = db.session.query(SignInLink.hat_key).distinct().all()
-    assert {key for (key,) in links} == {f"{HatKind.SEAT.value}:{seat.id}" for seat in house.seats.values()}
+    assert {key for (key,) in links} == {f"{Capacity.SEAT.value}:{seat.id}" for seat in house.seats.values()}
     assert vote.id

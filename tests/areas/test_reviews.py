@@ -10,7 +10,7 @@ from sqlalchemy import select
 from govern.bylaws.models import RuleProfile
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.clock import at_local
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.findings import Finding
@@ -19,7 +19,7 @@ from govern.reviews import queries
 from govern.reviews.actions.answering import answer, ask, reply
 from govern.reviews.actions.starting import record_deemings, start_reviews
 from govern.reviews.models import Review
-from govern.reviews.queries import ReviewFilter, Show, needs_you
+from govern.reviews.queries import ReviewFilter, Show, pending_items
 from govern.reviews.rules import Answer, EffectState, Ground, ReviewState, clock_of
 from govern.tasks.queries import tasks_of
 from govern.votes.models import Decision, Motion, Vote
@@ -110,10 +110,10 @@ def _world():
     return {
         "decision": decision.id,
         "tourism": make.actor_of(
-            helena, HatKind.LIAISON, Role.LIAISON, department_id=tourism.id, label="Department of Tourism"
+            helena, Capacity.LIAISON, Role.LIAISON, department_id=tourism.id, label="Department of Tourism"
         ),
-        "health": make.actor_of(tomas, HatKind.LIAISON, Role.LIAISON, department_id=health.id),
-        "staff": make.actor_of(petra, HatKind.STAFF, Role.SECRETARIAT, label="Secretariat"),
+        "health": make.actor_of(tomas, Capacity.LIAISON, Role.LIAISON, department_id=health.id),
+        "staff": make.actor_of(petra, Capacity.STAFF, Role.SECRETARIAT, label="Secretariat"),
         "helena": helena.id,
         "tomas": tomas.id,
         "petra": petra.id,
@@ -258,21 +258,21 @@ def test_an_explicit_answer_makes_the_line_effective_and_later_words_are_late(wo
 
 def test_needs_you_and_lists(world):
     def needs(who):
-        statement = needs_you(world[who])
+        statement = pending_items(world[who])
         return [(row.kind, row.title) for row in db.session.execute(statement.order_by("object_id"))]
 
     assert [title for _kind, title in needs("tourism")] == ["Line L2", "Line L3", "Line L4", "Line L6"]
     ask(world["tourism"], review(world, "tourism", "L2"), "Why?")
     assert ("review", "Line L2") not in needs("tourism")
     assert needs("staff") == [("question", "Line L2")]
-    assert needs_you(make.actor_of(make.user(), HatKind.MEMBER, Role.DELEGATE, member_id=1)) is None
+    assert pending_items(make.actor_of(make.user(), Capacity.MEMBER, Role.DELEGATE, member_id=1)) is None
     assert [line.review.subject_code for line in queries.list_waiting(world["staff"])] == ["L2"]
     assert len(queries.list_waiting(world["tourism"])) == 4
     assert len(queries.list_reviews(world["staff"], ReviewFilter(show=Show.RUNNING))) == 7
     assert len(queries.list_reviews(world["staff"], ReviewFilter(q="line l6"))) == 2
     assert len(queries.list_reviews(world["staff"], ReviewFilter(q="line l6", year=2026))) == 2
     assert queries.list_reviews(world["staff"], ReviewFilter(year=2027)) == []
-    assert queries.list_reviews(make.actor_of(make.user(), HatKind.OFFICE, Role.OBSERVER)) == []
+    assert queries.list_reviews(make.actor_of(make.user(), Capacity.OFFICE, Role.OBSERVER)) == []
     with on_day(16):
         assert len(queries.list_reviews(world["staff"], ReviewFilter(show=Show.ENDED))) == 6
         assert len(queries.list_reviews(world["staff"], ReviewFilter(show=Show.RUNNING))) == 1

@@ -16,7 +16,7 @@ from govern.bylaws.queries import find_newest_profile
 from govern.bylaws.rules.terms import Terms
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.proxies.actions import answer_proxy, cast_by_proxy, grant_proxy, revoke_proxy
 from govern.proxies.models import Proxy
@@ -148,7 +148,7 @@ def house(lite_app, at_d):
     found = story.found(members=CODES, weights=False)
     found.alternates = {code: [factories.delegate(found.members[code], role=Role.ALTERNATE, rank=0)] for code in CODES}
     shared = factories.delegate(found.members[SHARED[0]], role=Role.ALTERNATE, rank=1)
-    factories.appointment(shared, HatKind.MEMBER, Role.ALTERNATE, member_id=found.members[SHARED[1]].id, rank=1)
+    factories.appointment(shared, Capacity.MEMBER, Role.ALTERNATE, member_id=found.members[SHARED[1]].id, rank=1)
     for code in CODES:
         own = shared if code in SHARED else factories.delegate(found.members[code], role=Role.ALTERNATE, rank=1)
         found.alternates[code].append(own)
@@ -161,7 +161,7 @@ def actors_of(house):
         code: [
             house.delegate(code),
             *(
-                factories.actor_of(user, HatKind.MEMBER, Role.ALTERNATE, member_id=house.members[code].id, rank=rank)
+                factories.actor_of(user, Capacity.MEMBER, Role.ALTERNATE, member_id=house.members[code].id, rank=rank)
                 for rank, user in enumerate(house.alternates[code])
             ),
         ]

@@ -16,7 +16,7 @@ from govern.elections.queries import get_contest, plan_seats
 from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.votes.actions.casting import cast_ballot
 from govern.votes.actions.declaring import declare
@@ -42,7 +42,7 @@ def house(lite_app, at_d):
     house.seats["elected"] = factories.seat(
         house.board, 3, f"Board: Member {OPERATOR}", member_id=house.members[OPERATOR].id
     )
-    factories.appointment(house.delegates[HOTEL], HatKind.SEAT, Role.SEAT, seat_id=house.seats["elected"].id)
+    factories.appointment(house.delegates[HOTEL], Capacity.SEAT, Role.SEAT, seat_id=house.seats["elected"].id)
     return house
 
 
@@ -61,7 +61,7 @@ def test_who_competes_is_asked_of_the_person_who_sits_there(house, category, rec
     vote = admission(house, category)
     sits_there = factories.actor_of(
         house.delegates[HOTEL],
-        HatKind.SEAT,
+        Capacity.SEAT,
         Role.SEAT,
         seat_id=house.seats["elected"].id,
         body_id=house.board.id,
@@ -80,7 +80,7 @@ def test_a_recused_seat_is_not_waited_for_in_the_quorum(house):
     vote = story.open_now(house, admission(house, "REC"))
     voting = db.select(Elector.seat_id).where(Elector.vote_id == vote.id, Elector.recused.is_(False))
     for post, user in list_seat_holders(db.session.scalars(voting).all(), clock.now().date()):
-        who = factories.actor_of(user, HatKind.SEAT, Role.SEAT, seat_id=post.seat_id, body_id=house.board.id)
+        who = factories.actor_of(user, Capacity.SEAT, Role.SEAT, seat_id=post.seat_id, body_id=house.board.id)
         cast_ballot(who, vote, Choice.YES)
     with story.after_closing(vote):
         assert declare(house.staff, vote).outcome == "adopted"
@@ -181,7 +181,7 @@ def test_one_organisation_has_no_more_seats_than_the_body_allows(house, lite_app
         assert (refused.status_code, why in refused.text) == (422, True)
     person, day = db.session.get(User, first), clock.now().date()
     with pytest.raises(RuleBrokenError, match=f"{person.name} cannot take this seat[.] {why}"):
-        appoint(SYSTEM, person, HatKind.SEAT, Role.SEAT, valid_from=day, seat_id=seat)
+        appoint(SYSTEM, person, Capacity.SEAT, Role.SEAT, valid_from=day, seat_id=seat)
 
 
 def test_who_is_elected_from_an_organisation_with_its_seats_is_refused_by_name(house):

@@ -11,7 +11,7 @@ from govern.audit.rules.merkle import includes, leaf_hash
 from govern.bylaws.rules.terms import SecondCall
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.secret_ballots.queries import find_box
 from govern.votes.actions.declaring import declare
 from govern.votes.queries.life import find_call_after
@@ -152,7 +152,7 @@ def test_an_election_is_marked_looked_back_at_and_sealed(lite_app, house, doors,
     vote = get_vote(vote_id)
     holder = db.session.merge(house.staff_user)
     with clock.frozen_at(vote.closes_at):
-        secret.give(vote, factories.actor_of(holder, HatKind.STAFF, Role.SECRETARIAT))
+        secret.give(vote, factories.actor_of(holder, Capacity.STAFF, Role.SECRETARIAT))
         page = voter.get(here).text
         assert "Secret ballots" in page
         assert "All voters with their ballots" not in page

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from govern.accounts import keys
 from govern.accounts.actions.sessions import make_ballot_link
 from govern.accounts.models import Appointment, User
-from govern.accounts.routes.door import find_present
+from govern.accounts.routes.login import find_present
 from govern.cli.work import run_round
 from govern.extensions import db
 from govern.kernel import clock

@@ -11,7 +11,7 @@ from govern.bylaws.queries import find_newest_profile
 from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.members.models import Member
 from govern.reviews.models import Review
 from govern.reviews.rules import Answer, Ground
@@ -44,7 +44,7 @@ def _staff(app):
     """Somebody of the secretariat of the demo, and their browser."""
     who = db.select(User).join(Appointment, Appointment.user_id == User.id).where(Appointment.role == Role.SECRETARIAT)
     user = db.session.scalars(who).first()
-    return actor_of(user, HatKind.STAFF, Role.SECRETARIAT), app.test_client().as_user(user.id, "staff")
+    return actor_of(user, Capacity.STAFF, Role.SECRETARIAT), app.test_client().as_user(user.id, "staff")
 
 
 def _seat(app, body):

@@ -26,14 +26,16 @@ from govern.dues.queries.years import get_year
 from govern.dues.rules.declarations import DeclarationState, ReliefKind
 from govern.extensions import db
 from govern.invoices.queries import find_live_invoice
-from govern.kernel.actor import SYSTEM, Actor, HatKind, Role
+from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.members.actions.status import merge_member
 from tests import factories
 from tests.areas.test_dues import STAFF
 
 ON = date(2026, 11, 20)
-OTHER = Actor(user_id=77, name="Second Person", hat=HatKind.STAFF, hat_key="staff", roles=frozenset({Role.SECRETARIAT}))
+OTHER = Actor(
+    user_id=77, name="Second Person", hat=Capacity.STAFF, hat_key="staff", roles=frozenset({Role.SECRETARIAT})
+)
 
 
 def changed(**given):

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from govern.accounts.models import User
 from govern.audit.models import AuditEntry
 from govern.extensions import db
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
 from govern.notifications.models import Mail
 from govern.tasks import queries
@@ -17,7 +17,7 @@ from govern.tasks.actions.life import accept, assign_task, cancel, complete, dec
 from govern.tasks.models import Task
 from govern.tasks.queries import Show, TaskFilter
 from govern.tasks.routes import SOURCE_LINKS
-from govern.tasks.rules import Deed, TaskState, open_deeds
+from govern.tasks.rules import TaskAction, TaskState, open_deeds
 from tests import factories as make
 
 TODAY = date(2026, 11, 20)
@@ -33,9 +33,9 @@ def _world():
     care = make.category(in_college=make.college())
     lumen, chamber = make.member(care, name="Lumen Eye Clinic"), make.member(care, name="Medical Chamber")
     petra, hana, sofia = make.staff(), make.delegate(lumen, "Hana Brandt"), make.delegate(chamber, "Sofia Leal")
-    staff = make.actor_of(petra, HatKind.STAFF, Role.SECRETARIAT, label="Secretariat")
-    owner = make.actor_of(hana, HatKind.MEMBER, Role.DELEGATE, member_id=lumen.id, label=lumen.name)
-    other = make.actor_of(sofia, HatKind.MEMBER, Role.DELEGATE, member_id=chamber.id)
+    staff = make.actor_of(petra, Capacity.STAFF, Role.SECRETARIAT, label="Secretariat")
+    owner = make.actor_of(hana, Capacity.MEMBER, Role.DELEGATE, member_id=lumen.id, label=lumen.name)
+    other = make.actor_of(sofia, Capacity.MEMBER, Role.DELEGATE, member_id=chamber.id)
     return {
         "staff": staff,
         "owner": owner,
@@ -128,7 +128,7 @@ def test_needs_you(world):
     assign(world, member_id=None, title="File the minutes")
 
     def needs(actor):
-        statement = queries.needs_you(world[actor])
+        statement = queries.pending_items(world[actor])
         return [(row.kind, row.title, row.due_on) for row in db.session.execute(statement)]
 
     assert needs("owner") == [("task", "Send the hygiene report", TODAY + timedelta(days=7))]
@@ -136,7 +136,7 @@ def test_needs_you(world):
     assert needs("staff") == [("task", "File the minutes", TODAY + timedelta(days=7))]
     decline(world["owner"], task, reason="no")
     assert sorted(row[0] for row in needs("staff")) == ["task", "task_declined"]
-    assert queries.needs_you(make.actor_of(make.user(), HatKind.OFFICE, Role.AUDITOR)) is None
+    assert queries.pending_items(make.actor_of(make.user(), Capacity.OFFICE, Role.AUDITOR)) is None
 
 
 def test_pages(world, app):
@@ -193,7 +193,7 @@ def test_the_list_costs_the_same_at_any_size(lite_app, at_d):
 def test_a_member_does_not_reopen_what_the_secretariat_cancelled(world):
     task = assign(world)
     cancel(world["staff"], task, reason="Not needed any more")
-    assert Deed.REOPEN not in open_deeds(world["owner"], task, task.state)
+    assert TaskAction.REOPEN not in open_deeds(world["owner"], task, task.state)
     with pytest.raises(RuleBrokenError, match="The secretariat cancelled this task"):
         reopen(world["owner"], task, reason="It is")
     reopen(world["staff"], task, reason="It is needed after all")

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from govern.bodies.rules import BodyKind
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import NotAllowedError
 from govern.notifications.models import Mail
 from govern.tasks import actions, queries
@@ -127,15 +127,15 @@ def test_a_comment_reaches_the_other_side_and_no_other_member(world, app):
 def test_a_body_answers_for_its_task(world, app):
     board = make.body("BOARD", "Board", BodyKind.BOARD)
     irene, seat = make.user("Irene"), make.seat(board, 1, "Board: chair", is_chair=True)
-    make.appointment(irene, HatKind.SEAT, Role.SEAT, seat_id=seat.id)
-    holder = make.actor_of(irene, HatKind.SEAT, Role.SEAT, seat_id=seat.id, body_id=board.id, label="Board")
+    make.appointment(irene, Capacity.SEAT, Role.SEAT, seat_id=seat.id)
+    holder = make.actor_of(irene, Capacity.SEAT, Role.SEAT, seat_id=seat.id, body_id=board.id, label="Board")
     key, body, role = irene.id, f"body:{board.id}", f"seat:{seat.id}"
     petra = app.test_client().as_user(world["petra"])
     made = petra.post("/tasks/new", data={"title": "Name a mentor", "owner": body, "due_on": "2026-12-01"})
     assert "Board" in petra.get(made.location).text
     told = db.session.scalars(select(Mail).where(Mail.key.startswith("task-assigned:"))).one()
     assert (told.user_id, f"as={role}" in told.text) == (key, True)
-    assert [row.title for row in db.session.execute(queries.needs_you(holder))] == ["Name a mentor"]
+    assert [row.title for row in db.session.execute(queries.pending_items(holder))] == ["Name a mentor"]
     task = db.session.scalars(select(Task)).one()
     with pytest.raises(NotAllowedError):
         complete(world["owner"], task)
@@ -147,7 +147,7 @@ def test_a_body_answers_for_its_task(world, app):
 def test_a_department_reads_and_answers_for_its_tasks_alone(world, app):
     department = make.department()
     helena = make.user("Helena")
-    make.appointment(helena, HatKind.LIAISON, Role.LIAISON, department_id=department.id)
+    make.appointment(helena, Capacity.LIAISON, Role.LIAISON, department_id=department.id)
     other = assign(world).id
     given = {"title": "Send the list of ships", "member_id": None, "department_id": department.id}
     task = assign(world, **given).id

@@ -12,7 +12,7 @@ from govern.bodies.models import Seat
 from govern.bodies.rules import BodyKind
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.members.actions.status import move_member
 from govern.members.queries.register import get_member
 from govern.members.rules import MemberStatus
@@ -39,8 +39,8 @@ def board(app):
         first = {"valid_from": date(2027, 1, 10)}
         irene, ada = factories.user("Irene Sol"), factories.delegate(hotel, "Ada Reis", **first)
         for role in (Role.SEAT, Role.CHAIR):
-            factories.appointment(irene, HatKind.SEAT, role, seat_id=chair.id, **first)
-        factories.appointment(ada, HatKind.SEAT, Role.SEAT, seat_id=seat.id, **first)
+            factories.appointment(irene, Capacity.SEAT, role, seat_id=chair.id, **first)
+        factories.appointment(ada, Capacity.SEAT, Role.SEAT, seat_id=seat.id, **first)
         db.session.commit()
         return {
             "staff": staff.id,
@@ -68,7 +68,7 @@ def test_a_body_shows_who_sat_there_on_a_day(app, board):
         old = db.session.scalar(db.select(Appointment).filter_by(user_id=board["ada"], seat_id=board["seat"]))
         end_appointment(SYSTEM, old)
         factories.appointment(
-            factories.user("Bo Lind"), HatKind.SEAT, Role.SEAT, seat_id=board["seat"], valid_from=date(2029, 3, 3)
+            factories.user("Bo Lind"), Capacity.SEAT, Role.SEAT, seat_id=board["seat"], valid_from=date(2029, 3, 3)
         )
         db.session.commit()
         page = f"/bodies/{board['body']}"
@@ -194,13 +194,13 @@ def test_a_successor_reads_what_is_open_and_who_was_there_before(app, board):
     """Nobody writes it: the task of the board, its next meeting and the last holder are on record."""
     with on(2029, 3, 2):
         seat, today = db.session.get(Seat, board["seat"]), date(2029, 3, 2)
-        staff = factories.actor_of(db.session.get(User, board["staff"]), HatKind.STAFF, Role.SECRETARIAT)
+        staff = factories.actor_of(db.session.get(User, board["staff"]), Capacity.STAFF, Role.SECRETARIAT)
         assign_task(staff, title="Compare the offers", body_id=board["body"], due_on=date(2029, 6, 1))
         former = db.session.scalar(db.select(Appointment).filter_by(seat_id=seat.id))
         end_appointment(SYSTEM, former)
         before = former.id
         bo = factories.user("Bo Lind")
-        post = factories.appointment(bo, HatKind.SEAT, Role.SEAT, seat_id=seat.id, valid_from=today)
+        post = factories.appointment(bo, Capacity.SEAT, Role.SEAT, seat_id=seat.id, valid_from=today)
         key, successor = post.id, bo.id
         db.session.commit()
         own = app.test_client().as_user(successor)

@@ -8,7 +8,7 @@ import pytest
 from govern.accounts.models import Appointment, User
 from govern.bylaws.actions import adopt_ordinary
 from govern.extensions import db
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.register import mark_rest
 from govern.meetings.models import Meeting
 from govern.meetings.rules.course import Mark, Presence
@@ -39,7 +39,7 @@ def test_one_person_raises_one_hand(app, house):
     for post in db.session.scalars(db.select(Appointment).where(Appointment.user_id == house.people["grace"])):
         db.session.delete(post)
     make.appointment(
-        db.session.get(User, house.people["hana"]), HatKind.MEMBER, Role.DELEGATE, member_id=house.members["M03"]
+        db.session.get(User, house.people["hana"]), Capacity.MEMBER, Role.DELEGATE, member_id=house.members["M03"]
     )
     room = Room(app, house, body=house.assembly, title="Assembly")
     with room.at():

@@ -13,13 +13,13 @@ from govern.audit.models import AuditEntry
 from govern.bodies.rules import BodyKind
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
 from govern.members.rules import MemberStatus
 from govern.votes.actions.casting import cast_ballot, cast_by_key
 from govern.votes.models import Ballot, Elector
-from govern.votes.queries.ballots import count_file, find_paper, groups_of, list_named_ballots, result_of, turnout_of
-from govern.votes.queries.lists import needs_you
+from govern.votes.queries.ballots import count_file, find_voter, groups_of, list_named_ballots, result_of, turnout_of
+from govern.votes.queries.lists import pending_items
 from govern.votes.rules import course
 from govern.votes.rules.course import VoteState, commitment, state_of
 from tests import factories
@@ -98,7 +98,7 @@ def test_those_without_a_vote_are_told_why():
     house = story.found(members=["M01", "M02", "M19"], weights=False, board=True)
     vote = opened(house, recusals={"M02": "supplier"})
     contact = factories.actor_of(
-        house.delegates["M01"], HatKind.MEMBER, Role.DUES_CONTACT, member_id=house.members["M01"].id
+        house.delegates["M01"], Capacity.MEMBER, Role.DUES_CONTACT, member_id=house.members["M01"].id
     )
     refusals = {
         "suspended": house.delegate("M19"),
@@ -204,7 +204,7 @@ def test_s33_a_replaced_delegate_loses_the_vote_at_once_and_its_ballot_stays(app
     appointment = db.session.scalars(db.select(Appointment).where(Appointment.user_id == user_id)).one()
     end_appointment(staff, appointment, document="Letter of 20 November")
     new = factories.user("New delegate")
-    factories.appointment(new, HatKind.MEMBER, Role.DELEGATE, member_id=member_id)
+    factories.appointment(new, Capacity.MEMBER, Role.DELEGATE, member_id=member_id)
     new_id = new.id
     assert client.post(f"{address}/ballots", data={"choice": "no"}).status_code == 403
     assert db.session.scalars(db.select(Ballot.choice)).all() == [YES]
@@ -234,7 +234,7 @@ def test_sixteen_at_once_leave_one_ballot_for_each_elector(app):
 
     def cast(user_id, member_id):
         roles = frozenset({Role.DELEGATE})
-        actor = Actor(user_id=user_id, name="x", hat=HatKind.MEMBER, roles=roles, member_id=member_id)
+        actor = Actor(user_id=user_id, name="x", hat=Capacity.MEMBER, roles=roles, member_id=member_id)
         with app.app_context():
             database.set_mode(database.WRITE)
             barrier.wait()
@@ -266,14 +266,14 @@ def test_a_ballot_that_waited_beyond_the_deadline_is_too_late(monkeypatch):
     house = story.found(members=["M01"], weights=False)
     vote = opened(house)
     late = vote.closes_at
-    found = find_paper
+    found = find_voter
 
     def slow(actor, vote_id, work):
         paper = found(actor, vote_id, work)
         monkeypatch.setattr(clock, "now", lambda: late)
         return paper
 
-    monkeypatch.setattr("govern.votes.actions.casting.find_paper", slow)
+    monkeypatch.setattr("govern.votes.actions.casting.find_voter", slow)
     with pytest.raises(RuleBrokenError, match="has closed"):
         cast_ballot(house.delegate("M01"), vote, YES)
 
@@ -285,7 +285,7 @@ def test_needs_you_lists_what_waits_for_this_hat():
     cast_ballot(house.delegate("M02"), vote, YES)
 
     def waiting(actor):
-        statement = needs_you(actor)
+        statement = pending_items(actor)
         return [] if statement is None else [tuple(row) for row in db.session.execute(statement)]
 
     assert waiting(house.delegate("M01")) == [("vote", vote.id, "A motion", "Member M01", vote.closes_at, None)]
@@ -296,6 +296,6 @@ def test_needs_you_lists_what_waits_for_this_hat():
         assert waiting(house.staff) == [("declare", vote.id, "A motion", "Rule rule", vote.closes_at, None)]
         body = factories.body("BOARD", "Board", BodyKind.BOARD)
         chair = factories.actor_of(
-            factories.user(), HatKind.SEAT, Role.CHAIR, seat_id=factories.seat(body, 1, "Chair").id, body_id=body.id
+            factories.user(), Capacity.SEAT, Role.CHAIR, seat_id=factories.seat(body, 1, "Chair").id, body_id=body.id
         )
         assert waiting(chair) == waiting(house.staff)

@@ -14,7 +14,7 @@ from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.counting.rule import Quorum
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.notifications.models import Mail
 from govern.votes.actions.annulling import annul_decision
@@ -313,7 +313,7 @@ def test_a_decision_is_annulled_only_by_whom_the_rule_names_and_its_number_stays
             annul_decision(house.staff, decision, reason="A mistake")
         board = factories.body("BOARD", "Board", "board")
         chair = factories.seat_holder(factories.seat(board, 1, "Chair", is_chair=True), role=Role.CHAIR)
-        presiding = factories.actor_of(chair, HatKind.SEAT, Role.CHAIR, body_id=board.id)
+        presiding = factories.actor_of(chair, Capacity.SEAT, Role.CHAIR, body_id=board.id)
         annul_decision(presiding, decision, reason="The roll left out a member.")
         assert stage_of(get_vote(vote.id), clock.now()) is Stage.ANNULLED
         with pytest.raises(RuleBrokenError, match="already been annulled"):

@@ -14,7 +14,7 @@ from govern.interests.actions import declare as declare_interest
 from govern.interests.actions import end as end_interest
 from govern.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions.ending import approve
 from govern.meetings.queries.minutes import content_of
@@ -82,7 +82,7 @@ def test_an_item_that_is_closed_at_its_vote_leaves_a_number_and_no_result(app, h
 
 
 def test_an_item_is_closed_and_opened_again_in_the_text_of_the_agenda(app, house):
-    key, observer = plan(house, house.assembly).id, replace(house["grace"], hat=HatKind.OFFICE, member_id=None)
+    key, observer = plan(house, house.assembly).id, replace(house["grace"], hat=Capacity.OFFICE, member_id=None)
     staff = app.test_client().as_user(house.people["petra"], "staff")
 
     def write(old, new):

@@ -9,11 +9,11 @@ from flask_babel import force_locale
 from openpyxl import load_workbook
 from sqlalchemy import select, update
 
-from govern.accounts.actions.ways_in import stop_second_step
+from govern.accounts.actions.auth_methods import stop_second_step
 from govern.accounts.models import User
 from govern.bylaws.rules.roll import member_line
 from govern.cluster.models import Cluster
-from govern.cluster.queries import as_stored
+from govern.cluster.queries import in_cluster_language
 from govern.dues.rules.standing import Standing
 from govern.extensions import db
 from govern.kernel import clock
@@ -123,9 +123,9 @@ def test_what_has_changed_about_an_account(house):
 def test_why_something_was_refused(app, at_d, house):
     with force_locale("pt_PT"):
         assert str(RuleBrokenError(_(OWED))) == "Nada é devido."
-        assert as_stored(RuleBrokenError(_(OWED))) == as_stored(InputError(_(OWED))) == OWED
+        assert in_cluster_language(RuleBrokenError(_(OWED))) == in_cluster_language(InputError(_(OWED))) == OWED
     db.session.execute(update(Cluster).values(locale="pt_PT"))
-    assert as_stored(InputError([_(OWED), _(OWED)])) == "Nada é devido.\nNada é devido."
+    assert in_cluster_language(InputError([_(OWED), _(OWED)])) == "Nada é devido.\nNada é devido."
 
 
 def test_two_sentences_together_are_still_the_readers(app):

@@ -6,7 +6,7 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.agenda import plan_meeting
 from govern.meetings.models import Meeting
 from tests import factories as make
@@ -62,7 +62,7 @@ def test_the_minutes_of_an_assembly_are_not_late_on_the_next_morning(app, keys):
 
 
 def test_an_assembly_is_to_be_called_a_week_before(app, keys):
-    staff = make.actor_of(make.staff("Paulo"), HatKind.STAFF, Role.SECRETARIAT)
+    staff = make.actor_of(make.staff("Paulo"), Capacity.STAFF, Role.SECRETARIAT)
     body = db.session.merge(make.body("GA2", "Second chamber"))
     day = {"starts_at": datetime(2027, 4, 20, 9, tzinfo=UTC), "ends_at": datetime(2027, 4, 20, 12, tzinfo=UTC)}
     plan_meeting(staff, body, title="Spring assembly", place="Hall", **day)

@@ -8,7 +8,7 @@ from govern.bylaws.actions import ProfileDraft, store_version
 from govern.dues.models import Assessment, Tariff, WeightBand
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.members.models import Application, Category
 from govern.members.rules import MemberStatus
 from govern.votes.actions.casting import cast_ballot
@@ -79,16 +79,16 @@ class House:
 
     @property
     def staff(self):
-        return factories.actor_of(self.staff_user, HatKind.STAFF, Role.SECRETARIAT)
+        return factories.actor_of(self.staff_user, Capacity.STAFF, Role.SECRETARIAT)
 
     def delegate(self, code, role=Role.DELEGATE):
         member = self.members[code]
-        return factories.actor_of(self.delegates[code], HatKind.MEMBER, role, member_id=member.id)
+        return factories.actor_of(self.delegates[code], Capacity.MEMBER, role, member_id=member.id)
 
     def seat(self, name):
         role = Role.CHAIR if name == "chair" else Role.SEAT
         seat = self.seats[name]
-        return factories.actor_of(self.holders[name], HatKind.SEAT, role, seat_id=seat.id, body_id=seat.body_id)
+        return factories.actor_of(self.holders[name], Capacity.SEAT, role, seat_id=seat.id, body_id=seat.body_id)
 
     def voter(self, name):
         return self.delegate(name) if name in self.members and name not in self.seats else self.seat(name)

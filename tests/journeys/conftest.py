@@ -26,7 +26,7 @@ from govern.extensions import db
 from govern.interests.actions import confirm
 from govern.interests.queries import is_due
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.members.models import Member
 from govern.votes.actions.casting import cast_by_key
 from govern.votes.rules.course import Choice
@@ -117,7 +117,7 @@ class House:
             actor = Actor(
                 user_id=user.id,
                 name=user.name,
-                hat=HatKind.MEMBER,
+                hat=Capacity.MEMBER,
                 hat_key=f"member:{member.id}",
                 label=member.name,
                 roles=frozenset({Role.DELEGATE}),

@@ -11,7 +11,7 @@ from govern.bodies.models import Body, Seat
 from govern.bylaws.actions import ProfileDraft, store_version
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.members.models import Member
 from govern.votes.actions.motions import draft_motion
 from govern.votes.actions.opening import open_vote, prepare_vote
@@ -36,7 +36,7 @@ def open_votes(house):
         own = next(db.session.get(Member, post.member_id) for post in posts if post.member_id)
         seat = next(db.session.get(Seat, post.seat_id) for post in posts if post.seat_id)
         other = db.session.scalars(db.select(Member).where(Member.code == "M12")).one()
-        factories.appointment(person, HatKind.MEMBER, Role.DELEGATE, member_id=other.id)
+        factories.appointment(person, Capacity.MEMBER, Role.DELEGATE, member_id=other.id)
         keys = []
         for number, title in enumerate(TITLES):
             profile = store_version(

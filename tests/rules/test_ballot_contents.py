@@ -6,13 +6,13 @@ from hypothesis import strategies as st
 
 from govern.kernel.errors import InputError
 from govern.votes.rules import contents
-from govern.votes.rules.contents import ContentKind, Paper
+from govern.votes.rules.contents import BallotPaper, ContentKind
 
 NAMES = ("Marsh", "Feld", "Vale")
-RANKED = Paper(ContentKind.RANKING, NAMES)
-EQUAL = Paper(ContentKind.RANKING, NAMES, equal=True)
-MARKED = Paper(ContentKind.APPROVE, NAMES, most=2)
-SCORED = Paper(ContentKind.SCORES, NAMES, top=5)
+RANKED = BallotPaper(ContentKind.RANKING, NAMES)
+EQUAL = BallotPaper(ContentKind.RANKING, NAMES, equal=True)
+MARKED = BallotPaper(ContentKind.APPROVE, NAMES, most=2)
+SCORED = BallotPaper(ContentKind.SCORES, NAMES, top=5)
 
 
 def ranks(*given):
@@ -53,7 +53,7 @@ def test_fields_become_one_content(paper, fields, content):
         (RANKED, ranks("-1", "", ""), "'-1' is not a rank"),
         (RANKED, {"rank-4": ["1"]}, "There is no option '4'"),
         (RANKED, {"rank-01": ["1"]}, "There is no option '01'"),
-        (Paper(ContentKind.RANKING, NAMES, most=1), ranks("1", "2", ""), "Rank at most 1"),
+        (BallotPaper(ContentKind.RANKING, NAMES, most=1), ranks("1", "2", ""), "Rank at most 1"),
         (MARKED, {"mark": ["1", "2", "3"]}, "You marked 3 options. Mark at most 2"),
         (MARKED, {"mark": ["1", "1"]}, "Marsh is marked twice"),
         (MARKED, {"mark": ["9"]}, "There is no option '9'"),
@@ -95,7 +95,7 @@ def test_only_canonical_contents_are_parsed(data):
 
 
 papers = st.builds(
-    Paper,
+    BallotPaper,
     kind=st.sampled_from([ContentKind.RANKING, ContentKind.APPROVE, ContentKind.SCORES]),
     labels=st.integers(1, 120).map(lambda n: tuple(f"Option {k}" for k in range(1, n + 1))),
     most=st.none() | st.integers(1, 9),

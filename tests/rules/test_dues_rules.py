@@ -12,7 +12,7 @@ from govern.dues.rules.running import lines_of_steps
 from govern.dues.rules.scales import document_of_scales
 from govern.dues.rules.standing import Due, Policy, allocate, due_day, label_of, standing, state_of
 from govern.invoices.rules import check_instalments, lines_of, may_read_invoice
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.tariffs import Payer, compute_all, read_tariff
 from govern.tariffs import joining_fee as joining
@@ -277,9 +277,9 @@ def test_due_days_and_states():
 
 
 def test_who_may():
-    staff = Actor(1, "Petra", HatKind.STAFF, roles=frozenset({Role.SECRETARIAT}))
-    auditor = Actor(2, "Walter", HatKind.OFFICE, roles=frozenset({Role.AUDITOR}))
-    contact = Actor(3, "Teresa", HatKind.MEMBER, roles=frozenset({Role.DUES_CONTACT}), member_id=6)
+    staff = Actor(1, "Petra", Capacity.STAFF, roles=frozenset({Role.SECRETARIAT}))
+    auditor = Actor(2, "Walter", Capacity.OFFICE, roles=frozenset({Role.AUDITOR}))
+    contact = Actor(3, "Teresa", Capacity.MEMBER, roles=frozenset({Role.DUES_CONTACT}), member_id=6)
     invoice = type("Invoice", (), {"member_id": 6})
     assert [may_keep_dues(who) for who in (staff, auditor, contact)] == [True, False, False]
     assert [may_read_ledger(who) for who in (staff, auditor, contact)] == [True, True, False]

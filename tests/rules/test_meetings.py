@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 
 from govern.bodies.rules import BodyKind
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.meetings.rules.access import check_may_ask, may_approve, may_ask_correction, may_read, may_read_minutes
 from govern.meetings.rules.course import MeetingState, MinutesState, Outcome, Presence, state_of
@@ -62,16 +62,16 @@ def actor(hat, *roles, **given):
     return Actor(user_id=1, name="A", hat=hat, roles=frozenset(roles), **given)
 
 
-DELEGATE = actor(HatKind.MEMBER, Role.DELEGATE, member_id=1)
-DUES_CONTACT = actor(HatKind.MEMBER, Role.DUES_CONTACT, member_id=1)
-SEAT = actor(HatKind.SEAT, Role.SEAT, seat_id=1, body_id=BOARD)
-OTHER_SEAT = actor(HatKind.SEAT, Role.SEAT, seat_id=9, body_id=3)
-CHAIR = actor(HatKind.SEAT, Role.SEAT, Role.CHAIR, seat_id=2, body_id=BOARD)
-STAFF = actor(HatKind.STAFF, Role.SECRETARIAT)
-AUDITOR = actor(HatKind.OFFICE, Role.AUDITOR)
-OBSERVER = actor(HatKind.OFFICE, Role.OBSERVER)
-LIAISON = actor(HatKind.LIAISON, Role.LIAISON, department_id=1)
-NOBODY = actor(HatKind.NONE)
+DELEGATE = actor(Capacity.MEMBER, Role.DELEGATE, member_id=1)
+DUES_CONTACT = actor(Capacity.MEMBER, Role.DUES_CONTACT, member_id=1)
+SEAT = actor(Capacity.SEAT, Role.SEAT, seat_id=1, body_id=BOARD)
+OTHER_SEAT = actor(Capacity.SEAT, Role.SEAT, seat_id=9, body_id=3)
+CHAIR = actor(Capacity.SEAT, Role.SEAT, Role.CHAIR, seat_id=2, body_id=BOARD)
+STAFF = actor(Capacity.STAFF, Role.SECRETARIAT)
+AUDITOR = actor(Capacity.OFFICE, Role.AUDITOR)
+OBSERVER = actor(Capacity.OFFICE, Role.OBSERVER)
+LIAISON = actor(Capacity.LIAISON, Role.LIAISON, department_id=1)
+NOBODY = actor(Capacity.NONE)
 EVERYBODY = (DELEGATE, DUES_CONTACT, SEAT, OTHER_SEAT, CHAIR, STAFF, AUDITOR, OBSERVER, LIAISON, NOBODY)
 
 

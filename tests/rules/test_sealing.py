@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from govern.kernel import sealing, sharing
 from govern.secret_ballots import rules as secrecy
 from govern.votes.rules import contents
-from govern.votes.rules.contents import ContentKind, Paper
+from govern.votes.rules.contents import BallotPaper, ContentKind
 
 
 @settings(max_examples=60)
@@ -62,7 +62,7 @@ def test_a_box_opens_with_its_key_in_its_place_alone():
 @settings(max_examples=60)
 @given(options=st.integers(1, 30), data=st.data())
 def test_all_ballots_of_a_vote_are_equally_long(options, data):
-    paper = Paper(ContentKind.APPROVE, tuple(f"O{n}" for n in range(options)), data.draw(st.integers(1, options)))
+    paper = BallotPaper(ContentKind.APPROVE, tuple(f"O{n}" for n in range(options)), data.draw(st.integers(1, options)))
     marks = data.draw(st.sets(st.integers(1, options), max_size=paper.limit))
     content = {"approve": sorted(marks)}
     padded = contents.padded(paper, content)

@@ -11,7 +11,7 @@ from govern.bodies.rules import BodyKind, check_seat
 from govern.bylaws.rules.roll import ElectorKind, RollLine, check_mandates, check_roll, member_line
 from govern.counting.rule import Criterion, Rule
 from govern.dues.rules.standing import Due, Policy, Standing, label_of, standing
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.members.rules import MemberStatus, RollMember
 from govern.votes.rules.access import may_cast, may_declare, may_see, may_see_ballots
@@ -218,13 +218,13 @@ def actor(hat, *roles, **given):
     return Actor(1, "x", hat=hat, roles=frozenset(roles), **given)
 
 
-DELEGATE = actor(HatKind.MEMBER, Role.DELEGATE, member_id=1)
-HOLDER = actor(HatKind.SEAT, Role.SEAT, seat_id=1, body_id=2)
-CHAIR = actor(HatKind.SEAT, Role.CHAIR, seat_id=2, body_id=2)
-STAFF = actor(HatKind.STAFF, Role.SECRETARIAT)
-AUDITOR = actor(HatKind.OFFICE, Role.AUDITOR)
-LIAISON = actor(HatKind.LIAISON, Role.LIAISON, department_id=1)
-NOBODY = actor(HatKind.NONE)
+DELEGATE = actor(Capacity.MEMBER, Role.DELEGATE, member_id=1)
+HOLDER = actor(Capacity.SEAT, Role.SEAT, seat_id=1, body_id=2)
+CHAIR = actor(Capacity.SEAT, Role.CHAIR, seat_id=2, body_id=2)
+STAFF = actor(Capacity.STAFF, Role.SECRETARIAT)
+AUDITOR = actor(Capacity.OFFICE, Role.AUDITOR)
+LIAISON = actor(Capacity.LIAISON, Role.LIAISON, department_id=1)
+NOBODY = actor(Capacity.NONE)
 
 
 @pytest.mark.parametrize(
@@ -251,7 +251,7 @@ def test_who_casts_manages_and_declares():
         HOLDER,
         CHAIR,
     }
-    assert not may_cast(actor(HatKind.MEMBER, Role.DUES_CONTACT, member_id=1))
+    assert not may_cast(actor(Capacity.MEMBER, Role.DUES_CONTACT, member_id=1))
     own, other = (
         Head(VoteState.CLOSED, body_id=2, body_kind=BodyKind.BOARD),
         Head(VoteState.CLOSED, body_kind=BodyKind.PANEL),

@@ -8,12 +8,12 @@ from govern.accounts.actions.people import ask_or_tell, dismiss, end_appointment
 from govern.accounts.actions.sessions import INVITATION, use_link
 from govern.accounts.actions.terms import relieve
 from govern.accounts.models import Appointment, User
+from govern.accounts.queries.auth_methods import find_link
 from govern.accounts.queries.people import get_appointment, get_user
 from govern.accounts.queries.signed_in import hat_of
-from govern.accounts.queries.ways_in import find_link
 from govern.accounts.rules import AGREED_FIRST, Awaits
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored
+from govern.cluster.queries import in_cluster_language
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
@@ -50,10 +50,12 @@ def refuse(actor: Actor, appointment: Appointment, reason: str = "") -> None:
     if appointment.awaits is Awaits.SECRETARIAT:  # the person has not heard of it yet
         if not reason.strip():
             raise RuleBrokenError(_("Give a reason. The member reads it."))
-        end_appointment(actor, appointment, document=as_stored(_("Refused: %(reason)s", reason=reason.strip())))
+        end_appointment(
+            actor, appointment, document=in_cluster_language(_("Refused: %(reason)s", reason=reason.strip()))
+        )
         tell_refused(appointment, reason.strip())
     else:
-        dismiss(actor, appointment, document=as_stored(_("Refused")))
+        dismiss(actor, appointment, document=in_cluster_language(_("Refused")))
 
 
 def _check_asked(appointment: Appointment) -> None:

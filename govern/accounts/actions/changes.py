@@ -9,7 +9,7 @@ from govern.accounts.models import Appointment, User
 from govern.accounts.queries.closing import list_duties
 from govern.accounts.queries.people import get_appointment_label, get_user, list_holders, list_representatives
 from govern.cluster.queries import today_here
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text, link
 
@@ -100,7 +100,7 @@ def _tell(actor: Actor, reader: User, began: Sequence[Appointment], ended: Seque
             ),
             button=(
                 _("See who acts today"),
-                link(f"/members/{first.member_id}", "") if first.member_id else link("/people", HatKind.STAFF),
+                link(f"/members/{first.member_id}", "") if first.member_id else link("/people", Capacity.STAFF),
             ),
             user_id=reader.id,
         )

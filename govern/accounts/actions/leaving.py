@@ -14,7 +14,7 @@ from govern.accounts.queries.people import get_user
 from govern.accounts.rules import hat_key
 from govern.audit.actions import record
 from govern.extensions import db
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text, link
 
@@ -37,7 +37,7 @@ def tell_leaving(actor: Actor, change_id: int, member_id: int, name: str, on: da
                     day=day_text(on),
                     lines="\n".join(f"- {post_text(post)}" for post in posts),
                 ),
-                button=(_("See what is owed"), link("/dues/mine", hat_key(HatKind.MEMBER, member_id))),
+                button=(_("See what is owed"), link("/dues/mine", hat_key(Capacity.MEMBER, member_id))),
                 small=_("Votes you have cast stay valid."),
                 user_id=user.id,
             )

@@ -23,7 +23,7 @@ from govern.audit.actions import record
 from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 
@@ -51,7 +51,7 @@ sitters: list[Sitting] = []
 def appoint(  # noqa: PLR0913 - the fields of an appointment
     actor: Actor,
     user: User,
-    kind: HatKind,
+    kind: Capacity,
     role: Role,
     *,
     valid_from: date,
@@ -169,9 +169,9 @@ def invite(  # noqa: PLR0913 - what an invitation says
     held = _held(user, kind, role, target, (day, last_day))
     if held is None:
         rules.check_other(role, actor, user.id)
-        if target is not None and kind is HatKind.SEAT:
+        if target is not None and kind is Capacity.SEAT:
             _check_seat(user, target, day)
-        if target is not None and kind is HatKind.MEMBER:
+        if target is not None and kind is Capacity.MEMBER:
             check_mandate(user, role, target, (day, last_day))
         held = appoint(
             actor,
@@ -180,9 +180,9 @@ def invite(  # noqa: PLR0913 - what an invitation says
             role,
             valid_from=day,
             valid_to=last_day,
-            member_id=target if kind is HatKind.MEMBER else None,
-            seat_id=target if kind is HatKind.SEAT else None,
-            department_id=target if kind is HatKind.LIAISON else None,
+            member_id=target if kind is Capacity.MEMBER else None,
+            seat_id=target if kind is Capacity.SEAT else None,
+            department_id=target if kind is Capacity.LIAISON else None,
             rank=1 if role is Role.ALTERNATE and last_day is None else 0,
             title="" if target else target_name,
             document=document,
@@ -220,7 +220,7 @@ def renew_invitation(user: User, appointment_id: int | None = None) -> tuple[Sig
     return make_link(user, INVITATION, appointment_id=appointment_id)
 
 
-def _check_invitation(actor: Actor, role: Role, kind: HatKind, target: int | None, document: str) -> None:
+def _check_invitation(actor: Actor, role: Role, kind: Capacity, target: int | None, document: str) -> None:
     if role not in rules.roles_to_give(actor):
         raise NotAllowedError(_("You cannot invite somebody to this role."))
     if not actor.is_staff and target != actor.member_id:
@@ -234,19 +234,19 @@ def _check_invitation(actor: Actor, role: Role, kind: HatKind, target: int | Non
 
 
 def _held(
-    user: User, kind: HatKind, role: Role, target: int | None, days: tuple[date, date | None]
+    user: User, kind: Capacity, role: Role, target: int | None, days: tuple[date, date | None]
 ) -> Appointment | None:
     column = {
-        HatKind.MEMBER: Appointment.member_id,
-        HatKind.SEAT: Appointment.seat_id,
-        HatKind.LIAISON: Appointment.department_id,
+        Capacity.MEMBER: Appointment.member_id,
+        Capacity.SEAT: Appointment.seat_id,
+        Capacity.LIAISON: Appointment.department_id,
     }.get(kind)
     statement = select(Appointment).where(
         Appointment.user_id == user.id,
         Appointment.role == role,
         stands_on(days[0]),
     )
-    if days[1] or kind is not HatKind.SEAT:  # without a last day a seat is held for the term of its body
+    if days[1] or kind is not Capacity.SEAT:  # without a last day a seat is held for the term of its body
         statement = statement.where(Appointment.valid_to.is_not_distinct_from(days[1]))
     return db.session.scalar(statement if column is None else statement.where(column == target))
 

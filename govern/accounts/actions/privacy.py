@@ -11,7 +11,7 @@ from govern.accounts.queries.closing import list_duties
 from govern.accounts.queries.mailboxes import shares_mailbox
 from govern.accounts.queries.privacy import SENT_TO, collect, exchanged, still_acts, went_to
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.extensions import Model, db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -72,7 +72,7 @@ def confirm_erasure(actor: Actor, request: Erasure) -> None:
         if SENT_TO in table.c and not shared:
             changed = update(table).where(went_to(table.c[SENT_TO], user.email))
             db.session.execute(changed.values({SENT_TO: exchanged(table.c[SENT_TO], user.email, address)}))
-    user.name, user.asked_name, user.email, user.phone = as_stored(name), "", address, ""
+    user.name, user.asked_name, user.email, user.phone = in_cluster_language(name), "", address, ""
     user.password_hash, user.totp_secret, user.active, user.locale = None, None, False, ""
     request.confirmed_by, request.done_at, request.reason = actor.user_id, clock.now(), ""
     db.session.flush()

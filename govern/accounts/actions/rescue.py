@@ -8,7 +8,7 @@ from itsdangerous import BadSignature, URLSafeSerializer
 from govern import config
 from govern.accounts import rules
 from govern.accounts.actions import mails
-from govern.accounts.actions.ways_in import stop_second_step
+from govern.accounts.actions.auth_methods import stop_second_step
 from govern.accounts.models import Rescue, User
 from govern.accounts.queries.people import get_user
 from govern.accounts.queries.rescue import find_rescue, get_rescue, list_rescuers

@@ -43,7 +43,7 @@ def get_question(appointment_id: int) -> Question:
     return Question(appointment, get_user(appointment.user_id), label, frozenset(answerers))
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]]:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]]:
     """Kind "appointment": one to accept, to confirm for the member, or whose document the secretariat has to see.
 
     Kind "name": somebody wants to be called otherwise, which the secretariat confirms.

@@ -14,7 +14,7 @@ from govern.cluster.models import Department
 from govern.cluster.queries import get_cluster
 from govern.database import fetch
 from govern.extensions import db
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,20 +161,23 @@ def list_held(user_id: int, day: date) -> Sequence[Row[Appointment, str]]:
     return db.session.execute(statement.order_by(Appointment.kind, Appointment.id)).all()
 
 
-def list_targets(actor: Actor) -> Sequence[tuple[HatKind, int, str]]:
+def list_targets(actor: Actor) -> Sequence[tuple[Capacity, int, str]]:
     """(kind, key, name) of what ``actor`` may invite people for: members, seats and departments, in that order."""
     members = select(
-        literal(HatKind.MEMBER.value).label("kind"), MEMBER.c.id, MEMBER.c.name.label("name"), literal(1).label("place")
+        literal(Capacity.MEMBER.value).label("kind"),
+        MEMBER.c.id,
+        MEMBER.c.name.label("name"),
+        literal(1).label("place"),
     )
     if not actor.is_staff:
         found = db.session.execute(members.where(MEMBER.c.id == actor.member_id))
     else:
-        seats = select(literal(HatKind.SEAT.value), SEAT.c.id, SEAT.c.label, literal(2))
-        departments = select(literal(HatKind.LIAISON.value), Department.id, Department.name, literal(3)).where(
+        seats = select(literal(Capacity.SEAT.value), SEAT.c.id, SEAT.c.label, literal(2))
+        departments = select(literal(Capacity.LIAISON.value), Department.id, Department.name, literal(3)).where(
             Department.ended_on.is_(None)
         )
         found = db.session.execute(members.union_all(seats, departments).order_by("place", "name"))
-    return [(HatKind(row[0]), row[1], row[2]) for row in found]
+    return [(Capacity(row[0]), row[1], row[2]) for row in found]
 
 
 def list_demo_people(day: date) -> list[DemoPerson]:

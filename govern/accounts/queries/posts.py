@@ -10,12 +10,12 @@ from govern.accounts.models import Appointment, User
 from govern.accounts.queries.signed_in import SEAT, stands_on, valid_on
 from govern.accounts.rules import is_deputy
 from govern.extensions import db
-from govern.kernel.actor import VOTING_ROLES, HatKind, Role
+from govern.kernel.actor import VOTING_ROLES, Capacity, Role
 
 
 def list_voting_posts(members: Collection[int], seats: Collection[int], day: date) -> Sequence[Row[Appointment, User]]:
     """Appointments that vote for one of these members or seats on ``day``: delegates first, deputies by rank."""
-    of_member = and_(Appointment.kind == HatKind.MEMBER, Appointment.member_id.in_(members))
+    of_member = and_(Appointment.kind == Capacity.MEMBER, Appointment.member_id.in_(members))
     statement = (
         select(Appointment, User)
         .join(User, User.id == Appointment.user_id)

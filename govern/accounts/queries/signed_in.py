@@ -17,7 +17,7 @@ from govern.cluster.models import Cluster, Department
 from govern.cluster.queries import CLUSTER_COLUMNS, ClusterProfile, cluster_of
 from govern.compiled import Compiled
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 
 # Names of things that live in areas above this one: read by column, so that no import runs upwards.
 MEMBER = table("member", column("id"), column("name"), column("left_on", Date))
@@ -32,7 +32,7 @@ class Hat:
     """
 
     key: str
-    kind: HatKind
+    kind: Capacity
     label: str
     roles: frozenset[Role]
     current: bool
@@ -264,13 +264,13 @@ def _hats(rows: Sequence[Row[*tuple[Any, ...]]], *wanted: str) -> list[Hat]:
 
 def _place(row: Row[*tuple[Any, ...]]) -> int:
     """An office that reads everything is never taken by itself where the person also acts for somebody."""
-    return 2 if row.member_left else int(row.kind in {HatKind.STAFF, HatKind.OFFICE})
+    return 2 if row.member_left else int(row.kind in {Capacity.STAFF, Capacity.OFFICE})
 
 
 def _hat(key: str, group: Sequence[Row[*tuple[Any, ...]]], *, current: bool) -> Hat:
     first = group[0]
     if first.member_left:
-        return Hat(key, HatKind.NONE, _label(first), frozenset(), current, left_id=first.member_id)
+        return Hat(key, Capacity.NONE, _label(first), frozenset(), current, left_id=first.member_id)
     return Hat(
         key=key,
         kind=first.kind,

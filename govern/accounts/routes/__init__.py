@@ -3,7 +3,7 @@
 from flask import Blueprint, request
 
 from govern.accounts.queries.signed_in import SignedIn, load_signed_in
-from govern.accounts.routes.door import reaches
+from govern.accounts.routes.login import reaches
 from govern.extensions import login_manager
 from govern.web import acting
 

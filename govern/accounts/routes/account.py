@@ -9,23 +9,23 @@ from werkzeug.wrappers import Response
 
 from govern.accounts import keys, rules
 from govern.accounts.actions import sessions
+from govern.accounts.actions.auth_methods import change_password, save_profile
 from govern.accounts.actions.guards import check_password
 from govern.accounts.actions.sessions import end_session, end_sessions
-from govern.accounts.actions.ways_in import change_password, save_profile
 from govern.accounts.forms import EndSessionForm, PasswordForm, ProfileForm, secret
 from govern.accounts.queries.asked import list_asked
+from govern.accounts.queries.auth_methods import count_recovery_codes, get_session, list_sessions
 from govern.accounts.queries.people import get_user
-from govern.accounts.queries.ways_in import count_recovery_codes, get_session, list_sessions
 from govern.accounts.routes import bp
 from govern.accounts.routes.device import visitor
-from govern.accounts.routes.door import onward
+from govern.accounts.routes.login import onward
 from govern.cluster.queries import translated_for
 from govern.kernel import clock
 from govern.kernel.catalogues import languages
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.web import acting
 from govern.web.access import actor, allow
-from govern.web.forms import say, typed
+from govern.web.forms import flash_message, text_value
 from govern.web.pages import page
 from govern.web.transaction import release
 
@@ -69,10 +69,10 @@ def account_update() -> Response:
     if not form.validate_on_submit():
         return _account(form)
     user = get_user(actor().user_id)
-    given = {field: typed(form[field]) for field in ("name", "phone", "theme", "locale")}
+    given = {field: text_value(form[field]) for field in ("name", "phone", "theme", "locale")}
     save_profile(actor(), user, **given)
     with translated_for(user):  # the next page has the language that was chosen
-        say(_("Your account is saved."))
+        flash_message(_("Your account is saved."))
     return redirect(url_for("accounts.account"), code=303)
 
 
@@ -94,7 +94,7 @@ def password() -> Response:
     if form.validate_on_submit() and (hashed := _new_hash(form)):
         user = get_user(me.user_id)
         ended = change_password(me, user, hashed, keep=current_user.session_id)
-        say(_("Your password is changed. Other devices signed out: %(count)d.", count=ended))
+        flash_message(_("Your password is changed. Other devices signed out: %(count)d.", count=ended))
         return redirect(url_for("accounts.account"), code=303)
     return page(
         "accounts/password.html",
@@ -141,11 +141,11 @@ def session_end() -> Response:
         profile = _profile(sent=False)
         profile.form_errors.extend(str(error) for error in form.session.errors)
         return _account(profile)
-    if typed(form.session) == "others":
+    if text_value(form.session) == "others":
         ended = end_sessions(me, me.user_id, keep=current_user.session_id)
-        say(_("Other devices signed out: %(count)d.", count=ended))
+        flash_message(_("Other devices signed out: %(count)d.", count=ended))
     else:
-        chosen = get_session(me, int(typed(form.session)))
+        chosen = get_session(me, int(text_value(form.session)))
         end_session(me, chosen)
-        say(_("%(browser)s is signed out.", browser=chosen.browser or _("The device")))
+        flash_message(_("%(browser)s is signed out.", browser=chosen.browser or _("The device")))
     return redirect(url_for("accounts.account", _anchor="sessions"), code=303)

@@ -14,13 +14,13 @@ from govern.accounts.models import Appointment
 from govern.accounts.queries.asked import Question, get_question
 from govern.accounts.queries.signed_in import hat_of
 from govern.accounts.routes import people_bp
-from govern.accounts.routes.door import home
+from govern.accounts.routes.login import home
 from govern.accounts.rules import Awaits
 from govern.cluster.queries import today_here
 from govern.notifications.actions.words import day_text
 from govern.web import acting
 from govern.web.access import actor, allow
-from govern.web.forms import say, typed
+from govern.web.forms import flash_message, text_value
 from govern.web.pages import page
 
 
@@ -49,11 +49,11 @@ def answer(appointment: Question) -> Response:
             hat = hat_of(post)
             switch_hat(actor(), current_user.session_id, hat, frozenset({hat}))
             acting.forget()
-        say(_agreed(appointment))
+        flash_message(_agreed(appointment))
     elif given == "no":
-        refuse(actor(), post, typed(form.reason))
+        refuse(actor(), post, text_value(form.reason))
         names = {"name": appointment.person.name, "label": appointment.label}
-        say(_("%(name)s does not act for %(label)s. Everybody concerned gets an e-mail.", **names))
+        flash_message(_("%(name)s does not act for %(label)s. Everybody concerned gets an e-mail.", **names))
     else:
         return redirect(url_for("people.question", appointment_id=post.id), code=303)
     return redirect(home(), code=303)

@@ -6,11 +6,11 @@ from werkzeug.wrappers import Response
 from govern.accounts.actions.sessions import BALLOT, use_link
 from govern.accounts.forms import OwnForm
 from govern.accounts.models import User
+from govern.accounts.queries.auth_methods import find_link
 from govern.accounts.queries.mailboxes import has_own_proof, shares_mailbox
-from govern.accounts.queries.ways_in import find_link
 from govern.accounts.routes import bp
-from govern.accounts.routes.door import candidate_of, find_present, first_step_done, reach_also
 from govern.accounts.routes.link import prove
+from govern.accounts.routes.login import candidate_of, find_present, first_step_done, reach_also
 from govern.kernel.actor import under
 from govern.web.access import public
 from govern.web.pages import page

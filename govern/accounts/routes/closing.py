@@ -16,9 +16,9 @@ from govern.accounts.queries.closing import Person, count_devices, get_person, l
 from govern.accounts.queries.people import list_representatives
 from govern.accounts.routes import people_bp
 from govern.cluster.queries import today_here
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say, typed
+from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 
 
@@ -44,7 +44,7 @@ def _page(person: Person, form: EndForm) -> Response:
 
 def _answer(post: Appointment) -> Any:
     """What becomes of what somebody did in this role."""
-    if post.kind is HatKind.SEAT:
+    if post.kind is Capacity.SEAT:
         return _("The seat is vacant until somebody else is invited to it.")
     if post.role is not Role.DELEGATE:
         return ""
@@ -64,13 +64,13 @@ def _answer(post: Appointment) -> Any:
 def leave(user: Person) -> Response:
     """End all of it now."""
     form, key, own = EndForm(), user.id, user.id == actor().user_id
-    act = partial(deeds.see_off, actor(), user, document=typed(form.document))
+    act = partial(deeds.see_off, actor(), user, document=text_value(form.document))
     closed = attempt(form, act) if form.validate_on_submit() else None
     if closed is None:
         return _page(get_person(key), form)
     if own and closed:
         return redirect(url_for("accounts.sign_in"), code=303)
-    say(
+    flash_message(
         _("It has ended, and the account is closed. Votes already cast stay valid.")
         if closed
         else _("It has ended. The account stays open.")
@@ -83,5 +83,5 @@ def leave(user: Person) -> Response:
 def sign_out_everywhere(user: Person) -> Response:
     """A device is lost: whoever has it is out on its next click."""
     ended = deeds.sign_out_everywhere(actor(), user.user)
-    say(_("Devices signed out: %(count)d. The person gets an e-mail.", count=ended))
+    flash_message(_("Devices signed out: %(count)d. The person gets an e-mail.", count=ended))
     return redirect(url_for("people.leaving", user_id=user.id), code=303)

@@ -11,7 +11,7 @@ from govern.accounts.models import User
 from govern.accounts.queries.people import get_user
 from govern.accounts.routes import bp, people_bp
 from govern.web.access import actor, allow, public
-from govern.web.forms import PlainForm, accepted, say, typed
+from govern.web.forms import PlainForm, accepted, flash_message, text_value
 from govern.web.pages import page
 
 
@@ -20,9 +20,12 @@ from govern.web.pages import page
 def address() -> Response:
     """Ask for the new address, and write to it."""
     form, user = AddressForm(), get_user(actor().user_id)
-    if form.validate_on_submit() and accepted(form, lambda: deeds.ask_address(user, typed(form.email))):
-        say(
-            _("We have sent a link to %(email)s. Open it, then confirm from your old address.", email=typed(form.email))
+    if form.validate_on_submit() and accepted(form, lambda: deeds.ask_address(user, text_value(form.email))):
+        flash_message(
+            _(
+                "We have sent a link to %(email)s. Open it, then confirm from your old address.",
+                email=text_value(form.email),
+            )
         )
         return redirect(url_for("accounts.account"), code=303)
     return page("accounts/address.html", form=form, user=user)
@@ -42,9 +45,9 @@ def confirm_address_now(token: str) -> Response:
     """Agree from this side."""
     if PlainForm().validate_on_submit():
         if deeds.confirm_address(token):
-            say(_("Your address is changed. Mails go there from now on."))
+            flash_message(_("Your address is changed. Mails go there from now on."))
         else:
-            say(_("Confirmed. Now open the link that we have sent to your old address."))
+            flash_message(_("Confirmed. Now open the link that we have sent to your old address."))
     return redirect(url_for("accounts.account"), code=303)
 
 
@@ -64,5 +67,5 @@ def refuse_name(user: User) -> Response:
 
 def _answer(user: User, *, accept: bool) -> Response:
     deeds.answer_name(actor(), user, accept=accept)
-    say(_("The name is now %(name)s. The person gets an e-mail.", name=user.name))
+    flash_message(_("The name is now %(name)s. The person gets an e-mail.", name=user.name))
     return redirect(url_for("people.privacy", user_id=user.id), code=303)

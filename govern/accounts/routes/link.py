@@ -8,11 +8,11 @@ from govern.accounts.actions.guards import Candidate, check_own
 from govern.accounts.actions.sessions import SIGN_IN, use_link
 from govern.accounts.forms import ProofForm, secret
 from govern.accounts.models import User
+from govern.accounts.queries.auth_methods import find_link
 from govern.accounts.queries.mailboxes import list_sharing
-from govern.accounts.queries.ways_in import find_link
 from govern.accounts.routes import bp
 from govern.accounts.routes.device import visitor
-from govern.accounts.routes.door import candidate_of, first_step_done
+from govern.accounts.routes.login import candidate_of, first_step_done
 from govern.web.access import public
 from govern.web.pages import page
 from govern.web.transaction import release

@@ -12,6 +12,7 @@ from govern.accounts.actions.people import dismiss, invite
 from govern.accounts.actions.sessions import INVITATION
 from govern.accounts.forms import AcceptForm, EndForm, InvitationForm, knows_whose, secret
 from govern.accounts.models import Appointment
+from govern.accounts.queries.auth_methods import find_link
 from govern.accounts.queries.closing import list_idle
 from govern.accounts.queries.mailboxes import shares_mailbox
 from govern.accounts.queries.people import (
@@ -21,16 +22,15 @@ from govern.accounts.queries.people import (
     list_targets,
     people_statement,
 )
-from govern.accounts.queries.ways_in import find_link
 from govern.accounts.routes import bp, people_bp
-from govern.accounts.routes.door import candidate_of, first_step_done
+from govern.accounts.routes.login import candidate_of, first_step_done
 from govern.cluster.queries import today_here
 from govern.extensions import db
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.notifications.queries import list_undelivered
 from govern.web.access import actor, allow, public
-from govern.web.forms import attempt, say, submitted, typed
+from govern.web.forms import attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
 from govern.web.transaction import release
@@ -84,30 +84,30 @@ def new() -> Response:
                 field.data = chosen
     asked = form.validate_on_submit() and knows_whose(form, actor(), _member_of(form))
     if asked and (made := attempt(form, lambda: _invite(form))):
-        say(told_after(made, _("%(name)s is appointed and gets an e-mail.", name=typed(form.name))))
+        flash_message(told_after(made, _("%(name)s is appointed and gets an e-mail.", name=text_value(form.name))))
         return redirect(url_for("people.index"), code=303)
     return page("accounts/new.html", form=form)
 
 
 def _member_of(form: InvitationForm) -> int:
-    kind, _colon, key = typed(form.target).partition(":")
-    return int(key) if kind == HatKind.MEMBER else 0
+    kind, _colon, key = text_value(form.target).partition(":")
+    return int(key) if kind == Capacity.MEMBER else 0
 
 
 def _invite(form: InvitationForm) -> Appointment:
-    kind, _colon, key = typed(form.target).partition(":")
+    kind, _colon, key = text_value(form.target).partition(":")
     role = Role(form.role.data)
-    if key and rules.KIND_OF[role] is not HatKind(kind):
+    if key and rules.KIND_OF[role] is not Capacity(kind):
         raise RuleBrokenError(_("This role does not fit. Choose a member, a seat or a department that goes with it."))
     return invite(
         actor(),
-        email=typed(form.email),
-        name=typed(form.name),
+        email=text_value(form.email),
+        name=text_value(form.name),
         role=role,
         target=int(key) if key else None,
-        target_name=_targets()[typed(form.target)] if key else "",
+        target_name=_targets()[text_value(form.target)] if key else "",
         day=today_here(),
-        document=typed(form.document),
+        document=text_value(form.document),
         last_day=form.last_day.data,
     )
 
@@ -119,7 +119,7 @@ def end(appointment: Appointment) -> Response:
     form = EndForm()
     if submitted(
         form,
-        lambda: dismiss(actor(), appointment, document=typed(form.document)),
+        lambda: dismiss(actor(), appointment, document=text_value(form.document)),
         _("The appointment has ended. Votes already cast stay valid."),
     ):
         return redirect(url_for("people.index"), code=303)
@@ -165,7 +165,7 @@ def invitation_accept(token: str) -> Response:
     hashed = _chosen_hash(form, token) if form.validate_on_submit() else None
     if form.errors:
         return _invitation_page(token, form)
-    used = accept_invitation(token, name=typed(form.name), hashed=hashed)
+    used = accept_invitation(token, name=text_value(form.name), hashed=hashed)
     if used is None:
         return _invitation_page(token, None)
     user, hat_key = used
@@ -182,7 +182,7 @@ def _chosen_hash(form: AcceptForm, token: str) -> str | None:
     email = found.User.email if found else ""
     release()
     try:
-        rules.check_password(secret(form.password), email=email, name=typed(form.name))
+        rules.check_password(secret(form.password), email=email, name=text_value(form.name))
     except RuleBrokenError as broken:
         form.password.errors = [str(broken)]
         return None

@@ -17,7 +17,7 @@ from govern.accounts.queries.people import get_user
 from govern.accounts.queries.privacy import collect, get_erasure, list_erasures
 from govern.accounts.routes import bp, people_bp
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, accepted, say, submitted, typed
+from govern.web.forms import PlainForm, accepted, flash_message, submitted, text_value
 from govern.web.pages import page
 
 
@@ -56,7 +56,7 @@ def privacy(user: User) -> Response:
     form = ErasureForm()
     if submitted(
         form,
-        lambda: deeds.request_erasure(actor(), user, reason=typed(form.reason)),
+        lambda: deeds.request_erasure(actor(), user, reason=text_value(form.reason)),
         _("Requested. A second person of the secretariat must confirm."),
     ):
         return redirect(url_for("people.privacy", user_id=user.id), code=303)
@@ -95,7 +95,7 @@ def _decide(erasure: Erasure, *, erase: bool) -> Response:
     plain, key, user_id = PlainForm(), erasure.id, erasure.user_id
     deed = deeds.confirm_erasure if erase else deeds.refuse_erasure
     if plain.validate_on_submit() and accepted(plain, lambda: deed(actor(), get_erasure(key))):
-        say(_("The person's data is erased.") if erase else _("Nothing was erased."))
+        flash_message(_("The person's data is erased.") if erase else _("Nothing was erased."))
         return redirect(url_for("people.privacy", user_id=user_id), code=303)
     form = ErasureForm(formdata=None)
     form.form_errors = plain.form_errors

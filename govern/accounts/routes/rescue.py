@@ -14,10 +14,10 @@ from govern.accounts.models import Rescue, User
 from govern.accounts.queries.people import get_user
 from govern.accounts.queries.rescue import find_rescue, get_rescue, has_two_rescuers
 from govern.accounts.routes import bp, people_bp
-from govern.accounts.routes.door import HALF_WAY, half_way
+from govern.accounts.routes.login import HALF_WAY, half_way
 from govern.kernel.actor import Actor
 from govern.web.access import actor, allow, public
-from govern.web.forms import PlainForm, accepted, say, submitted, typed
+from govern.web.forms import PlainForm, accepted, flash_message, submitted, text_value
 from govern.web.pages import page
 
 
@@ -29,7 +29,7 @@ def second_step_lost() -> Response:
     if state is not None and PlainForm().validate_on_submit():
         deeds.report_lost(get_user(state["user"]))
         session.pop(HALF_WAY)
-        say(
+        flash_message(
             _(
                 "The secretariat is told and will call you. When two of its people have agreed, you sign in without a "
                 "code a day later. You get an e-mail about each step."
@@ -45,7 +45,7 @@ def second_step(user: User) -> Response:
     form = RescueForm()
     if submitted(
         form,
-        lambda: deeds.ask_rescue(actor(), user, reason=typed(form.reason)),
+        lambda: deeds.ask_rescue(actor(), user, reason=text_value(form.reason)),
         _("Requested. A second person of the secretariat must confirm. Everybody concerned gets an e-mail."),
     ):
         return redirect(url_for("people.second_step", user_id=user.id), code=303)
@@ -82,7 +82,7 @@ def refuse_rescue(rescue: Rescue) -> Response:
 def _decide(rescue: Rescue, deed: Callable[[Actor, Rescue], None], done: str) -> Response:
     plain, key, user_id = PlainForm(), rescue.id, rescue.user_id
     if plain.validate_on_submit() and accepted(plain, lambda: deed(actor(), get_rescue(key))):
-        say(done)
+        flash_message(done)
         return redirect(url_for("people.second_step", user_id=user_id), code=303)
     form = RescueForm(formdata=None)
     form.form_errors = plain.form_errors
@@ -94,7 +94,7 @@ def _decide(rescue: Rescue, deed: Callable[[Actor, Rescue], None], done: str) ->
 def send_password_link(user: User) -> Response:
     """For somebody who has forgotten the password and shares a mailbox: there a link to sign in is not enough."""
     password_link(actor(), user)
-    say(_("%(name)s gets a link to choose a new password.", name=user.name))
+    flash_message(_("%(name)s gets a link to choose a new password.", name=user.name))
     return redirect(url_for("people.privacy", user_id=user.id), code=303)
 
 
@@ -119,6 +119,6 @@ def stop_rescue_now(token: str) -> Response:
     owner = get_user(request.user_id)
     me = Actor(user_id=owner.id, name=owner.name)
     if plain.validate_on_submit() and accepted(plain, lambda: deeds.stop_rescue(me, get_rescue(key))):
-        say(_("Your second step stays. Did you not report the loss? Then choose a new password now."))
+        flash_message(_("Your second step stays. Did you not report the loss? Then choose a new password now."))
         return redirect(url_for("accounts.sign_in"), code=303)
     return _stop_page(token, deeds.rescue_of(token))

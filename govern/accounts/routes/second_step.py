@@ -6,17 +6,17 @@ from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.accounts import keys, rules
+from govern.accounts.actions.auth_methods import renew_recovery_codes, start_second_step, stop_second_step
 from govern.accounts.actions.guards import check_code
-from govern.accounts.actions.ways_in import renew_recovery_codes, start_second_step, stop_second_step
 from govern.accounts.forms import CodeForm
+from govern.accounts.queries.auth_methods import count_recovery_codes
 from govern.accounts.queries.people import get_user
-from govern.accounts.queries.ways_in import count_recovery_codes
 from govern.accounts.routes import bp
 from govern.accounts.routes.device import visitor
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, attempt, say, typed
+from govern.web.forms import PlainForm, attempt, flash_message, text_value
 from govern.web.pages import page
 from govern.web.transaction import release
 
@@ -34,7 +34,7 @@ def ask_for_second_step() -> Response | None:
         return None
     if not rules.owes_second_step(actor(), wanted_of, has_one=current_user.has_second_step):
         return None
-    say(_("Set up a second step first. Your role needs one."), kind="warn")
+    flash_message(_("Set up a second step first. Your role needs one."), kind="warn")
     return redirect(url_for("accounts.account", _anchor="ways-in"), code=303)
 
 
@@ -84,7 +84,7 @@ def second_step_save() -> Response:
         return redirect(url_for("accounts.account"), code=303)
     if form.validate_on_submit():
         user = get_user(actor().user_id)
-        codes = attempt(form, lambda: start_second_step(actor(), user, secret=secret, code=typed(form.code)))
+        codes = attempt(form, lambda: start_second_step(actor(), user, secret=secret, code=text_value(form.code)))
         if codes is not None:
             session.pop(WAITING)
             return page("accounts/recovery_codes.html", codes=codes)
@@ -110,7 +110,7 @@ def _code_is_right(form: CodeForm) -> bool:
         return False
     user_id = actor().user_id
     release()
-    if check_code(user_id, typed(form.code), visitor=visitor()):
+    if check_code(user_id, text_value(form.code), visitor=visitor()):
         return True
     form.code.errors = [_("This code is wrong or was used before. Type the one your authenticator shows now.")]
     return False
@@ -135,5 +135,5 @@ def second_step_stop() -> Response:
     if not _code_is_right(form):
         return _change_page(form)
     stop_second_step(actor(), get_user(actor().user_id))
-    say(_("Signing in no longer asks for a code."), kind="warn")
+    flash_message(_("Signing in no longer asks for a code."), kind="warn")
     return redirect(url_for("accounts.account"), code=303)

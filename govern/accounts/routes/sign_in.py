@@ -10,12 +10,12 @@ from govern.accounts.actions.guards import check_code, check_password, count_lin
 from govern.accounts.actions.mails import ROLE_NAMES
 from govern.accounts.actions.sessions import ask_for_link, end_session
 from govern.accounts.forms import CodeForm, LinkForm, SignInForm, secret
+from govern.accounts.queries.auth_methods import get_session
 from govern.accounts.queries.people import get_appointment, get_user, list_demo_appointments, list_demo_people
 from govern.accounts.queries.signed_in import hat_of
-from govern.accounts.queries.ways_in import get_session
 from govern.accounts.routes import bp
 from govern.accounts.routes.device import visitor
-from govern.accounts.routes.door import (
+from govern.accounts.routes.login import (
     first_step_done,
     half_way,
     home,
@@ -28,7 +28,7 @@ from govern.cluster.queries import find_cluster
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError, TooManyError
 from govern.web.access import public
-from govern.web.forms import PlainForm, say, typed
+from govern.web.forms import PlainForm, flash_message, text_value
 from govern.web.pages import page
 from govern.web.transaction import release
 
@@ -67,7 +67,7 @@ def sign_in_create() -> Response:
         return _door(form)
     release()
     try:
-        found = check_password(typed(form.email), secret(form.password), visitor=visitor())
+        found = check_password(text_value(form.email), secret(form.password), visitor=visitor())
     except TooManyError as locked:  # on the page with the other way in
         form.form_errors.append(str(locked))
         answer = _door(form, status=429)
@@ -88,13 +88,13 @@ def link_create() -> Response:
     """Send a link. Known and unknown addresses get the same answer after the same work."""
     form = LinkForm()
     if not form.validate_on_submit():
-        filled = SignInForm(formdata=None, email=typed(form.email), next=typed(form.next))
+        filled = SignInForm(formdata=None, email=text_value(form.email), next=text_value(form.next))
         filled.email.errors = form.email.errors
         return _door(filled)
     release()
-    count_link(typed(form.email), visitor=visitor())
+    count_link(text_value(form.email), visitor=visitor())
     base = current_app.config["GOVERN"].origin + url_for("accounts.link", token="")
-    ask_for_link(typed(form.email), address_of_links=base, next_url=rules.local_path(form.next.data))
+    ask_for_link(text_value(form.email), address_of_links=base, next_url=rules.local_path(form.next.data))
     return redirect(url_for("accounts.link_sent"), code=303)
 
 
@@ -120,11 +120,11 @@ def second_step_create() -> Response:
     """Check the code."""
     form, state = CodeForm(), half_way()
     if state is None:
-        say(_("Signing in took too long. Start again."), kind="warn")
+        flash_message(_("Signing in took too long. Start again."), kind="warn")
         return redirect(url_for("accounts.sign_in"), code=303)
     if form.validate_on_submit():
         release()
-        if check_code(state["user"], typed(form.code), visitor=visitor()):
+        if check_code(state["user"], text_value(form.code), visitor=visitor()):
             user = get_user(state["user"])
             if still_sealed(user, state):
                 method = f"{state['method']}+code"
@@ -142,7 +142,7 @@ def sign_out() -> Response:
         end_session(me, get_session(me, current_user.session_id))
         logout_user()
         session.clear()
-        say(_("You are signed out."))
+        flash_message(_("You are signed out."))
     return redirect(url_for("accounts.sign_in"), code=303)
 
 

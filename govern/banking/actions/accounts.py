@@ -7,7 +7,7 @@ from sqlalchemy import select
 from govern.audit.actions import record
 from govern.banking.models import BankAccount
 from govern.banking.rules.accounts import plain_number
-from govern.cluster.queries import as_stored, get_cluster, today_here
+from govern.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.database import start_writing
 from govern.extensions import db
 from govern.invoices.queries.billing import sender_on
@@ -58,7 +58,9 @@ def add_billed_account(actor: Actor) -> None:
         return
     start_writing()
     if db.session.scalar(any_account) is None:
-        add_account(actor, name=as_stored(_("Main account")), number=sender.iban, currency=get_cluster().currency)
+        add_account(
+            actor, name=in_cluster_language(_("Main account")), number=sender.iban, currency=get_cluster().currency
+        )
 
 
 def close_account(actor: Actor, account: BankAccount, *, on: date) -> None:

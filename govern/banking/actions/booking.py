@@ -13,7 +13,7 @@ from govern.banking.queries.collecting import collector
 from govern.banking.queries.lines import LineRow, get_line, get_row, is_open, list_open, open_among, proposals
 from govern.banking.rules import BookingKind, check_parts
 from govern.banking.rules.matching import Proposal
-from govern.cluster.queries import as_stored, get_cluster
+from govern.cluster.queries import get_cluster, in_cluster_language
 from govern.dues.actions.payments import book_alone, record_payment, reverse_payment
 from govern.dues.models import Payment
 from govern.dues.queries.invoices import get_payment
@@ -189,7 +189,7 @@ def book_in_worker(arguments: dict[str, Any]) -> None:
 
 def book_proposal(actor: Actor, line: BankLine, proposal: Proposal) -> None:
     """Book a line as what it seems to be."""
-    reason = "; ".join(map(as_stored, proposal.reasons))
+    reason = "; ".join(map(in_cluster_language, proposal.reasons))
     if proposal.debits:
         book_collection(actor, line, proposal.debits, reason=reason)
     else:
@@ -202,7 +202,7 @@ def book_return(actor: Actor, line: BankLine, payment: Payment, *, reason: str) 
     What the bank took beyond a direct debit of ours is its charges.
     """
     row = _open_row(line)
-    day, why = row.movement.booked_on, reason or as_stored(_("Returned by the bank"))
+    day, why = row.movement.booked_on, reason or in_cluster_language(_("Returned by the bank"))
     charges = -line.amount_minor - payment.amount_minor
     if charges < 0 or not collector().give_back(actor, payment, on=day, reason=why, charges_minor=charges):
         if charges:
@@ -267,7 +267,9 @@ def book_other(  # noqa: PLR0913 - the fields of a booking
         LegDraft(account, -line.amount_minor, fund=fund, use=use),
         LegDraft(row.account.ledger_account, line.amount_minor, fund=fund),
     ]
-    document = as_stored(_("Bank transaction %(number)s of %(name)s", number=str(line.id), name=row.account.name))
+    document = in_cluster_language(
+        _("Bank transaction %(number)s of %(name)s", number=str(line.id), name=row.account.name)
+    )
     entry = book_by_hand(
         actor,
         booked_on=row.movement.booked_on,
@@ -321,7 +323,7 @@ def _forget(account: str) -> None:
 
 
 def _reverse(actor: Actor, booking: LineBooking, on: date) -> None:
-    reason = as_stored(_("The bank transaction was booked wrongly"))
+    reason = in_cluster_language(_("The bank transaction was booked wrongly"))
     if booking.payment_id is not None:
         payment = get_payment(booking.payment_id)
         day = max(on, payment.received_on)

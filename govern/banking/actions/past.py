@@ -10,7 +10,7 @@ from govern.audit.actions import record
 from govern.banking.models import PastImport, PastPayment
 from govern.banking.queries.past import plan_for
 from govern.banking.rules.past import HEADINGS, PastPlan, understood
-from govern.cluster.queries import as_stored
+from govern.cluster.queries import in_cluster_language
 from govern.database import start_writing
 from govern.dues.actions.payments import Received, book_alone, record_payments, reverse_payments
 from govern.dues.models import Payment
@@ -148,7 +148,7 @@ def undo_past(actor: Actor, run: PastImport) -> int:
         .order_by(PastPayment.id)
     )
     payments = db.session.scalars(standing.execution_options(populate_existing=True)).all()
-    reverse_payments(actor, payments, reason=as_stored(_("The import is undone.")))
+    reverse_payments(actor, payments, reason=in_cluster_language(_("The import is undone.")))
     db.session.execute(update(PastPayment).where(of_run).values(undone_at=clock.now()))
     run.undone_at = clock.now()
     db.session.flush()

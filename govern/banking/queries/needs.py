@@ -12,7 +12,7 @@ from govern.database import Instant
 from govern.kernel.actor import Actor
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "bank", with the number of open lines as its title; no row when none is open."""
     if not may_keep_bank(actor):
         return None

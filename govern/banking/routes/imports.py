@@ -32,7 +32,7 @@ from govern.kernel.stored_messages import unpacked
 from govern.tables.sheet import Sheet
 from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page
-from govern.web.forms import PlainForm, accepted, attempt, say, submitted, typed
+from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -166,7 +166,7 @@ def confirm(run: BankImport) -> Response:
     added = attempt(form, lambda: _confirm(run, form)) if form.validate_on_submit() else None
     if added is None:
         return _import_page(get_import(run.id), form)
-    say(ngettext("%(num)s transaction added.", "%(num)s transactions added.", added))
+    flash_message(ngettext("%(num)s transaction added.", "%(num)s transactions added.", added))
     return redirect(url_for("banking.queue"), code=303) if added else _at(run)
 
 
@@ -180,7 +180,7 @@ def discard(run: BankImport) -> Response:
     """Throw an uploaded file away."""
     form = ImportForm()
     if form.validate_on_submit() and accepted(form, lambda: discard_import(actor(), run)):
-        say(_("The import is cancelled. Nothing was added."))
+        flash_message(_("The import is cancelled. Nothing was added."))
         return redirect(url_for("banking.index"), code=303)
     return _import_page(get_import(run.id), form)
 
@@ -202,7 +202,9 @@ def new_account() -> Response:
     form = AccountForm()
 
     def act() -> None:
-        add_account(actor(), name=typed(form.name), number=typed(form.number), currency=get_cluster().currency)
+        add_account(
+            actor(), name=text_value(form.name), number=text_value(form.number), currency=get_cluster().currency
+        )
 
     if submitted(form, act, _("The account is added.")):
         return redirect(url_for("banking.index"), code=303)

@@ -22,7 +22,7 @@ from govern.tables.headings import columns_by
 from govern.tables.sheet import read_sheet, written_in
 from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page
-from govern.web.forms import PlainForm, accepted, attempt, say, submitted
+from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -123,7 +123,7 @@ def record_past(run: PastImport) -> Response:
     plan = attempt(form, lambda: _record(run, form)) if form.validate_on_submit() else None
     if plan is None:
         return _past_page(queries.get_past_import(key), form)
-    say(ngettext("%(num)s payment recorded.", "%(num)s payments recorded.", len(plan.created)))
+    flash_message(ngettext("%(num)s payment recorded.", "%(num)s payments recorded.", len(plan.created)))
     return _at(run)
 
 
@@ -146,7 +146,7 @@ def discard_past(run: PastImport) -> Response:
     """Throw an uploaded table away."""
     form, key = RecordForm(), run.id
     if form.validate_on_submit() and accepted(form, lambda: actions.discard_past(actor(), run)):
-        say(_("The import is cancelled. Nothing was recorded."))
+        flash_message(_("The import is cancelled. Nothing was recorded."))
         return redirect(url_for("banking.past_imports"), code=303)
     return _past_page(queries.get_past_import(key), form)
 

@@ -32,7 +32,7 @@ from govern.banking.queries.lines import (
 )
 from govern.banking.routes import bp
 from govern.banking.rules.matching import Proposal
-from govern.cluster.queries import as_stored, get_cluster, today_here
+from govern.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.dues.queries.invoices import get_payment
 from govern.invoices.queries.payers import get_payer
 from govern.kernel import messages
@@ -43,7 +43,7 @@ from govern.ledger.queries.uses import offer_uses
 from govern.ledger.rules import DUES_FUND, Use
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
-from govern.web.forms import PlainForm, accepted, say, submitted, typed
+from govern.web.forms import PlainForm, accepted, flash_message, submitted, text_value
 from govern.web.pages import page
 
 
@@ -78,19 +78,19 @@ def book_certain() -> Response:
         return redirect(url_for("banking.queue"), code=303)
     if "all" in request.form:
         start_booking(actor())
-        say(_("The sure matches are being booked. Reload this page to see the rest."))
+        flash_message(_("The sure matches are being booked. Reload this page to see the rest."))
         return redirect(url_for("banking.queue"), code=303)
     ticked = [text.partition(":") for text in request.form.getlist("line")]
     shown = {int(line): proposed for line, _colon, proposed in ticked if line.isdecimal()}
     count = book_chosen(actor(), shown)
-    say(ngettext("%(num)s transaction booked.", "%(num)s transactions booked.", count))
+    flash_message(ngettext("%(num)s transaction booked.", "%(num)s transactions booked.", count))
     if left := len(shown) - count:
         refused = ngettext(
             "%(num)s transaction was not booked. Open it to see why.",
             "%(num)s transactions were not booked. Open them to see why.",
             left,
         )
-        say(refused, kind="warn")
+        flash_message(refused, kind="warn")
     return redirect(url_for("banking.queue", after=request.form.get("after", type=int) or None), code=303)
 
 
@@ -150,23 +150,23 @@ def book(line: LineRow) -> Response:
     """Book it as money of the members named."""
     form = LineForm()
     if form.validate_on_submit() and accepted(form, lambda: _book(line, form)):
-        say(_("The payment is booked. It pays the oldest dues first."))
+        flash_message(_("The payment is booked. It pays the oldest dues first."))
         return _onward(load_row(line.line.id))
     return _line_page(load_row(line.line.id), form)
 
 
 def _book(line: LineRow, form: LineForm) -> None:
-    if not typed(form.member) and not typed(form.parts):
+    if not text_value(form.member) and not text_value(form.parts):
         proposal = proposals([line]).get(line.line.id)
         if proposal is None or not proposal.debits:
             raise InputError(_("Type the name or the code of the member, or the number of its invoice."))
         book_proposal(actor(), line.line, proposal)
         return
     currency = get_cluster().currency
-    kept = minor_typed(typed(form.kept), currency) if typed(form.kept) else 0
-    parts = form.read_parts(currency) or [(typed(form.member), line.line.amount_minor + kept)]
+    kept = minor_typed(text_value(form.kept), currency) if text_value(form.kept) else 0
+    parts = form.read_parts(currency) or [(text_value(form.member), line.line.amount_minor + kept)]
     payers = [(get_payer(text).id, minor) for text, minor in parts]
-    reason = as_stored(messages.gettext("Chosen by hand"))
+    reason = in_cluster_language(messages.gettext("Chosen by hand"))
     book_payment(actor(), line.line, payers, reason=reason, kept_minor=kept)
 
 
@@ -175,8 +175,10 @@ def _book(line: LineRow, form: LineForm) -> None:
 def aside(line: LineRow) -> Response:
     """It is no member's money."""
     form = AsideForm()
-    if form.validate_on_submit() and accepted(form, lambda: set_aside(actor(), line.line, reason=typed(form.reason))):
-        say(_("The transaction is marked as not ours."))
+    if form.validate_on_submit() and accepted(
+        form, lambda: set_aside(actor(), line.line, reason=text_value(form.reason))
+    ):
+        flash_message(_("The transaction is marked as not ours."))
         return _onward(load_row(line.line.id))
     return _line_page(load_row(line.line.id), form)
 
@@ -188,9 +190,13 @@ def other(line: LineRow) -> Response:
     form = OtherForm()
 
     def act() -> None:
-        account, fund = typed(form.account), typed(form.fund) or DUES_FUND
-        use = Use(typed(form.use), line.line.counterparty, typed(form.invoice)) if typed(form.use) else None
-        book_other(actor(), line.line, account=account, fund=fund, text=typed(form.text), use=use)
+        account, fund = text_value(form.account), text_value(form.fund) or DUES_FUND
+        use = (
+            Use(text_value(form.use), line.line.counterparty, text_value(form.invoice))
+            if text_value(form.use)
+            else None
+        )
+        book_other(actor(), line.line, account=account, fund=fund, text=text_value(form.text), use=use)
 
     if submitted(form, act, _("The transaction is booked.")):
         return _onward(line)
@@ -204,7 +210,7 @@ def charge(line: LineRow) -> Response:
     """It is what the bank takes for its service."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: book_charge(actor(), line.line)):
-        say(_("The charge is booked."))
+        flash_message(_("The charge is booked."))
         return _onward(load_row(line.line.id))
     return _line_page(load_row(line.line.id), form)
 
@@ -216,9 +222,11 @@ def return_payment(line: LineRow) -> Response:
     form = ReturnForm()
     if form.validate_on_submit() and accepted(
         form,
-        lambda: book_return(actor(), line.line, get_payment(int(form.payment.data or 0)), reason=typed(form.reason)),
+        lambda: book_return(
+            actor(), line.line, get_payment(int(form.payment.data or 0)), reason=text_value(form.reason)
+        ),
     ):
-        say(_("The payment is reversed. What it paid is owed again."))
+        flash_message(_("The payment is reversed. What it paid is owed again."))
         return _onward(load_row(line.line.id))
     return _line_page(load_row(line.line.id), form)
 
@@ -229,6 +237,6 @@ def take_back(line: LineRow) -> Response:
     """What was booked of it was wrong: it is open again."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: booking.take_back(actor(), line.line, on=today_here())):
-        say(_("The transaction is open again."))
+        flash_message(_("The transaction is open again."))
         return redirect(url_for("banking.line", line_id=line.line.id), code=303)
     return _line_page(load_row(line.line.id), form)

@@ -46,7 +46,7 @@ def find_notice(actor: Actor, leg_id: int) -> Notice | None:
     return notice if notice and not notice.noted_by else None
 
 
-def needs_you(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Payments on held lines ("held_cost") that the treasurer or the department has not noted yet."""
     receiver = _reads_as(actor)
     if receiver is None:

@@ -24,7 +24,7 @@ from govern.budgets.queries.lines import list_planned, read_years
 from govern.budgets.queries.years import find_begun, find_draft
 from govern.budgets.routes import YEAR, bp
 from govern.budgets.rules import percent
-from govern.cluster.queries import as_stored, list_departments, today_here
+from govern.cluster.queries import in_cluster_language, list_departments, today_here
 from govern.database import start_writing
 from govern.kernel import messages
 from govern.votes.actions.opening import prepare_vote
@@ -34,7 +34,7 @@ from govern.votes.routes.keeping import chosen_rule, offered_rules
 from govern.votes.rules import figures
 from govern.votes.rules.access import may_manage
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say, typed
+from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page, wants_fragment
 from govern.web.transaction import reads_first
 
@@ -46,7 +46,7 @@ def draft(year: int) -> Response:
     motion, currency = find_begun(year), current_user.cluster.currency
     lines = subjects_of(motion.id) if motion else list_planned(year - 1, today_here())
     begin = messages.gettext("The budget %(year)s is adopted as follows.", year=year)
-    text = figures.split(motion.text)[0] if motion else as_stored(begin)
+    text = figures.split(motion.text)[0] if motion else in_cluster_language(begin)
     rule, mover = request.args.get("rule", ""), motion.mover if motion else ""
     form = DraftForm(formdata=None, text=text, mover=mover, profile=rule)
     form.show_seen(motion.text if motion else "")
@@ -65,11 +65,11 @@ def save_draft(year: int) -> Response | Redirect:
     if motion is None:
         return _page(year, form, grid or _typed())
     if not form.profile.data:
-        say(_("The draft is saved."))
+        flash_message(_("The draft is saved."))
     elif breaches_in(year, subjects_of(motion.id)):
-        say(_("The draft is saved. It cannot be put to the vote, because it breaks a limit."), kind="warn")
+        flash_message(_("The draft is saved. It cannot be put to the vote, because it breaks a limit."), kind="warn")
     elif vote := attempt(form, lambda: prepare_vote(actor(), motion, chosen_rule(form.profile.data))):
-        say(_("The vote is prepared. The secretariat checks and opens it."))
+        flash_message(_("The vote is prepared. The secretariat checks and opens it."))
         its_page = url_for("votes.show", vote_id=vote.id) if may_manage(actor()) else url_for("budgets.show", year=year)
         return redirect(its_page, code=303)
     else:
@@ -107,7 +107,9 @@ def _save(year: int, form: DraftForm, grid: Grid) -> Motion:
     draft, lines = find_draft(year), grid.check()
     begun = draft or find_begun(year)
     form.check_seen(begun.text if begun else "")
-    return actions.save_draft(actor(), year, draft, text=typed(form.text), mover=typed(form.mover), subjects=lines)
+    return actions.save_draft(
+        actor(), year, draft, text=text_value(form.text), mover=text_value(form.mover), subjects=lines
+    )
 
 
 def _page(year: int, form: DraftForm, grid: Grid) -> Response:

@@ -14,7 +14,7 @@ from govern.budgets.routes import YEAR, bp
 from govern.cluster.queries import list_departments, today_here
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
-from govern.web.forms import attempt, say, typed
+from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 
 
@@ -32,7 +32,7 @@ def add_limit(year: int) -> Response | Redirect:
     form = LimitForm().offer([(each.id, each.name) for each in list_departments()])
     if not form.validate_on_submit() or attempt(form, lambda: _add(form)) is None:
         return _page(year, form)
-    say(_("The limit is saved. Drafts and amendments are checked against it."))
+    flash_message(_("The limit is saved. Drafts and amendments are checked against it."))
     return redirect(url_for("budgets.limits", year=form.from_year.data), code=303)
 
 
@@ -42,7 +42,7 @@ def remove_limit(limit: Limit) -> Redirect:
     """Take it away."""
     year = limit.from_year
     actions.remove_limit(actor(), limit)
-    say(_("The limit is removed."))
+    flash_message(_("The limit is removed."))
     return redirect(url_for("budgets.limits", year=year), code=303)
 
 
@@ -50,11 +50,11 @@ def _add(form: LimitForm) -> Limit:
     return actions.add_limit(
         actor(),
         department_id=form.payer.data or None,
-        cost=typed(form.cost),
+        cost=text_value(form.cost),
         on_total=bool(form.on_total.data),
-        share=typed(form.share),
-        ceiling_minor=read_amount(typed(form.ceiling), current_user.cluster.currency),
-        document=typed(form.document),
+        share=text_value(form.share),
+        ceiling_minor=read_amount(text_value(form.ceiling), current_user.cluster.currency),
+        document=text_value(form.document),
         proofs=form.proofs.data or (),
         from_year=int(form.from_year.data or today_here().year),
     )

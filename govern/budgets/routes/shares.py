@@ -11,11 +11,11 @@ from govern.cluster.queries import get_cluster
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.reviews.queries import ReviewLine
-from govern.votes.queries.records import Sheet, SubjectLine
+from govern.votes.queries.records import SubjectLine, VoteDetail
 from govern.votes.rules.course import VoteState
 
 
-def tell_public(vote: Sheet, subjects: Sequence[SubjectLine]) -> str:
+def tell_public(vote: VoteDetail, subjects: Sequence[SubjectLine]) -> str:
     """The sum of these lines, who pays which part of it, and what is allowed."""
     lines = [line for line in subjects if line.kind == BUDGET_LINE]
     whole, paid = sum(line.total_minor for line in lines), Counter[str]()

@@ -22,7 +22,7 @@ from govern.ledger.rules import Use, may_read_books
 from govern.papers.queries import list_papers
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
-from govern.web.forms import PlainForm, attempt, press, say, typed
+from govern.web.forms import PlainForm, attempt, flash_message, run_and_flash, text_value
 from govern.web.pages import page
 
 
@@ -53,14 +53,16 @@ def place_order(line: Place) -> Response:
     """Record an order on it."""
     form = OrderForm()
     if form.validate_on_submit() and attempt(form, lambda: _order(line, form)):
-        say(_("The order is recorded. Choose it when you book the bill."))
+        flash_message(_("The order is recorded. Choose it when you book the bill."))
         return redirect(url_for(".line", line_id=line.id), code=303)
     return _line(queries.get_place(line.id), form)
 
 
 def _order(place: Place, form: OrderForm) -> Order:
-    minor = read_amount(typed(form.amount), get_cluster().currency) or 0
-    return actions.place_order(actor(), place, what=typed(form.what), supplier=typed(form.supplier), minor=minor)
+    minor = read_amount(text_value(form.amount), get_cluster().currency) or 0
+    return actions.place_order(
+        actor(), place, what=text_value(form.what), supplier=text_value(form.supplier), minor=minor
+    )
 
 
 @bp.post("/orders/<int:order_id>/end")
@@ -68,7 +70,9 @@ def _order(place: Place, form: OrderForm) -> Order:
 def end_order(order: Order) -> Response:
     """What nobody billed of it is free again."""
     place = f"{order.year}-{order.line}"
-    press(lambda: actions.end_order(actor(), order), _("The order is closed. Money that was not billed is free again."))
+    run_and_flash(
+        lambda: actions.end_order(actor(), order), _("The order is closed. Money that was not billed is free again.")
+    )
     return redirect(url_for(".line", line_id=place), code=303)
 
 
@@ -96,13 +100,13 @@ def assign_cost(cost: Row[Any]) -> Response:
     """Give it a line, or another one."""
     form, key = CostForm(), cost.id
     if form.validate_on_submit() and attempt(form, lambda: _assign(key, form)):
-        say(_("The cost belongs to this line now."))
+        flash_message(_("The cost belongs to this line now."))
         return redirect(url_for(".cost", cost_id=key), code=303)
     return _cost(queries.get_cost(key), form)
 
 
 def _assign(leg_id: int, form: CostForm) -> Booking:
-    use = Use(typed(form.use), typed(form.supplier), typed(form.invoice))
+    use = Use(text_value(form.use), text_value(form.supplier), text_value(form.invoice))
     return actions.assign_cost(actor(), leg_id, use)
 
 
@@ -120,5 +124,5 @@ def note_held(cost: Held) -> Response:
     notice = find_notice(actor(), cost.cost.id)
     if PlainForm().validate_on_submit() and notice is not None:
         actions.note_held(actor(), notice)
-        say(_("Saved."))
+        flash_message(_("Saved."))
     return redirect(url_for("desk.home"), code=303)

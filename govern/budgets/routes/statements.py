@@ -23,7 +23,7 @@ from govern.ledger.rules import may_read_books
 from govern.papers.queries import papers_of
 from govern.papers.rules import Holder
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, attempt, say
+from govern.web.forms import PlainForm, attempt, flash_message
 from govern.web.pages import page
 from govern.web.papers import render_paper, render_print
 from govern.web.pdf import Attachment, Document
@@ -60,7 +60,7 @@ def send(department: Account) -> Response:
     if form.validate_on_submit() and attempt(
         form, lambda: send_statement(actor(), department, until=today_here(), chosen=chosen)
     ):
-        say(_("The statement is sent. Costs you left out are proposed again next time."))
+        flash_message(_("The statement is sent. Costs you left out are proposed again next time."))
         return redirect(url_for(".account", department_id=key), code=303)
     return _next(key, form)
 

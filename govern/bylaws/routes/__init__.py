@@ -36,12 +36,12 @@ from govern.bylaws.rules.choices import PURPOSES, ProfileStatus
 from govern.bylaws.rules.patterns import PATTERNS
 from govern.bylaws.rules.sentences import Bylaw, compare, sentences_alone
 from govern.bylaws.rules.terms import check_method, check_terms
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.counting.rule import parse_rule
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.members.queries.register import list_categories, list_colleges
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import attempt, flash_message
 from govern.web.pages import form_errors, page, wants_fragment
 from govern.web.transaction import release
 
@@ -167,7 +167,7 @@ def _begun(purpose: str, bodies: Sequence[Body]) -> dict[str, Any]:
     start = start_data(parse_rule(dict(pattern.rule)), pattern.terms, today_here())
     kept = {name: getattr(pattern, name) for name in ("counting", "opening_days", "review_days", "mandate_days")}
     body = next((body.id for body in bodies if body.kind is kind), None)
-    return start | kept | {"name": as_stored(PURPOSES[purpose]), "body": body}
+    return start | kept | {"name": in_cluster_language(PURPOSES[purpose]), "body": body}
 
 
 def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
@@ -211,12 +211,12 @@ def _store(form: BylawForm) -> str:
     )
     if form.adoption.data == "motion":
         drafters[0](actor(), draft, today_here())
-        say(_("The version and its motion are drafted. It comes into force when the motion is adopted."))
+        flash_message(_("The version and its motion are drafted. It comes into force when the motion is adopted."))
         return url_for("votes.index", view="prepared")
     if find_voted_rule(draft.code, draft.body.id, draft.terms.purpose):
         return url_for("paper_votes.show", paper_vote_id=enter_rule(actor(), draft).id)
     profile = adopt_on_paper(actor(), draft)
-    say(_("The rule is adopted. Votes that are already open are not affected."))
+    flash_message(_("The rule is adopted. Votes that are already open are not affected."))
     return url_for("bylaws.show", profile_id=profile.id)
 
 

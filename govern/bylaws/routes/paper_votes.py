@@ -17,7 +17,7 @@ from govern.kernel.errors import InputError
 from govern.papers.queries import papers_of
 from govern.papers.rules import Holder
 from govern.web.access import actor, allow
-from govern.web.forms import press, typed
+from govern.web.forms import run_and_flash, text_value
 from govern.web.pages import page
 
 bp = Blueprint("paper_votes", __name__, url_prefix="/votes/on-paper")
@@ -40,7 +40,7 @@ def enter_tariff(draft: TariffDraft) -> Response:
     form = DecisionForm()
     if not form.validate_on_submit():
         raise InputError([str(fault) for fault in form.adopted_by.errors])
-    vote = actions.enter_tariff(actor(), draft, source=typed(form.adopted_by))
+    vote = actions.enter_tariff(actor(), draft, source=text_value(form.adopted_by))
     return redirect(url_for(".show", paper_vote_id=vote.id), code=303)
 
 
@@ -66,7 +66,7 @@ def show(paper_vote: PaperVote) -> Response:
 def confirm(paper_vote: PaperVote) -> Response:
     """Bring it into force."""
     back = url_for(".show", paper_vote_id=paper_vote.id)
-    press(
+    run_and_flash(
         lambda: actions.confirm(actor(), paper_vote, seen=request.form.get("seen", "")),
         _("It is adopted. The members get an e-mail."),
     )
@@ -78,5 +78,5 @@ def confirm(paper_vote: PaperVote) -> Response:
 def refuse(paper_vote: PaperVote) -> Response:
     """Drop it."""
     back = url_for(".show", paper_vote_id=paper_vote.id)
-    press(lambda: actions.refuse(actor(), paper_vote), _("It is not adopted. Nothing has changed."))
+    run_and_flash(lambda: actions.refuse(actor(), paper_vote), _("It is not adopted. Nothing has changed."))
     return redirect(back, code=303)

@@ -1,11 +1,11 @@
 """Who reads by-laws, and who writes them. Pure."""
 
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 
 
 def may_read(actor: Actor, *_objects: object) -> bool:
     """Everybody may read the by-laws, with every version."""
-    return actor.hat is not HatKind.NONE
+    return actor.hat is not Capacity.NONE
 
 
 def may_write(actor: Actor, *_objects: object) -> bool:

@@ -37,7 +37,7 @@ from govern.votes.queries.evidence import (
     list_salted_contents,
 )
 from govern.votes.queries.life import find_certificate
-from govern.votes.queries.records import Sheet, get_sheet, subjects_of
+from govern.votes.queries.records import VoteDetail, get_sheet, subjects_of
 from govern.votes.queries.verdicts import count_bytes
 from govern.votes.rules.course import VoteKind
 
@@ -47,10 +47,10 @@ ENTERED = (
     ("amendment", "amendment.proposed", "vote"),
 )
 """What the log knows of a decision's papers, so that one taken out of the database is missed in the bundle too."""
-EXPORTS: dict[str, Callable[[Sheet], Exported]] = {}
+EXPORTS: dict[str, Callable[[VoteDetail], Exported]] = {}
 """What other areas know of a vote."""
 Files = dict[str, bytes]
-Print = Callable[[Sheet], bytes | None]
+Print = Callable[[VoteDetail], bytes | None]
 """Makes the dossier of a declared vote as PDF, or None where that cannot be done."""
 
 
@@ -87,7 +87,7 @@ def _json(value: object) -> bytes:
     ).encode()
 
 
-def _add_decision(files: Files, folder: str, decision: Decision, about: dict[str, set[int | str]]) -> Sheet:
+def _add_decision(files: Files, folder: str, decision: Decision, about: dict[str, set[int | str]]) -> VoteDetail:
     sheet = get_sheet(decision.vote_id)
     added = [export(sheet) for export in EXPORTS.values()]
     reviews, items = lines_of(decision.id), items_of_vote(decision.vote_id)
@@ -129,7 +129,7 @@ def _add_decision(files: Files, folder: str, decision: Decision, about: dict[str
     return sheet
 
 
-def _decision(decision: Decision, sheet: Sheet) -> dict[str, object]:
+def _decision(decision: Decision, sheet: VoteDetail) -> dict[str, object]:
     vote = sheet.vote
     return {
         "id": decision.id,
@@ -160,14 +160,14 @@ def _decision(decision: Decision, sheet: Sheet) -> dict[str, object]:
     }
 
 
-def _ballots(sheet: Sheet) -> list[dict[str, object]]:
+def _ballots(sheet: VoteDetail) -> list[dict[str, object]]:
     return [
         {"elector": row.code, "choice": row.choice, "salt": row.salt, "cast_at": row.cast_at}
         for row in list_salted_ballots(sheet.vote)
     ]
 
 
-def _sealed(sheet: Sheet) -> dict[str, object]:
+def _sealed(sheet: VoteDetail) -> dict[str, object]:
     """A secret vote: who took part, and what was in the box in the order of the lot; nothing stands between the two."""
     box = find_box(sheet.vote.id)
     receipts = [
@@ -177,7 +177,7 @@ def _sealed(sheet: Sheet) -> dict[str, object]:
     return {"receipts": receipts, "contents": list_opened(sheet.vote), "invalid": box.invalid if box else 0}
 
 
-def _add_contest(files: Files, folder: str, sheet: Sheet) -> None:
+def _add_contest(files: Files, folder: str, sheet: VoteDetail) -> None:
     """What a vote between options adds: the question as frozen, the lot, the roll added up, the ballots file."""
     contest = get_contest(sheet.vote.id).contest
     blocks = [
@@ -189,7 +189,7 @@ def _add_contest(files: Files, folder: str, sheet: Sheet) -> None:
     files[folder + "vote.json"] = count_bytes(sheet.vote)
 
 
-def _contents(sheet: Sheet) -> list[dict[str, object]]:
+def _contents(sheet: VoteDetail) -> list[dict[str, object]]:
     return [
         {
             "elector": row.code,
@@ -212,7 +212,7 @@ def _certificate(certificate: Any) -> dict[str, object]:
     }
 
 
-def _recusals(sheet: Sheet) -> list[dict[str, object]]:
+def _recusals(sheet: VoteDetail) -> list[dict[str, object]]:
     return [
         {"elector": row.code, "label": row.label, "ground": row.recusal_ground, "weight": row.weight}
         for row in list_recusals(sheet.vote)

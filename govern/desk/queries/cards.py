@@ -14,7 +14,7 @@ from govern.dues.queries.totals import YearTotals, find_year_totals
 from govern.dues.rules import may_read_totals
 from govern.dues.rules.standing import Standing
 from govern.extensions import db
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.meetings.queries.lists import find_next_meeting
 from govern.tasks.queries import tasks_late
 from govern.votes.queries.participation import turnout_lately
@@ -58,7 +58,7 @@ def find_figures(actor: Actor, today: date) -> Figures | None:
 
 def home_cards(actor: Actor, today: date) -> Cards:
     """At most five statements; nothing for somebody without an appointment."""
-    if actor.hat is HatKind.NONE:
+    if actor.hat is Capacity.NONE:
         return Cards()
     decisions, effects = newest(actor, SHOWN, today)
     meeting = find_next_meeting(actor)

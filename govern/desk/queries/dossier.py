@@ -19,7 +19,7 @@ from govern.votes.queries.chains import Step, list_chain
 from govern.votes.queries.dossiers import Papers, read_papers
 from govern.votes.queries.notes import Notes, list_notes
 from govern.votes.queries.papers import barred_for
-from govern.votes.queries.records import Sheet, sheet_statement
+from govern.votes.queries.records import VoteDetail, sheet_statement
 from govern.votes.queries.recounts import Corrected, corrected_of, with_corrections
 from govern.votes.queries.register import ActLine, acts_of
 from govern.votes.rules.access import may_see_roll
@@ -37,7 +37,7 @@ class Dossier:
     and none of the papers: text, subjects, discussion, reviews, tasks, minutes, entries of the register.
     """
 
-    sheet: Sheet
+    sheet: VoteDetail
     decision: Decision
     papers: Papers
     effect: Effect
@@ -56,7 +56,7 @@ class Declared:
     ``corrected``: where today's count gives another result.
     """
 
-    sheet: Sheet
+    sheet: VoteDetail
     notes: Notes
     chain: Sequence[Step]
     corrected: Corrected | None
@@ -68,16 +68,16 @@ def get_declared(number: str) -> Declared:
     found = db.session.execute(statement).one_or_none()
     if found is None:
         raise NotFoundError
-    sheet = Sheet.of(found)
+    sheet = VoteDetail.of(found)
     return Declared(sheet, list_notes([sheet.vote.id])[sheet.vote.id], list_chain(sheet.motion), corrected_of(found))
 
 
-def get_declared_sheet(number: str) -> Sheet:
+def get_declared_sheet(number: str) -> VoteDetail:
     """The vote that led to decision ``number`` with what stands at its head, or NotFoundError."""
     return get_declared(number).sheet
 
 
-def decision_of(sheet: Sheet) -> Decision:
+def decision_of(sheet: VoteDetail) -> Decision:
     """What was decided by the vote, or NotFoundError."""
     if sheet.decision is None:
         raise NotFoundError
@@ -85,7 +85,7 @@ def decision_of(sheet: Sheet) -> Decision:
 
 
 def load_dossier(
-    actor: Actor, sheet: Sheet, today: date, *, electors: int = LINES_SHOWN, official: bool = False
+    actor: Actor, sheet: VoteDetail, today: date, *, electors: int = LINES_SHOWN, official: bool = False
 ) -> Dossier:
     """What ``actor`` may see of a declared decision.
 

@@ -9,27 +9,27 @@ from typing import Any
 from sqlalchemy import Integer, Select, bindparam, func, literal, nulls_last, select, union_all
 from sqlalchemy.sql.visitors import iterate
 
-from govern.accounts.queries.asked import needs_you as appointment_needs
-from govern.banking.queries.needs import needs_you as bank_needs
-from govern.bodies.queries import needs_you as body_needs
-from govern.bylaws.queries import needs_you as paper_vote_needs
+from govern.accounts.queries.asked import pending_items as appointment_needs
+from govern.banking.queries.needs import pending_items as bank_needs
+from govern.bodies.queries import pending_items as body_needs
+from govern.bylaws.queries import pending_items as paper_vote_needs
 from govern.cluster.queries import today_here
-from govern.dues.queries.needs import needs_you as dues_needs
-from govern.elections.queries import needs_you as nomination_needs
+from govern.dues.queries.needs import pending_items as dues_needs
+from govern.elections.queries import pending_items as nomination_needs
 from govern.extensions import db
-from govern.installation.queries import needs_you as alarm_needs
-from govern.interests.queries import needs_you as interest_needs
+from govern.installation.queries import pending_items as alarm_needs
+from govern.interests.queries import pending_items as interest_needs
 from govern.kernel.actor import Actor
-from govern.meetings.queries.lists import needs_you as meeting_needs
-from govern.members.queries.needs import needs_you as member_needs
-from govern.notifications.queries import needs_you as mail_needs
-from govern.notifications.queries import pause_needs_you as pause_needs
-from govern.reviews.queries import needs_you as review_needs
-from govern.secret_ballots.queries import needs_you as key_needs
-from govern.tasks.queries import goals_need_you as goal_needs
+from govern.meetings.queries.lists import pending_items as meeting_needs
+from govern.members.queries.needs import pending_items as member_needs
+from govern.notifications.queries import pending_items as mail_needs
+from govern.notifications.queries import pending_pause as pause_needs
+from govern.reviews.queries import pending_items as review_needs
+from govern.secret_ballots.queries import pending_items as key_needs
 from govern.tasks.queries import list_kept
-from govern.tasks.queries import needs_you as task_needs
-from govern.votes.queries.lists import needs_you as vote_needs
+from govern.tasks.queries import pending_goals as goal_needs
+from govern.tasks.queries import pending_items as task_needs
+from govern.votes.queries.lists import pending_items as vote_needs
 from govern.votes.queries.recounts import needs_of_recounts
 
 Source = Callable[[Actor], Select[Any] | None]
@@ -64,7 +64,7 @@ MOST = 200
 
 
 @dataclass(frozen=True, slots=True)
-class Need:
+class PendingItem:
     """One thing that waits for this person; due at an instant or on a day, or without a date.
 
     ``role``: the place of the role it waits for among those that were asked.
@@ -79,11 +79,11 @@ class Need:
     role: int
 
 
-def list_needs(*roles: Actor) -> Sequence[Need]:
+def list_pending(*roles: Actor) -> Sequence[PendingItem]:
     """What needs a person under these roles, the most urgent first. One statement, and some for tasks of bodies."""
-    found: dict[tuple[str, int, int], Need] = {}
+    found: dict[tuple[str, int, int], PendingItem] = {}
     for row in _ask(roles, counting=False):
-        need = Need(row.kind, row.object_id, row.title, row.detail, row.due_at, row.due_on, row.role)
+        need = PendingItem(row.kind, row.object_id, row.title, row.detail, row.due_at, row.due_on, row.role)
         found.setdefault((need.kind, need.object_id, 0 if need.kind in PERSONAL else need.role), need)
     seat = next((role for role in roles if role.body_id is not None), None)
     of_bodies = [need for need in found.values() if need.kind == "task" and roles[need.role].body_id is not None]
@@ -91,7 +91,7 @@ def list_needs(*roles: Actor) -> Sequence[Need]:
     return [need for need in found.values() if not (need in of_bodies and need.object_id in kept)]
 
 
-def count_needs(actor: Actor) -> dict[str, int]:
+def count_pending(actor: Actor) -> dict[str, int]:
     """How many of each kind; ``{"vote": 2, "task": 1}``."""
     return {str(kind): int(count) for kind, count in _ask([actor], counting=True)}
 
@@ -196,11 +196,11 @@ BADGES = {
 def badge_counts(actor: Actor) -> dict[str, int]:
     """What the navigation's badges show."""
     if actor.body_id is not None:  # some tasks of its body may be kept from it
-        return badges_of(list_needs(actor))
-    return _by_badge(count_needs(actor).items())
+        return badges_of(list_pending(actor))
+    return _by_badge(count_pending(actor).items())
 
 
-def badges_of(needs: Iterable[Need]) -> dict[str, int]:
+def badges_of(needs: Iterable[PendingItem]) -> dict[str, int]:
     """The same out of needs that were read already."""
     return _by_badge((need.kind, 1) for need in needs)
 

@@ -13,7 +13,7 @@ from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.kernel.writing import MEGABYTE
 from govern.meetings.models import AgendaItem
-from govern.meetings.queries.sheets import Sheet, get_sheet, list_item_lines, list_items
+from govern.meetings.queries.sheets import MeetingDetail, get_sheet, list_item_lines, list_items
 from govern.papers.models import Paper
 from govern.papers.queries import get_papers, papers_of
 from govern.papers.rules.merging import Joined
@@ -41,7 +41,7 @@ class Chapter(NamedTuple):
     papers: Sequence[Bound]
 
 
-def ask_pack(actor: Actor, meeting: Sheet) -> dict[str, Any]:
+def ask_pack(actor: Actor, meeting: MeetingDetail) -> dict[str, Any]:
     """What the pack of this reader holds, as arguments of its making: equal for all who may read the same.
 
     Another paper, title or time makes other arguments, and so another pack.
@@ -60,7 +60,7 @@ def ask_pack(actor: Actor, meeting: Sheet) -> dict[str, Any]:
     return {"meeting": meeting.id, "items": items, "told": digest(told), "drawing": DRAWING}
 
 
-def read_pack(asked: Mapping[str, Any]) -> tuple[Sheet, list[Chapter]]:
+def read_pack(asked: Mapping[str, Any]) -> tuple[MeetingDetail, list[Chapter]]:
     """The meeting and its items with the content of their papers, for the worker."""
     items = {item.id: item for item in list_items(asked["meeting"])}
     if any(key not in items for key, _shown, _papers in asked["items"]):

@@ -16,7 +16,7 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.findings import Finding
 from govern.votes.models import Decision
 from govern.votes.queries.life import find_certificate
-from govern.votes.queries.records import Sheet, sheet_statement
+from govern.votes.queries.records import VoteDetail, sheet_statement
 
 CERTIFIED = "decision.certified"
 
@@ -27,12 +27,12 @@ def check_register() -> Finding:
     for entry in read_payloads((CERTIFIED, *REGISTER_ACTIONS)):
         logged[int(entry["object"][1])].append((entry["action"], entry["with"]["after"]))
     statement = sheet_statement().where(Decision.id.is_not(None)).order_by(Decision.id)
-    sheets = [Sheet.of(row) for row in db.session.execute(statement)]
+    sheets = [VoteDetail.of(row) for row in db.session.execute(statement)]
     faults = [fault for sheet in sheets if sheet.decision for fault in _faults(sheet, sheet.decision, logged)]
     return Finding("decisions: certificate and register as in the audit log", len(sheets), faults)
 
 
-def _faults(sheet: Sheet, decision: Decision, logged: Mapping[int, list[Entered]]) -> Iterator[str]:
+def _faults(sheet: VoteDetail, decision: Decision, logged: Mapping[int, list[Entered]]) -> Iterator[str]:
     entries = logged.get(decision.id, [])
     if not _is_certified(sheet, decision, dict(entries).get(CERTIFIED)):
         yield f"Decision {decision.number}: it is not what its certificate in the audit log says."
@@ -45,7 +45,7 @@ def _faults(sheet: Sheet, decision: Decision, logged: Mapping[int, list[Entered]
         yield f"Decision {decision.number}: its vote and the register do not agree on whether it was annulled."
 
 
-def _is_certified(sheet: Sheet, decision: Decision, entry: Mapping[str, Any] | None) -> bool:
+def _is_certified(sheet: VoteDetail, decision: Decision, entry: Mapping[str, Any] | None) -> bool:
     """Whether its certificate is the one in the log, signed, and says the same. Decisions of old may have none."""
     kept = find_certificate(decision.id)
     if kept is None or entry is None:

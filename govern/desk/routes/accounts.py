@@ -11,7 +11,7 @@ from govern.cluster.queries import get_cluster, today_here
 from govern.desk.queries.accounts import read_year
 from govern.desk.routes import bp
 from govern.files.actions import Maker, Part, Step, start_making
-from govern.files.models import Making
+from govern.files.models import ExportJob
 from govern.files.routes import send_pdf, why_no_pdf
 from govern.kernel import messages
 from govern.kernel.errors import NotFoundError
@@ -74,7 +74,7 @@ def make_accounts(year: int) -> Answer:
     return redirect(url_for("files.show", making_id=making.id), code=303)
 
 
-def _start(year: int) -> Making:
+def _start(year: int) -> ExportJob:
     title = messages.gettext("Annual accounts %(year)s", year=str(year))
     back = url_for("ledger.index")
     return start_making(actor(), MAKING, title, arguments={"year": year}, total=1, back=back)

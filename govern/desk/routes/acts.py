@@ -12,7 +12,7 @@ from govern.desk.routes import bp
 from govern.votes.actions.register import end_act, enter_act
 from govern.votes.models import Decision, RegisterAct
 from govern.votes.queries.decisions import get_decision
-from govern.votes.queries.records import Sheet
+from govern.votes.queries.records import VoteDetail
 from govern.votes.queries.register import get_act
 from govern.votes.rules.register import ActKind, may_keep_register
 from govern.web.access import actor, allow
@@ -29,7 +29,7 @@ ACTS = {
 
 @bp.route("/decisions/<string:decision_id>/acts/new", methods=["GET", "POST"])
 @allow(may_keep_register, decision=get_declared_sheet)
-def new_act(decision: Sheet) -> Response | Redirect:
+def new_act(decision: VoteDetail) -> Response | Redirect:
     """Make an entry about a decision in the register."""
     form = prefilled(ActForm, effective_on=today_here())
     if submitted(form, lambda: _enter(form, decision_of(decision)), _("The entry is saved.")):

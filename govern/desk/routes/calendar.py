@@ -25,7 +25,7 @@ from govern.tasks.queries import list_kept, list_owed
 from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, Owner
 from govern.vote_reminders.queries import count_extensions, list_closings
 from govern.votes.queries.papers import seat_holder
-from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.rules.access import may_see
 from govern.web.access import allow, public
 
@@ -39,7 +39,7 @@ SHOWN_AS = timedelta(minutes=30)
 
 @bp.get("/votes/<int:vote_id>/closing.ics")
 @allow(may_see, vote=get_sheet)
-def closing(vote: Sheet) -> Response:
+def closing(vote: VoteDetail) -> Response:
     """The closing of a vote as a calendar entry; there is none before it opens."""
     if vote.vote.closes_at is None:
         raise NotFoundError

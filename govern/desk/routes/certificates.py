@@ -17,7 +17,7 @@ from govern.invoices.queries.billing import sender_on
 from govern.kernel.errors import NotFoundError
 from govern.votes.queries.certificates import in_words
 from govern.votes.queries.life import find_annulment, find_certificate
-from govern.votes.queries.records import Sheet
+from govern.votes.queries.records import VoteDetail
 from govern.web.access import allow
 from govern.web.papers import render_paper, render_print
 from govern.web.pdf import Attachment, Document
@@ -25,7 +25,7 @@ from govern.web.pdf import Attachment, Document
 TEMPLATE = "desk/certificate.html"
 
 
-def _context(sheet: Sheet) -> dict[str, Any]:
+def _context(sheet: VoteDetail) -> dict[str, Any]:
     """What the template wants; NotFoundError for a decision that was never certified."""
     decision = decision_of(sheet)
     if (found := find_certificate(decision.id)) is None:

@@ -25,7 +25,7 @@ from govern.extensions import db
 from govern.files.routes import send_pdf, why_no_pdf
 from govern.invoices.queries.billing import sender_on
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.reviews.rules import ReviewState
 from govern.reviews.rules import may_read as may_read_reviews
 from govern.tasks.rules import is_overdue
@@ -33,7 +33,7 @@ from govern.votes.models import RegisterAct
 from govern.votes.queries.certificates import in_words
 from govern.votes.queries.decisions import get_decision
 from govern.votes.queries.dossiers import Papers, RollEntry
-from govern.votes.queries.records import Sheet
+from govern.votes.queries.records import VoteDetail
 from govern.votes.queries.register import ActLine
 from govern.votes.routes.results import glance_at, own_vote
 from govern.votes.routes.words import VOTED, why_no_vote
@@ -57,7 +57,7 @@ REVIEW_WORDS = {
     ReviewState.OBJECTED: ("bad", lazy("Objected")),
     ReviewState.WITHDRAWN: ("mute", lazy("Withdrawn")),
 }
-CLERK = Actor(0, "Govern", HatKind.STAFF, "staff", "Export", frozenset({Role.SECRETARIAT}))
+CLERK = Actor(0, "Govern", Capacity.STAFF, "staff", "Export", frozenset({Role.SECRETARIAT}))
 """For whom an export is printed: whoever holds its file reads all of it."""
 
 
@@ -125,7 +125,7 @@ class Press:
         """Nothing is printed yet."""
         self.missing = ""
 
-    def dossier(self, sheet: Sheet) -> bytes | None:
+    def dossier(self, sheet: VoteDetail) -> bytes | None:
         """The dossier as whoever holds the export may read it."""
         if self.missing:
             return None
@@ -212,7 +212,7 @@ def _act(line: ActLine, number: str, end: RegisterAct | None) -> dict[str, Any]:
     return {"word": str(ACTS[line.act.kind]), "own": own, "other": other, "act": line.act, "end": end}
 
 
-def _said(entry: RollEntry, sheet: Sheet, frozen: dict[str, Any], reader: Actor) -> tuple[str, str, str]:
+def _said(entry: RollEntry, sheet: VoteDetail, frozen: dict[str, Any], reader: Actor) -> tuple[str, str, str]:
     """(tone, word, note) of what an elector did; of a secret ballot only that it was cast."""
     elector = entry.elector
     if elector.recused:

@@ -8,13 +8,13 @@ from govern.desk.queries.dossier import decision_of, get_declared_sheet
 from govern.desk.routes import bp
 from govern.desk.routes.dossiers import Press
 from govern.files.routes import send
-from govern.votes.queries.records import Sheet
+from govern.votes.queries.records import VoteDetail
 from govern.web.access import allow
 
 
 @bp.get("/decisions/<string:decision_id>/bundle.zip")
 @allow(rules.may_export, decision=get_declared_sheet)
-def bundle_file(decision: Sheet) -> Answer:
+def bundle_file(decision: VoteDetail) -> Answer:
     """Everything the decision rests on, as one file that `govern verify` recomputes offline."""
     found = decision_of(decision)
     data = bundle([found], in_folders=False, paper=Press().dossier)

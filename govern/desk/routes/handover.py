@@ -12,11 +12,11 @@ from govern.accounts.queries.terms import Term, list_terms
 from govern.accounts.rules import may_read_person
 from govern.bodies.queries import get_seat
 from govern.desk import rules
-from govern.desk.queries.needs import list_needs
+from govern.desk.queries.needs import list_pending
 from govern.desk.routes import bp
 from govern.desk.routes.home import lines_of
 from govern.dues.rules import may_read_totals
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.meetings.queries.lists import MeetingFilter, View, list_meetings
 from govern.web.access import actor, allow
 from govern.web.pages import page
@@ -36,7 +36,7 @@ def hand_over(appointment: Appointment) -> Response:
         person=user,
         label=label,
         role=ROLE_NAMES[appointment.role],
-        needs=lines_of(list_needs(like), like),
+        needs=lines_of(list_pending(like), like),
         meetings=list_meetings(like, chosen=MeetingFilter(View.COMING)),
         terms=terms,
         links=may_read_person(actor()),
@@ -51,7 +51,7 @@ def _promises(post: Appointment) -> list[tuple[str, str]]:
     found = []
     if post.member_id and "standards.commitments" in current_app.view_functions:  # standards can be left out
         found.append((_("Answers to our standards"), url_for("standards.commitments", member_id=post.member_id)))
-    if post.department_id or post.kind is HatKind.STAFF:
+    if post.department_id or post.kind is Capacity.STAFF:
         found.append((_("Funds of departments"), url_for("ledger.promises")))
     return found
 
@@ -73,7 +73,7 @@ def _acting(post: Appointment, name: str, label: str) -> Actor:
 
 def _holders(post: Appointment) -> list[Term]:
     """Everybody who has or had the same office, the newest first."""
-    if post.kind is HatKind.SEAT:
+    if post.kind is Capacity.SEAT:
         seat = get_seat(post.seat_id or 0)
         return [term for term in list_terms(body_id=seat.body_id) if term.post.seat_id == seat.id]
     return list_terms(member_id=post.member_id, department_id=post.department_id, role=post.role)

@@ -15,11 +15,11 @@ from govern.tasks.models import Task
 from govern.tasks.queries import get_task, is_readable
 from govern.tasks.rules import TaskState
 from govern.votes.queries.papers import barred_for
-from govern.votes.queries.records import Sheet, get_sheet, lock_motion, votes_of
+from govern.votes.queries.records import VoteDetail, get_sheet, lock_motion, votes_of
 from govern.votes.rules.access import may_manage, may_see
 
 
-def _find_motion(motion_id: int) -> Sequence[Sheet]:
+def _find_motion(motion_id: int) -> Sequence[VoteDetail]:
     """The votes on a motion, oldest first, or NotFoundError."""
     found = [get_sheet(vote.id) for vote in votes_of(motion_id)]
     if not found:
@@ -27,13 +27,13 @@ def _find_motion(motion_id: int) -> Sequence[Sheet]:
     return found
 
 
-def _lock_motion(motion_id: int) -> Sequence[Sheet]:
+def _lock_motion(motion_id: int) -> Sequence[VoteDetail]:
     """The same while nobody else opens a vote on it."""
     lock_motion(motion_id)
     return _find_motion(motion_id)
 
 
-def _reads_motion(actor: Actor, sheets: Sequence[Sheet]) -> bool:
+def _reads_motion(actor: Actor, sheets: Sequence[VoteDetail]) -> bool:
     """Whoever may see a vote on the motion and is barred from none."""
     if not any(may_see(actor, sheet) for sheet in sheets):
         return False
@@ -41,7 +41,7 @@ def _reads_motion(actor: Actor, sheets: Sequence[Sheet]) -> bool:
     return not any(barred.hides(sheet.vote.id) for sheet in sheets)
 
 
-def _why_motion_fixed(sheets: Sequence[Sheet]) -> str:
+def _why_motion_fixed(sheets: Sequence[VoteDetail]) -> str:
     opened = any(sheet.opened for sheet in sheets)
     return _("The vote has opened, and the papers belong to what is voted on.") if opened else ""
 

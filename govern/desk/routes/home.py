@@ -15,7 +15,7 @@ from govern.accounts.queries.people import list_held
 from govern.cluster.queries import today_here
 from govern.desk import rules
 from govern.desk.queries.cards import find_figures, home_cards
-from govern.desk.queries.needs import Need, badges_of, list_needs
+from govern.desk.queries.needs import PendingItem, badges_of, list_pending
 from govern.desk.routes import bp
 from govern.desk.routes.office import daily_work, share_bars
 from govern.desk.routes.setup import setup_lines
@@ -23,7 +23,7 @@ from govern.desk.routes.words import decision_rows
 from govern.installation.rules import ALARMS, Event
 from govern.invoices.rules import title_of
 from govern.kernel import clock
-from govern.kernel.actor import AS, HatKind, Role
+from govern.kernel.actor import AS, Capacity, Role
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.pages import page
@@ -242,7 +242,7 @@ def home() -> Response:
     """What needs this person, by when: under every role, each line naming for whom."""
     today, worn = today_here(), actor()
     others = [hat for hat in current_user.hats if not hat.current]
-    cards, needs = home_cards(worn, today), list_needs(worn, *map(current_user.actor_as, others))
+    cards, needs = home_cards(worn, today), list_pending(worn, *map(current_user.actor_as, others))
     needs = sorted(needs, key=lambda need: need.kind != "alarm")  # it has no deadline, and cannot wait
     return page(
         "desk/home.html",
@@ -251,7 +251,7 @@ def home() -> Response:
         needs=[_line(need, [worn, *others]) for need in needs if not _is_old(need)],
         old=[_line(need, [worn, *others]) for need in needs if _is_old(need)],
         cards=cards,
-        coming=list_held(worn.user_id, today) if worn.hat is HatKind.NONE else [],
+        coming=list_held(worn.user_id, today) if worn.hat is Capacity.NONE else [],
         deputy_of=worn.member_id if worn.has(Role.DELEGATE) else None,
         setup=setup_lines(),
         recent=decision_rows(cards.decisions, cards.effects),
@@ -269,7 +269,7 @@ def _greeting() -> str:
     return str(_("Good afternoon, %(name)s", name=name) if hour < EVENING else _("Good evening, %(name)s", name=name))
 
 
-def _line(need: Need, roles: Sequence[Any]) -> Line:
+def _line(need: PendingItem, roles: Sequence[Any]) -> Line:
     """``roles``: the one worn now, then the others of this person."""
     kind, role = KINDS[need.kind], roles[need.role]
     arguments: dict[str, Any] = {kind.argument: need.object_id} if kind.argument else {}
@@ -289,7 +289,7 @@ def _line(need: Need, roles: Sequence[Any]) -> Line:
     )
 
 
-def _when(need: Need) -> str:
+def _when(need: PendingItem) -> str:
     written, now = formats.current(), clock.now()
     if need.kind == "vote" and need.due_at is not None and need.due_at <= now:
         return str(_("now, in the meeting"))
@@ -308,24 +308,24 @@ def _when(need: Need) -> str:
     return ""
 
 
-def _days_left(need: Need) -> int | None:
+def _days_left(need: PendingItem) -> int | None:
     last = need.due_at - timedelta(microseconds=1) if need.due_at else None  # midnight belongs to the day that ends
     due = need.due_on or (clock.local_day(last, current_user.cluster.zone) if last else None)
     return None if due is None else (due - today_here()).days
 
 
-def _is_old(need: Need) -> bool:
+def _is_old(need: PendingItem) -> bool:
     days = _days_left(need)
     return days is not None and days < -rules.OLD_DAYS
 
 
-def _tone(need: Need) -> str:
+def _tone(need: PendingItem) -> str:
     days = _days_left(need)
     if days is None:
         return "bad" if need.kind == "alarm" else ""
     return "bad" if days < 0 else "warn" if days <= rules.SOON_DAYS else ""
 
 
-def lines_of(needs: Sequence[Need], role: Any) -> list[Line]:
+def lines_of(needs: Sequence[PendingItem], role: Any) -> list[Line]:
     """What waits for one role, as home shows it."""
     return [_line(need, [role]) for need in needs]

@@ -20,7 +20,7 @@ from govern.members.queries.register import Card, get_card, get_member, list_rol
 from govern.members.rules import MemberStatus, may_keep
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, say
+from govern.web.forms import accepted, flash_message
 from govern.web.pages import page
 
 
@@ -144,6 +144,6 @@ def _record(member: Card, form: LeavingForm) -> Response | Redirect:
     if _offered(form, key).validate_on_submit() and accepted(
         form, lambda: actions.record_leaving(actor(), member.member, **form.values(get_member))
     ):
-        say(_("Saved. The changes take effect on that day."))
+        flash_message(_("Saved. The changes take effect on that day."))
         return redirect(url_for("members.history", member_id=key), code=303)
     return _page(get_card(key), form)

@@ -13,7 +13,7 @@ from govern.notifications.actions import preferences
 from govern.notifications.forms import MEANINGS, NAMES, MailsForm
 from govern.notifications.rules import MailKind
 from govern.web.access import actor, allow, public
-from govern.web.forms import say
+from govern.web.forms import flash_message
 from govern.web.pages import page
 
 
@@ -34,7 +34,7 @@ def reminders_update() -> Redirect:
     preferences.choose_mails(
         actor().user_id, {kind for kind in MailKind if kind.value in (MailsForm().kinds.data or ())}
     )
-    say(_("Saved."))
+    flash_message(_("Saved."))
     return redirect(url_for(".reminders"), code=303)
 
 
@@ -44,10 +44,10 @@ def feed_update() -> Redirect:
     """A new calendar address, or none."""
     if request.form.get("feed") == "off":
         preferences.end_feed(actor().user_id)
-        say(_("The calendar address does not work any more."))
+        flash_message(_("The calendar address does not work any more."))
     else:
         preferences.renew_feed(actor().user_id)
-        say(_("Your calendar address is ready. An earlier one does not work any more."))
+        flash_message(_("Your calendar address is ready. An earlier one does not work any more."))
     return redirect(url_for(".reminders"), code=303)
 
 

@@ -8,7 +8,7 @@ from flask import redirect, url_for
 from pypdf import PdfReader
 from werkzeug.wrappers import Response
 
-from govern.cluster.queries import as_stored, get_cluster, today_here
+from govern.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.config import address
 from govern.desk.queries.packs import ask_pack, read_pack
 from govern.desk.routes import bp
@@ -19,7 +19,7 @@ from govern.files.rules import MakingState
 from govern.invoices.queries.billing import sender_on
 from govern.kernel.actor import SYSTEM
 from govern.kernel.messages import gettext as _
-from govern.meetings.queries.sheets import Sheet, get_sheet
+from govern.meetings.queries.sheets import MeetingDetail, get_sheet
 from govern.meetings.rules.access import may_read
 from govern.papers.rules import PACK
 from govern.papers.rules.merging import Joined, join
@@ -34,7 +34,7 @@ MOST_SECONDS = 300
 
 @bp.get("/meetings/<int:meeting_id>/pack")
 @allow(may_read, meeting=get_sheet)
-def pack(meeting: Sheet) -> Response:
+def pack(meeting: MeetingDetail) -> Response:
     """Where the making stands; the block asks for itself again until the PDF is there."""
     making = find_making(PACK, ask_pack(actor(), meeting))
     return page("desk/pack.html", fragment="progress", meeting=meeting, making=making)
@@ -42,7 +42,7 @@ def pack(meeting: Sheet) -> Response:
 
 @bp.post("/meetings/<int:meeting_id>/pack")
 @allow(may_read, meeting=get_sheet)
-def make_pack(meeting: Sheet) -> Response:
+def make_pack(meeting: MeetingDetail) -> Response:
     """Open the PDF if somebody who may read the same had it made already; otherwise have it made."""
     asked = ask_pack(actor(), meeting)
     making = find_making(PACK, asked)
@@ -56,7 +56,7 @@ def make_pack(meeting: Sheet) -> Response:
 
 @bp.get("/meetings/<int:meeting_id>/papers.pdf")
 @allow(may_read, meeting=get_sheet)
-def pack_pdf(meeting: Sheet) -> Response:
+def pack_pdf(meeting: MeetingDetail) -> Response:
     """The PDF of what this reader may read now."""
     making = find_making(PACK, ask_pack(actor(), meeting))
     if making is None or making.file_id is None:
@@ -80,7 +80,9 @@ def make_document(step: Step) -> list[Part]:
         if joined is not None:
             placed[number] = joined
         number += _length(joined)
-    return [Part(f"{as_stored(_('Papers of %(title)s', title=meeting.meeting.title))}.pdf", join(frame, placed))]
+    return [
+        Part(f"{in_cluster_language(_('Papers of %(title)s', title=meeting.meeting.title))}.pdf", join(frame, placed))
+    ]
 
 
 def _length(joined: Joined | None) -> int:

@@ -17,7 +17,7 @@ from govern.desk.routes import bp
 from govern.desk.rules.setup import SKIPPABLE, Step, StepState, is_over
 from govern.kernel.errors import NotFoundError
 from govern.web.access import actor, allow
-from govern.web.forms import say
+from govern.web.forms import flash_message
 
 
 class Way(NamedTuple):
@@ -138,5 +138,5 @@ def leave_out(step: str) -> Response:
     if step not in SKIPPABLE:
         raise NotFoundError
     skip_step(actor(), step)
-    say(_("The step is skipped. You find it under Settings later."))
+    flash_message(_("The step is skipped. You find it under Settings later."))
     return redirect(url_for("desk.home"), code=303)

@@ -9,7 +9,7 @@ from govern.desk.routes import bp
 from govern.notifications.actions.queue import send_again, settle
 from govern.notifications.queries import find_pause, list_undelivered
 from govern.web.access import allow
-from govern.web.forms import say
+from govern.web.forms import flash_message
 from govern.web.pages import page
 
 
@@ -27,10 +27,10 @@ def undelivered_update() -> Redirect:
     to = request.form.get("to", "")
     if request.form.get("deed") == "settle":
         settle(to)
-        say(_("Removed from the list. The mails to %(address)s are not sent.", address=to))
+        flash_message(_("Removed from the list. The mails to %(address)s are not sent.", address=to))
     else:
         send_again(to)
-        say(
+        flash_message(
             _(
                 "The mails to %(address)s are sent again. If the server refuses one, it is listed here again.",
                 address=to,

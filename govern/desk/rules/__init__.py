@@ -3,7 +3,7 @@
 from typing import Protocol
 
 from govern.accounts.rules import holds
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.votes.rules.access import VoteHead, keeps_record, may_see
 
 
@@ -14,7 +14,7 @@ def may_open_home(_actor: Actor) -> bool:
 
 def may_read_register(actor: Actor, *_objects: object) -> bool:
     """Everybody may read the register of decisions, and search in what they may open."""
-    return actor.hat is not HatKind.NONE
+    return actor.hat is not Capacity.NONE
 
 
 class Decided(Protocol):

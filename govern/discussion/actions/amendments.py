@@ -6,7 +6,7 @@ from govern import texts
 from govern.audit.actions import record
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import find_profile_for, terms_of
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.discussion import rules
 from govern.discussion.actions.carrying import settle
 from govern.discussion.models import Amendment
@@ -121,8 +121,10 @@ def put_amendment_to_vote(actor: Actor, forum: Forum, amendment: Amendment) -> V
         profile = find_profile_for("ordinary", day, body_id=own.body_id)
     drafted = draft_motion(
         actor,
-        title=as_stored(_("Amendment %(number)s to %(title)s", number=str(amendment.id), title=motion.title))[:200],
-        text=as_stored(_question(amendment)),
+        title=in_cluster_language(_("Amendment %(number)s to %(title)s", number=str(amendment.id), title=motion.title))[
+            :200
+        ],
+        text=in_cluster_language(_question(amendment)),
         mover=amendment.organisation,
         subjects=[],
     )
@@ -183,7 +185,7 @@ def _adopt(actor: Actor, motion: Motion, amendment: Amendment, how: str) -> None
         settle(actor, amendment, AmendmentState.FALLEN, why)
         return
     settle(actor, amendment, AmendmentState.ADOPTED, how)
-    reason = as_stored(_("Amendment %(number)s", number=str(amendment.id)))
+    reason = in_cluster_language(_("Amendment %(number)s", number=str(amendment.id)))
     adopt_text(actor, motion, text, subjects, rewritten=clause, reason=reason)
     for vote in votes_of(motion.id):
         tell_proposed(vote)

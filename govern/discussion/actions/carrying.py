@@ -2,7 +2,7 @@
 
 from govern import texts
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored
+from govern.cluster.queries import in_cluster_language
 from govern.discussion.models import Amendment
 from govern.discussion.queries import find_amendment_of, list_amendments, list_comments
 from govern.discussion.rules import UNDECIDED, AmendmentState, carried
@@ -54,7 +54,7 @@ def _carry(actor: Actor, amendment: Amendment, clause: Clause | None, number: in
 def settle(actor: Actor, amendment: Amendment, state: AmendmentState, outcome: str) -> None:
     """Write down what became of an amendment, and why."""
     before = {"state": amendment.state.value}
-    amendment.state, amendment.outcome = state, as_stored(outcome)
+    amendment.state, amendment.outcome = state, in_cluster_language(outcome)
     amendment.settled_at, amendment.settled_by = clock.now(), actor.signature
     db.session.flush()
     after = {"state": state.value, "outcome": amendment.outcome}

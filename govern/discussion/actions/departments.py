@@ -12,7 +12,7 @@ from govern.cluster.queries import get_cluster, today_here
 from govern.discussion.models import Discussion
 from govern.discussion.queries import find_window, list_concerned
 from govern.extensions import db
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.notifications.actions.words import closing_text
 from govern.votes.actions import mails
 from govern.votes.models import Vote
@@ -38,8 +38,8 @@ def tell_departments(vote: Vote, by_mail: bool) -> None:  # noqa: FBT001 - the s
         return
     for department_id, name, codes in list_concerned(vote.motion_id):
         liaisons = list_holders({Role.LIAISON}, today_here(), department_id=department_id)
-        readers = [(user, hat_key(HatKind.LIAISON, department_id)) for user in liaisons]
-        readers = readers or [(user, HatKind.STAFF.value) for user in list_holders({Role.SECRETARIAT}, today_here())]
+        readers = [(user, hat_key(Capacity.LIAISON, department_id)) for user in liaisons]
+        readers = readers or [(user, Capacity.STAFF.value) for user in list_holders({Role.SECRETARIAT}, today_here())]
         until = "" if end is None else closing_text(end, get_cluster().zone)
         key = f"vote-{vote.id}-consulted-{department_id}-{vote.announced_at:%Y%m%d%H%M%S}"
         mails.tell(vote, readers, key, lambda: _consulted(name, codes, until, vacant=not liaisons))  # noqa: B023 - called at once

@@ -17,7 +17,7 @@ from govern.discussion.routes.comments import clause_of, frame
 from govern.discussion.rules import AmendmentState
 from govern.votes.rules import figures
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, say
+from govern.web.forms import accepted, attempt, flash_message
 from govern.web.pages import page
 
 
@@ -43,7 +43,9 @@ def new_amendment(vote: Forum) -> Response | Redirect:
     made = attempt(form, act) if form.validate_on_submit() else None
     if made is None:
         return _form_page(form, vote)
-    say(_("Your amendment is proposed. If the proposer does not accept it, there is a vote on it before the motion."))
+    flash_message(
+        _("Your amendment is proposed. If the proposer does not accept it, there is a vote on it before the motion.")
+    )
     return _to(vote, made)
 
 
@@ -63,7 +65,7 @@ def order_amendment(vote: Forum, number: int) -> Response | Redirect:
     if form.validate_on_submit() and accepted(
         form, lambda: actions.order_amendment(actor(), vote, found, distance=form.distance.data or 0)
     ):
-        say(_("The order is changed."))
+        flash_message(_("The order is changed."))
         return _to(vote, found)
     return _page(vote, found, form)
 
@@ -75,7 +77,7 @@ def accept_amendment(vote: Forum, number: int) -> Redirect:
     found = read.get_amendment(vote.motion.id, number)
     actions.accept_amendment(actor(), vote, found)
     if found.state is AmendmentState.ADOPTED:  # else its page says why it has lapsed
-        say(_("The text is changed. Other amendments to the same words have lapsed."))
+        flash_message(_("The text is changed. Other amendments to the same words have lapsed."))
     return _to(vote, found)
 
 
@@ -85,7 +87,7 @@ def withdraw_amendment(vote: Forum, number: int) -> Redirect:
     """Its author takes it back."""
     found = read.get_amendment(vote.motion.id, number)
     actions.withdraw_amendment(actor(), vote, found)
-    say(_("The amendment is withdrawn."))
+    flash_message(_("The amendment is withdrawn."))
     return _to(vote, found)
 
 
@@ -95,7 +97,7 @@ def vote_on_amendment(vote: Forum, number: int) -> Redirect:
     """Prepare the vote on it."""
     found = read.get_amendment(vote.motion.id, number)
     made = actions.put_amendment_to_vote(actor(), vote, found)
-    say(_("The vote on the amendment is prepared. Check it, then open it."))
+    flash_message(_("The vote on the amendment is prepared. Check it, then open it."))
     return redirect(url_for("votes.show", vote_id=made.id), code=303)
 
 

@@ -27,7 +27,7 @@ from govern.votes.routes import words
 from govern.votes.rules.access import may_see
 from govern.votes.rules.course import VoteState
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, prefilled, say, submitted
+from govern.web.forms import attempt, flash_message, prefilled, submitted
 from govern.web.markdown import as_file
 from govern.web.pages import page
 
@@ -83,7 +83,7 @@ def new_comment(vote: Forum) -> Response | Redirect:
 
     if form.validate_on_submit() and (comment := attempt(form, act)):
         late = _("It came too late for this vote. It is saved for the next review.")
-        say(_("Your comment is published.") + (f" {late}" if comment.late else ""))
+        flash_message(_("Your comment is published.") + (f" {late}" if comment.late else ""))
         return _back(vote, comment)
     return _comment_page(form, vote)
 

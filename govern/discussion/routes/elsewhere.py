@@ -10,7 +10,7 @@ from govern.discussion.queries import list_unanswered
 from govern.discussion.routes.words import ANSWERS, STATES
 from govern.extensions import db
 from govern.votes.queries.dossiers import Papers
-from govern.votes.queries.records import Sheet
+from govern.votes.queries.records import VoteDetail
 
 
 def tell_discussion(papers: Papers) -> dict[str, Any]:
@@ -29,6 +29,6 @@ def tell_discussion(papers: Papers) -> dict[str, Any]:
     }
 
 
-def tell_unanswered(sheet: Sheet) -> dict[str, Any]:
+def tell_unanswered(sheet: VoteDetail) -> dict[str, Any]:
     """Comments that must be answered before the vote opens."""
     return {"unanswered": list_unanswered(sheet.motion.id)}

@@ -5,7 +5,7 @@ from datetime import date
 
 from sqlalchemy import func, select
 
-from govern.cluster.queries import as_stored
+from govern.cluster.queries import in_cluster_language
 from govern.dues.queries.standing import standing_of
 from govern.extensions import db
 from govern.invoices.models import Invoice
@@ -33,10 +33,12 @@ def begin_members(actor: Actor, members: Mapping[int, date]) -> None:
         day = max(members[member.id], asked_on, newest.valid_from if newest else asked_on)
         leaves = newest is not None and newest.status != MemberStatus.ADMITTED
         if not leaves and standing_of(member.id, day).owed_minor <= 0:
-            move_member(actor, member, MemberStatus.ACTIVE, on=day, reason=as_stored(_("The first dues are paid")))
+            move_member(
+                actor, member, MemberStatus.ACTIVE, on=day, reason=in_cluster_language(_("The first dues are paid"))
+            )
 
 
 def begin_free(actor: Actor, member: Member, on: date) -> None:
     """Make a member active that was admitted and is asked for no first dues: it has nothing to pay."""
     if member.status == MemberStatus.ADMITTED:
-        move_member(actor, member, MemberStatus.ACTIVE, on=on, reason=as_stored(_("No first dues are asked")))
+        move_member(actor, member, MemberStatus.ACTIVE, on=on, reason=in_cluster_language(_("No first dues are asked")))

@@ -7,7 +7,7 @@ from sqlalchemy import select
 
 from govern import tariffs as engine
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.dues.actions.payments import book_alone
 from govern.dues.actions.requests import answer_asked, reschedule
 from govern.dues.actions.tariffs import renew_unbilled
@@ -101,7 +101,7 @@ def record_missing(actor: Actor, typed: Sequence[tuple[Missing, str]], *, year: 
                 year=year,
                 unit=one.gap.key,
                 value=value,
-                evidence=as_stored(evidence),
+                evidence=in_cluster_language(evidence),
                 on=on,
             )
             made += 1

@@ -6,7 +6,7 @@ from sqlalchemy import delete, insert, select, update
 
 from govern import tariffs as engine
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored, get_cluster, today_here
+from govern.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.dues.models import Assessment, Tariff, TariffDocument, TariffDraft, TariffRule, WeightBand
 from govern.dues.queries.declarations import find_voted_tariff
 from govern.dues.queries.payers import list_assessable, read_document
@@ -194,7 +194,11 @@ def adopt_decided(draft_id: int, *, number: str) -> Tariff | None:
             return put_in_force(SYSTEM, draft, adopted_by=number)
     except (RuleBrokenError, InputError) as refused:
         record(
-            SYSTEM, "tariff.withheld", "tariff_draft", draft_id, after={"decision": number, "why": as_stored(refused)}
+            SYSTEM,
+            "tariff.withheld",
+            "tariff_draft",
+            draft_id,
+            after={"decision": number, "why": in_cluster_language(refused)},
         )
         return None
 

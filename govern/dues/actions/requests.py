@@ -19,7 +19,7 @@ from govern.extensions import db
 from govern.invoices.actions import agree_plan
 from govern.invoices.models import Invoice
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.members.models import Member
@@ -130,7 +130,7 @@ def tell(request: DuesRequest, text: str, *, granted: bool = False) -> None:
             to=person.email,
             subject=subject,
             text=f"{subject}. {text}",
-            button=(_("Open your dues"), link("/dues/restore", hat_key(HatKind.MEMBER, request.member_id))),
+            button=(_("Open your dues"), link("/dues/restore", hat_key(Capacity.MEMBER, request.member_id))),
             user_id=person.id,
         )
 

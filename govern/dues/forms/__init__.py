@@ -22,7 +22,7 @@ from govern.invoices.forms import SenderForm
 from govern.kernel.errors import InputError
 from govern.ledger.forms import OnceForm
 from govern.web.amounts import minor_typed
-from govern.web.forms import typed
+from govern.web.forms import text_value
 
 LONG = 300
 
@@ -51,7 +51,7 @@ class PlanForm(FlaskForm):
     def read(self, currency: str) -> list[tuple[date, int]]:
         """(due day, minor units) of each line "2027-01-31 225.00"; InputError naming the lines that are not so."""
         parts, faults = [], []
-        for number, line in enumerate(typed(self.parts).splitlines(), 1):
+        for number, line in enumerate(text_value(self.parts).splitlines(), 1):
             words = line.split()
             try:
                 day, amount = words

@@ -38,7 +38,7 @@ from govern.members.rules import MemberStatus
 DECEMBER = 12
 
 
-def needs_you(actor: Actor) -> Select[Any] | None:
+def pending_items(actor: Actor) -> Select[Any] | None:
     """Open invoices of the actor's member (title: what to pay next, in minor units), for the people who see to paying.
 
     For who may answer them: what members ask for, and reliefs that wait for a second person. For the secretariat also

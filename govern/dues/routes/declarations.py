@@ -21,7 +21,7 @@ from govern.members.models import Member
 from govern.members.queries.register import get_member, list_names
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
-from govern.web.forms import PlainForm, a_day, a_number, accepted, attempt, say, typed
+from govern.web.forms import PlainForm, accepted, attempt, date_value, flash_message, int_value, text_value
 from govern.web.pages import page
 from govern.web.years import asked_year
 
@@ -83,7 +83,7 @@ def declare_units() -> Response:
     """Declare a figure; it bills once it is approved."""
     form = _offered(UnitsForm())
     if form.validate_on_submit() and attempt(form, lambda: _declare(form, get_member(actor().member_id or 0))):
-        say(_("The secretariat checks the figure."))
+        flash_message(_("The secretariat checks the figure."))
         return redirect(url_for("dues.units"), code=303)
     return _units_page(form, QueryForm(formdata=None))
 
@@ -94,16 +94,16 @@ def record_units() -> Response:
     """Record what the secretariat knows of a member; it bills at once."""
     form = RecordUnitsForm()
     _offered(form)
-    if form.validate_on_submit() and attempt(form, lambda: _declare(form, get_payer(typed(form.member)))):
-        say(_("The figure is saved."))
+    if form.validate_on_submit() and attempt(form, lambda: _declare(form, get_payer(text_value(form.member)))):
+        flash_message(_("The figure is saved."))
         return redirect(url_for("dues.units"), code=303)
     return _units_page(form, QueryForm(formdata=None))
 
 
 def _declare(form: UnitsForm, member: Member) -> UnitDeclaration:
-    said = {"unit": typed(form.unit), "value": typed(form.value), "evidence": typed(form.evidence)}
+    said = {"unit": text_value(form.unit), "value": text_value(form.value), "evidence": text_value(form.evidence)}
     deed = actions.record_figure if rules.may_keep_dues(actor()) else actions.declare_units
-    return deed(actor(), member, year=a_number(form.year), on=today_here(), **said)
+    return deed(actor(), member, year=int_value(form.year), on=today_here(), **said)
 
 
 @bp.post("/units/<int:declaration_id>/approve")
@@ -114,9 +114,9 @@ def approve_units(declaration: UnitDeclaration) -> Response:
     if form.validate_on_submit() and attempt(
         form, lambda: actions.approve_units(actor(), declaration, on=today_here())
     ):
-        say(_("The figure is approved."))
+        flash_message(_("The figure is approved."))
     elif form.form_errors:
-        say(str(form.form_errors[0]), kind="warn")
+        flash_message(str(form.form_errors[0]), kind="warn")
     return redirect(url_for("dues.units"), code=303)
 
 
@@ -126,9 +126,9 @@ def query_units(declaration: UnitDeclaration) -> Response:
     """Ask the member about it."""
     form = QueryForm()
     if form.validate_on_submit() and accepted(
-        form, lambda: actions.query_units(actor(), declaration, remark=typed(form.remark), on=today_here())
+        form, lambda: actions.query_units(actor(), declaration, remark=text_value(form.remark), on=today_here())
     ):
-        say(_("The question is sent to the member."))
+        flash_message(_("The question is sent to the member."))
         return redirect(url_for("dues.units"), code=303)
     return _units_page(_offered(RecordUnitsForm(formdata=None)), form)
 
@@ -169,7 +169,7 @@ def propose_relief() -> Response:
     """Propose a relief; a second person approves it."""
     form = _relief_form(ReliefForm())
     if form.validate_on_submit() and attempt(form, lambda: _propose(form)):
-        say(_("A second person has to approve the relief."))
+        flash_message(_("A second person has to approve the relief."))
         return redirect(url_for("dues.reliefs"), code=303)
     return _reliefs_page(form)
 
@@ -177,13 +177,13 @@ def propose_relief() -> Response:
 def _propose(form: ReliefForm) -> Relief:
     return actions.propose_relief(
         actor(),
-        get_payer(typed(form.member)),
-        kind=ReliefKind(typed(form.kind)),
+        get_payer(text_value(form.member)),
+        kind=ReliefKind(text_value(form.kind)),
         percent=form.percent.data or 0,
-        amount_minor=minor_typed(typed(form.amount), get_cluster().currency) if typed(form.amount) else 0,
-        valid_from=a_day(form.valid_from),
-        valid_to=a_day(form.valid_to),
-        reason=typed(form.reason),
+        amount_minor=minor_typed(text_value(form.amount), get_cluster().currency) if text_value(form.amount) else 0,
+        valid_from=date_value(form.valid_from),
+        valid_to=date_value(form.valid_to),
+        reason=text_value(form.reason),
     )
 
 
@@ -195,16 +195,16 @@ def approve_relief(relief: Relief) -> Response:
     if form.validate_on_submit() and attempt(form, lambda: actions.approve_relief(actor(), relief)):
         late = queries.find_invoice_before(relief)
         if late is None:
-            say(_("The relief is in force."))
+            flash_message(_("The relief is in force."))
         else:
-            say(
+            flash_message(
                 _("The relief is in force. Invoice %(number)s was issued without it.", number=late.number),
                 kind="warn",
                 href=url_for("dues.cancel", invoice_id=late.id) if rules.may_keep_dues(actor()) else None,
                 href_text=_("Cancel it and issue it again"),
             )
     elif form.form_errors:
-        say(str(form.form_errors[0]), kind="warn")
+        flash_message(str(form.form_errors[0]), kind="warn")
     return redirect(url_for("dues.reliefs"), code=303)
 
 
@@ -214,5 +214,5 @@ def refuse_relief(relief: Relief) -> Response:
     """The relief does not hold."""
     if PlainForm().validate_on_submit():
         actions.refuse_relief(actor(), relief)
-        say(_("The relief is refused."))
+        flash_message(_("The relief is refused."))
     return redirect(url_for("dues.reliefs"), code=303)

@@ -24,7 +24,7 @@ from govern.tariffs import FORMAT, slug
 from govern.tariffs.aliases import SAME
 from govern.tariffs.editing import changed
 from govern.web.access import actor, allow
-from govern.web.forms import a_number, attempt, prefilled, say, typed
+from govern.web.forms import attempt, flash_message, int_value, prefilled, text_value
 from govern.web.pages import page
 
 ITS_OWN = ("name", "adopted_by", "valid_from", "valid_to")
@@ -122,16 +122,18 @@ def new_draft_text() -> Response:
 
 
 def _written(form: DraftForm, draft: TariffDraft | None) -> Response:
-    made = attempt(form, lambda: _save(form, typed(form.document), draft)) if form.validate_on_submit() else None
+    made = attempt(form, lambda: _save(form, text_value(form.document), draft)) if form.validate_on_submit() else None
     if made is None:
         return page("dues/draft_text.html", form=form, draft=draft)
     return redirect(url_for("dues.draft", draft_id=made.id), code=303)
 
 
 def _save(form: DraftForm | EditorForm, text: str, draft: TariffDraft | None) -> TariffDraft:
-    made = actions.save_draft(actor(), text, from_year=a_number(form.from_year), draft=draft)
+    made = actions.save_draft(actor(), text, from_year=int_value(form.from_year), draft=draft)
     if draft and made is not draft:
-        say(_("The earlier draft was put to a vote and stays as it is. Your change is saved as this new draft."))
+        flash_message(
+            _("The earlier draft was put to a vote and stays as it is. Your change is saved as this new draft.")
+        )
     return made
 
 
@@ -170,7 +172,7 @@ def update_draft(draft: TariffDraft) -> Response:
     if request.form.get("do") != "discard":
         return _edited(draft)
     actions.discard_draft(actor(), draft)
-    say(_("The draft is deleted."))
+    flash_message(_("The draft is deleted."))
     return redirect(url_for("dues.tariffs"), code=303)
 
 
@@ -187,11 +189,11 @@ def adopt_draft(draft: TariffDraft) -> Response:
     """Adopt the tariff by a decision taken elsewhere; a motion adopted here does it by itself."""
     form = DecisionForm()
     made = form.validate_on_submit() and attempt(
-        form, lambda: actions.put_in_force(actor(), draft, adopted_by=typed(form.adopted_by))
+        form, lambda: actions.put_in_force(actor(), draft, adopted_by=text_value(form.adopted_by))
     )
     if made:
         invoices = url_for("dues.year", year_id=draft.from_year)
-        say(
+        flash_message(
             _("The tariff is in force from %(year)s.", year=draft.from_year),
             href=invoices,
             href_text=_("Send invoices"),

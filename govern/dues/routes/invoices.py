@@ -23,7 +23,7 @@ from govern.ledger.forms import ReasonForm
 from govern.ledger.rules import may_read_books
 from govern.members.queries.register import Card, get_card
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, a_day, attempt, prefilled, say, submitted, typed
+from govern.web.forms import PlainForm, attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -71,7 +71,7 @@ def send_invoice(invoice: Invoice) -> Response:
     sent = attempt(form, lambda: send_one(actor(), invoice, on=today_here())) if form.validate_on_submit() else None
     if sent is None:
         return _invoice_page(get_invoice(invoice.id), form)
-    say(_("The invoice goes to %(address)s.", address=sent.sent_to))
+    flash_message(_("The invoice goes to %(address)s.", address=sent.sent_to))
     return _to(invoice.id)
 
 
@@ -83,12 +83,12 @@ def send_chosen() -> Response:
     if PlainForm().validate_on_submit() and chosen:
         sent = send_invoices(actor(), list_live(chosen), on=today_here())
         reached = sum(bool(one.sent_to) for one in sent)
-        say(ngettext("%(num)s invoice is on its way.", "%(num)s invoices are on their way.", reached))
+        flash_message(ngettext("%(num)s invoice is on its way.", "%(num)s invoices are on their way.", reached))
         if left := len(sent) - reached:
             missing = ngettext("%(num)s member has no e-mail address.", "%(num)s members have no e-mail address.", left)
-            say(missing, kind="warn")
+            flash_message(missing, kind="warn")
     else:
-        say(_("Select the invoices first."), kind="warn")
+        flash_message(_("Select the invoices first."), kind="warn")
     return redirect(url_for("dues.index"), code=303)
 
 
@@ -100,10 +100,10 @@ def cancel(invoice: Invoice) -> Response:
 
     def act() -> Invoice:
         key = form.key("credit note", actor().user_id, invoice.id)
-        return cancel_invoice(actor(), invoice, reason=typed(form.reason), on=a_day(form.on), key=key)
+        return cancel_invoice(actor(), invoice, reason=text_value(form.reason), on=date_value(form.on), key=key)
 
     if form.validate_on_submit() and (note := attempt(form, act)):
-        say(_("The invoice is cancelled by credit note %(number)s.", number=note.number))
+        flash_message(_("The invoice is cancelled by credit note %(number)s.", number=note.number))
         return _to(invoice.id)
     return page("dues/cancel.html", form=form, invoice=invoice)
 
@@ -116,10 +116,10 @@ def reissue(invoice: Invoice) -> Response:
 
     def act() -> Invoice:
         key = form.key("reissue", actor().user_id, invoice.id)
-        return reissue_invoice(actor(), invoice, issued_on=a_day(form.issued_on), key=key)
+        return reissue_invoice(actor(), invoice, issued_on=date_value(form.issued_on), key=key)
 
     if form.validate_on_submit() and (again := attempt(form, act)):
-        say(_("Invoice %(number)s is issued.", number=again.number))
+        flash_message(_("Invoice %(number)s is issued.", number=again.number))
         return _to(again.id)
     return page("dues/reissue.html", form=form, invoice=invoice)
 
@@ -136,7 +136,7 @@ def plan(invoice: Invoice) -> Response:
         )
 
     def act() -> None:
-        declarations.propose_plan(actor(), invoice, form.read(invoice.currency), document=typed(form.document))
+        declarations.propose_plan(actor(), invoice, form.read(invoice.currency), document=text_value(form.document))
 
     if submitted(form, act, _("A second person has to approve the payment plan. It counts from that day on.")):
         return _to(invoice.id)
@@ -151,10 +151,10 @@ def joiner(member: Card) -> Response:
 
     def act() -> list[Invoice]:
         key = form.key("joiner", actor().user_id, member.member.id)
-        return charge_joiner(actor(), member.member, issued_on=a_day(form.issued_on), key=key)
+        return charge_joiner(actor(), member.member, issued_on=date_value(form.issued_on), key=key)
 
     made = attempt(form, act) if form.validate_on_submit() else None
     if made is not None:
-        say(_("The first dues and the joining fee are invoiced.") if made else _("Nothing is to be paid."))
+        flash_message(_("The first dues and the joining fee are invoiced.") if made else _("Nothing is to be paid."))
         return redirect(url_for("members.show", member_id=member.member.id) + "#dues", code=303)
     return page("dues/joiner.html", form=form, card=member)

@@ -24,7 +24,7 @@ from govern.tables.headings import check_map, columns_by
 from govern.tables.sheet import Sheet, read_sheet, text_of
 from govern.web.access import actor, allow
 from govern.web.columns import columns_page, said_columns
-from govern.web.forms import accepted, attempt, say
+from govern.web.forms import accepted, attempt, flash_message
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -71,7 +71,7 @@ def opening_create() -> Response:
     made = attempt(form, lambda: _write(form, plan))
     if made is None:
         return _page(form, None)
-    say(ngettext("%(num)s open item is booked.", "%(num)s open items are booked.", len(made)))
+    flash_message(ngettext("%(num)s open item is booked.", "%(num)s open items are booked.", len(made)))
     return redirect(url_for("dues.index", year="all"), code=303)
 
 

@@ -18,7 +18,7 @@ from govern.ledger.forms import ReasonForm
 from govern.members.queries.register import get_card, list_names
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
-from govern.web.forms import a_day, attempt, prefilled, say, submitted, typed
+from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -34,15 +34,15 @@ def new_payment() -> Response:
     def act() -> Payment:
         return record_payment(
             actor(),
-            get_payer(typed(form.member)),
-            received_on=a_day(form.received_on),
-            amount_minor=minor_typed(typed(form.amount), get_cluster().currency),
-            reference=typed(form.reference),
+            get_payer(text_value(form.member)),
+            received_on=date_value(form.received_on),
+            amount_minor=minor_typed(text_value(form.amount), get_cluster().currency),
+            reference=text_value(form.reference),
             key=form.key("payment", actor().user_id),
         )
 
     if form.validate_on_submit() and (payment := attempt(form, act)):
-        say(_("The payment is recorded."))
+        flash_message(_("The payment is recorded."))
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
     return page("dues/new_payment.html", form=form, members=list_names(), currency=get_cluster().currency)
 
@@ -62,7 +62,7 @@ def reverse_payment(payment: Payment) -> Response:
 
     def act() -> None:
         key = form.key("reversal", actor().user_id, payment.id)
-        payments.reverse_payment(actor(), payment, on=a_day(form.on), reason=typed(form.reason), key=key)
+        payments.reverse_payment(actor(), payment, on=date_value(form.on), reason=text_value(form.reason), key=key)
 
     if submitted(form, act, _("The payment is taken back; what it paid is owed again.")):
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)

@@ -19,7 +19,7 @@ from govern.dues.rules.declarations import ReliefKind
 from govern.dues.rules.requests import WAITING, may_ask_relief
 from govern.members.queries.register import get_member
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, a_day, a_number, attempt, say, submitted, typed
+from govern.web.forms import PlainForm, attempt, date_value, flash_message, int_value, submitted, text_value
 from govern.web.pages import page
 
 
@@ -53,7 +53,7 @@ def _restore_page(plan: PlanRequestForm, relief: ReliefRequestForm, shown: Flask
 def _asked(made: DuesRequest | None) -> Response | None:
     if made is None:
         return None
-    say(_("Your request is with the secretariat. You get the answer by e-mail."))
+    flash_message(_("Your request is with the secretariat. You get the answer by e-mail."))
     return redirect(url_for("dues.restore"), code=303)
 
 
@@ -71,9 +71,9 @@ def _ask_plan(form: PlanRequestForm) -> DuesRequest:
         actor(),
         get_member(actor().member_id or 0),
         kind=ReliefKind.PLAN,
-        parts=a_number(form.parts),
-        valid_from=a_day(form.first_on),
-        reason=typed(form.why),
+        parts=int_value(form.parts),
+        valid_from=date_value(form.first_on),
+        reason=text_value(form.why),
         today=today_here(),
     )
 
@@ -92,10 +92,10 @@ def _ask_relief(form: ReliefRequestForm) -> DuesRequest:
         actor(),
         get_member(actor().member_id or 0),
         kind=ReliefKind.WAIVER,
-        percent=a_number(form.percent),
+        percent=int_value(form.percent),
         valid_from=today_here(),
-        valid_to=a_day(form.valid_to),
-        reason=typed(form.reason),
+        valid_to=date_value(form.valid_to),
+        reason=text_value(form.reason),
         today=today_here(),
     )
 
@@ -107,7 +107,7 @@ def withdraw_request() -> Response:
     waiting = find_waiting(actor().member_id or 0)
     if PlainForm().validate_on_submit() and waiting is not None:
         requests.withdraw_request(actor(), waiting)
-        say(_("Your request is withdrawn."))
+        flash_message(_("Your request is withdrawn."))
     return redirect(url_for("dues.restore"), code=303)
 
 
@@ -117,9 +117,9 @@ def take_up(asked: DuesRequest) -> Response:
     """The first of two persons is for it."""
     form = PlainForm()
     if form.validate_on_submit() and attempt(form, lambda: _take_up(asked)):
-        say(_("A second person has to approve the relief."))
+        flash_message(_("A second person has to approve the relief."))
     elif form.form_errors:
-        say(str(form.form_errors[0]), kind="warn")
+        flash_message(str(form.form_errors[0]), kind="warn")
     return redirect(url_for("dues.reliefs"), code=303)
 
 
@@ -134,7 +134,7 @@ def decline(asked: DuesRequest) -> Response:
     form = DeclineForm()
     if submitted(
         form,
-        lambda: requests.decline_request(actor(), asked, remark=typed(form.remark)),
+        lambda: requests.decline_request(actor(), asked, remark=text_value(form.remark)),
         _("The request is declined. The member gets your reason by e-mail."),
     ):
         return redirect(url_for("dues.reliefs"), code=303)

@@ -26,7 +26,7 @@ from govern.dues.queries.words import words_of
 from govern.dues.queries.years import FiscalYear, get_year
 from govern.dues.routes import bp
 from govern.files.actions import start_making
-from govern.files.models import Making
+from govern.files.models import ExportJob
 from govern.invoices.actions import set_billing
 from govern.invoices.handlers import INVOICES_ZIP
 from govern.invoices.queries import count_issued
@@ -39,7 +39,7 @@ from govern.kernel.errors import InputError
 from govern.ledger.queries.closing import closed_through
 from govern.ledger.rules import check_open
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, a_day, attempt, say, typed
+from govern.web.forms import PlainForm, attempt, date_value, flash_message, text_value
 from govern.web.pages import page
 
 FIRST_YEAR, LAST_YEAR = 1900, 2200
@@ -100,7 +100,7 @@ def _figures_form(found: FiscalYear, **given: Any) -> FlaskForm:
 def record_figures(year: FiscalYear) -> Response:
     """Keep the figures that were missing; those left empty stay missing."""
     form = _figures_form(year)
-    filled = [(one, value) for one in year.missing if (value := typed(form[one.field]))]
+    filled = [(one, value) for one in year.missing if (value := text_value(form[one.field]))]
     keep = partial(record_missing, actor(), filled, year=year.year, on=today_here())
     made = attempt(form, keep) if form.validate_on_submit() else None
     if made is None:
@@ -119,7 +119,7 @@ def bill(year: FiscalYear) -> Response:
     return redirect(url_for("files.show", making_id=making.id), code=303)
 
 
-def _bill(year: FiscalYear, form: IssueForm) -> Making:
+def _bill(year: FiscalYear, form: IssueForm) -> ExportJob:
     members = [one.member.member_id for one in year.projected]
     by_post = not all(contacts_of(members, today_here()).get(key) for key in members)
     # The year's page names those that have no address: there is something left to do.
@@ -129,14 +129,14 @@ def _bill(year: FiscalYear, form: IssueForm) -> Making:
     return making
 
 
-def _start(year: FiscalYear, form: IssueForm, kind: str, *, total: int, back: str) -> Making:
+def _start(year: FiscalYear, form: IssueForm, kind: str, *, total: int, back: str) -> ExportJob:
     """Have the worker issue the invoices, once they can say who bills."""
     if isinstance(form, FirstIssueForm):
         set_billing(actor(), form.read(sender_on(today_here())), from_day=today_here())
-    check_payable(sender_on(a_day(form.issued_on)))
-    check_open(a_day(form.issued_on), closed_through())
+    check_payable(sender_on(date_value(form.issued_on)))
+    check_open(date_value(form.issued_on), closed_through())
     renew_unbilled(actor(), year.year)
-    arguments = {"year": year.year, "issued_on": a_day(form.issued_on).isoformat()}
+    arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat()}
     title = messages.gettext("Invoices of %(year)s", year=str(year.year))
     return start_making(actor(), kind, title, arguments=arguments, total=total, back=back, for_staff=True)
 
@@ -149,7 +149,9 @@ def open_year(year: FiscalYear) -> Response:
     made = attempt(form, lambda: _open(year)) if form.validate_on_submit() else None
     if made is None:
         return _year_page(get_year(year.year), form)
-    say(ngettext("Dues of %(num)s member are calculated.", "Dues of %(num)s members are calculated.", len(made)))
+    flash_message(
+        ngettext("Dues of %(num)s member are calculated.", "Dues of %(num)s members are calculated.", len(made))
+    )
     return redirect(url_for("dues.year", year_id=year.year), code=303)
 
 
@@ -189,7 +191,7 @@ def send_year(year: FiscalYear) -> Response:
     return redirect(url_for("files.show", making_id=making.id), code=303)
 
 
-def _mail(year: FiscalYear) -> Making:
+def _mail(year: FiscalYear) -> ExportJob:
     title = messages.gettext("Invoices of %(year)s", year=str(year.year))
     back, total = url_for("dues.year", year_id=year.year), len(list_unsent(year.year, today_here()))
     return start_making(
@@ -208,7 +210,7 @@ def zip_invoices(year: FiscalYear) -> Response:
     return redirect(url_for("files.show", making_id=making.id), code=303)
 
 
-def _zip(year: FiscalYear) -> Making:
+def _zip(year: FiscalYear) -> ExportJob:
     title = messages.gettext("Invoices %(year)s as PDF", year=str(year.year))
     back = url_for("dues.year", year_id=year.year)
     total = count_issued(year.year)

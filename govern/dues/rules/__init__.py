@@ -1,7 +1,7 @@
 """What dues are, what standing follows from them, and who may see which. Pure."""
 
 from govern.dues.rules.declarations import may_declare_units
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 
 
 def may_keep_dues(actor: Actor, *_objects: object) -> bool:
@@ -16,7 +16,7 @@ def may_read_ledger(actor: Actor, *_objects: object) -> bool:
 
 def may_read_totals(actor: Actor) -> bool:
     """Holders of seats, the secretariat, the treasurer and auditors may read sums over all members."""
-    return actor.hat is HatKind.SEAT or may_read_ledger(actor)
+    return actor.hat is Capacity.SEAT or may_read_ledger(actor)
 
 
 def may_read_only_totals(actor: Actor) -> bool:
@@ -31,7 +31,7 @@ def may_read_units(actor: Actor) -> bool:
 
 def may_read_tariffs(actor: Actor) -> bool:
     """Everybody may read the tariff."""
-    return actor.hat is not HatKind.NONE
+    return actor.hat is not Capacity.NONE
 
 
 def may_read_own_dues(actor: Actor) -> bool:
@@ -41,7 +41,7 @@ def may_read_own_dues(actor: Actor) -> bool:
 
 def may_restore_vote(actor: Actor) -> bool:
     """Representatives of a member may read how it gets a suspended vote back."""
-    return actor.hat is HatKind.MEMBER
+    return actor.hat is Capacity.MEMBER
 
 
 def may_read_dues_of(actor: Actor, card: object) -> bool:

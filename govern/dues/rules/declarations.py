@@ -10,7 +10,7 @@ from enum import StrEnum
 from fractions import Fraction
 
 from govern.invoices.rules import Line
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.currency import Money, round_half_up
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -60,7 +60,7 @@ class Granted:
 
 def may_declare_units(actor: Actor, *_objects: object) -> bool:
     """Delegates and dues contacts may declare their member's figures, and ask for a relief or for instalments."""
-    return actor.hat is HatKind.MEMBER and actor.member_id is not None and actor.has(Role.DUES_CONTACT, Role.DELEGATE)
+    return actor.hat is Capacity.MEMBER and actor.member_id is not None and actor.has(Role.DUES_CONTACT, Role.DELEGATE)
 
 
 def may_approve_relief(actor: Actor, *_objects: object) -> bool:

@@ -5,7 +5,7 @@ from functools import partial
 from flask_babel import gettext as _
 
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored
+from govern.cluster.queries import in_cluster_language
 from govern.elections.models import ContestOption
 from govern.elections.queries import get_contest
 from govern.elections.rules import Order, check_ready, draw, seed_of
@@ -50,7 +50,7 @@ def freeze_contest(actor: Actor, vote: Vote, planned: Opening, roll_hash: str) -
 
 def _bar(actor: Actor, vote: Vote, option: ContestOption, why: str) -> None:
     """Leave a candidate off the ballot and tell it; the log does not say why, which is between it and its member."""
-    option.barred = as_stored(why)
+    option.barred = in_cluster_language(why)
     record(actor, "nomination.barred", "vote", option.vote_id, after={"option": option.label})
     if option.user_id is not None:
         mails.tell(vote, [mails.reader(option.user_id)], f"barred-{option.id}", partial(_barred, why))

@@ -8,11 +8,11 @@ from govern.accounts.actions.people import appoint
 from govern.accounts.queries.people import get_user
 from govern.audit.actions import record
 from govern.bodies.queries import get_body_by_id
-from govern.cluster.queries import as_stored
+from govern.cluster.queries import in_cluster_language
 from govern.elections.queries import Place, find_option_paper, get_contest, plan_seats
 from govern.elections.rules import commitment_of
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.votes.actions.casting import Slot, check_paper, replace_ballot, until_stored
@@ -93,11 +93,11 @@ def seat_elected(actor: Actor, decision: Decision, *, on: date) -> list[Place]:
         appointment = appoint(
             actor,
             person,
-            HatKind.SEAT,
+            Capacity.SEAT,
             role,
             valid_from=place.begins,
             seat_id=place.seat.id,
-            document=as_stored(_("Decision %(number)s", number=decision.number)),
+            document=in_cluster_language(_("Decision %(number)s", number=decision.number)),
         )
         tell_appointed(person, appointment, place.seat.label)
     record(actor, "elected.seated", "decision", decision.id, after={"from": on, "seats": [_told(p) for p in places]})

@@ -25,12 +25,12 @@ from govern.members.queries.register import list_colleges
 from govern.votes.actions.motions import draft_motion, revise_motion
 from govern.votes.actions.opening import change_profile
 from govern.votes.models import Vote
-from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.routes.keeping import say_saved
 from govern.votes.rules.access import may_answer_nomination, may_declare, may_manage, may_manage_prepared
 from govern.votes.rules.course import VoteKind
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 
 MORE_ROWS = 8
@@ -43,7 +43,7 @@ def new() -> Response | Redirect:
     earlier = None if request.method == "POST" else request.args.get("follows", type=int)
     form = _form(_kept(get_sheet(earlier)) if earlier else None)
     if "more" not in request.form and form.validate_on_submit() and (vote := attempt(form, lambda: _prepare(form))):
-        say(_("The vote is prepared. Record who accepts the nomination, then open it."))
+        flash_message(_("The vote is prepared. Record who accepts the nomination, then open it."))
         _tell_vacant(vote.id)
         return redirect(url_for("votes.show", vote_id=vote.id), code=303)
     return _form_page(form, None)
@@ -51,7 +51,7 @@ def new() -> Response | Redirect:
 
 @bp.route("/<int:vote_id>/options", methods=["GET", "POST"])
 @allow(may_manage_prepared, vote=get_sheet)
-def edit(vote: Sheet) -> Response | Redirect:
+def edit(vote: VoteDetail) -> Response | Redirect:
     """Change a vote between options while it is only prepared."""
     _only_options(vote)
     form, announced = _form(None if request.method == "POST" else _kept(vote)), vote.announced
@@ -62,7 +62,7 @@ def edit(vote: Sheet) -> Response | Redirect:
     return _form_page(form, vote)
 
 
-def _kept(vote: Sheet) -> dict[str, Any]:
+def _kept(vote: VoteDetail) -> dict[str, Any]:
     """What is stored, as the form holds it."""
     _only_options(vote)
     kept = contest_data(get_contest(vote.vote.id), current_user.cluster.currency)
@@ -87,14 +87,14 @@ def answer(option: ContestOption) -> Redirect:
     given = request.form.get("standing", "")
     standing = Standing(given) if given in set(Standing) else Standing.NOMINATED
     answer_nomination(actor(), option, standing, note=request.form.get("note", "")[:200])
-    say(_("The answer is recorded."))
+    flash_message(_("The answer is recorded."))
     target = url_for("votes.show", vote_id=option.vote_id) if may_manage(actor()) else url_for("votes.index")
     return redirect(target, code=303)
 
 
 @bp.get("/<int:vote_id>/seats")
 @allow(may_declare, vote=get_sheet)
-def seats(vote: Sheet) -> Response:
+def seats(vote: VoteDetail) -> Response:
     """Which seat each person elected takes."""
     _only_options(vote)
     if vote.decision is None:
@@ -107,12 +107,12 @@ def seats(vote: Sheet) -> Response:
 
 @bp.post("/<int:vote_id>/seats")
 @allow(may_declare, vote=get_sheet)
-def seat(vote: Sheet) -> Redirect:
+def seat(vote: VoteDetail) -> Redirect:
     """Put those elected into their seats, from today or when the last terms end."""
     if vote.decision is None:
         raise NotFoundError
     seat_elected(actor(), vote.decision, on=today_here())
-    say(_("The seats are assigned."))
+    flash_message(_("The seats are assigned."))
     return redirect(url_for("elections.seats", vote_id=vote.vote.id), code=303)
 
 
@@ -120,13 +120,13 @@ def _tell_vacant(vote_id: int) -> None:
     """Say now which seats have nobody to take them, not only after the vote."""
     if vacant := surely_vacant(get_contest(vote_id).draft):
         left = " ".join(vacancies(vacant))
-        say(
+        flash_message(
             _("There are too few options for the seats. %(left)s Add options, or change the seats.", left=left),
             kind="warn",
         )
 
 
-def _only_options(vote: Sheet) -> None:
+def _only_options(vote: VoteDetail) -> None:
     if vote.vote.kind is not VoteKind.OPTIONS:
         raise NotFoundError
 
@@ -167,7 +167,7 @@ def _prepare(form: ContestForm) -> Vote:
     return prepare_contest(actor(), draft_motion(actor(), **_motion(form)), _profile(form), draft)
 
 
-def _revise(form: ContestForm, vote: Sheet) -> Vote:
+def _revise(form: ContestForm, vote: VoteDetail) -> Vote:
     draft = form.draft(current_user.cluster.currency, _people())
     revise_motion(actor(), vote.motion, **_motion(form))
     change_profile(actor(), vote.vote, _profile(form))
@@ -175,5 +175,5 @@ def _revise(form: ContestForm, vote: Sheet) -> Vote:
     return vote.vote
 
 
-def _form_page(form: ContestForm, vote: Sheet | None) -> Response:
+def _form_page(form: ContestForm, vote: VoteDetail | None) -> Response:
     return page("elections/edit.html", form=form, vote=vote, currency=current_user.cluster.currency)

@@ -20,7 +20,7 @@ from govern.secret_ballots.actions import seal_ballot
 from govern.votes.forms import MarksForm
 from govern.votes.queries.ballots import MOST_SHOWN, OwnLine, find_own_line, turnout_of
 from govern.votes.queries.life import list_extensions
-from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.routes import words
 from govern.votes.routes.ballots import COUNTED, common, declared, opened_beside, waiting
 from govern.votes.routes.beside import Other, find_other, mark_other, shown_beside
@@ -31,13 +31,13 @@ from govern.votes.rules.access import may_cast, may_declare, may_see, may_see_ba
 from govern.votes.rules.contents import Content, ContentKind, numbers_of, read_fields
 from govern.votes.rules.course import VoteKind, VoteState, check_elector, check_open
 from govern.web.access import actor, allow
-from govern.web.forms import say
+from govern.web.forms import flash_message
 from govern.web.pages import page
 
 Fields = Mapping[str, Sequence[str]]
 
 
-def show_contest(vote: Sheet) -> Response:
+def show_contest(vote: VoteDetail) -> Response:
     """The page for the vote's state and this reader."""
     own, sheet = find_own_line(actor(), vote.vote), get_contest(vote.vote.id)
     if vote.state in COUNTED:
@@ -47,7 +47,7 @@ def show_contest(vote: Sheet) -> Response:
     return page("elections/prepared.html", own=own, **waiting(vote), **_shown(vote, sheet), **_texts(vote, own))
 
 
-def written(vote: Sheet) -> list[tuple[str, str]]:
+def written(vote: VoteDetail) -> list[tuple[str, str]]:
     """What the ballot that was sent says of each option."""
     marked, found = set(request.form.getlist("mark")), []
     for number, label in enumerate(get_contest(vote.vote.id).paper.labels, 1):
@@ -122,7 +122,7 @@ def mark(vote_id: int) -> Response | Redirect:
         return _ballot_again(at, fields, refused.faults)
     if at.carried is not None:
         mark_other(vote_id, at.carried, content, mandate)
-        say(_("The ballot of %(name)s is recorded.", name=at.carried.elector.label))
+        flash_message(_("The ballot of %(name)s is recorded.", name=at.carried.elector.label))
         return redirect(url_for("votes.show", vote_id=vote_id), code=303)
     if at.vote.vote.secret:
         seal_ballot(actor(), vote_id, content, mandate=mandate)
@@ -134,7 +134,7 @@ def mark(vote_id: int) -> Response | Redirect:
 class _Open(NamedTuple):
     """An open contest with the line on its roll that is voted for; ``carried``: a ballot that is somebody else's."""
 
-    vote: Sheet
+    vote: VoteDetail
     sheet: ContestSheet
     own: OwnLine
     carried: Other | None
@@ -197,7 +197,7 @@ def _sent(fields: Fields) -> list[tuple[str, str]]:
     return [(n, v) for n, values in fields.items() if n in kept or n.startswith(ours) for v in values if v]
 
 
-def _ballot(vote: Sheet, own: OwnLine, sheet: ContestSheet, fields: Fields | None, faults: list[str]) -> Response:
+def _ballot(vote: VoteDetail, own: OwnLine, sheet: ContestSheet, fields: Fields | None, faults: list[str]) -> Response:
     secret = vote.vote.secret
     cast = None if secret else own.ballot
     content = content_of(cast) if cast else None
@@ -238,7 +238,7 @@ def _given(sheet: ContestSheet, content: Content | None, fields: Fields | None) 
     return {number: str(rank) for rank, numbers in enumerate(value, 1) for number in numbers}
 
 
-def _result(vote: Sheet, own: OwnLine, sheet: ContestSheet) -> Response:
+def _result(vote: VoteDetail, own: OwnLine, sheet: ContestSheet) -> Response:
     tally, may_count = tally_of(vote.vote, sheet, vote.count), may_see_ballots(actor(), vote)
     named = may_count and not vote.vote.secret
     result, size = tally.result, MOST_SHOWN
@@ -268,12 +268,12 @@ def _result(vote: Sheet, own: OwnLine, sheet: ContestSheet) -> Response:
     )
 
 
-def _texts(vote: Sheet, own: OwnLine) -> dict[str, Any]:
+def _texts(vote: VoteDetail, own: OwnLine) -> dict[str, Any]:
     """The explanation; nothing of it for whoever is recused."""
     return {"hidden": own.recused, "proposal": "" if own.recused else vote.text, "subjects": []}
 
 
-def _shown(vote: Sheet, sheet: ContestSheet) -> dict[str, Any]:
+def _shown(vote: VoteDetail, sheet: ContestSheet) -> dict[str, Any]:
     shown = common(vote)
     quorum = [each.sentence(shown["noun"]) for each in vote.rule.quorum]
     return shown | {

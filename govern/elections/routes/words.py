@@ -13,7 +13,7 @@ from govern.bylaws.rules.choices import ELECTIONS
 from govern.bylaws.rules.terms import reserved_words
 from govern.elections.queries import ContestSheet
 from govern.elections.rules import ContestResult, Method, Standing, places_words
-from govern.votes.rules.contents import Content, ContentKind, Paper
+from govern.votes.rules.contents import BallotPaper, Content, ContentKind
 
 STANDINGS = {
     Standing.NOMINATED: ("warn", lazy("Not answered"), "hourglass"),
@@ -27,7 +27,7 @@ def method_name(method: str) -> str:
     return str(ELECTIONS[Method(method)]).split(":", 1)[0]
 
 
-def asks(paper: Paper) -> str:
+def asks(paper: BallotPaper) -> str:
     """What the ballot asks for, with its limit."""
     if paper.kind is ContentKind.APPROVE:
         return str(ngettext("Mark one option.", "Mark up to %(num)s options.", paper.limit))

@@ -10,11 +10,11 @@ from govern.insights.rules import INDICATORS, Indicator, action_of, outgrows
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.papers.rules import Holder
-from govern.votes.queries.records import Sheet, SubjectLine
+from govern.votes.queries.records import SubjectLine, VoteDetail
 from govern.web import formats
 
 
-def warn_of_promotion(_vote: Sheet, subjects: Sequence[SubjectLine]) -> str:
+def warn_of_promotion(_vote: VoteDetail, subjects: Sequence[SubjectLine]) -> str:
     """Said to voters where a budget spends more on being known than on everything else."""
     lines = [line for line in subjects if line.kind == LINE]
     if len(lines) < 2:  # noqa: PLR2004 - one line has nothing to be compared with

@@ -11,7 +11,7 @@ from govern.insights.queries import get_falling, list_falling, year_of
 from govern.insights.routes import bp
 from govern.insights.routes.words import TAKING_PART
 from govern.web.access import allow
-from govern.web.forms import say
+from govern.web.forms import flash_message
 from govern.web.pages import page
 
 
@@ -28,5 +28,5 @@ def members() -> Response:
 def talked(member: Engagement) -> Redirect:
     """Somebody spoke with it."""
     actions.note_talk(member)
-    say(_("Saved. If this member still takes part little in half a year, you see it here again."))
+    flash_message(_("Saved. If this member still takes part little in half a year, you see it here again."))
     return redirect(url_for(".members"), code=303)

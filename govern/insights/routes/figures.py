@@ -27,7 +27,7 @@ from govern.insights.rules import Action, Item, Measure, add_up, least_of
 from govern.kernel.errors import NotFoundError
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
-from govern.web.forms import accepted, say, typed
+from govern.web.forms import accepted, flash_message, text_value
 from govern.web.pages import page
 
 
@@ -63,9 +63,9 @@ def ask(figure: Named) -> Response | Redirect:
     """Set the threshold; an empty one takes it away."""
     form = ThresholdForm()
     if form.validate_on_submit() and accepted(
-        form, lambda: actions.set_threshold(actor(), figure.name, _least(figure.source.measure, typed(form.least)))
+        form, lambda: actions.set_threshold(actor(), figure.name, _least(figure.source.measure, text_value(form.least)))
     ):
-        say(_("The threshold is saved."))
+        flash_message(_("The threshold is saved."))
         return redirect(url_for(".figure", figure_id=figure.name), code=303)
     return _page(figure, form)
 
@@ -78,7 +78,7 @@ def assign(line: str) -> Redirect:
     if form.validate_on_submit():
         actions.choose_action(actor(), line, Action(form.action.data) if form.action.data else None)
         actions.count_figures()
-        say(_("The line is assigned, in every year."))
+        flash_message(_("The line is assigned, in every year."))
     return redirect(url_for(".figure", figure_id=f"money-{OTHER}"), code=303)
 
 

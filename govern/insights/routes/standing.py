@@ -16,7 +16,7 @@ from govern.members.queries.composition import list_asked
 from govern.papers.queries import Line as Papers
 from govern.papers.queries import list_papers
 from govern.web.access import actor, allow
-from govern.web.forms import say
+from govern.web.forms import flash_message
 from govern.web.pages import page
 
 PROOF = "indicator"
@@ -68,7 +68,7 @@ def index() -> Response:
 def count() -> Redirect:
     """Count everything now; the worker does so each night."""
     actions.count_figures()
-    say(_("The figures are up to date."))
+    flash_message(_("The figures are up to date."))
     return redirect(url_for(".index"), code=303)
 
 

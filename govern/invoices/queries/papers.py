@@ -36,7 +36,7 @@ def name_orders(find: Orders) -> None:
 
 
 @dataclass(frozen=True, slots=True)
-class Paper:
+class InvoiceDocument:
     """An invoice or a credit note as it was issued; nothing that happened later changes it."""
 
     invoice: Invoice
@@ -88,12 +88,12 @@ class Paper:
         )
 
 
-def get_paper(invoice: Invoice) -> Paper:
+def get_paper(invoice: Invoice) -> InvoiceDocument:
     """One invoice as a document."""
     return papers_of([invoice])[0]
 
 
-def papers_of(invoices: Sequence[Invoice]) -> list[Paper]:
+def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
     """Invoices as documents, in the same order. A fixed number of statements."""
     ids = [invoice.id for invoice in invoices]
     cancelled = [one.cancels_id for one in invoices if one.cancels_id]
@@ -112,7 +112,7 @@ def papers_of(invoices: Sequence[Invoice]) -> list[Paper]:
         sender = sender_of(senders, invoice.issued_on)
         debit = None if original is not None or not sender.creditor_id else orders.get(invoice.id)
         papers.append(
-            Paper(
+            InvoiceDocument(
                 invoice=invoice,
                 sender=sender,
                 party=parties[invoice.id],

@@ -14,7 +14,7 @@ from govern.ledger.routes import bp
 from govern.ledger.routes.reports import FUND_KINDS, KINDS
 from govern.ledger.rules import AccountKind, FundKind
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, prefilled, press, say, typed
+from govern.web.forms import accepted, attempt, flash_message, prefilled, run_and_flash, text_value
 from govern.web.pages import page
 
 
@@ -42,7 +42,7 @@ def create_account() -> Response:
     """Add an account."""
     form = AccountForm().offer(KINDS)
     if form.validate_on_submit() and (made := attempt(form, lambda: _add_account(form))):
-        say(_("Account %(code)s is added.", code=made.code))
+        flash_message(_("Account %(code)s is added.", code=made.code))
         return redirect(url_for("ledger.chart"), code=303)
     return _chart(form)
 
@@ -50,7 +50,7 @@ def create_account() -> Response:
 def _add_account(form: AccountForm) -> Account:
     kind = AccountKind(form.kind.data)
     return actions.add_account(
-        actor(), code=typed(form.code), name=typed(form.name), kind=kind, cash=bool(form.cash.data)
+        actor(), code=text_value(form.code), name=text_value(form.name), kind=kind, cash=bool(form.cash.data)
     )
 
 
@@ -60,9 +60,9 @@ def edit_account(account: Account) -> Response:
     """Rename an account."""
     form, code = prefilled(NameForm, name=account.name), account.code
     if form.validate_on_submit() and accepted(
-        form, lambda: actions.rename_account(actor(), account, name=typed(form.name))
+        form, lambda: actions.rename_account(actor(), account, name=text_value(form.name))
     ):
-        say(_("Account %(code)s is renamed.", code=code))
+        flash_message(_("Account %(code)s is renamed.", code=code))
         return redirect(url_for("ledger.account", account_id=code), code=303)
     return page("ledger/edit_account.html", form=form, account=account)
 
@@ -72,7 +72,9 @@ def edit_account(account: Account) -> Response:
 def close_account(account: Account) -> Response:
     """Take no more entries on it."""
     code = account.code
-    press(lambda: actions.close_account(actor(), account, on=today_here()), _("Account %(code)s is closed.", code=code))
+    run_and_flash(
+        lambda: actions.close_account(actor(), account, on=today_here()), _("Account %(code)s is closed.", code=code)
+    )
     return redirect(url_for("ledger.account", account_id=code), code=303)
 
 
@@ -100,19 +102,23 @@ def create_fund() -> Response:
     """Add a fund."""
     form = FundForm().offer(FUND_KINDS, list_departments())
     if form.validate_on_submit() and (made := attempt(form, lambda: _add_fund(form))):
-        say(_("Fund %(code)s is added.", code=made.code))
+        flash_message(_("Fund %(code)s is added.", code=made.code))
         return redirect(url_for("ledger.funds"), code=303)
     return _funds(form)
 
 
 def _add_fund(form: FundForm) -> Fund:
     kind, department = FundKind(form.kind.data), form.department.data or None
-    return actions.add_fund(actor(), code=typed(form.code), name=typed(form.name), kind=kind, department_id=department)
+    return actions.add_fund(
+        actor(), code=text_value(form.code), name=text_value(form.name), kind=kind, department_id=department
+    )
 
 
 @bp.post("/funds/<string:fund_id>/close")
 @allow(rules.may_keep_books, fund=get_fund)
 def close_fund(fund: Fund) -> Response:
     """Take no more entries in it."""
-    press(lambda: actions.close_fund(actor(), fund, on=today_here()), _("Fund %(code)s is closed.", code=fund.code))
+    run_and_flash(
+        lambda: actions.close_fund(actor(), fund, on=today_here()), _("Fund %(code)s is closed.", code=fund.code)
+    )
     return redirect(url_for("ledger.funds"), code=303)

@@ -15,7 +15,7 @@ from govern.ledger.routes import bp
 from govern.ledger.routes.reports import day_of
 from govern.ledger.routes.words import name_of_period
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, accepted, attempt, press, say, typed
+from govern.web.forms import accepted, attempt, date_value, flash_message, run_and_flash, text_value
 from govern.web.pages import page
 
 
@@ -53,19 +53,19 @@ def close() -> Response:
         ended = made.last_on if made.last_on == date(made.last_on.year, 12, 31) else None
         paper = url_for("desk.accounts_pdf", year_id=ended.year) if ended else None
         told = _("%(name)s is closed.", name=made.name)
-        say(told, href=paper, href_text=_("The year on paper"))
+        flash_message(told, href=paper, href_text=_("The year on paper"))
         return redirect(url_for("ledger.closings"), code=303)
     return _page(form)
 
 
 def _close(form: CloseForm) -> Closing:
-    last_on, through, today = a_day(form.last_on), closed_through(), today_here()
+    last_on, through, today = date_value(form.last_on), closed_through(), today_here()
     points = closing_points(last_on)
     rules.check_closing(points, last_on, today, through)
     form.ask_once(points)
     with translated_for():
         name = name_of_period(last_on, through)
-    remarks = typed(form.remarks)
+    remarks = text_value(form.remarks)
     return actions.close_period(actor(), name=name, last_on=last_on, today=today, points=points, remarks=remarks)
 
 
@@ -82,9 +82,9 @@ def ask_reopen_create(closing: Closing) -> Response:
     """Ask for it; it stays closed until another person reopens it."""
     form, key = AskForm(), closing.id
     if form.validate_on_submit() and accepted(
-        form, lambda: actions.ask_reopening(actor(), closing, reason=typed(form.reason))
+        form, lambda: actions.ask_reopening(actor(), closing, reason=text_value(form.reason))
     ):
-        say(_("Another person has to reopen it now."), kind="info")
+        flash_message(_("Another person has to reopen it now."), kind="info")
         return redirect(url_for("ledger.closings"), code=303)
     return page("ledger/reopen.html", form=form, closing=get_closing(key))
 
@@ -93,5 +93,7 @@ def ask_reopen_create(closing: Closing) -> Response:
 @allow(rules.may_keep_books, closing=get_closing)
 def reopen(closing: Closing) -> Response:
     """Reopen what somebody else asked for."""
-    press(lambda: actions.reopen_period(actor(), closing), _("%(name)s is open again.", name=closing.name), kind="warn")
+    run_and_flash(
+        lambda: actions.reopen_period(actor(), closing), _("%(name)s is open again.", name=closing.name), kind="warn"
+    )
     return redirect(url_for("ledger.closings"), code=303)

@@ -4,7 +4,7 @@ from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.cluster.queries import as_stored, get_cluster, today_here
+from govern.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.database import start_writing
 from govern.files.queries import get_file
 from govern.files.routes import send_file
@@ -19,7 +19,7 @@ from govern.ledger.queries.chart import list_accounts, list_funds
 from govern.ledger.queries.uses import offer_uses
 from govern.ledger.routes import bp
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, attempt, prefilled, say, typed
+from govern.web.forms import attempt, date_value, flash_message, prefilled, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -58,7 +58,7 @@ def create_entry() -> Response:
         form.more()
         return _page(form)
     if form.validate_on_submit() and (entry := attempt(form, lambda: _book(form))):
-        say(_("Entry %(number)s is posted.", number=entry.id))
+        flash_message(_("Entry %(number)s is posted.", number=entry.id))
         return redirect(url_for("ledger.show", entry_id=entry.id), code=303)
     return _page(form)
 
@@ -67,13 +67,13 @@ def _book(form: EntryForm) -> Entry:
     file = _file(form)
     start_writing()
     legs, key = form.read_legs(get_cluster().currency), form.key("entry", actor().user_id or 0)
-    on, named = a_day(form.booked_on), typed(form.document)
-    if not named and typed(form.invoice):
-        bill = as_stored(messages.gettext("Invoice %(number)s", number=typed(form.invoice)))
-        named = ", ".join(filter(None, (bill, typed(form.supplier))))
+    on, named = date_value(form.booked_on), text_value(form.document)
+    if not named and text_value(form.invoice):
+        bill = in_cluster_language(messages.gettext("Invoice %(number)s", number=text_value(form.invoice)))
+        named = ", ".join(filter(None, (bill, text_value(form.supplier))))
     if _opening():
         return actions.book_opening(actor(), booked_on=on, document=named, legs=legs, file=file, key=key)
-    text = typed(form.text)
+    text = text_value(form.text)
     return actions.book_by_hand(actor(), booked_on=on, text=text, document=named, legs=legs, file=file, key=key)
 
 
@@ -100,9 +100,11 @@ def reverse(entry: Entry) -> Response:
 
     def act() -> Entry:
         key = form.key("reversal", actor().user_id or 0, entry.id)
-        return actions.reverse_by_hand(actor(), entry, booked_on=a_day(form.on), reason=typed(form.reason), key=key)
+        return actions.reverse_by_hand(
+            actor(), entry, booked_on=date_value(form.on), reason=text_value(form.reason), key=key
+        )
 
     if form.validate_on_submit() and (again := attempt(form, act)):
-        say(_("The entry is reversed by entry %(number)s.", number=again.id))
+        flash_message(_("The entry is reversed by entry %(number)s.", number=again.id))
         return redirect(url_for("ledger.show", entry_id=entry.id), code=303)
     return page("ledger/reverse.html", form=form, entry=entry)

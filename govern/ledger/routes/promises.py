@@ -13,7 +13,7 @@ from govern.ledger.queries.chart import list_funds
 from govern.ledger.queries.promises import get_promise, list_promises
 from govern.ledger.routes import bp
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, attempt, prefilled, say, submitted, typed
+from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -45,7 +45,7 @@ def create_promise() -> Response:
     """Record what a department promised."""
     form = PromiseForm()
     if form.validate_on_submit() and attempt(form, lambda: _record(form)):
-        say(_("The promise is recorded. The board and the department see it."))
+        flash_message(_("The promise is recorded. The board and the department see it."))
         return redirect(url_for("ledger.promises"), code=303)
     return _page(form)
 
@@ -54,9 +54,9 @@ def _record(form: PromiseForm) -> list[Promise]:
     return record_promise(
         actor(),
         department_id=int(form.department.data),
-        fund=typed(form.fund),
-        what=typed(form.what),
-        document=typed(form.document),
+        fund=text_value(form.fund),
+        what=text_value(form.what),
+        document=text_value(form.document),
         parts=form.read_parts(get_cluster().currency),
     )
 
@@ -68,7 +68,9 @@ def deliver(promise: Promise) -> Response:
     form = prefilled(ReasonForm, on=today_here())
     if submitted(
         form,
-        lambda: note_delivery(actor(), promise, on=a_day(form.on), proof=typed(form.reason), today=today_here()),
+        lambda: note_delivery(
+            actor(), promise, on=date_value(form.on), proof=text_value(form.reason), today=today_here()
+        ),
         _("Saved."),
     ):
         return redirect(url_for("ledger.promises"), code=303)

@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import select
 
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored
+from govern.cluster.queries import in_cluster_language
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -70,7 +70,7 @@ def _note(actor: Actor, meeting: Meeting, line: ActionItem, before: str, after: 
                 meeting_id=meeting.id,
                 item_id=line.item_id,
                 by=actor.signature,
-                text=as_stored(_("What was agreed")),
+                text=in_cluster_language(_("What was agreed")),
                 at=now,
                 accepted=True,
                 answered_by=actor.signature,
@@ -93,4 +93,4 @@ def _lock(line: ActionItem) -> Meeting:
 
 def _words(line: ActionItem) -> str:
     owed = _("Owner: %(owner)s, due %(day)s.", owner=line.owner or _("Secretariat"), day=line.due_on)
-    return f"{line.title}. {as_stored(owed)}"
+    return f"{line.title}. {in_cluster_language(owed)}"

@@ -2,7 +2,7 @@
 
 from govern.accounts.queries.people import get_user
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -155,4 +155,4 @@ def _member_named(organisation: str) -> int | None:
 
 def _words(line: Attendance) -> str:
     who = f"{line.name} ({line.organisation})" if line.organisation else line.name
-    return f"{who}: {as_stored(PRESENCES[line.presence])}"
+    return f"{who}: {in_cluster_language(PRESENCES[line.presence])}"

@@ -8,7 +8,7 @@ from govern.bodies.queries import get_body_by_id
 from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import SYSTEM, HatKind, Role
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.meetings.actions import invitations
 from govern.meetings.actions.register import strike
 from govern.meetings.actions.replies import expect
@@ -18,7 +18,7 @@ from govern.meetings.queries.participants import list_participants
 from govern.meetings.queries.sheets import list_items
 from govern.meetings.rules.course import Participant
 
-CLERK = replace(SYSTEM, hat=HatKind.STAFF, roles=frozenset({Role.SECRETARIAT}))
+CLERK = replace(SYSTEM, hat=Capacity.STAFF, roles=frozenset({Role.SECRETARIAT}))
 """The clock, looking after everybody's appointments as the secretariat does."""
 
 

@@ -1,7 +1,7 @@
 """The competition guard: releasing items that wait, the statement that is read out, and objections."""
 
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored, get_cluster
+from govern.cluster.queries import get_cluster, in_cluster_language
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -17,7 +17,7 @@ from govern.meetings.rules.topics import held_words, is_own_purchase
 
 def competition_statement() -> str:
     """What is read out in every meeting: the cluster's own words, or the usual ones in its language."""
-    return get_cluster().competition_statement or as_stored(
+    return get_cluster().competition_statement or in_cluster_language(
         _(
             "We compete with each other. Here nobody speaks of prices, discounts, market shares, customers or "
             "plans of single members. If somebody does: object, have it minuted, and leave if it goes on."
@@ -38,7 +38,7 @@ def release_item(actor: Actor, item: AgendaItem, *, reason: str) -> None:
     if not words:
         raise RuleBrokenError(_("This item does not need a release."))
     own = _("The cluster's own purchase") if is_own_purchase(item) else ""
-    told = reason.strip() or as_stored(own)
+    told = reason.strip() or in_cluster_language(own)
     if not told:
         raise InputError(_("Say why competitors may talk about it. The reason is recorded."))
     item.held, item.released_at = False, clock.now()

@@ -10,7 +10,7 @@ from flask_babel import ngettext
 from govern.accounts.queries.people import list_holders
 from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.calendar import INVITED, NOT_AWAITED
 from govern.meetings.actions.signed import reply_address
 from govern.meetings.models import AgendaItem, Meeting
@@ -120,7 +120,7 @@ def quorum_in_danger(meeting: Meeting, needed: Needed) -> None:
                 to=user.email,
                 subject=subject,
                 text=text,
-                button=(_("See who has answered"), link(f"/meetings/{meeting.id}", HatKind.STAFF)),
+                button=(_("See who has answered"), link(f"/meetings/{meeting.id}", Capacity.STAFF)),
                 user_id=user.id,
             )
 

@@ -10,7 +10,7 @@ from flask_babel import ngettext
 from govern.accounts.models import User
 from govern.accounts.queries.people import list_holders
 from govern.cluster.queries import today_here, translated_for
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.meetings.models import Correction, Meeting
 from govern.meetings.queries.next_agenda import day_of
 from govern.meetings.queries.sheets import ItemLine
@@ -96,7 +96,7 @@ def correction_asked(meeting: Meeting, correction: Correction) -> None:
     holders = list_holders({Role.SECRETARIAT}, today_here())
     _send(
         f"correction-asked:{correction.id}",
-        [(user.id, HatKind.STAFF, user) for user in holders],
+        [(user.id, Capacity.STAFF, user) for user in holders],
         lambda role: Words(
             subject=_("Correction to the minutes: %(title)s", title=meeting.title),
             text=_("%(by)s asks for a correction:\n\n%(text)s", by=correction.by, text=correction.text),

@@ -4,7 +4,7 @@ from datetime import date
 
 from govern.audit.actions import record
 from govern.bodies.queries import get_body_by_id
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -51,7 +51,7 @@ def assign_task(
 
 def _named(actor: Actor, item: AgendaItem) -> str:
     """As the owner of a task may know the item, who need not belong to the body."""
-    return as_stored(_("Closed item")) if get_item_line(actor, item).confidential else item.title
+    return in_cluster_language(_("Closed item")) if get_item_line(actor, item).confidential else item.title
 
 
 def circulate(actor: Actor, meeting: Meeting) -> None:

@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 
 from govern.audit.actions import record
 from govern.bodies.models import Body
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -50,7 +50,10 @@ def record_held(  # noqa: PLR0913 - what is known of such a meeting
         line = Attendance(meeting_id=meeting.id, name=name, organisation=organisation, presence=Presence.PRESENT)
         db.session.add(line)
     item = AgendaItem(meeting_id=meeting.id, position=1, title=meeting.title)
-    item.kind, item.minute = ItemKind.INFORMATION, text.strip() or as_stored(_("The minutes are in the file."))
+    item.kind, item.minute = (
+        ItemKind.INFORMATION,
+        text.strip() or in_cluster_language(_("The minutes are in the file.")),
+    )
     db.session.add(item)
     db.session.flush()
     if files and (refused := add_papers(actor, find_place("agenda_item", item.id), files).refused):

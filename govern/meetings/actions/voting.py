@@ -14,7 +14,7 @@ from govern.meetings.actions.agenda import join_vote, set_vote
 from govern.meetings.actions.outcomes import note_outcome
 from govern.meetings.actions.register import changed
 from govern.meetings.models import AgendaItem
-from govern.meetings.queries.sheets import Sheet, get_meeting, get_sheet
+from govern.meetings.queries.sheets import MeetingDetail, get_meeting, get_sheet
 from govern.meetings.queries.voting import people_here, who_came
 from govern.meetings.rules.voting import check_voting
 from govern.room_votes.actions import close_in_room, open_in_room
@@ -102,7 +102,7 @@ def close_vote(
     return close_in_room(actor, vote, people_here(sheet), hands=hands, numbers=numbers)
 
 
-def _check_ballots(sheet: Sheet, vote: Vote) -> None:
+def _check_ballots(sheet: MeetingDetail, vote: Vote) -> None:
     """InputError where somebody has voted on the phone of whom the register says that it never came."""
     known = {voice.key for voice in list_voices(vote, who_came(sheet))}
     away = [voter.label for voter in list_voters([vote.id]) if voter.took_part and voter.key not in known]

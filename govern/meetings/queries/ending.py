@@ -10,7 +10,7 @@ from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.models import Attendance, Meeting
-from govern.meetings.queries.sheets import Sheet, get_sheet, list_attendance
+from govern.meetings.queries.sheets import MeetingDetail, get_sheet, list_attendance
 from govern.meetings.rules.course import MinutesState
 from govern.meetings.rules.ending import who_presided
 
@@ -19,7 +19,7 @@ from govern.meetings.rules.ending import who_presided
 class SigningCase:
     """Minutes with the account of who signs them, None where any chair of the body may."""
 
-    sheet: Sheet
+    sheet: MeetingDetail
     signatory: int | None
 
 

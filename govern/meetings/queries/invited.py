@@ -14,10 +14,10 @@ from govern.bodies.rules import BodyKind
 from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind
+from govern.kernel.actor import Capacity
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.register import vote_of
-from govern.meetings.queries.sheets import Sheet, list_attendance
+from govern.meetings.queries.sheets import MeetingDetail, list_attendance
 from govern.meetings.rules.course import Answer, Participant
 
 
@@ -31,7 +31,7 @@ def list_invited(meeting_id: int) -> list[Participant]:
 def participant_of(line: Attendance, user: User) -> Participant:
     """Somebody on the list, with where mails go."""
     seat = line.seat_id is not None
-    role = hat_key(HatKind.SEAT if seat else HatKind.MEMBER, line.seat_id or line.member_id)
+    role = hat_key(Capacity.SEAT if seat else Capacity.MEMBER, line.seat_id or line.member_id)
     where = (user.email, user.locale, line.organisation)
     return Participant(user.id, line.name, *where, line.member_id, role, line.seat_id)
 
@@ -64,7 +64,7 @@ def list_stand_ins(lines: Collection[Attendance], day: date) -> dict[int, dict[i
     }
 
 
-def list_alternates(sheet: Sheet) -> list[Participant]:
+def list_alternates(sheet: MeetingDetail) -> list[Participant]:
     """Who is not on the list and may come instead of somebody, by organisation."""
     lines = [line for line in list_attendance(sheet.id) if vote_of(sheet.body_kind, line) is not None]
     day, listed = clock.local_day(sheet.meeting.starts_at, get_cluster().zone), {line.user_id for line in lines}

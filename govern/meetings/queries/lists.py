@@ -33,7 +33,7 @@ from govern.cluster.queries import get_cluster, today_here
 from govern.database import Instant, at_this_instant, in_year
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, Proposal
 from govern.meetings.queries.reading import hidden_items
 from govern.meetings.rules.access import CORRECTING_ROLES, may_release
@@ -169,14 +169,14 @@ def readable_of(actor: Actor, item_ids: Collection[int]) -> frozenset[int]:
     return frozenset(db.session.scalars(statement.where(AgendaItem.meeting_id.in_(readable_meetings(actor)))))
 
 
-def needs_you(actor: Actor) -> Select[Any] | None:
+def pending_items(actor: Actor) -> Select[Any] | None:
     """Meetings within two weeks ("meeting"), circulated minutes ("minutes"), items to release ("held") or put on an
     agenda ("proposal"), approved minutes to sign ("signature").
 
     Minutes wait for people of the body while corrections are taken, for the secretariat when a correction waits for its
     answer or the time for corrections is over.
     """
-    if actor.hat is HatKind.NONE or actor.has(Role.OBSERVER):
+    if actor.hat is Capacity.NONE or actor.has(Role.OBSERVER):
         return None
     now, then = at_this_instant(), at_this_instant(timedelta(days=SOON_DAYS))
     soon = _need("meeting", due_at=Meeting.starts_at).where(
@@ -215,7 +215,7 @@ def _minutes_waiting(actor: Actor) -> ColumnElement[bool] | None:
 
 def _presided(actor: Actor) -> ColumnElement[bool] | None:
     """Meetings over which the person presided in this role, as approving seals it; earlier minutes ask for nothing."""
-    own = {HatKind.SEAT: Attendance.seat_id == actor.seat_id, HatKind.MEMBER: Attendance.member_id == actor.member_id}
+    own = {Capacity.SEAT: Attendance.seat_id == actor.seat_id, Capacity.MEMBER: Attendance.member_id == actor.member_id}
     if actor.hat not in own:
         return None
     chair = (Attendance.duty == Duty.CHAIR, Attendance.user_id == actor.user_id, own[actor.hat])
@@ -284,9 +284,9 @@ def _own_body(actor: Actor) -> ColumnElement[bool]:
 
 def _of_body(actor: Actor) -> ColumnElement[bool]:
     """votes.rules.belongs_to as a condition."""
-    if actor.hat is HatKind.MEMBER:
+    if actor.hat is Capacity.MEMBER:
         return _assembly
-    return or_(_assembly, _own_body(actor)) if actor.hat is HatKind.SEAT else false()
+    return or_(_assembly, _own_body(actor)) if actor.hat is Capacity.SEAT else false()
 
 
 def _chairs(actor: Actor) -> ColumnElement[bool]:
@@ -298,7 +298,7 @@ def _listens(actor: Actor) -> ColumnElement[bool]:
     """rules.listens as a condition."""
     if actor.has(Role.AUDITOR):
         return true()
-    return _assembly if actor.hat in {HatKind.LIAISON, HatKind.OFFICE} else false()
+    return _assembly if actor.hat in {Capacity.LIAISON, Capacity.OFFICE} else false()
 
 
 def _readable(actor: Actor) -> ColumnElement[bool]:
@@ -322,6 +322,6 @@ def _attends(actor: Actor) -> ColumnElement[bool]:
     """Meetings this hat goes to: all for the secretariat, the own body's for seats, the assembly's for the others."""
     if actor.is_staff:
         return true()
-    if actor.hat is HatKind.NONE:
+    if actor.hat is Capacity.NONE:
         return false()
     return or_(_of_body(actor), _assembly)

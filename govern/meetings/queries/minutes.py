@@ -21,7 +21,7 @@ from govern.meetings.queries.sheets import (
 from govern.meetings.rules.course import MinutesState, Outcome
 from govern.meetings.rules.minutes import minutes_hash
 from govern.votes.queries.embedding import list_embedded
-from govern.votes.queries.records import Sheet as VoteSheet
+from govern.votes.queries.records import VoteDetail
 from govern.votes.rules.course import VoteState
 
 IN_ATTENDANCE = ("name", "organisation", "presence")
@@ -97,7 +97,7 @@ def _person(row: Attendance, movements: Sequence[Movement]) -> dict[str, object]
     return _plain(row, IN_ATTENDANCE) | moved | ({"duty": row.duty} if row.duty else {})
 
 
-def _decision(vote: VoteSheet | None, approved_at: datetime | None) -> dict[str, str] | None:
+def _decision(vote: VoteDetail | None, approved_at: datetime | None) -> dict[str, str] | None:
     """What is declared later belongs to the meeting that took up an item which this one had not reached."""
     decision = vote.decision if vote else None
     if decision is None or (approved_at is not None and decision.declared_at > approved_at):

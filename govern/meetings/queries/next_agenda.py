@@ -13,7 +13,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, Meeting, Proposal
 from govern.meetings.queries.reading import SOURCE, guarded_tasks
-from govern.meetings.queries.sheets import Sheet
+from govern.meetings.queries.sheets import MeetingDetail
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.course import ItemKind, MeetingState, MinutesState, Outcome
 from govern.notifications.actions.words import day_text
@@ -27,7 +27,7 @@ LATEST = 5
 WAITING = (TaskState.OPEN, TaskState.ACCEPTED, TaskState.DECLINED)
 
 
-def first_items(last: Sheet) -> list[ItemText]:
+def first_items(last: MeetingDetail) -> list[ItemText]:
     """Items for the meeting after this one; the whole agenda again of one that was cancelled.
 
     In the cluster's language, whoever plans it: everybody invited reads them.

@@ -10,7 +10,7 @@ from govern.bodies.models import Body
 from govern.bodies.queries import list_chair_seats, list_seat_lines
 from govern.bodies.rules import BodyKind
 from govern.extensions import db
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.rules.course import Participant
 from govern.members.queries.register import list_roll
 
@@ -36,7 +36,7 @@ def _delegates(actor: Actor, day: date) -> list[Participant]:
         if appointment.role is Role.CHAIR and appointment.seat_id in presiding:
             role, seat = hat_of(appointment), appointment.seat_id
             chairs.append(Participant(user.id, user.name, user.email, user.locale, label, None, role, seat))
-        if appointment.kind is HatKind.MEMBER and appointment.role is Role.DELEGATE:
+        if appointment.kind is Capacity.MEMBER and appointment.role is Role.DELEGATE:
             role = hat_of(appointment)
             invited = Participant(user.id, user.name, user.email, user.locale, label, appointment.member_id, role)
             delegates.setdefault(appointment.member_id, []).append(invited)
@@ -54,7 +54,7 @@ def _holders(body: Body, day: date) -> list[Participant]:
             user.locale,
             _short(line.label, body.name),
             line.member_id,
-            hat_key(HatKind.SEAT, line.seat.id),
+            hat_key(Capacity.SEAT, line.seat.id),
             line.seat.id,
         )
         for line in list_seat_lines(body.id, day)

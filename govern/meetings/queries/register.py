@@ -13,7 +13,7 @@ from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.models import Attendance, Meeting, Movement
-from govern.meetings.queries.sheets import Sheet, attendance_of
+from govern.meetings.queries.sheets import MeetingDetail, attendance_of
 from govern.meetings.rules.course import CAME
 
 ORDINARY = "ordinary"
@@ -74,7 +74,7 @@ def find_ordinary_rule(meeting: Meeting) -> RuleProfile | None:
     return find_profile_for(ORDINARY, day, body_id=meeting.body_id)
 
 
-def votes_here(sheet: Sheet) -> frozenset[int]:
+def votes_here(sheet: MeetingDetail) -> frozenset[int]:
     """Whose votes are represented in the room now: keys of members in the assembly, of seats elsewhere.
 
     Who carries a proxy for the meeting brings that member's vote along, where ordinary decisions allow it.

@@ -29,14 +29,14 @@ from govern.tasks.rules import TaskState
 from govern.votes.queries.embedding import Embedded, list_embedded
 from govern.votes.queries.notes import NO_NOTES, Notes
 from govern.votes.queries.papers import barred_for
-from govern.votes.queries.records import Sheet as VoteSheet
+from govern.votes.queries.records import VoteDetail
 
 Movements = Mapping[int, Sequence[Movement]]
 """Who came and went when, by key of the line on the attendance list."""
 
 
 @dataclass(frozen=True, slots=True)
-class Sheet:
+class MeetingDetail:
     """A meeting with its body. ``decided_at``: when the later meeting began that approved its minutes, if one did."""
 
     meeting: Meeting
@@ -76,7 +76,7 @@ class ItemSheet:
     """An agenda item with its meeting; may be handed to the access rules of meetings."""
 
     item: AgendaItem
-    sheet: Sheet
+    sheet: MeetingDetail
 
     @property
     def body_id(self) -> int:
@@ -114,7 +114,7 @@ class ItemLine:
     """
 
     item: AgendaItem
-    vote: VoteSheet | None
+    vote: VoteDetail | None
     hidden: bool
     tasks: Sequence[Row[Any]] = ()
     agreed: Sequence[ActionItem] = ()
@@ -140,7 +140,7 @@ class AgreedCase:
 
     line: ActionItem
     item: AgendaItem
-    sheet: Sheet
+    sheet: MeetingDetail
 
     @property
     def id(self) -> int:
@@ -154,14 +154,14 @@ class CorrectionCase:
 
     correction: Correction
     item: AgendaItem | None
-    sheet: Sheet
+    sheet: MeetingDetail
 
 
 @dataclass(frozen=True, slots=True)
 class MinutesSheet:
     """Everything minutes consist of, in order."""
 
-    sheet: Sheet
+    sheet: MeetingDetail
     lines: Sequence[ItemLine]
     attendance: Sequence[Attendance]
     corrections: Sequence[Correction] = field(default=())
@@ -179,12 +179,12 @@ def get_meeting(meeting_id: int) -> Meeting:
     return fetch(Meeting, meeting_id)
 
 
-def get_sheet(meeting_id: int) -> Sheet:
+def get_sheet(meeting_id: int) -> MeetingDetail:
     """The meeting with its body, or NotFoundError."""
     found = db.session.execute(_sheets().where(Meeting.id == meeting_id)).one_or_none()
     if found is None:
         raise NotFoundError
-    return Sheet(*found)
+    return MeetingDetail(*found)
 
 
 def get_item_sheet(item_id: int) -> ItemSheet:
@@ -196,7 +196,7 @@ def get_item_sheet(item_id: int) -> ItemSheet:
     if found is None:
         raise NotFoundError
     *head, item = found
-    return ItemSheet(item, Sheet(*head))
+    return ItemSheet(item, MeetingDetail(*head))
 
 
 def get_correction_case(correction_id: int) -> CorrectionCase:
@@ -212,7 +212,7 @@ def get_correction_case(correction_id: int) -> CorrectionCase:
     if found is None:
         raise NotFoundError
     *head, correction, item = found
-    return CorrectionCase(correction, item, Sheet(*head))
+    return CorrectionCase(correction, item, MeetingDetail(*head))
 
 
 def get_agreed(agreed_id: int) -> AgreedCase:
@@ -359,7 +359,7 @@ def has_attendance_correction(meeting_id: int) -> bool:
     return db.session.scalar(statement.limit(1)) is not None
 
 
-def get_minutes(actor: Actor, sheet: Sheet) -> MinutesSheet:
+def get_minutes(actor: Actor, sheet: MeetingDetail) -> MinutesSheet:
     """The minutes of a meeting as ``actor`` may see them."""
     lines = list_item_lines(actor, sheet.id)
     attendance, movements = attendance_of(sheet.id)

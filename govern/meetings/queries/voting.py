@@ -10,7 +10,7 @@ from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.register import ORDINARY, list_here, vote_of
-from govern.meetings.queries.sheets import Sheet, list_attendance
+from govern.meetings.queries.sheets import MeetingDetail, list_attendance
 from govern.meetings.rules.course import CAME
 from govern.votes.queries.embedding import list_votes_of_body
 
@@ -33,7 +33,7 @@ def is_embedded(vote_id: int, item_id: int | None = None) -> bool:
     return db.session.scalar(_embedded(item_id).where(AgendaItem.vote_id == vote_id).limit(1)) is not None
 
 
-def people_here(sheet: Sheet) -> Mapping[int, int | None]:
+def people_here(sheet: MeetingDetail) -> Mapping[int, int | None]:
     """Whose votes are represented in the room: keys of members (assembly) or seats, each with a person's key.
 
     The register of presence says it; who carries whose proxy is up to the rule of each vote.
@@ -41,12 +41,12 @@ def people_here(sheet: Sheet) -> Mapping[int, int | None]:
     return _people(sheet, list_here(sheet.id))
 
 
-def who_came(sheet: Sheet) -> Mapping[int, int | None]:
+def who_came(sheet: MeetingDetail) -> Mapping[int, int | None]:
     """The same of everybody who came, also of those who have left since."""
     return _people(sheet, [line for line in list_attendance(sheet.id) if line.presence in CAME])
 
 
-def _people(sheet: Sheet, lines: Sequence[Attendance]) -> Mapping[int, int | None]:
+def _people(sheet: MeetingDetail, lines: Sequence[Attendance]) -> Mapping[int, int | None]:
     found: dict[int, int | None] = {}
     for line in lines:
         if (key := vote_of(sheet.body_kind, line)) is not None:

@@ -8,20 +8,20 @@ from govern.meetings.actions import agenda
 from govern.meetings.actions.agenda import add_item, attach_vote, change_item
 from govern.meetings.forms import ItemForm, LateItemForm, VoteForm
 from govern.meetings.queries.next_agenda import is_confidential
-from govern.meetings.queries.sheets import ItemSheet, Sheet, get_item_sheet, get_sheet
+from govern.meetings.queries.sheets import ItemSheet, MeetingDetail, get_item_sheet, get_sheet
 from govern.meetings.queries.voting import list_free_votes
 from govern.meetings.routes import bp
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.course import MeetingState
 from govern.meetings.rules.planning import check_prepared
 from govern.web.access import actor, allow
-from govern.web.forms import prefilled, say, submitted
+from govern.web.forms import flash_message, prefilled, submitted
 from govern.web.pages import page
 
 
 @bp.route("/<int:meeting_id>/items/new", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_sheet)
-def new_item(meeting: Sheet) -> Response | Redirect:
+def new_item(meeting: MeetingDetail) -> Response | Redirect:
     """Add an item at the end of the agenda; in the meeting with who agreed to it."""
     late = LateItemForm() if meeting.state is MeetingState.HELD else None
     form, agreed_by = _with_votes(late or ItemForm(), meeting), late and (late.agreed_by.data or "")
@@ -64,7 +64,7 @@ def move_item(agenda_item: ItemSheet) -> Response | Redirect:
 def remove_item(agenda_item: ItemSheet) -> Redirect:
     """Take the item off the agenda."""
     agenda.remove_item(actor(), agenda_item.item)
-    say(_("The item is removed."))
+    flash_message(_("The item is removed."))
     return redirect(url_for(".show", meeting_id=agenda_item.sheet.id), code=303)
 
 
@@ -88,6 +88,6 @@ def _back(agenda_item: ItemSheet) -> Redirect:
     return redirect(url_for(".show", meeting_id=agenda_item.sheet.id, _anchor=anchor), code=303)
 
 
-def _with_votes(form: ItemForm, meeting: Sheet, item_id: int | None = None) -> ItemForm:
+def _with_votes(form: ItemForm, meeting: MeetingDetail, item_id: int | None = None) -> ItemForm:
     form.offer(list_free_votes(meeting.body_id, item_id))
     return form

@@ -17,7 +17,7 @@ from govern.tasks.forms import TaskForm, key_of
 from govern.tasks.queries import get_task, list_other_owners, list_owners, name_of
 from govern.tasks.rules import owner_of
 from govern.web.access import actor, allow
-from govern.web.forms import say, submitted
+from govern.web.forms import flash_message, submitted
 from govern.web.pages import page
 
 
@@ -42,7 +42,7 @@ def edit_agreed(agreed: AgreedCase) -> Response | Redirect:
 def remove_agreed(agreed: AgreedCase) -> Redirect:
     """It was entered by mistake."""
     take_out(actor(), agreed.line)
-    say(_("The task is removed from the minutes and cancelled."))
+    flash_message(_("The task is removed from the minutes and cancelled."))
     return _back(agreed)
 
 

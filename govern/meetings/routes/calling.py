@@ -13,7 +13,7 @@ from govern.meetings.actions.calling import call_meeting, cancel_meeting
 from govern.meetings.forms import CallForm, ReasonForm
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.participants import list_participants
-from govern.meetings.queries.sheets import Sheet, get_sheet, list_items
+from govern.meetings.queries.sheets import MeetingDetail, get_sheet, list_items
 from govern.meetings.routes import bp
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.course import Participant
@@ -26,7 +26,7 @@ from govern.web.pages import page
 
 @bp.route("/<int:meeting_id>/call", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_sheet)
-def call(meeting: Sheet) -> Response | Redirect:
+def call(meeting: MeetingDetail) -> Response | Redirect:
     """Show who gets the notice and how much notice it gives; then fix the agenda and send it."""
     form = CallForm()
     if not form.is_submitted():
@@ -56,7 +56,7 @@ def call(meeting: Sheet) -> Response | Redirect:
 
 @bp.route("/<int:meeting_id>/cancel", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_sheet)
-def cancel(meeting: Sheet) -> Response | Redirect:
+def cancel(meeting: MeetingDetail) -> Response | Redirect:
     """Cancel a meeting."""
     form = ReasonForm()
     if submitted(
@@ -69,7 +69,7 @@ def cancel(meeting: Sheet) -> Response | Redirect:
 
 
 def _faults(
-    meeting: Sheet, items: Sequence[AgendaItem], participants: Sequence[Participant]
+    meeting: MeetingDetail, items: Sequence[AgendaItem], participants: Sequence[Participant]
 ) -> Iterator[tuple[str, str]]:
     """What has to be done before the notice, and where."""
     if not items:

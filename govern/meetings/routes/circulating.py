@@ -7,7 +7,7 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.cluster.queries import today_here
 from govern.meetings.actions import minutes
-from govern.meetings.queries.sheets import Sheet, get_sheet
+from govern.meetings.queries.sheets import MeetingDetail, get_sheet
 from govern.meetings.routes import bp, words
 from govern.meetings.routes.hints import hints_of
 from govern.meetings.routes.minutes import document_of
@@ -21,7 +21,7 @@ from govern.web.pages import page
 
 @bp.route("/<int:meeting_id>/circulate", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_sheet)
-def circulate(meeting: Sheet) -> Response | Redirect:
+def circulate(meeting: MeetingDetail) -> Response | Redirect:
     """Show the minutes as they will go out, and send them to the people of the body."""
     form = FlaskForm()
     if submitted(

@@ -8,7 +8,7 @@ from govern.meetings.actions import corrections
 from govern.meetings.forms import YES, AnswerForm, CorrectionForm, ListAnswerForm
 from govern.meetings.queries.sheets import (
     CorrectionCase,
-    Sheet,
+    MeetingDetail,
     get_correction_case,
     get_sheet,
     list_attendance,
@@ -19,13 +19,13 @@ from govern.meetings.routes.minutes import show_minutes
 from govern.meetings.rules.access import may_ask_correction, may_manage
 from govern.meetings.rules.minutes import CHANGED_SINCE, text_mark
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, prefilled, say, submitted
+from govern.web.forms import attempt, flash_message, prefilled, submitted
 from govern.web.pages import page
 
 
 @bp.post("/<int:meeting_id>/corrections")
 @allow(may_ask_correction, meeting=get_sheet)
-def ask_correction(meeting: Sheet) -> Response | Redirect:
+def ask_correction(meeting: MeetingDetail) -> Response | Redirect:
     """Ask for a correction to the circulated minutes."""
     lines = list_item_lines(actor(), meeting.id)
     form, items = CorrectionForm(), {line.item.id: line.item for line in lines if not line.hidden}
@@ -37,7 +37,7 @@ def ask_correction(meeting: Sheet) -> Response | Redirect:
         )
     if form.errors:
         return show_minutes(meeting, form)
-    say(_("Your correction was sent to the secretariat. You will find the answer on this page."))
+    flash_message(_("Your correction was sent to the secretariat. You will find the answer on this page."))
     return redirect(url_for(".minutes", meeting_id=meeting.id, _anchor="corrections"), code=303)
 
 

@@ -9,12 +9,12 @@ from govern.meetings.actions import guard
 from govern.meetings.actions.guard import release_item, take_back_objection
 from govern.meetings.forms import ReasonForm
 from govern.meetings.queries.guard import get_objection
-from govern.meetings.queries.sheets import ItemSheet, Sheet, get_attendee, get_item_sheet, get_sheet
+from govern.meetings.queries.sheets import ItemSheet, MeetingDetail, get_attendee, get_item_sheet, get_sheet
 from govern.meetings.routes import bp, words
 from govern.meetings.rules.access import may_manage, may_object, may_read, may_release
 from govern.meetings.rules.topics import held_words, is_own_purchase
 from govern.web.access import actor, allow
-from govern.web.forms import say, submitted
+from govern.web.forms import flash_message, submitted
 from govern.web.pages import page
 
 
@@ -44,7 +44,7 @@ def release(agenda_item: ItemSheet) -> Response | Redirect:
 
 @bp.post("/<int:meeting_id>/statement")
 @allow(may_manage, meeting=get_sheet)
-def note_statement(meeting: Sheet) -> Redirect:
+def note_statement(meeting: MeetingDetail) -> Redirect:
     """The competition statement was read out just now."""
     guard.note_statement(actor(), meeting.meeting, read=request.form.get("read") != "no")
     if "room" in request.form:
@@ -62,11 +62,11 @@ def object_to_item(agenda_item: ItemSheet) -> Redirect:
         if objection.item_id != agenda_item.item.id:
             raise InputError(_("This objection belongs to another item."))
         take_back_objection(actor(), objection)
-        say(_("The objection is withdrawn."))
+        flash_message(_("The objection is withdrawn."))
     else:
         line = get_attendee(person) if person else None
         guard.object_to_item(actor(), agenda_item.item, person=line)
-        say(_("The objection is recorded in the minutes."))
+        flash_message(_("The objection is recorded in the minutes."))
     return _to_item(agenda_item)
 
 

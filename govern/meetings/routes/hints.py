@@ -7,7 +7,7 @@ from flask_babel import gettext as _
 
 from govern.meetings.models import Attendance
 from govern.meetings.queries.register import vote_of
-from govern.meetings.queries.sheets import ItemLine, Sheet
+from govern.meetings.queries.sheets import ItemLine, MeetingDetail
 from govern.meetings.rules.course import CAME
 from govern.meetings.rules.ending import who_presided
 from govern.meetings.rules.hints import Doubt, Hint, Listed, Told, find_hints
@@ -18,7 +18,7 @@ from govern.web import formats
 BEFORE = timedelta(hours=1)
 
 
-def hints_of(sheet: Sheet, lines: Sequence[ItemLine], people: Sequence[Attendance]) -> list[str]:
+def hints_of(sheet: MeetingDetail, lines: Sequence[ItemLine], people: Sequence[Attendance]) -> list[str]:
     """What does not fit together, each with what to look at."""
     presided = who_presided(people)
     listed = [Listed(one.name, vote_of(sheet.body_kind, one), one.presence in CAME, one is presided) for one in people]
@@ -40,7 +40,7 @@ def _spoken_of(lines: Sequence[ItemLine]) -> list[str]:
     ]
 
 
-def _held_there(sheet: Sheet, line: ItemLine) -> bool:
+def _held_there(sheet: MeetingDetail, line: ItemLine) -> bool:
     """A vote on the members' own pages while they met. One held in the room has counted who was there itself."""
     vote = line.vote.vote if line.vote is not None else None
     if vote is None or vote.room is not None or vote.opens_at is None:

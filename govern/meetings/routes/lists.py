@@ -10,7 +10,14 @@ from govern.meetings.forms import meeting_filter
 from govern.meetings.queries.guard import objections_of
 from govern.meetings.queries.lists import PAGE_SIZE, count_views, list_meetings
 from govern.meetings.queries.next_agenda import count_proposals
-from govern.meetings.queries.sheets import ItemSheet, Sheet, get_item_sheet, get_sheet, list_attendance, list_item_lines
+from govern.meetings.queries.sheets import (
+    ItemSheet,
+    MeetingDetail,
+    get_item_sheet,
+    get_sheet,
+    list_attendance,
+    list_item_lines,
+)
 from govern.meetings.routes import bp, words
 from govern.meetings.routes.replies import reply_choices
 from govern.meetings.rules import quorum, voting
@@ -54,7 +61,7 @@ def index() -> Response:
 
 @bp.get("/<int:meeting_id>")
 @allow(may_read, meeting=get_sheet)
-def show(meeting: Sheet) -> Response:
+def show(meeting: MeetingDetail) -> Response:
     """One meeting: agenda with its votes, who is invited, where the minutes stand."""
     reads_minutes = may_read_minutes(actor(), meeting)
     attendance = list_attendance(meeting.id)
@@ -95,7 +102,7 @@ def show(meeting: Sheet) -> Response:
 
 @bp.get("/<int:meeting_id>/now")
 @allow(may_read, meeting=get_sheet)
-def now(meeting: Sheet) -> Response | Redirect:
+def now(meeting: MeetingDetail) -> Response | Redirect:
     """Who is here and what is put to the vote, when that has changed since a page showed it (``seen``)."""
     if not wants_fragment():
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
@@ -125,7 +132,7 @@ def item(agenda_item: ItemSheet) -> Redirect:
 
 @bp.get("/<int:meeting_id>/calendar.ics")
 @allow(may_read, meeting=get_sheet)
-def calendar(meeting: Sheet) -> Response:
+def calendar(meeting: MeetingDetail) -> Response:
     """The meeting as an iCalendar file (RFC 5545), with a key that stays the same."""
     response = Response(calendar_entry(meeting.meeting), mimetype="text/calendar")
     response.headers["Content-Disposition"] = f"attachment; filename=meeting-{meeting.id}.ics"

@@ -8,7 +8,7 @@ from flask_wtf import FlaskForm
 from govern.meetings.forms import AddendumForm, CorrectionForm
 from govern.meetings.queries.ending import SigningCase, find_signatory
 from govern.meetings.queries.minutes import is_altered
-from govern.meetings.queries.sheets import ItemLine, MinutesSheet, Sheet, get_minutes, get_sheet
+from govern.meetings.queries.sheets import ItemLine, MeetingDetail, MinutesSheet, get_minutes, get_sheet
 from govern.meetings.routes import bp, words
 from govern.meetings.rules.access import may_approve, may_ask_correction, may_manage, may_read_minutes
 from govern.meetings.rules.course import MinutesState, Outcome
@@ -20,12 +20,12 @@ from govern.web.pages import page
 
 @bp.get("/<int:meeting_id>/minutes")
 @allow(may_read_minutes, meeting=get_sheet)
-def minutes(meeting: Sheet) -> Response:
+def minutes(meeting: MeetingDetail) -> Response:
     """The minutes as a document, with the corrections asked for."""
     return show_minutes(meeting)
 
 
-def show_minutes(meeting: Sheet, form: FlaskForm | None = None) -> Response:
+def show_minutes(meeting: MeetingDetail, form: FlaskForm | None = None) -> Response:
     """The minutes' page; ``form``: a correction or an addendum that was refused, so that what was typed stays."""
     window, told = words.window_of(meeting), document_of(meeting)
     found: MinutesSheet = told["minutes"]
@@ -48,7 +48,7 @@ def show_minutes(meeting: Sheet, form: FlaskForm | None = None) -> Response:
     )
 
 
-def document_of(meeting: Sheet) -> dict[str, Any]:
+def document_of(meeting: MeetingDetail) -> dict[str, Any]:
     """What the minutes say, on their page and on paper."""
     found = get_minutes(actor(), meeting)
     presided, closed = who_presided(found.attendance), {line.item.id for line in found.lines if line.closed}
@@ -68,7 +68,7 @@ def document_of(meeting: Sheet) -> dict[str, Any]:
     }
 
 
-def _ballot_of(meeting: Sheet, line: ItemLine) -> words.Ballot | None:
+def _ballot_of(meeting: MeetingDetail, line: ItemLine) -> words.Ballot | None:
     """An item that was not reached takes its vote along; the result stands in the minutes of the next meeting."""
     ended = meeting.meeting.ended_at or meeting.meeting.ends_at
     opened = line.vote.vote.opens_at if line.vote else None

@@ -19,7 +19,7 @@ from govern.meetings.actions.writing import agenda_mark, carry_over, write_agend
 from govern.meetings.forms import KINDS, MeetingForm
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.next_agenda import first_items, list_latest
-from govern.meetings.queries.sheets import Sheet, get_meeting, get_sheet, list_items
+from govern.meetings.queries.sheets import MeetingDetail, get_meeting, get_sheet, list_items
 from govern.meetings.routes import bp
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.agenda_text import ItemText, agenda_text, read_agenda
@@ -27,7 +27,7 @@ from govern.meetings.rules.course import ItemKind, MeetingState, Mode, state_of
 from govern.meetings.rules.next_meeting import next_day, next_title
 from govern.meetings.rules.planning import NOTICE_DAYS, check_prepared
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, say
+from govern.web.forms import accepted, attempt, flash_message
 from govern.web.pages import page
 
 
@@ -49,14 +49,14 @@ def create() -> Response | Redirect:
     """Plan a meeting; nobody is invited yet."""
     form = _with_bodies(MeetingForm())
     if form.validate_on_submit() and (made := attempt(form, lambda: _plan(form))):
-        say(_("The meeting is planned. Nobody is invited until you call it."))
+        flash_message(_("The meeting is planned. Nobody is invited until you call it."))
         return redirect(url_for(".show", meeting_id=made.id), code=303)
     return page("meetings/edit.html", form=form, meeting=None)
 
 
 @bp.get("/<int:meeting_id>/edit")
 @allow(may_manage, meeting=get_sheet)
-def edit(meeting: Sheet) -> Response:
+def edit(meeting: MeetingDetail) -> Response:
     """The form with what is planned."""
     if meeting.state is not MeetingState.CALLED:
         check_prepared(meeting.state)
@@ -68,11 +68,11 @@ def edit(meeting: Sheet) -> Response:
 
 @bp.post("/<int:meeting_id>/edit")
 @allow(may_manage, meeting=get_sheet)
-def update(meeting: Sheet) -> Response | Redirect:
+def update(meeting: MeetingDetail) -> Response | Redirect:
     """Another title, time, place or agenda; once it is called everybody invited is told of another time or place."""
     form, moves = _with_bodies(MeetingForm(data={"body": meeting.body_id})), meeting.state is MeetingState.CALLED
     if form.validate_on_submit() and accepted(form, lambda: (_move if moves else _change)(meeting, form)):
-        say(_("Everybody invited gets an e-mail.") if moves else _("The changes are saved."))
+        flash_message(_("Everybody invited gets an e-mail.") if moves else _("The changes are saved."))
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     return page("meetings/edit.html", form=form, meeting=meeting)
 
@@ -85,12 +85,12 @@ def _plan(form: MeetingForm) -> Meeting:
     return made
 
 
-def _change(meeting: Sheet, form: MeetingForm) -> None:
+def _change(meeting: MeetingDetail, form: MeetingForm) -> None:
     change_meeting(actor(), meeting.meeting, **_values(form))
     _write(meeting.meeting, form)
 
 
-def _move(meeting: Sheet, form: MeetingForm) -> None:
+def _move(meeting: MeetingDetail, form: MeetingForm) -> None:
     given = _values(form)
     del given["title"]
     move_meeting(actor(), meeting.meeting, **given, short_notice=form.short_notice.data or "")
@@ -104,7 +104,7 @@ def _write(meeting: Meeting, form: MeetingForm) -> None:
     items, left_out = read_agenda(form.agenda.data or "", _kinds(), known)
     write_agenda(actor(), meeting, items, seen=form.seen.data or "")
     if left_out:
-        say(_("Left out, because it belongs to no item: %(lines)s", lines=" / ".join(left_out)), kind="info")
+        flash_message(_("Left out, because it belongs to no item: %(lines)s", lines=" / ".join(left_out)), kind="info")
 
 
 def _as_text(items: Sequence[AgendaItem | ItemText]) -> str:
@@ -117,7 +117,7 @@ def _kinds() -> dict[str, ItemKind]:
     return said | {_("decision").casefold(): ItemKind.DECISION}  # Portuguese has two words for it
 
 
-def _next(last: Sheet, latest: Sequence[Meeting]) -> dict[str, object]:
+def _next(last: MeetingDetail, latest: Sequence[Meeting]) -> dict[str, object]:
     """The form for the meeting after this one: as the last, on its next day, with what it left open."""
     kept, zone = _kept(last.meeting), current_user.cluster.zone
     was = clock.local_day(last.meeting.starts_at, zone)

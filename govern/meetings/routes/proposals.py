@@ -15,7 +15,7 @@ from govern.meetings.routes import bp
 from govern.meetings.rules import access
 from govern.meetings.rules.access import may_propose, proposes_to
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, prefilled, say
+from govern.web.forms import accepted, attempt, flash_message, prefilled
 from govern.web.pages import page
 
 
@@ -31,7 +31,7 @@ def proposals() -> Response | Redirect:
 
     if form.validate_on_submit() and accepted(form, act):
         if not access.may_manage(actor()):
-            say(_("Your proposal was sent to the secretariat. You will get an answer by e-mail."))
+            flash_message(_("Your proposal was sent to the secretariat. You will get an answer by e-mail."))
         return redirect(url_for(".proposals"), code=303)
     return _show(form)
 
@@ -41,14 +41,14 @@ def proposals() -> Response | Redirect:
 def take_over(proposal: Proposal) -> Response | Redirect:
     """Put it on the agenda that is being prepared; where there is none, lead to planning one."""
     if proposal.answered_at is None and find_prepared_meeting(proposal.body_id) is None:
-        say(_("No meeting of this body is planned. Plan one here, then add the proposal."), kind="info")
+        flash_message(_("No meeting of this body is planned. Plan one here, then add the proposal."), kind="info")
         last = next(iter(list_latest(proposal.body_id)), None)
         return redirect(url_for(".new", after=last.id if last else None), code=303)
     form = ReasonForm()
     meeting_id = attempt(form, lambda: proposals_actions.take_over(actor(), proposal))
     if meeting_id is None:
         return _show(form)
-    say(_("The item is on the agenda."))
+    flash_message(_("The item is on the agenda."))
     return redirect(url_for(".show", meeting_id=meeting_id, _anchor=f"item-{proposal.item_id}"), code=303)
 
 
@@ -61,7 +61,7 @@ def turn_down(proposal: Proposal) -> Response | Redirect:
         attempt(form, lambda: proposals_actions.turn_down(actor(), proposal, reason=form.reason.data or ""))
     if form.errors:
         return _show(form, proposal.id)
-    say(_("The person who proposed it gets your reason by e-mail."))
+    flash_message(_("The person who proposed it gets your reason by e-mail."))
     return redirect(url_for(".proposals"), code=303)
 
 

@@ -17,7 +17,7 @@ from govern.meetings.rules.access import may_manage
 from govern.papers.forms import uploads
 from govern.papers.rules import MOST_AT_ONCE
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say, typed
+from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first, take_files
 
@@ -44,7 +44,7 @@ def record_held() -> Response | Redirect:
     form = RecordForm()
     form.offer([(body.id, body.name) for body in list_bodies()])
     if form.validate_on_submit() and (made := attempt(form, lambda: _record(form))):
-        say(_("The meeting is recorded."))
+        flash_message(_("The meeting is recorded."))
         return redirect(url_for(".minutes", meeting_id=made.id), code=303)
     return _ask(form)
 
@@ -56,12 +56,12 @@ def _record(form: RecordForm) -> Meeting:
     return recording.record_held(
         actor(),
         get_body_by_id(form.body.data),
-        title=typed(form.title),
+        title=text_value(form.title),
         starts_at=starts_at,
         ends_at=ends_at,
-        place=typed(form.place),
+        place=text_value(form.place),
         people=form.names(),
-        text=typed(form.text),
+        text=text_value(form.text),
         approved=bool(form.approved.data),
         files=files,
     )

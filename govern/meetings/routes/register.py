@@ -15,14 +15,14 @@ from govern.meetings.forms import GuestForm, NameForm
 from govern.meetings.models import Attendance
 from govern.meetings.queries.invited import list_alternates
 from govern.meetings.queries.register import list_people, vote_of
-from govern.meetings.queries.sheets import Sheet, get_attendee, get_sheet, has_attendance_correction
+from govern.meetings.queries.sheets import MeetingDetail, get_attendee, get_sheet, has_attendance_correction
 from govern.meetings.routes import bp, words
 from govern.meetings.rules import quorum
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.course import Duty, Mark, MinutesState, Presence
 from govern.tasks import queries as tasks
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, say, typed
+from govern.web.forms import accepted, attempt, flash_message, text_value
 from govern.web.pages import page, wants_fragment
 
 Choice = TypeVar("Choice", bound=StrEnum)
@@ -30,14 +30,14 @@ Choice = TypeVar("Choice", bound=StrEnum)
 
 @bp.get("/<int:meeting_id>/attendance")
 @allow(may_manage, meeting=get_sheet)
-def attendance(meeting: Sheet) -> Redirect:
+def attendance(meeting: MeetingDetail) -> Redirect:
     """The register stands on the page where minutes are written."""
     return _back(meeting.id)
 
 
 @bp.post("/<int:meeting_id>/attendance")
 @allow(may_manage, meeting=get_sheet)
-def record_attendance(meeting: Sheet) -> Response | Redirect:
+def record_attendance(meeting: MeetingDetail) -> Response | Redirect:
     """One press: ``mark`` names a person and what it does ("17 out"), ``rest`` is for everybody not recorded yet.
 
     ``minutes``: who presses takes the minutes.
@@ -59,7 +59,7 @@ def record_attendance(meeting: Sheet) -> Response | Redirect:
 
 @bp.get("/<int:meeting_id>/attendance/now")
 @allow(may_manage, meeting=get_sheet)
-def see_register(meeting: Sheet) -> Response | Redirect:
+def see_register(meeting: MeetingDetail) -> Response | Redirect:
     """The register, when it has changed since a page showed it (``seen``); nothing otherwise."""
     if not wants_fragment():
         return _back(meeting.id)
@@ -70,12 +70,12 @@ def see_register(meeting: Sheet) -> Response | Redirect:
 
 @bp.route("/<int:meeting_id>/attendance/people", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_sheet)
-def new_attendee(meeting: Sheet) -> Response | Redirect:
+def new_attendee(meeting: MeetingDetail) -> Response | Redirect:
     """Put somebody on the list who was not invited."""
     form = GuestForm()
     form.offer(tasks.list_owners(today_here()))
     if form.validate_on_submit() and accepted(form, lambda: add_attendee(actor(), meeting.meeting, **form.values)):
-        say(_("%(name)s is on the list.", name=form.name.data))
+        flash_message(_("%(name)s is on the list.", name=form.name.data))
         return _back(meeting.id)
     stand_ins = list_alternates(meeting)
     return page("meetings/add_attendee.html", form=form, meeting=meeting, stand_ins=stand_ins)
@@ -83,7 +83,7 @@ def new_attendee(meeting: Sheet) -> Response | Redirect:
 
 @bp.post("/<int:meeting_id>/attendance/alternates")
 @allow(may_manage, meeting=get_sheet)
-def add_alternate(meeting: Sheet) -> Redirect:
+def add_alternate(meeting: MeetingDetail) -> Redirect:
     """One of those who may stand in, by one press."""
     asked = request.form.get("person", type=int)
     chosen = next((one for one in list_alternates(meeting) if one.user_id == asked), None)
@@ -98,7 +98,7 @@ def add_alternate(meeting: Sheet) -> Redirect:
         member_id=chosen.member_id,
         user_id=chosen.user_id,
     )
-    say(_("%(name)s is here for %(organisation)s.", name=chosen.name, organisation=chosen.organisation))
+    flash_message(_("%(name)s is here for %(organisation)s.", name=chosen.name, organisation=chosen.organisation))
     return _back(meeting.id)
 
 
@@ -115,11 +115,11 @@ def rename_attendee(attendance: Attendance) -> Response | Redirect:
     """Put right how the person or its organisation is written."""
     form = NameForm()
     if form.validate_on_submit():
-        given = {"name": typed(form.name), "organisation": typed(form.organisation)}
+        given = {"name": text_value(form.name), "organisation": text_value(form.organisation)}
         attempt(form, lambda: corrections.rename_attendee(actor(), attendance, **given))
     if form.errors:
         return _show_attendee(attendance, form)
-    say(_("The list is saved."))
+    flash_message(_("The list is saved."))
     return _back(attendance.meeting_id)
 
 
@@ -137,17 +137,17 @@ def remove_attendee(attendance: Attendance) -> Redirect:
     """Take somebody off the list who was put on it by mistake."""
     name, meeting_id = attendance.name, attendance.meeting_id
     register.remove_attendee(actor(), attendance)
-    say(_("%(name)s is removed from the list.", name=name))
+    flash_message(_("%(name)s is removed from the list.", name=name))
     return _back(meeting_id)
 
 
 @bp.post("/<int:meeting_id>/end")
 @allow(may_manage, meeting=get_sheet)
-def end(meeting: Sheet) -> Redirect:
+def end(meeting: MeetingDetail) -> Redirect:
     """The meeting is over, so that the minutes can be circulated; ``over`` "no": it goes on after all."""
     over = request.form.get("over") != "no"
     end_meeting(actor(), meeting.meeting, over=over)
-    say(_("The meeting has ended.") if over else _("The meeting continues."))
+    flash_message(_("The meeting has ended.") if over else _("The meeting continues."))
     return _back(meeting.id)
 
 
@@ -155,7 +155,7 @@ def _back(meeting_id: int) -> Redirect:
     return redirect(url_for(".edit_minutes", meeting_id=meeting_id, _anchor="register"), code=303)
 
 
-def _register(meeting: Sheet) -> Response:
+def _register(meeting: MeetingDetail) -> Response:
     return page("meetings/register.html", fragment="register", meeting=meeting, words=words, **context(meeting))
 
 
@@ -174,7 +174,7 @@ def _choice(kind: type[Choice], text: str) -> Choice:
         raise InputError(_("This entry is unknown. Reload the page and press the button again.")) from None
 
 
-def context(meeting: Sheet) -> dict[str, Any]:
+def context(meeting: MeetingDetail) -> dict[str, Any]:
     """What the register needs: everybody by group, and whether enough are here.
 
     Nobody's line moves by a press: a second press at the same place would meet somebody else.

@@ -15,12 +15,12 @@ from govern.meetings.actions.replies import send_stand_in
 from govern.meetings.actions.signed import read_token, reply_token
 from govern.meetings.models import Attendance
 from govern.meetings.queries.invited import lines_of, list_stand_ins
-from govern.meetings.queries.sheets import Sheet, get_sheet
+from govern.meetings.queries.sheets import MeetingDetail, get_sheet
 from govern.meetings.routes import bp, words
 from govern.meetings.rules.access import may_read
 from govern.meetings.rules.course import Answer, MeetingState, Mode
 from govern.web.access import find_actor, public
-from govern.web.forms import attempt, say
+from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 
 RIGHT = "Whoever holds the link from an invitation may say whether that person comes to the meeting"
@@ -47,12 +47,12 @@ def reply(token: str) -> Response | Redirect:
         return _ask(meeting, lines, token, form)
     me = find_actor()
     if me is not None and me.user_id == user.id and may_read(me, meeting):
-        say(_("Your answer is saved. You can change it until the meeting begins."))
+        flash_message(_("Your answer is saved. You can change it until the meeting begins."))
         return redirect(url_for(".show", meeting_id=meeting.id, _anchor="reply"), code=303)
     return redirect(url_for(".ask_reply", token=token), code=303)
 
 
-def _invited(token: str) -> tuple[Sheet, list[Attendance]]:
+def _invited(token: str) -> tuple[MeetingDetail, list[Attendance]]:
     meeting_id, user_id = read_token(token)
     lines = list(lines_of(meeting_id, user_id))
     if not lines:
@@ -60,7 +60,7 @@ def _invited(token: str) -> tuple[Sheet, list[Attendance]]:
     return get_sheet(meeting_id), lines
 
 
-def _keep(who: Actor, meeting: Sheet, lines: list[Attendance]) -> None:
+def _keep(who: Actor, meeting: MeetingDetail, lines: list[Attendance]) -> None:
     instead = request.form.get("instead", type=int)
     line = next((line for line in lines if line.id == request.form.get("line", type=int)), lines[0])
     if instead is not None:
@@ -72,13 +72,13 @@ def _keep(who: Actor, meeting: Sheet, lines: list[Attendance]) -> None:
         replies.reply(who, meeting.meeting, who.user_id, answer)
 
 
-def _ask(meeting: Sheet, lines: list[Attendance], token: str, form: FlaskForm) -> Response:
+def _ask(meeting: MeetingDetail, lines: list[Attendance], token: str, form: FlaskForm) -> Response:
     return page(
         "meetings/reply.html", form=form, meeting=meeting, words=words, reply=reply_choices(meeting, lines, token)
     )
 
 
-def reply_choices(meeting: Sheet, lines: list[Attendance], token: str = "") -> dict[str, object] | None:
+def reply_choices(meeting: MeetingDetail, lines: list[Attendance], token: str = "") -> dict[str, object] | None:
     """What the block of answers needs; None where this person is not invited or the meeting has begun."""
     if not lines or meeting.state is not MeetingState.CALLED:
         return None

@@ -18,12 +18,11 @@ from govern.meetings.rules.voting import runs
 from govern.room_votes.queries import Voice, list_voices
 from govern.room_votes.rules import counts_heads
 from govern.votes.forms import RecusingForm
-from govern.votes.queries.records import Sheet as VoteSheet
-from govern.votes.queries.records import get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.queries.recusals import get_recusals
 from govern.votes.rules.course import Room, VoteState
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import attempt, flash_message
 from govern.web.pages import page, wants_fragment
 
 RUNNING = {VoteState.OPEN, VoteState.CLOSED}
@@ -86,7 +85,7 @@ def _after(agenda_item: ItemSheet, form: FlaskForm, *, closed: bool = False) -> 
     item, vote = agenda_item.item, _vote_of(agenda_item)
     if vote is not None and vote.state in RUNNING:
         return redirect(url_for(".ballot", agenda_item_id=item.id), code=303)
-    say(_("The vote is closed. The decision is shown in the item."))
+    flash_message(_("The vote is closed. The decision is shown in the item."))
     return redirect(url_for(".edit_minutes", meeting_id=item.meeting_id, _anchor=f"item-{item.id}"), code=303)
 
 
@@ -111,7 +110,7 @@ def _show(agenda_item: ItemSheet, tried: FlaskForm | None = None, *, closed: boo
     )
 
 
-def _asking(agenda_item: ItemSheet, vote: VoteSheet | None, tried: FlaskForm | None) -> RecusingForm | None:
+def _asking(agenda_item: ItemSheet, vote: VoteDetail | None, tried: FlaskForm | None) -> RecusingForm | None:
     """The form that opens the vote: with the words, unless they stand in a vote that was prepared."""
     if not runs(agenda_item.sheet.meeting, clock.now()) or (vote and vote.state is not VoteState.PREPARED):
         return None
@@ -120,7 +119,7 @@ def _asking(agenda_item: ItemSheet, vote: VoteSheet | None, tried: FlaskForm | N
     return RecusingForm(formdata=None, prefix=_prefix(agenda_item)) if vote else _motion_form(agenda_item)
 
 
-def _hands(vote: VoteSheet | None, voices: list[Voice], tried: FlaskForm | None) -> HandsForm:
+def _hands(vote: VoteDetail | None, voices: list[Voice], tried: FlaskForm | None) -> HandsForm:
     if isinstance(tried, HandsForm):
         return tried
     form = hands_form(voices, phones=_on_phones(vote))
@@ -128,30 +127,30 @@ def _hands(vote: VoteSheet | None, voices: list[Voice], tried: FlaskForm | None)
     return form
 
 
-def _on_phones(vote: VoteSheet | None) -> bool:
+def _on_phones(vote: VoteDetail | None) -> bool:
     return vote is not None and vote.vote.room is Room.PHONES
 
 
-def _numbers(agenda_item: ItemSheet, vote: VoteSheet | None, tried: FlaskForm | None) -> NumbersForm | None:
+def _numbers(agenda_item: ItemSheet, vote: VoteDetail | None, tried: FlaskForm | None) -> NumbersForm | None:
     """The form for hands counted without names, where the rule allows it."""
     if vote is None or not counts_heads(vote.rule, vote.vote.counting):
         return None
     return tried if isinstance(tried, NumbersForm) else NumbersForm(formdata=None, prefix=_prefix(agenda_item))
 
 
-def _vote_of(agenda_item: ItemSheet) -> VoteSheet | None:
+def _vote_of(agenda_item: ItemSheet) -> VoteDetail | None:
     """The vote of the item; None where none was prepared, or it was withdrawn."""
     return _alive(get_item_line(actor(), agenda_item.item))
 
 
-def _alive(line: ItemLine) -> VoteSheet | None:
+def _alive(line: ItemLine) -> VoteDetail | None:
     """The next call where there is one to open."""
     if line.notes.further:
         return get_sheet(line.notes.further)
     return None if line.vote is None or line.vote.state is VoteState.WITHDRAWN else line.vote
 
 
-def _voices(agenda_item: ItemSheet, vote: VoteSheet | None) -> list[Voice]:
+def _voices(agenda_item: ItemSheet, vote: VoteDetail | None) -> list[Voice]:
     return list_voices(vote.vote, people_here(agenda_item.sheet)) if vote else []
 
 

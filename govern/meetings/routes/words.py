@@ -18,10 +18,11 @@ from govern.counting.motion import CriterionResult
 from govern.counting.numbers import readable
 from govern.counting.parameters import COLLEGE
 from govern.kernel import clock
+from govern.meetings.forms import KINDS, MODES
 from govern.meetings.models import Attendance, Meeting, Movement
 from govern.meetings.queries.next_agenda import is_about_tasks, list_followed_up
 from govern.meetings.queries.register import Person, vote_of
-from govern.meetings.queries.sheets import ItemLine, MinutesSheet, Sheet
+from govern.meetings.queries.sheets import ItemLine, MeetingDetail, MinutesSheet
 from govern.meetings.rules import quorum
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.course import (
@@ -36,14 +37,18 @@ from govern.meetings.rules.course import (
     Presence,
     state_of,
 )
+from govern.meetings.rules.topics import held_words, is_own_purchase
 from govern.meetings.rules.voting import lasts, runs
-from govern.votes.queries.records import Sheet as VoteSheet
+from govern.votes.queries.records import VoteDetail
 from govern.votes.routes import words as vote_words
 from govern.votes.rules.access import may_see
 from govern.votes.rules.course import VoteKind, VoteState
 from govern.votes.rules.results import read_motion_result
 from govern.web import formats
 from govern.web.access import actor
+
+# Templates get this module as ``words``, and take these from it too.
+__all__ = ["KINDS", "MODES", "held_words", "is_own_purchase"]
 
 STATES = {
     MeetingState.PREPARED: ("plain", lazy("Being prepared"), "pencil"),
@@ -111,7 +116,7 @@ TOLD = {
 }
 
 
-def expected_of(sheet: Sheet) -> tuple[str, bool] | None:
+def expected_of(sheet: MeetingDetail) -> tuple[str, bool] | None:
     """ "4 of 9 said yes, 5 needed", and whether that is enough; None unless the meeting is called."""
     needed = next(iter(quorum.stored(sheet.meeting.expected)), None)
     if needed is None or sheet.state is not MeetingState.CALLED:
@@ -171,7 +176,7 @@ def ballot_of(line: ItemLine) -> Ballot | None:
     )
 
 
-def followed_up(meeting: Sheet, lines: Sequence[ItemLine]) -> dict[int, Sequence[Row[Any]]]:
+def followed_up(meeting: MeetingDetail, lines: Sequence[ItemLine]) -> dict[int, Sequence[Row[Any]]]:
     """The reader's own list of open tasks under the item that follows them up, until the minutes are out."""
     if meeting.minutes_state is not MinutesState.DRAFT:
         return {}
@@ -184,7 +189,7 @@ def is_under_way(meeting: Meeting) -> bool:
     return lasts(meeting, clock.now())
 
 
-def next_deed(meeting: Sheet, line: ItemLine) -> str | None:
+def next_deed(meeting: MeetingDetail, line: ItemLine) -> str | None:
     """What the secretariat can do now about the vote on an item, as the words of its button."""
     if not may_manage(actor()) or line.item.kind is not ItemKind.DECISION:
         return None
@@ -198,7 +203,7 @@ def next_deed(meeting: Sheet, line: ItemLine) -> str | None:
     return str(_("Put to the vote")) if state in {VoteState.WITHDRAWN, VoteState.PREPARED} else None
 
 
-def may_embed(meeting: Sheet, line: ItemLine) -> bool:
+def may_embed(meeting: MeetingDetail, line: ItemLine) -> bool:
     """Whether a vote that exists already can be made part of the item."""
     lacks = line.item.kind is ItemKind.DECISION and line.vote is None
     return lacks and meeting.minutes_state is MinutesState.DRAFT and may_manage(actor())
@@ -209,7 +214,7 @@ def _sentence(found: CriterionResult) -> str:
     return str(_("%(yes)s for, %(no)s against, %(abstain)s abstained", **figures))
 
 
-def _coming(vote: VoteSheet) -> str:
+def _coming(vote: VoteDetail) -> str:
     """What can be said before the result is declared."""
     if vote.vote.room is not None and vote.state in {VoteState.OPEN, VoteState.CLOSED}:
         return str(_("The vote is open until the chair closes it."))
@@ -232,7 +237,7 @@ class Window:
     until: date
 
 
-def window_of(sheet: Sheet) -> Window | None:
+def window_of(sheet: MeetingDetail) -> Window | None:
     """Where the time for corrections stands; None while the minutes are not circulated."""
     meeting = sheet.meeting
     if meeting.circulated_at is None or meeting.corrections_until is None:
@@ -249,7 +254,7 @@ def approve_label(window: Window) -> str:
     return str(_("Approve") if window.over else _("Approve (from %(day)s)", day=first))
 
 
-def by_presence(meeting: Sheet, lines: Sequence[Attendance]) -> list[tuple[str, list[Attendance]]]:
+def by_presence(meeting: MeetingDetail, lines: Sequence[Attendance]) -> list[tuple[str, list[Attendance]]]:
     """The attendance list in groups: present first, guests apart; groups without anybody are left out.
 
     Where nobody is known to have a vote, as of meetings that were recorded afterwards, nobody is called a guest.

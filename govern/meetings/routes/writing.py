@@ -16,7 +16,7 @@ from govern.meetings.queries.ending import list_to_approve
 from govern.meetings.queries.sheets import (
     ItemLine,
     ItemSheet,
-    Sheet,
+    MeetingDetail,
     get_item_line,
     get_item_sheet,
     get_meeting,
@@ -31,7 +31,7 @@ from govern.meetings.rules.minutes import check_room, join_texts, text_mark
 from govern.tasks import queries as tasks
 from govern.tasks.forms import TaskForm
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import attempt, flash_message
 from govern.web.pages import page, wants_fragment
 
 Owners = list[tuple[int | str, str]]
@@ -52,7 +52,7 @@ class ItemForms(NamedTuple):
 
 @bp.get("/<int:meeting_id>/minutes/edit")
 @allow(may_manage, meeting=get_sheet)
-def edit_minutes(meeting: Sheet) -> Response:
+def edit_minutes(meeting: MeetingDetail) -> Response:
     """All items on one screen, each with its minutes and its tasks, and who is in the room."""
     return _write(meeting)
 
@@ -116,7 +116,7 @@ def take_back(agenda_item: ItemSheet) -> Redirect:
     """Put an earlier text in the place of the one that stands, which is kept in its turn."""
     version = get_version(agenda_item.item.id, request.form.get("version", type=int) or 0)
     minuting.write_minute(actor(), agenda_item.item, version.text)
-    say(_("The earlier text is restored. The other one is saved under “Earlier texts”."))
+    flash_message(_("The earlier text is restored. The other one is saved under “Earlier texts”."))
     return _back(agenda_item)
 
 
@@ -125,7 +125,7 @@ def _back(agenda_item: ItemSheet) -> Redirect:
     return redirect(url_for(".edit_minutes", meeting_id=agenda_item.sheet.id, _anchor=anchor), code=303)
 
 
-def _owners(meeting: Sheet) -> Owners:
+def _owners(meeting: MeetingDetail) -> Owners:
     """Who can be given a task here: any member, and the body that meets."""
     return [(f"body:{meeting.body_id}", meeting.body_name), *tasks.list_owners(today_here())]
 
@@ -186,7 +186,7 @@ def _context(line: ItemLine, owners: Owners, tried: ItemForms | None = None) -> 
     }
 
 
-def _write(meeting: Sheet, tried: ItemForms | None = None, item_id: int | None = None) -> Response:
+def _write(meeting: MeetingDetail, tried: ItemForms | None = None, item_id: int | None = None) -> Response:
     check_room(meeting.meeting, clock.now())
     owners = tried.owners if tried else _owners(meeting)
     lines = list_item_lines(actor(), meeting.id)
@@ -216,5 +216,5 @@ def _written(agenda_item: ItemSheet, forms: ItemForms, said: str) -> Response | 
         )
     if forms.refused:
         return _write(agenda_item.sheet, forms, agenda_item.item.id)
-    say(said)
+    flash_message(said)
     return _back(agenda_item)

@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 
 from govern.audit.actions import record
 from govern.cluster.actions import draw_number
-from govern.cluster.queries import as_stored, today_here, translated_for
+from govern.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.extensions import db
 from govern.jobs.actions import find_made, note_made
 from govern.kernel.actor import Actor
@@ -187,7 +187,7 @@ def propose(actor: Actor, application: Application, *, text: str = "", title: st
             number=number,
             answer_on=application.answer_on,
         )
-    title = title or as_stored(_("Admission of %(name)s", name=application.name))
+    title = title or in_cluster_language(_("Admission of %(name)s", name=application.name))
     proposal = Proposal(number, application.name, title, said, appeal=False)
     application.vote_id = _propose(actor, proposal)
     application.proposed_on = today_here()
@@ -255,7 +255,7 @@ def _admit(actor: Actor, application: Application, on: date) -> Member:
     if application.licence:
         add_licence(actor, member, number=application.licence)
     if application.units is not None:
-        evidence = as_stored(_("Application %(number)s", number=application.number))
+        evidence = in_cluster_language(_("Application %(number)s", number=application.number))
         report_units(actor, member, year=on.year, units=application.units, evidence=evidence, reported_on=on)
     return member
 
@@ -289,7 +289,7 @@ def propose_appeal(actor: Actor, application: Application) -> int:
     check_state(state_of(application), ApplicationState.APPEALED)
     if application.appeal_vote_id is not None:
         raise RuleBrokenError(_("The assembly has this appeal already."))
-    text = as_stored(
+    text = in_cluster_language(
         _(
             "The assembly admits %(name)s against the board's refusal of %(day)s.\n\n"
             "The board's reasons: %(reasons)s\n\nThe applicant's grounds: %(grounds)s",
@@ -299,7 +299,7 @@ def propose_appeal(actor: Actor, application: Application) -> int:
             grounds=application.appeal_grounds,
         )
     )
-    title = as_stored(_("Appeal of %(name)s", name=application.name))
+    title = in_cluster_language(_("Appeal of %(name)s", name=application.name))
     application.appeal_vote_id = _propose(
         actor, Proposal(application.number, application.name, title, text, appeal=True)
     )

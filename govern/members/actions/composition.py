@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from sqlalchemy import select
 
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
@@ -67,7 +67,9 @@ def review_composition(actor: Actor, *, cause: str = "") -> list[Alert]:
     for minimum, found in short:
         if (minimum.id, found.since) in known:
             continue
-        row = CompositionAlert(minimum_id=minimum.id, since=found.since, found=found.found, cause=as_stored(cause))
+        row = CompositionAlert(
+            minimum_id=minimum.id, since=found.since, found=found.found, cause=in_cluster_language(cause)
+        )
         db.session.add(row)
         db.session.flush()
         new = Alert(row.id, minimum.label, found, cause)

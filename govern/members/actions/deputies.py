@@ -6,7 +6,7 @@ from govern.accounts.actions.people import dismiss
 from govern.accounts.models import Appointment, User
 from govern.accounts.queries.posts import list_deputies
 from govern.accounts.rules import check_absence
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -31,7 +31,7 @@ def name_deputy(actor: Actor, member: Member, user: User, *, first: date, last: 
                     last=post.valid_to,
                 )
             )
-    document = as_stored(_("Named by the delegate, %(name)s", name=actor.name))
+    document = in_cluster_language(_("Named by the delegate, %(name)s", name=actor.name))
     return appoint_representative(
         actor, member, user, role=Role.ALTERNATE, valid_from=first, valid_to=last, document=document
     )
@@ -39,4 +39,4 @@ def name_deputy(actor: Actor, member: Member, user: User, *, first: date, last: 
 
 def end_deputy(actor: Actor, appointment: Appointment) -> None:
     """The delegate is back earlier, or somebody else shall stand in."""
-    dismiss(actor, appointment, document=as_stored(_("Ended by the delegate, %(name)s", name=actor.name)))
+    dismiss(actor, appointment, document=in_cluster_language(_("Ended by the delegate, %(name)s", name=actor.name)))

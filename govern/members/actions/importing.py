@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import Column, delete, insert, select, update
 
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.database import start_writing
 from govern.extensions import Model, db
 from govern.jobs.actions import enqueue
@@ -161,7 +161,7 @@ def apply_in_worker(arguments: Mapping[str, Any]) -> Callable[[], None]:
     try:
         return partial(_apply_read, actor, run, read_import(run))
     except (InputError, RuleBrokenError) as refused:
-        return partial(_end_progress, run, as_stored(refused))
+        return partial(_end_progress, run, in_cluster_language(refused))
 
 
 def _apply_read(actor: Actor, run: ImportRun, sheet: Sheet) -> None:
@@ -170,7 +170,7 @@ def _apply_read(actor: Actor, run: ImportRun, sheet: Sheet) -> None:
         with db.session.begin_nested():
             _apply(actor, run, sheet, today=today_here(), skip_refused=skip)
     except (InputError, RuleBrokenError) as refused:
-        fault = as_stored(refused)
+        fault = in_cluster_language(refused)
     _end_progress(run, fault)
 
 
@@ -199,7 +199,7 @@ def _keep(notes: Sequence[dict[str, Any]]) -> None:
 
 def _add_categories(run: ImportRun, plan: Plan) -> dict[str, int]:
     for code, said in plan.new_categories.items():
-        name = as_stored(said)
+        name = in_cluster_language(said)
         category = Category(code=code, name=name, unit=plan.counting.get(code, ""))
         db.session.add(category)
         db.session.flush()
@@ -241,7 +241,7 @@ def _name_people(run: ImportRun, people: Mapping[int, Sequence[Person]]) -> None
 
 
 def _evidence(run: ImportRun) -> str:
-    return as_stored(_("Import of %(file)s", file=run.file_name))
+    return in_cluster_language(_("Import of %(file)s", file=run.file_name))
 
 
 def _report_new(run: ImportRun, figures: Mapping[int, tuple[int, int]], today: date) -> None:

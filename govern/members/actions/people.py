@@ -10,7 +10,7 @@ from govern.accounts.models import Appointment, User
 from govern.accounts.queries.people import list_held
 from govern.accounts.rules import AGREED_FIRST, Awaits, check_other
 from govern.cluster.queries import today_here
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.members.actions.invitations import settle_contact
@@ -67,7 +67,7 @@ def _appoint(  # noqa: PLR0913 - the fields of an appointment
     return appoint(
         actor,
         user,
-        HatKind.MEMBER,
+        Capacity.MEMBER,
         role,
         member_id=member.id,
         valid_from=valid_from,

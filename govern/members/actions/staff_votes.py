@@ -12,7 +12,7 @@ from govern.accounts.queries.people import list_representatives
 from govern.accounts.rules import CASTS_VOTES, hat_key
 from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.extensions import db
-from govern.kernel.actor import HatKind
+from govern.kernel.actor import Capacity
 from govern.members.models import Member
 from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import link
@@ -45,7 +45,7 @@ def _tell(member: Member, voting: list[str], people: Mapping[int, User]) -> None
                     voting=", ".join(voting),
                     member=member.name,
                 ),
-                button=(_("See who acts for you"), link(f"/members/{member.id}", hat_key(HatKind.MEMBER, member.id))),
+                button=(_("See who acts for you"), link(f"/members/{member.id}", hat_key(Capacity.MEMBER, member.id))),
                 more=_(
                     "The appointment stays until somebody ends it. New ones of this kind need your confirmation.\n\n"
                     "Is this wrong? Write to the secretariat: %(help)s",

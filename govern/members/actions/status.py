@@ -10,7 +10,7 @@ from sqlalchemy import select
 from govern.accounts.actions.leaving import end_before_return, tell_leaving, tell_staying
 from govern.accounts.queries.leaving import list_lost
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored, find_cluster, today_here
+from govern.cluster.queries import find_cluster, in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
@@ -244,7 +244,7 @@ def merge_member(  # noqa: PLR0913 - the facts of a merger
     """
     check_document(document)
     check_succession(member.id, into.id, gone=into.status in GONE)
-    why = as_stored(_("Merged into %(name)s: %(reason)s", name=into.name, reason=reason))
+    why = in_cluster_language(_("Merged into %(name)s: %(reason)s", name=into.name, reason=reason))
     move_member(actor, member, MemberStatus.RESIGNED, on=on, reason=why, document=document, merged=True)
     made = Succession(from_id=member.id, to_id=into.id, on=on, reason=reason.strip(), document=document.strip())
     db.session.add(made)

@@ -23,7 +23,7 @@ from sqlalchemy.types import String
 
 from govern.cluster.queries import today_here
 from govern.database import Instant
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.members.models import (
     Application,
     ClassAssignment,
@@ -40,11 +40,11 @@ LOOKS_AHEAD, STAFF_LOOKS_AHEAD = timedelta(days=WARN_DAYS[0]), timedelta(days=WA
 """A member is told of its licence earlier than the secretariat, which sees all of them on a page of their own."""
 
 
-def needs_you(actor: Actor) -> Select[Any] | None:
+def pending_items(actor: Actor) -> Select[Any] | None:
     """Kinds "composition", "application", "guest" and "licence"; None when nothing can concern this hat."""
     today = today_here()
     parts: list[Select[Any]] = []
-    if actor.is_staff or actor.hat in {HatKind.SEAT, HatKind.LIAISON}:
+    if actor.is_staff or actor.hat in {Capacity.SEAT, Capacity.LIAISON}:
         parts.append(_composition())
     if actor.is_staff:
         parts += [_applications(), _guests(today), _licences(today + STAFF_LOOKS_AHEAD)]

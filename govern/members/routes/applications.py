@@ -26,7 +26,7 @@ from govern.members.routes import bp
 from govern.members.routes.links import status_address
 from govern.members.rules.admission import appeal_by, state_of
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, accepted, attempt, say, submitted, typed
+from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 
 
@@ -100,7 +100,7 @@ def create_application() -> Response:
     criteria = list_criteria(category.id)
     form = ask(criteria, blank=False)
     if form.validate_on_submit() and (made := attempt(form, lambda: receive(form, category, criteria))):
-        say(_("The application %(number)s is received.", number=made.number))
+        flash_message(_("The application %(number)s is received.", number=made.number))
         return _at(made.id)
     return page("members/new_application.html", form=form, category=category, criteria=criteria)
 
@@ -123,7 +123,7 @@ def examine(application: Application) -> Response:
     form = examination(answers, blank=False)
     key = application.id
     if form.validate_on_submit() and accepted(form, lambda: deeds.examine(actor(), load(key), form.findings(answers))):
-        say(_("The findings are saved."))
+        flash_message(_("The findings are saved."))
         return _at(key)
     return _page(load(key), form)
 
@@ -131,7 +131,7 @@ def examine(application: Application) -> Response:
 def _step(application: Application, deed: Any, said: str) -> Response:
     form, key = PlainForm(), application.id
     if form.validate_on_submit() and accepted(form, lambda: deed(actor(), load(key))):
-        say(said)
+        flash_message(said)
         return _at(key)
     return _page(load(key), form)
 
@@ -177,7 +177,9 @@ def answer_application(application: Application) -> Response:
         )
 
     def act() -> None:
-        deeds.tell_applicant(actor(), application, reasons=typed(form.reasons), link=status_address(application.number))
+        deeds.tell_applicant(
+            actor(), application, reasons=text_value(form.reasons), link=status_address(application.number)
+        )
 
     if submitted(form, act, _("The answer is sent.")):
         return _at(application.id)
@@ -190,7 +192,7 @@ def appeal_application(application: Application) -> Response:
     """Enter an appeal that came on paper."""
     form = AppealForm()
     if submitted(
-        form, lambda: deeds.appeal(actor(), application, grounds=typed(form.grounds)), _("The appeal is received.")
+        form, lambda: deeds.appeal(actor(), application, grounds=text_value(form.grounds)), _("The appeal is received.")
     ):
         return _at(application.id)
     return page("members/appeal_application.html", form=form, application=application)
@@ -205,8 +207,10 @@ def criteria() -> Response:
     names = {category.id: category.name for category in categories}
 
     def act() -> None:
-        category = get_category(typed(form.category)) if typed(form.category) else None
-        deeds.add_criterion(actor(), question=typed(form.question), evidence=typed(form.evidence), category=category)
+        category = get_category(text_value(form.category)) if text_value(form.category) else None
+        deeds.add_criterion(
+            actor(), question=text_value(form.question), evidence=text_value(form.evidence), category=category
+        )
 
     if submitted(form, act, _("The criterion is added.")):
         return redirect(url_for("members.criteria"), code=303)
@@ -219,5 +223,5 @@ def retire_criterion(criterion: Criterion) -> Response:
     """Ask it no longer."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: deeds.retire_criterion(actor(), criterion)):
-        say(_("The criterion is removed."))
+        flash_message(_("The criterion is removed."))
     return redirect(url_for("members.criteria"), code=303)

@@ -22,7 +22,7 @@ from govern.members.routes import bp
 from govern.members.routes.links import application_behind, status_address
 from govern.members.rules.admission import ApplicationState, appeal_by, state_of
 from govern.web.access import public
-from govern.web.forms import accepted, attempt, say, typed
+from govern.web.forms import accepted, attempt, flash_message, text_value
 from govern.web.pages import page
 
 BY_ADDRESS = Limit("application-address", 10, timedelta(hours=1))
@@ -103,7 +103,7 @@ def appeal_by_link(token: str) -> Response:
     """Appeal against a refusal."""
     form, found = AppealForm(), application_behind(token)
     who = _applicant(found.contact)
-    if form.validate_on_submit() and accepted(form, lambda: deeds.appeal(who, found, grounds=typed(form.grounds))):
-        say(_("Your appeal is received. The assembly decides on it."))
+    if form.validate_on_submit() and accepted(form, lambda: deeds.appeal(who, found, grounds=text_value(form.grounds))):
+        flash_message(_("Your appeal is received. The assembly decides on it."))
         return redirect(url_for("members.application_status", token=token), code=303)
     return _status(token, form)

@@ -16,7 +16,7 @@ from govern.members.queries.register import get_category, list_categories
 from govern.members.routes import bp
 from govern.members.rules.rights import warning_due
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, a_number, say, submitted, typed
+from govern.web.forms import PlainForm, flash_message, int_value, submitted, text_value
 from govern.web.pages import page
 
 
@@ -42,8 +42,8 @@ def new_minimum() -> Response:
     form = MinimumForm().offer(list_categories())
 
     def act() -> None:
-        category = get_category(typed(form.category))
-        label, scope, least = typed(form.label), typed(form.scope), a_number(form.least)
+        category = get_category(text_value(form.category))
+        label, scope, least = text_value(form.label), text_value(form.scope), int_value(form.least)
         add_minimum(actor(), label=label, category=category, least=least, scope=scope)
 
     if submitted(form, act, _("The minimum is added.")):
@@ -65,7 +65,7 @@ def remove_minimum(minimum: CompositionMinimum) -> Response:
     """No longer ask for it."""
     if PlainForm().validate_on_submit():
         composition_actions.remove_minimum(actor(), minimum)
-        say(_("The minimum is removed."))
+        flash_message(_("The minimum is removed."))
     return redirect(url_for("members.composition"), code=303)
 
 

@@ -18,7 +18,7 @@ from govern.members.queries.register import get_member
 from govern.members.routes import bp
 from govern.members.routes.people import person_of
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, attempt, prefilled, say, typed
+from govern.web.forms import attempt, date_value, flash_message, prefilled, text_value
 from govern.web.pages import page
 
 
@@ -30,13 +30,17 @@ def deputy(member: Member) -> Response:
     form = prefilled(DeputyForm, valid_from=today).offer(_colleagues(member))
 
     def act() -> Appointment:
-        chosen = get_user(form.deputy.data) if form.deputy.data else person_of(typed(form.email), typed(form.name))
-        return deeds.name_deputy(actor(), member, chosen, first=a_day(form.valid_from), last=a_day(form.valid_to))
+        chosen = (
+            get_user(form.deputy.data) if form.deputy.data else person_of(text_value(form.email), text_value(form.name))
+        )
+        return deeds.name_deputy(
+            actor(), member, chosen, first=date_value(form.valid_from), last=date_value(form.valid_to)
+        )
 
     known = form.validate_on_submit() and (form.deputy.data or knows_whose(form, actor(), member.id))
     if known and (made := attempt(form, act)):
         done = _("%(name)s can vote for you on these days and gets an e-mail.", name=get_user(made.user_id).name)
-        say(told_after(made, done))
+        flash_message(told_after(made, done))
         return redirect(url_for("members.deputy", member_id=member.id), code=303)
     return page("members/deputy.html", form=form, member=member, deputies=list_deputies(member.id, today), today=today)
 
@@ -54,5 +58,5 @@ def end_deputy(member: Member, appointment: Appointment) -> Response:
     """The delegate is back earlier, or somebody else shall stand in."""
     name = get_user(appointment.user_id).name
     deeds.end_deputy(actor(), appointment)
-    say(_("%(name)s no longer votes for you. Votes already cast stay valid.", name=name))
+    flash_message(_("%(name)s no longer votes for you. Votes already cast stay valid.", name=name))
     return redirect(url_for("members.deputy", member_id=member.id), code=303)

@@ -16,7 +16,7 @@ from govern.members.queries.details import get_licence, get_site
 from govern.members.queries.register import Card, get_card, get_member
 from govern.members.routes import bp
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, a_day, a_number, prefilled, say, submitted, typed
+from govern.web.forms import PlainForm, date_value, flash_message, int_value, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -33,7 +33,7 @@ def new_units(member: Card) -> Response:
     form = prefilled(UnitsForm, year=today.year)
 
     def act() -> None:
-        year, units, evidence = a_number(form.year), a_number(form.units), typed(form.evidence)
+        year, units, evidence = int_value(form.year), int_value(form.units), text_value(form.evidence)
         report_units(actor(), member.member, year=year, units=units, evidence=evidence, reported_on=today)
 
     if submitted(form, act, _("The figure is recorded.")):
@@ -76,7 +76,7 @@ def end_licence(licence: Licence) -> Response:
     if submitted(
         form,
         lambda: register.end_licence(
-            actor(), licence, valid_to=a_day(form.valid_to), not_renewed=typed(form.not_renewed)
+            actor(), licence, valid_to=date_value(form.valid_to), not_renewed=text_value(form.not_renewed)
         ),
         _("The last day is recorded."),
     ):
@@ -91,8 +91,8 @@ def new_site(member: Member) -> Response:
     form = SiteForm()
 
     def act() -> None:
-        name, address, inside = typed(form.name), typed(form.address), bool(form.inside_territory.data)
-        where = typed(form.jurisdiction)
+        name, address, inside = text_value(form.name), text_value(form.address), bool(form.inside_territory.data)
+        where = text_value(form.jurisdiction)
         add_site(actor(), member, name=name, address=address, inside_territory=inside, jurisdiction=where)
 
     if submitted(form, act, _("The site is recorded.")):
@@ -113,5 +113,5 @@ def remove_site_create(site: Site) -> Response:
     """The member no longer works there."""
     if PlainForm().validate_on_submit():
         register.remove_site(actor(), site)
-        say(_("The site is removed."))
+        flash_message(_("The site is removed."))
     return to_member(site.member_id, "sites")

@@ -29,7 +29,7 @@ from govern.members.rules.cells import columns_of
 from govern.members.rules.intake import Plan
 from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page
-from govern.web.forms import PlainForm, accepted, attempt, say, submitted
+from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -150,7 +150,7 @@ def apply(run: ImportRun) -> Response:
         return _import_page(get_run(run.id), form)
     count = len(plan.created) + len(plan.changed)
     way = {"href": url_for("members.invitations"), "href_text": _("Invite people")} if plan.people else {}
-    say(ngettext("%(num)s member imported.", "%(num)s members imported.", count), **way)
+    flash_message(ngettext("%(num)s member imported.", "%(num)s members imported.", count), **way)
     return _at(run)
 
 
@@ -178,7 +178,7 @@ def discard(run: ImportRun) -> Response:
     """Throw an uploaded file away."""
     if PlainForm().validate_on_submit():
         discard_import(actor(), run)
-        say(_("The import is cancelled. Nothing was changed."))
+        flash_message(_("The import is cancelled. Nothing was changed."))
     return redirect(url_for("members.imports"), code=303)
 
 

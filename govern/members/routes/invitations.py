@@ -8,7 +8,7 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.kernel import messages
 from govern.members import rules
 from govern.members.actions.invitations import invite_people, remove_contact
@@ -18,7 +18,7 @@ from govern.members.queries.contacts import Invitee, get_contact, list_invitees
 from govern.members.routes import bp
 from govern.members.routes.details import to_member
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, attempt, say, typed
+from govern.web.forms import PlainForm, attempt, flash_message, text_value
 from govern.web.pages import page
 
 
@@ -30,7 +30,7 @@ def invitations() -> Response:
     if not people:
         return redirect(url_for("people.new"))
     form = InvitationsForm(formdata=None)
-    form.document.data = as_stored(messages.gettext("Member list %(file)s", file=people[-1].file))
+    form.document.data = in_cluster_language(messages.gettext("Member list %(file)s", file=people[-1].file))
     return _show(form, people)
 
 
@@ -57,16 +57,16 @@ def invite_all() -> Response:
     }
     chosen = dict.fromkeys(request.form.getlist("person"), "") | {key: text for key, text in said.items() if text}
     wanted = {int(key): text for key, text in chosen.items() if key.isdigit()}
-    act = partial(invite_people, actor(), wanted, document=typed(form.document))
+    act = partial(invite_people, actor(), wanted, document=text_value(form.document))
     done = attempt(form, act) if form.validate_on_submit() else None
     if done is None:
         return _show(form, list_invitees(today_here()))
     made, refused = done
     if made:
         count = len({post.user_id for post in made})
-        say(ngettext("%(num)s person is invited by mail.", "%(num)s people are invited by mail.", count))
+        flash_message(ngettext("%(num)s person is invited by mail.", "%(num)s people are invited by mail.", count))
     for why in refused:
-        say(why, kind="warn")
+        flash_message(why, kind="warn")
     return redirect(url_for("members.invitations" if refused else "people.index"), code=303)
 
 
@@ -77,5 +77,5 @@ def remove_person(contact: Contact) -> Response:
     key = contact.member_id
     if PlainForm().validate_on_submit():
         remove_contact(actor(), contact)
-        say(_("The person is removed from the list."))
+        flash_message(_("The person is removed from the list."))
     return to_member(key, "people")

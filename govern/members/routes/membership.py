@@ -16,7 +16,7 @@ from govern.members.queries import membership
 from govern.members.queries.register import get_member
 from govern.members.routes import bp
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, prefilled, submitted, typed
+from govern.web.forms import date_value, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -38,14 +38,14 @@ def assign_class(member: Member) -> Response:
     form = prefilled(AssignForm, valid_from=today_here()).offer(row[0] for row in membership.list_classes())
 
     def act() -> None:
-        chosen = membership.get_class(int(typed(form.chosen)))
+        chosen = membership.get_class(int(text_value(form.chosen)))
         status.assign_class(
             actor(),
             member,
             chosen,
-            valid_from=a_day(form.valid_from),
-            reason=typed(form.reason),
-            document=typed(form.document),
+            valid_from=date_value(form.valid_from),
+            reason=text_value(form.reason),
+            document=text_value(form.document),
         )
 
     if submitted(form, act, _("The class is recorded.")):
@@ -66,8 +66,8 @@ def restrict(member: Member) -> Response:
     form = prefilled(RestrictForm, valid_from=today_here())
 
     def act() -> None:
-        first, last = a_day(form.valid_from), form.valid_to.data
-        reason, document = typed(form.reason), typed(form.document)
+        first, last = date_value(form.valid_from), form.valid_to.data
+        reason, document = text_value(form.reason), text_value(form.document)
         restrict_vote(actor(), member, valid_from=first, valid_to=last, reason=reason, document=document)
 
     if submitted(form, act, _("The restriction is recorded.")):
@@ -88,7 +88,7 @@ def lift(restriction: Restriction) -> Response:
     form, member = prefilled(LiftForm, on=today_here()), get_member(restriction.member_id)
     if submitted(
         form,
-        lambda: lift_restriction(actor(), restriction, on=a_day(form.on), reason=typed(form.reason)),
+        lambda: lift_restriction(actor(), restriction, on=date_value(form.on), reason=text_value(form.reason)),
         _("The vote is back."),
     ):
         return _back(restriction.member_id)

@@ -29,7 +29,7 @@ from govern.members.routes import bp
 from govern.members.routes.details import to_member
 from govern.members.rules.rights import late_notice
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, attempt, prefilled, say, submitted, typed
+from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -58,17 +58,19 @@ def new_representative(member: Member) -> Response:
         return appoint_representative(
             actor(),
             member,
-            person_of(typed(form.email), typed(form.name)),
+            person_of(text_value(form.email), text_value(form.name)),
             role=role,
-            valid_from=a_day(form.valid_from),
+            valid_from=date_value(form.valid_from),
             valid_to=form.valid_to.data,
-            document=typed(form.document),
+            document=text_value(form.document),
             rank=(form.rank.data or (0 if form.valid_to.data else 1)) if role is Role.ALTERNATE else 0,
         )
 
     asked = form.validate_on_submit() and knows_whose(form, actor(), member.id)
     if asked and (made := attempt(form, act)):
-        say(told_after(made, _("The appointment is recorded; the person can sign in with this e-mail address.")))
+        flash_message(
+            told_after(made, _("The appointment is recorded; the person can sign in with this e-mail address."))
+        )
         return to_member(member.id, "people")
     return page("members/new_representative.html", form=form, member=member, meanings=ROLE_MEANINGS)
 
@@ -85,16 +87,16 @@ def replace_representative(member: Member, appointment: Appointment) -> Response
     form.ends.choices = [(other.id, str(POSTS[other.role]).capitalize()) for other in others]
 
     def act() -> Appointment:
-        person = person_of(typed(form.email), typed(form.name))
-        day, document = a_day(form.valid_from), typed(form.document)
+        person = person_of(text_value(form.email), text_value(form.name))
+        day, document = date_value(form.valid_from), text_value(form.document)
         return people.replace_representative(
             actor(), member, appointment, person, document=document, valid_from=day, also_end=form.ends.data or ()
         )
 
     asked = form.validate_on_submit() and knows_whose(form, actor(), member.id)
     if asked and (made := attempt(form, act)):
-        say(told_after(made, _("The change is recorded. Votes already cast stay valid.")))
-        _warn_when_late(a_day(form.valid_from))
+        flash_message(told_after(made, _("The change is recorded. Votes already cast stay valid.")))
+        _warn_when_late(date_value(form.valid_from))
         return to_member(member.id, "people")
     return page(
         "members/replace_representative.html",
@@ -119,7 +121,7 @@ def _warn_when_late(changed_on: date) -> None:
     late = late_notice(changed_on, today_here(), allowed)
     if late:
         text = ngettext("Notified %(num)s day late: ", "Notified %(num)s days late: ", late)
-        say(text + _("the rules ask for %(days)s days after the change.", days=allowed), kind="warn")
+        flash_message(text + _("the rules ask for %(days)s days after the change.", days=allowed), kind="warn")
 
 
 @bp.route("/<int:member_id>/representatives/<int:appointment_id>/end", methods=["GET", "POST"])
@@ -129,7 +131,7 @@ def end_representative(member: Member, appointment: Appointment) -> Response:
     form = EndForm()
     if submitted(
         form,
-        lambda: people.end_representative(actor(), member, appointment, document=typed(form.document)),
+        lambda: people.end_representative(actor(), member, appointment, document=text_value(form.document)),
         _("The appointment has ended. Votes already cast stay valid."),
     ):
         return to_member(member.id, "people")

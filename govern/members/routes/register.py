@@ -38,7 +38,7 @@ from govern.members.routes.details import to_member
 from govern.members.rules import MemberStatus
 from govern.members.rules.rights import warning_due
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, prefilled, say, submitted, typed
+from govern.web.forms import attempt, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
 PAGE_SIZE = 50
@@ -200,11 +200,11 @@ def new() -> Response:
     form.status.choices = {status.value: str(STATUS_NAMES[status]) for status in begins}
 
     def act() -> Member:
-        category = get_category(typed(form.category))
+        category = get_category(text_value(form.category))
         return add_member(actor(), category=category, status=MemberStatus(form.status.data), **form.values())
 
     if form.validate_on_submit() and (member := attempt(form, act)):
-        say(_("%(name)s is in the register.", name=member.name))
+        flash_message(_("%(name)s is in the register.", name=member.name))
         return to_member(member.id)
     return page("members/new.html", form=form)
 
@@ -218,7 +218,7 @@ def edit(member: Card) -> Response:
         form.category.data = member.category.code
 
     def act() -> None:
-        category = get_category(typed(form.category))
+        category = get_category(text_value(form.category))
         change_member(actor(), member.member, category_id=category.id, **form.values())
 
     if submitted(form, act, _("The change is recorded.")):

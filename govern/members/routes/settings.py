@@ -18,7 +18,7 @@ from govern.members.queries.register import (
 )
 from govern.members.routes import bp
 from govern.web.access import actor, allow
-from govern.web.forms import prefilled, say, submitted, typed
+from govern.web.forms import flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -47,8 +47,10 @@ def new_category() -> Response:
     form = CategoryForm().offer(list_colleges())
 
     def act() -> None:
-        college = get_college(typed(form.college)) if typed(form.college) else None
-        add_category(actor(), code=typed(form.code), name=typed(form.name), unit=typed(form.unit), college=college)
+        college = get_college(text_value(form.college)) if text_value(form.college) else None
+        add_category(
+            actor(), code=text_value(form.code), name=text_value(form.name), unit=text_value(form.unit), college=college
+        )
 
     if submitted(form, act, _("The category is recorded.")):
         return _back()
@@ -65,8 +67,8 @@ def edit_category(category: Category) -> Response:
         form.college.data = next((college.code for college in colleges if college.id == category.college_id), "")
 
     def act() -> None:
-        college = get_college(typed(form.college)) if typed(form.college) else None
-        change_category(actor(), category, name=typed(form.name), unit=typed(form.unit), college=college)
+        college = get_college(text_value(form.college)) if text_value(form.college) else None
+        change_category(actor(), category, name=text_value(form.name), unit=text_value(form.unit), college=college)
 
     if submitted(form, act, _("The category is changed.")):
         return _back()
@@ -80,7 +82,7 @@ def new_college() -> Response:
     form = CollegeForm()
     if submitted(
         form,
-        lambda: add_college(actor(), code=typed(form.code), name=typed(form.name)),
+        lambda: add_college(actor(), code=text_value(form.code), name=text_value(form.name)),
         _("The college is recorded."),
     ):
         return _back()
@@ -93,7 +95,7 @@ def edit_college(college: College) -> Response:
     """Change the name of a college; its code stays."""
     form = prefilled(CollegeForm, obj=college)
     if form.validate_on_submit():
-        change_college(actor(), college, name=typed(form.name))
-        say(_("The college is changed."))
+        change_college(actor(), college, name=text_value(form.name))
+        flash_message(_("The college is changed."))
         return _back()
     return page("members/college.html", form=form, college=college)

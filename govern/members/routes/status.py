@@ -20,7 +20,7 @@ from govern.members.routes import bp
 from govern.members.routes.details import to_member
 from govern.members.rules import GONE, ON_THE_ROLL, TRANSITIONS, MemberStatus
 from govern.web.access import actor, allow
-from govern.web.forms import a_day, accepted, say, typed
+from govern.web.forms import accepted, date_value, flash_message, text_value
 from govern.web.pages import page
 
 
@@ -84,20 +84,20 @@ def move(member: Card) -> Response:
     form, key = StatusForm(), member.member.id
     _offer(form, member, _coming(member))
     if form.validate_on_submit() and accepted(form, lambda: _move(member, form)):
-        say(_("The new status is recorded."))
+        flash_message(_("The new status is recorded."))
         return to_member(key, "people")
     return _status_page(get_card(key), form)
 
 
 def _move(card: Card, form: StatusForm) -> None:
     invited = [post for post in _acted(card) if post.id in (form.again.data or ())]
-    on, document = a_day(form.on), typed(form.document)
+    on, document = date_value(form.on), text_value(form.document)
     move_member(
         actor(),
         card.member,
         MemberStatus(form.status.data),
         on=on,
-        reason=typed(form.reason),
+        reason=text_value(form.reason),
         document=document,
         notice_on=form.notice_on.data,
     )
@@ -108,6 +108,6 @@ def _move(card: Card, form: StatusForm) -> None:
             get_user(post.user_id),
             role=post.role,
             valid_from=on,
-            document=document or typed(form.reason),
+            document=document or text_value(form.reason),
             rank=post.rank,
         )

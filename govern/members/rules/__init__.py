@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.members.rules import rights
@@ -104,7 +104,7 @@ def check_period(start: date | None, end: date | None) -> None:
 def may_read(actor: Actor, *_objects: object) -> bool:
     """Everybody may read the register of members (why something changed only the member, the secretariat and
     auditors)."""
-    return actor.hat is not HatKind.NONE
+    return actor.hat is not Capacity.NONE
 
 
 def may_keep(actor: Actor, *_objects: object) -> bool:
@@ -114,7 +114,7 @@ def may_keep(actor: Actor, *_objects: object) -> bool:
 
 def may_see_state(actor: Actor) -> bool:
     """Who sees whether a member's vote is suspended: members, board, staff, auditors; no liaison."""
-    return actor.hat in {HatKind.MEMBER, HatKind.SEAT, HatKind.STAFF} or actor.has(Role.AUDITOR, Role.TREASURER)
+    return actor.hat in {Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF} or actor.has(Role.AUDITOR, Role.TREASURER)
 
 
 def may_see_money(actor: Actor, member_id: int) -> bool:

@@ -10,7 +10,7 @@ from govern.accounts.queries.people import list_holders
 from govern.accounts.rules import hat_key
 from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.clock import local_day
 from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text, link
@@ -33,7 +33,7 @@ def call_to_answer(lines: Sequence[ReviewLine], *, again: bool = False) -> None:
         liaisons = list_liaisons(line.review)
         away = ", ".join(each.user.name for each in liaisons if each.tied)
         free: list[_Reader] = [each.user for each in liaisons if not each.tied]
-        role = hat_key(HatKind.LIAISON, line.review.department_id) if free else HatKind.STAFF.value
+        role = hat_key(Capacity.LIAISON, line.review.department_id) if free else Capacity.STAFF.value
         for reader in free or [user for user, _role in secretariat()]:
             asked.setdefault(role, {}).setdefault(reader.id, (reader, []))[1].append((line, away))
     which = f"reminded:{lines[0].id}:{clock.now():%Y%m%d%H%M%S}" if again else f"started:{lines[0].id}"
@@ -62,7 +62,7 @@ def _call(lines: Sequence[tuple[ReviewLine, str]], again: bool, role: str) -> Wo
         parts.append(f"- {line.review.subject_code} {line.review.subject_title}: {_link(line.id, role)}")
         if away:
             parts.append("  " + _("%(names)s cannot answer: conflict of interest.", names=away))
-    if role == HatKind.STAFF:
+    if role == Capacity.STAFF:
         vacant = _("It has no other liaison.") if lines[0][1] else _("It has no liaison.")
         parts.append("\n" + vacant)
         button = (_("Appoint a liaison"), link("/people", role))
@@ -218,12 +218,12 @@ def send(key: str, readers: Iterable[tuple[_Reader, str]], letter: Letter) -> No
 def liaisons_of(department_id: int) -> Sequence[tuple[_Reader, str]]:
     """The department's liaisons, as ``send`` takes them."""
     found = list_holders({Role.LIAISON}, today_here(), department_id=department_id)
-    return [(user, hat_key(HatKind.LIAISON, department_id)) for user in found]
+    return [(user, hat_key(Capacity.LIAISON, department_id)) for user in found]
 
 
 def secretariat() -> Sequence[tuple[_Reader, str]]:
     """The people of the secretariat, as ``send`` takes them."""
-    return [(user, HatKind.STAFF) for user in list_holders({Role.SECRETARIAT}, today_here())]
+    return [(user, Capacity.STAFF) for user in list_holders({Role.SECRETARIAT}, today_here())]
 
 
 def _link(review_id: int, role: str) -> str:

@@ -12,7 +12,7 @@ from govern.bodies.queries import get_body_by_id
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import find_profile_for, find_profile_in_force
 from govern.cluster.models import Department
-from govern.cluster.queries import as_stored, get_department_by_id, today_here
+from govern.cluster.queries import get_department_by_id, in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
@@ -151,7 +151,7 @@ def move_edition(actor: Actor, standard: Standard, edition: Edition, *, mover: s
         title = _("Adoption of %(name)s, in force after %(months)s months", name=name, months=edition.months)
     motion = draft_motion(
         actor,
-        title=as_stored(title),
+        title=in_cluster_language(title),
         text=edition.text,
         mover=mover,
         subjects=[SubjectDraft(kind="standard", code=f"{standard.code}-{edition.label}", title=name, shares=shares)],

@@ -15,7 +15,7 @@ from govern.standards.queries import Book, Line, Party, find_party, open_book
 from govern.standards.routes import bp
 from govern.standards.rules import WARNED, Choice, State, may_answer, may_read_answers
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say, typed
+from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page, wants_fragment
 
 
@@ -45,7 +45,7 @@ def answer(member: Party, standard_id: int, code: str) -> Response | Redirect:
         count_waiting(book, [member.id])
         if wants_fragment():
             return _list(member, book, said=line)
-        say(_("%(code)s: your answer is saved.", code=code))
+        flash_message(_("%(code)s: your answer is saved.", code=code))
         following = _next(book.lines_of(member.id, member.category_code), line)
         anchor = f"clause-{following.key[0]}-{following.key[1]}" if following else None
         return redirect(url_for(".commitments", member_id=member.id, _anchor=anchor), code=303)
@@ -53,7 +53,7 @@ def answer(member: Party, standard_id: int, code: str) -> Response | Redirect:
 
 
 def _answer(member: Party, line: Line, form: AnswerForm) -> object:
-    given: dict[str, Any] = {"words_hash": form.words.data, "until": form.until.data, "reason": typed(form.reason)}
+    given: dict[str, Any] = {"words_hash": form.words.data, "until": form.until.data, "reason": text_value(form.reason)}
     return answer_clause(actor(), member.id, line, Choice(form.choice.data), **given)
 
 

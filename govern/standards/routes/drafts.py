@@ -19,7 +19,7 @@ from govern.standards.models import Instrument, Standard
 from govern.standards.queries import Draft, faults_of, get_by_code, get_draft, in_force, list_courses, list_instruments
 from govern.standards.routes import bp, words
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, say
+from govern.web.forms import accepted, attempt, flash_message
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -109,7 +109,7 @@ def _revise(draft: Draft, form: EditionForm) -> None:
 
 
 def _saved(draft: Draft) -> Redirect:
-    say(_("The draft is saved."))
+    flash_message(_("The draft is saved."))
     return redirect(url_for(".edition", draft_id=draft.edition.id), code=303)
 
 
@@ -153,7 +153,7 @@ def add_source(draft: Draft) -> Response | Redirect:
 def move(draft: Draft) -> Redirect:
     """Put the draft to the vote: from now on it is a motion like any other."""
     vote = actions.put_to_vote(actor(), draft.standard, draft.edition)
-    say(_("The vote is prepared. The secretariat can now give notice of it."))
+    flash_message(_("The vote is prepared. The secretariat can now give notice of it."))
     if actor().is_staff:
         return redirect(url_for("votes.show", vote_id=vote.id), code=303)
     return redirect(url_for(".show", standard_id=draft.standard.code), code=303)

@@ -16,7 +16,7 @@ from govern.standards.queries import find_party, get_by_code, history_of, in_for
 from govern.standards.routes import bp, words
 from govern.standards.routes.matrix import links
 from govern.web.access import actor, allow
-from govern.web.forms import say
+from govern.web.forms import flash_message
 from govern.web.markdown import as_file
 from govern.web.pages import page
 
@@ -61,7 +61,7 @@ def _day() -> date:
     try:
         return date.fromisoformat(said) if said else today_here()
     except ValueError:
-        say(_("%(day)s is not a valid date. You see today.", day=said), kind="warn")
+        flash_message(_("%(day)s is not a valid date. You see today.", day=said), kind="warn")
         return today_here()
 
 

@@ -11,7 +11,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.tasks.actions import mails
-from govern.tasks.actions.life import assign_task, note_down
+from govern.tasks.actions.life import add_history, assign_task
 from govern.tasks.models import Goal, Task
 from govern.tasks.queries import get_goal
 from govern.tasks.rules import (
@@ -56,7 +56,7 @@ def judge_goal(actor: Actor, task: Task, *, met: bool, finding: str) -> None:
     goal.met, goal.finding, goal.judged_at, goal.judged_by = met, finding.strip(), clock.now(), actor.signature
     task.state, task.asked_until = TaskState.DONE, None
     db.session.flush()
-    event = note_down(actor, task, "met" if met else "missed", finding)
+    event = add_history(actor, task, "met" if met else "missed", finding)
     record(actor, "goal.judged", "task", task.id, after={"met": met, "finding": goal.finding})
     mails.tell_judged(actor, task, event, mails.MET if met else mails.MISSED)
     if not met:
@@ -70,7 +70,7 @@ def close_goal(actor: Actor, task: Task, *, reason: str) -> None:
     check_closing(actor, goal_state(task.state, task.due_on, goal, today_here()), reason)
     goal.closed_at, goal.closed_by, goal.closed_why = clock.now(), actor.signature, reason.strip()
     db.session.flush()
-    event = note_down(actor, task, "closed", reason)
+    event = add_history(actor, task, "closed", reason)
     record(actor, "goal.closed", "task", task.id, after={"reason": goal.closed_why})
     mails.tell_judged(actor, task, event, mails.CLOSED)
     _follow(actor)

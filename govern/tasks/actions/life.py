@@ -4,7 +4,7 @@ from collections.abc import Callable
 from datetime import date
 
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -16,8 +16,8 @@ from govern.tasks.queries import find_goal
 from govern.tasks.rules import (
     TO_DO,
     TRANSITIONS,
-    Deed,
     Owner,
+    TaskAction,
     TaskState,
     check_deed,
     check_goal,
@@ -28,12 +28,12 @@ from govern.tasks.rules import (
 )
 
 PAST = {
-    Deed.ACCEPT: "accepted",
-    Deed.DECLINE: "declined",
-    Deed.COMPLETE: "done",
-    Deed.REOPEN: "reopened",
-    Deed.CANCEL: "cancelled",
-    Deed.REASSIGN: "reassigned",
+    TaskAction.ACCEPT: "accepted",
+    TaskAction.DECLINE: "declined",
+    TaskAction.COMPLETE: "done",
+    TaskAction.REOPEN: "reopened",
+    TaskAction.CANCEL: "cancelled",
+    TaskAction.REASSIGN: "reassigned",
 }
 
 Reaction = Callable[[Actor, Task], None]
@@ -62,8 +62,8 @@ def assign_task(  # noqa: PLR0913 - the fields of a task
     """
     check_title(title)
     task = Task(
-        title=as_stored(title).strip(),
-        detail=as_stored(detail).strip(),
+        title=in_cluster_language(title).strip(),
+        detail=in_cluster_language(detail).strip(),
         member_id=member_id,
         body_id=body_id,
         department_id=department_id,
@@ -71,13 +71,13 @@ def assign_task(  # noqa: PLR0913 - the fields of a task
         reminded_on=told_with(due_on, today_here()),
         source_kind=source_kind,
         source_id=source_id,
-        source_label=as_stored(source_label),
+        source_label=in_cluster_language(source_label),
         given_by=giver_of(actor),
         created_at=clock.now(),
     )
     db.session.add(task)
     db.session.flush()
-    mails.assigned(actor, task, note_down(actor, task, "assigned"))
+    mails.assigned(actor, task, add_history(actor, task, "assigned"))
     after = _told(task) | {"source": [source_kind, source_id]}
     record(actor, "task.assigned", "task", task.id, after=after)
     return task
@@ -85,17 +85,17 @@ def assign_task(  # noqa: PLR0913 - the fields of a task
 
 def accept(actor: Actor, task: Task) -> None:
     """The owner takes the task on."""
-    _move(actor, task, Deed.ACCEPT)
+    _move(actor, task, TaskAction.ACCEPT)
 
 
 def decline(actor: Actor, task: Task, *, reason: str) -> None:
     """The owner refuses with a reason; the secretariat then reassigns or cancels."""
-    _move(actor, task, Deed.DECLINE, reason)
+    _move(actor, task, TaskAction.DECLINE, reason)
 
 
 def complete(actor: Actor, task: Task, *, note: str = "") -> None:
     """It is done; ``note`` says where the result is."""
-    _move(actor, task, Deed.COMPLETE, note)
+    _move(actor, task, TaskAction.COMPLETE, note)
 
 
 def reopen(actor: Actor, task: Task, *, reason: str) -> None:
@@ -103,12 +103,12 @@ def reopen(actor: Actor, task: Task, *, reason: str) -> None:
     goal = find_goal(task.id)
     if goal is not None and goal.met is not None:
         raise RuleBrokenError(_("This goal has already been judged. Set a new one."))
-    _move(actor, task, Deed.REOPEN, reason)
+    _move(actor, task, TaskAction.REOPEN, reason)
 
 
 def cancel(actor: Actor, task: Task, *, reason: str, by_mistake: bool = False) -> None:
     """Nobody has to do it any more; ``by_mistake``: nobody ever had to, so what told of it forgets it."""
-    _move(actor, task, Deed.CANCEL, reason or (_("Entered by mistake.") if by_mistake else ""))
+    _move(actor, task, TaskAction.CANCEL, reason or (_("Entered by mistake.") if by_mistake else ""))
     for react in mistakes.values() if by_mistake else ():
         react(actor, task)
 
@@ -121,7 +121,9 @@ def correct_task(actor: Actor, task: Task, *, title: str, due_on: date, owner: O
     if (title, due_on, owner) == (task.title, task.due_on, owner_of(task)):
         return
     moved, running = owner != owner_of(task), task.state not in {TaskState.DONE, TaskState.CANCELLED}
-    event = note_down(actor, task, "corrected", _("Before: %(title)s, due %(day)s.", title=task.title, day=task.due_on))
+    event = add_history(
+        actor, task, "corrected", _("Before: %(title)s, due %(day)s.", title=task.title, day=task.due_on)
+    )
     if moved and running:
         mails.tell_owner(actor, task, event, mails.TAKEN_AWAY)
         task.state = TaskState.OPEN
@@ -134,7 +136,7 @@ def correct_task(actor: Actor, task: Task, *, title: str, due_on: date, owner: O
     record(actor, "task.corrected", "task", task.id, before=before, after=_told(task))
 
 
-def drop(actor: Actor, task: Task, *, reason: str, deed: Deed = Deed.CANCEL) -> bool:
+def drop(actor: Actor, task: Task, *, reason: str, deed: TaskAction = TaskAction.CANCEL) -> bool:
     """Cancel a task whose ground has gone, whoever acts, and tell its owner; False when nothing was left to do.
 
     ``deed``: Deed.COMPLETE for one that is met by what happened elsewhere.
@@ -146,7 +148,7 @@ def drop(actor: Actor, task: Task, *, reason: str, deed: Deed = Deed.CANCEL) -> 
         return False
     task.state, task.asked_until = task_state, None
     db.session.flush()
-    event = note_down(actor, task, PAST[deed], reason)
+    event = add_history(actor, task, PAST[deed], reason)
     after = {"state": task.state, "note": event.note}
     record(actor, f"task.{PAST[deed]}", "task", task.id, before={"state": before}, after=after)
     mails.tell_owner(actor, task, event, mails.OF_DEEDS[deed])
@@ -158,7 +160,7 @@ def question(actor: Actor, task: Task, *, reason: str) -> bool:
     db.session.refresh(task, with_for_update=True)
     if task.state not in TO_DO:
         return False
-    event = note_down(actor, task, "questioned", reason)
+    event = add_history(actor, task, "questioned", reason)
     record(actor, "task.questioned", "task", task.id, after={"note": event.note})
     mails.tell_owner(actor, task, event, mails.QUESTIONED)
     return True
@@ -180,8 +182,8 @@ def reassign(  # noqa: PLR0913 - the fields of an owner
     """
     db.session.refresh(task, with_for_update=True)
     before, owner = {"state": task.state} | _told(task), Owner(member_id, body_id, department_id)
-    state = check_deed(actor, task, task.state, Deed.REASSIGN, note)
-    event = note_down(actor, task, PAST[Deed.REASSIGN], note)
+    state = check_deed(actor, task, task.state, TaskAction.REASSIGN, note)
+    event = add_history(actor, task, PAST[TaskAction.REASSIGN], note)
     if owner != owner_of(task):
         mails.tell_owner(actor, task, event, mails.TAKEN_AWAY)
     task.state, task.given_by = state, giver_of(actor)
@@ -206,17 +208,17 @@ def _told(task: Task) -> dict[str, object]:
     return {"title": task.title, "due": task.due_on} | named
 
 
-def _move(actor: Actor, task: Task, deed: Deed, note: str = "") -> None:
+def _move(actor: Actor, task: Task, deed: TaskAction, note: str = "") -> None:
     db.session.refresh(task, with_for_update=True)
     before = task.state
     task.state = check_deed(actor, task, before, deed, note)
-    if deed is not Deed.ACCEPT:
+    if deed is not TaskAction.ACCEPT:
         task.asked_until = None  # nobody needs more time for what has ended
     db.session.flush()
-    event = note_down(actor, task, PAST[deed], note)
+    event = add_history(actor, task, PAST[deed], note)
     after = {"state": task.state, "note": event.note}
     record(actor, f"task.{PAST[deed]}", "task", task.id, before={"state": before}, after=after)
-    if deed is Deed.COMPLETE and (goal := find_goal(task.id)) is not None:
+    if deed is TaskAction.COMPLETE and (goal := find_goal(task.id)) is not None:
         mails.ask_judge(task, goal)
     if deed in mails.OF_DEEDS:
         mails.tell_concerned(actor, task, event, mails.OF_DEEDS[deed])
@@ -227,9 +229,11 @@ def giver_of(actor: Actor) -> int | None:
     return actor.user_id if actor.is_staff else None
 
 
-def note_down(actor: Actor, task: Task, what: str, note: str = "") -> TaskEvent:
+def add_history(actor: Actor, task: Task, what: str, note: str = "") -> TaskEvent:
     """One line more in the task's history."""
-    event = TaskEvent(task_id=task.id, at=clock.now(), by=actor.signature, what=what, note=as_stored(note).strip())
+    event = TaskEvent(
+        task_id=task.id, at=clock.now(), by=actor.signature, what=what, note=in_cluster_language(note).strip()
+    )
     db.session.add(event)
     db.session.flush()
     return event

@@ -12,13 +12,13 @@ from govern.accounts.queries.people import get_user, list_holders, list_represen
 from govern.accounts.rules import hat_key
 from govern.bodies.queries import list_seats
 from govern.cluster.queries import today_here, translated_for
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import day_text, link
 from govern.notifications.rules import MailKind
 from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.queries import list_kept
-from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, TO_DO, Deed, Owned, Owner, judge_of, owner_of
+from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, TO_DO, Owned, Owner, TaskAction, judge_of, owner_of
 from govern.votes.queries.papers import seat_holder
 
 CANCELLED = _l("Task cancelled: %(title)s")
@@ -33,11 +33,11 @@ MISSED = _l("Goal missed: %(title)s")
 CLOSED = _l("Goal closed: %(title)s")
 TO_JUDGE = _l("Is this goal reached? %(title)s")
 TAKEN_AWAY = _l("Task given to somebody else: %(title)s")
-OF_DEEDS: Mapping[Deed, LazyString] = {
-    Deed.DECLINE: _l("Task declined: %(title)s"),
-    Deed.COMPLETE: _l("Task done: %(title)s"),
-    Deed.REOPEN: _l("Task open again: %(title)s"),
-    Deed.CANCEL: CANCELLED,
+OF_DEEDS: Mapping[TaskAction, LazyString] = {
+    TaskAction.DECLINE: _l("Task declined: %(title)s"),
+    TaskAction.COMPLETE: _l("Task done: %(title)s"),
+    TaskAction.REOPEN: _l("Task open again: %(title)s"),
+    TaskAction.CANCEL: CANCELLED,
 }
 """What people hear of; that a task was accepted stands on its page."""
 Readers = dict[int, tuple[User, str]]
@@ -156,11 +156,11 @@ def _tell(actor: Actor, task: Task, event: TaskEvent, subject: LazyString, reade
 def _giver(task: Task) -> Readers:
     if task.given_by is None or not (giver := get_user(task.given_by)).active:
         return {}
-    return {giver.id: (giver, hat_key(HatKind.STAFF, None))}
+    return {giver.id: (giver, hat_key(Capacity.STAFF, None))}
 
 
 def _secretariat() -> Readers:
-    role = hat_key(HatKind.STAFF, None)
+    role = hat_key(Capacity.STAFF, None)
     return {user.id: (user, role) for user in list_holders({Role.SECRETARIAT}, today_here())}
 
 
@@ -188,17 +188,17 @@ def _own(owner: Owner) -> Readers:
     today = today_here()
     if owner.member_id is not None:
         found = list_representatives(owner.member_id, today)
-        role = hat_key(HatKind.MEMBER, owner.member_id)
+        role = hat_key(Capacity.MEMBER, owner.member_id)
         return {user.id: (user, role) for post, user in found if post.role in ANSWERING_ROLES and user.active}
     if owner.body_id is not None:
         seats = [seat.id for seat in list_seats(owner.body_id)]
         return {
-            user.id: (user, hat_key(HatKind.SEAT, post.seat_id))
+            user.id: (user, hat_key(Capacity.SEAT, post.seat_id))
             for post, user in list_seat_holders(seats, today)
             if user.active
         }
     if owner.department_id is not None:
-        role = hat_key(HatKind.LIAISON, owner.department_id)
+        role = hat_key(Capacity.LIAISON, owner.department_id)
         people = list_holders({Role.LIAISON}, today, department_id=owner.department_id)
         return {user.id: (user, role) for user in people}
     return {}

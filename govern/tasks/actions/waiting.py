@@ -9,7 +9,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.tasks.actions import mails
-from govern.tasks.actions.life import note_down
+from govern.tasks.actions.life import add_history
 from govern.tasks.models import Task
 from govern.tasks.rules import check_asking, check_comment, may_answer, may_assign, may_report, told_with
 
@@ -22,7 +22,7 @@ def ask_longer(actor: Actor, task: Task, *, until: date, reason: str) -> None:
     check_asking(task.state, task.due_on, until, today_here(), reason)
     task.asked_until = until
     db.session.flush()
-    event = note_down(actor, task, "asked_longer", reason)
+    event = add_history(actor, task, "asked_longer", reason)
     record(actor, "task.asked_longer", "task", task.id, after={"until": until, "reason": event.note})
     mails.tell_givers(actor, task, event, mails.ASKED_LONGER)
 
@@ -42,7 +42,7 @@ def answer_longer(actor: Actor, task: Task, *, granted: bool, reason: str = "") 
     task.asked_until = None
     db.session.flush()
     until = _("Until the end of %(day)s", day=task.due_on)
-    event = note_down(actor, task, "longer" if granted else "not_longer", until if granted else reason)
+    event = add_history(actor, task, "longer" if granted else "not_longer", until if granted else reason)
     after = {"due": task.due_on, "reason": event.note}
     record(actor, "task.answered_longer", "task", task.id, before=before, after=after)
     mails.tell_owner(actor, task, event, mails.LONGER if granted else mails.NOT_LONGER)
@@ -53,7 +53,7 @@ def comment(actor: Actor, task: Task, text: str) -> None:
     if not may_report(actor, task):
         raise NotAllowedError(_("Only the owner of a task and the secretariat can comment on it."))
     check_comment(text)
-    event = note_down(actor, task, "comment", text)
+    event = add_history(actor, task, "comment", text)
     record(actor, "task.commented", "task", task.id, after={"text": event.note})
     if actor.is_staff:
         mails.tell_owner(actor, task, event, mails.COMMENT)

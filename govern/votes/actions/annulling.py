@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from govern.audit.actions import record
 from govern.bylaws.actions import drop_adopted_by
 from govern.bylaws.queries import terms_of
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -40,7 +40,7 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
     vote.annulled_at = clock.now()
     said = [*drop_adopted_by(decision.number), *_ended_acts(actor, decision)]
     said += [line for react in effects.values() for line in react(actor, decision, reason)]
-    kept = list(map(as_stored, said))
+    kept = list(map(in_cluster_language, said))
     annulment = Annulment(
         decision_id=decision.id,
         annulled_at=vote.annulled_at,
@@ -65,7 +65,7 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
 def _ended_acts(actor: Actor, decision: Decision) -> list[str]:
     """Decisions it had superseded or rescinded stand again."""
     said, today = list[str](), today_here()
-    why = as_stored(_("Decision %(number)s is annulled.", number=decision.number))
+    why = in_cluster_language(_("Decision %(number)s is annulled.", number=decision.number))
     for act, number in list_done_by(decision.id):
         end_act(actor, act, reason=why, effective_on=max(today, act.effective_on))
         said.append(

@@ -3,7 +3,7 @@
 from govern.audit.actions import record
 from govern.bylaws.queries import terms_of
 from govern.bylaws.rules.schedule import NO_QUORUM, next_call_at, title_of_call
-from govern.cluster.queries import as_stored, get_cluster
+from govern.cluster.queries import get_cluster, in_cluster_language
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
@@ -50,7 +50,7 @@ def _take_the_place(opened: Vote, earlier_id: int) -> None:
     vote.withdrawn_at = clock.now()
     db.session.delete(planned)
     db.session.flush()
-    reason = as_stored(_("It was opened by hand as vote %(id)s.", id=str(opened.id)))
+    reason = in_cluster_language(_("It was opened by hand as vote %(id)s.", id=str(opened.id)))
     record(SYSTEM, "vote.withdrawn", "vote", vote.id, after={"reason": reason})
 
 
@@ -86,7 +86,7 @@ def plan_next_call(decision: Decision, vote: Vote) -> Vote | None:
         raise AssertionError("a declared vote has a closing time")
     motion = get_motion(vote.motion_id)
     again = Motion(
-        title=title_of_call(motion.title, call, as_stored),
+        title=title_of_call(motion.title, call, in_cluster_language),
         text=vote.text,
         mover=motion.mover,
         follows_id=motion.id,

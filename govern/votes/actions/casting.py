@@ -25,7 +25,7 @@ from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.votes.models import Ballot, BallotMandate, BallotReason, BallotReceipt, OptionBallot, Vote
-from govern.votes.queries.ballots import find_paper
+from govern.votes.queries.ballots import find_voter
 from govern.votes.rules import course
 from govern.votes.rules.access import may_cast
 from govern.votes.rules.course import Choice, VoteKind, check_elector, check_open, commitment, state_of
@@ -156,7 +156,7 @@ def cast_and_store(actor: Actor, vote_id: int, choice: Choice, *, mandate: str =
 
 
 def _check(actor: Actor, vote_id: int, work: Work | None, mandate: str) -> Slot:
-    paper = find_paper(actor, vote_id, work)
+    paper = find_voter(actor, vote_id, work)
     if paper is None:
         raise NotFoundError
     # The clock is read behind the lock: a ballot that waited for it beyond the closing time is too late.

@@ -16,7 +16,7 @@ from govern.cluster.models import Cluster
 from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import HatKind, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.notifications.actions.queue import queue_mail
 from govern.notifications.actions.words import closing_text, link, zone_text
@@ -127,7 +127,7 @@ def _people(electors: Iterable[Any]) -> Sequence[Reader]:
 def reader(user_id: int, label: str = "") -> Reader:
     """One person in the role with this label, or else in the first in which it acts for a member."""
     held = list_held(user_id, today_here())
-    fitting = [hat_of(post) for post, name in held if (name == label if label else post.kind is HatKind.MEMBER)]
+    fitting = [hat_of(post) for post, name in held if (name == label if label else post.kind is Capacity.MEMBER)]
     return get_user(user_id), next(iter(fitting), "")
 
 

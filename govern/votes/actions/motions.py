@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from govern.audit.actions import record
-from govern.cluster.queries import as_stored
+from govern.cluster.queries import in_cluster_language
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -80,7 +80,7 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
     if (whole, " ".join(title.split()), list(subjects)) != (motion.text, motion.title, stored):
         check_free_words(motion)
     if whole != motion.text:
-        keep_version(actor, motion, whole, reason=as_stored(reason))
+        keep_version(actor, motion, whole, reason=in_cluster_language(reason))
     motion.title, motion.text, motion.mover = " ".join(title.split()), whole, mover.strip()
     store_subjects(motion, subjects)
     after = _told(motion, subjects)

@@ -7,7 +7,7 @@ from govern.bodies.rules import BodyKind
 from govern.bylaws.actions import ProfileDraft, carry_version, draft_version, renew_draft
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import find_profile_for, text_of_version
-from govern.cluster.queries import as_stored, today_here
+from govern.cluster.queries import in_cluster_language, today_here
 from govern.dues.actions.documents import fix_draft
 from govern.dues.handlers import TARIFF
 from govern.dues.models import TariffDraft
@@ -21,7 +21,7 @@ from govern.votes.actions.motions import draft_motion
 from govern.votes.actions.opening import prepare_vote
 from govern.votes.models import Motion, Subject, Vote
 from govern.votes.queries.proposals import rule_for_bylaws
-from govern.votes.queries.records import Sheet, get_sheet, lock_motion, subjects_of
+from govern.votes.queries.records import VoteDetail, get_sheet, lock_motion, subjects_of
 from govern.votes.rules.course import SubjectDraft, VoteState
 
 ENDED = {VoteState.WITHDRAWN, VoteState.DECLARED}
@@ -31,7 +31,7 @@ def draft_with_motion(actor: Actor, draft: ProfileDraft, day: date) -> RuleProfi
     """Draft a version, the motion that brings it into force, and the vote on it under ``rule_for_bylaws``."""
     rule = rule_for_bylaws(draft.code, day)
     profile = draft_version(actor, draft)
-    title = as_stored(_("By-laws: %(name)s", name=profile.name))
+    title = in_cluster_language(_("By-laws: %(name)s", name=profile.name))
     motion = draft_motion(actor, title=title, text=text_of_version(profile), mover="", subjects=[])
     carry_version(profile, motion.id)
     prepare_vote(actor, motion, rule)
@@ -51,7 +51,7 @@ def propose_tariff(actor: Actor, draft: TariffDraft) -> Vote:
         raise RuleBrokenError(_("No voting rule for this decision is in force. Adopt one first."))
     motion = draft_motion(
         actor,
-        title=as_stored(_("Adoption of %(name)s", name=draft.name)),
+        title=in_cluster_language(_("Adoption of %(name)s", name=draft.name)),
         text=text_of_draft(draft),
         mover="",
         subjects=[SubjectDraft(TARIFF, str(draft.id), draft.name)],
@@ -65,7 +65,9 @@ def _find_running(draft: TariffDraft) -> Vote | None:
     return next((vote for vote in votes if get_sheet(vote.id).state not in ENDED), None)
 
 
-def repeat_proposal(actor: Actor, earlier: Sheet, profile: RuleProfile, *, mover: str, follows: Vote | None) -> Vote:
+def repeat_proposal(
+    actor: Actor, earlier: VoteDetail, profile: RuleProfile, *, mover: str, follows: Vote | None
+) -> Vote:
     """Prepare a new vote with the words and the proposal of one that has ended; RuleBrokenError while it has not."""
     motion = lock_motion(earlier.motion.id)
     later = db.select(Vote.id).where(Vote.motion_id.in_(db.select(Motion.id).where(Motion.follows_id == motion.id)))

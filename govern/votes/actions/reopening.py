@@ -2,7 +2,7 @@
 
 from govern.bylaws.queries import get_profile, terms_of
 from govern.bylaws.rules.schedule import later
-from govern.cluster.queries import as_stored, get_cluster
+from govern.cluster.queries import get_cluster, in_cluster_language
 from govern.extensions import db
 from govern.jobs.actions import do_each
 from govern.kernel import clock
@@ -34,7 +34,7 @@ def open_call(vote_id: int) -> None:
     if call is None:
         raise AssertionError("only further calls are opened by the clock")
     if changed := _changed(call, vote):
-        call.trouble = as_stored(changed)
+        call.trouble = in_cluster_language(changed)
         db.session.flush()
         return
     terms = terms_of(get_vote(call.earlier_id))
@@ -43,7 +43,7 @@ def open_call(vote_id: int) -> None:
         closes_at = later(clock.now(), days, get_cluster().zone)
         open_vote(SYSTEM, vote, closes_at=closes_at)
     except (RuleBrokenError, InputError) as refused:
-        call.trouble = as_stored(refused)
+        call.trouble = in_cluster_language(refused)
         db.session.flush()
 
 

@@ -19,7 +19,7 @@ from govern.counting.rule import parse_rule
 from govern.counting.versions import NOW
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.votes.models import (
     Ballot,
     BallotMandate,
@@ -152,9 +152,9 @@ _PAPER_OF_MEMBER = _compiled(and_(Elector.member_id == bindparam("holder"), Elec
 _PAPER_OF_SEAT = _compiled(Elector.seat_id == bindparam("holder"))
 
 
-def find_paper(actor: Actor, vote_id: int, work: Work | None = None) -> Any:
+def find_voter(actor: Actor, vote_id: int, work: Work | None = None) -> Any:
     """The vote's dates and the actor's place on its roll (null where there is none); None for an unknown vote."""
-    by_member = actor.hat is HatKind.MEMBER
+    by_member = actor.hat is Capacity.MEMBER
     values = {
         "vote_id": vote_id,
         "user_id": actor.user_id,

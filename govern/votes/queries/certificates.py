@@ -14,7 +14,7 @@ from govern.votes.models import Decision, Elector, Vote
 from govern.votes.queries.kinds import KINDS, Verdict
 from govern.votes.queries.life import bylaw_of_sheet, find_call, list_extensions, list_mandates
 from govern.votes.queries.notes import list_carriers
-from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.queries.verdicts import verdict_of
 from govern.votes.rules.results import steps_of
 
@@ -72,7 +72,7 @@ def certificate_document(decision: Decision, *, declared_as: str) -> dict[str, o
     }
 
 
-def in_words(sheet: Sheet, told: Sequence[str]) -> list[str]:
+def in_words(sheet: VoteDetail, told: Sequence[str]) -> list[str]:
     """Sentences about the rule and the count, stored in English, as messages that become the reader's.
 
     One that rule and ballots no longer give stays as it was stored. Counts the ballots again, but not for English.

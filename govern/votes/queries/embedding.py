@@ -9,7 +9,7 @@ from govern.extensions import db
 from govern.votes.models import Motion, Vote
 from govern.votes.queries.lists import in_state
 from govern.votes.queries.notes import Notes, list_notes
-from govern.votes.queries.records import Sheet, sheet_statement
+from govern.votes.queries.records import VoteDetail, sheet_statement
 from govern.votes.rules.course import VoteState
 
 MOST_OFFERED = 50
@@ -19,7 +19,7 @@ MOST_OFFERED = 50
 class Embedded:
     """A vote inside another record."""
 
-    sheet: Sheet
+    sheet: VoteDetail
     notes: Notes
 
 
@@ -29,7 +29,7 @@ def list_embedded(vote_ids: Collection[int]) -> dict[int, Embedded]:
         return {}
     rows = db.session.execute(sheet_statement().where(Vote.id.in_(vote_ids)).order_by(Vote.id)).all()
     notes = list_notes(vote_ids)
-    return {row[0].id: Embedded(Sheet.of(row), notes[row[0].id]) for row in rows}
+    return {row[0].id: Embedded(VoteDetail.of(row), notes[row[0].id]) for row in rows}
 
 
 def list_votes_of_body(body_id: int, taken: Select[int | None]) -> Sequence[Row[int, str]]:

@@ -6,7 +6,7 @@ from typing import Any, Protocol
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.rules.sentences import Bylaw
 from govern.votes.models import Vote
-from govern.votes.rules.contents import Paper
+from govern.votes.rules.contents import BallotPaper
 from govern.votes.rules.course import VoteKind
 
 
@@ -30,7 +30,7 @@ class Kind(Protocol):
     def plan(self, vote: Vote, profile: RuleProfile) -> Any:
         """What opening the vote now would ask; RuleBrokenError where it cannot open."""
 
-    def paper(self, vote: Vote) -> Paper:
+    def paper(self, vote: Vote) -> BallotPaper:
         """What its ballots can say."""
 
     def repeats(self, asked: Any, earlier_id: int) -> bool:

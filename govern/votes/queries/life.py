@@ -26,16 +26,16 @@ from govern.votes.models import (
     VoteExtension,
 )
 from govern.votes.queries.lists import in_state
-from govern.votes.queries.records import Sheet, votes_of
+from govern.votes.queries.records import VoteDetail, votes_of
 from govern.votes.rules.course import VoteState
 
 
-def sheet_terms(sheet: Sheet) -> Terms:
+def sheet_terms(sheet: VoteDetail) -> Terms:
     """The frozen terms; before opening the profile's."""
     return terms_of(sheet.vote if sheet.opened else sheet.profile)
 
 
-def bylaw_of_sheet(sheet: Sheet) -> Bylaw:
+def bylaw_of_sheet(sheet: VoteDetail) -> Bylaw:
     """The by-law a vote is held under: what it froze, before opening what its profile says."""
     says = bylaw_of(sheet.profile, sheet.body_name, sheet.body_kind)
     return replace(says, rule=sheet.rule, terms=sheet_terms(sheet), counting=sheet.vote.counting)

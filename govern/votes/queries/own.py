@@ -7,7 +7,7 @@ from sqlalchemy import ColumnElement, FromClause, and_, exists, false, func, or_
 from govern.accounts.models import Appointment
 from govern.bodies.models import Seat
 from govern.bylaws.rules.roll import ElectorKind
-from govern.kernel.actor import Actor, HatKind
+from govern.kernel.actor import Actor, Capacity
 from govern.votes.models import Ballot, BallotReceipt, Conflict, Elector, OptionBallot, Vote
 
 TOOK_PART = or_(
@@ -20,7 +20,7 @@ TOOK_PART = or_(
 
 def own(actor: Actor) -> ColumnElement[bool]:
     """Condition: the elector is the one this actor may vote for."""
-    if actor.hat is HatKind.MEMBER:
+    if actor.hat is Capacity.MEMBER:
         return and_(Elector.member_id == actor.member_id, Elector.kind == ElectorKind.MEMBER)
     if actor.seat_id is not None:
         return Elector.seat_id == actor.seat_id

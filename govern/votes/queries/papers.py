@@ -45,7 +45,7 @@ from govern.extensions import db
 from govern.interests.models import Interest
 from govern.interests.queries import holds_on
 from govern.interests.rules import Counterparty, InterestKind
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.members.models import Member
 from govern.members.queries.applications import competitors
 from govern.members.rules.admission import SUBJECT
@@ -116,7 +116,7 @@ def seat_holder(user_id: int, body_id: int) -> Actor:
     posts = list_posts_of(user_id, today_here(), tuple(Role))
     seats = frozenset(post.seat_id for post in posts if post.seat_id)
     members = [post.member_id for post in posts] if any(post.member_id for post in posts) else _owners_of(seats)
-    return Actor(user_id, "", HatKind.SEAT, body_id=body_id, members=frozenset(filter(None, members)), seats=seats)
+    return Actor(user_id, "", Capacity.SEAT, body_id=body_id, members=frozenset(filter(None, members)), seats=seats)
 
 
 def _owners_of(seats: Collection[int]) -> Sequence[int | None]:

@@ -25,7 +25,7 @@ from govern.votes.rules.results import count_of
 
 
 @dataclass(frozen=True, slots=True)
-class Sheet:
+class VoteDetail:
     """A vote with its motion, the profile it was prepared under, its body, and its decision once declared."""
 
     vote: Vote
@@ -37,7 +37,7 @@ class Sheet:
     decision: Decision | None
 
     @classmethod
-    def of(cls, row: Row[*tuple[Any, ...]]) -> "Sheet":
+    def of(cls, row: Row[*tuple[Any, ...]]) -> "VoteDetail":
         """Out of a row of ``sheet_statement``, whatever stands behind its columns."""
         return cls(*row[: len(fields(cls))])
 
@@ -123,12 +123,12 @@ def sheet_statement() -> Select[*tuple[Any, ...]]:
     )
 
 
-def get_sheet(vote_id: int) -> Sheet:
+def get_sheet(vote_id: int) -> VoteDetail:
     """The vote with what stands at its head, or NotFoundError."""
     found = db.session.execute(sheet_statement().where(Vote.id == vote_id)).one_or_none()
     if found is None:
         raise NotFoundError
-    return Sheet(*found)
+    return VoteDetail(*found)
 
 
 def get_motion(motion_id: int) -> Motion:

@@ -18,7 +18,7 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.findings import Finding
 from govern.votes.models import Decision, Motion, Recount, RegisterAct, Vote
-from govern.votes.queries.records import Sheet
+from govern.votes.queries.records import VoteDetail
 from govern.votes.queries.verdicts import verdict_of
 from govern.votes.rules.register import BY_DECISION, may_keep_register
 from govern.votes.rules.results import correction, count_of, recountable
@@ -42,7 +42,7 @@ def check_results() -> Finding:
     return Finding("decisions: stored result equals a recount", len(rows), faults, notes)
 
 
-def recount(sheet: Sheet) -> tuple[dict[str, Any], bool | None]:
+def recount(sheet: VoteDetail) -> tuple[dict[str, Any], bool | None]:
     """The result by the count that made it, from the ballots now, and whether it is the declared one (None before)."""
     found = verdict_of(sheet.vote, sheet.count).to_dict()
     if sheet.decision is None:

@@ -20,7 +20,7 @@ from govern.members.queries.register import list_roll
 from govern.members.rules.admission import SUBJECT
 from govern.votes.models import Conflict, Elector, RecusalContest, Vote
 from govern.votes.queries.papers import read_grounds
-from govern.votes.queries.records import Sheet, get_sheet, subjects_of
+from govern.votes.queries.records import VoteDetail, get_sheet, subjects_of
 from govern.votes.rules import recusals
 from govern.votes.rules.course import SubjectDraft, VoteState
 from govern.votes.rules.recusals import Holder, Proposal, Tie
@@ -30,7 +30,7 @@ from govern.votes.rules.recusals import Holder, Proposal, Tie
 class Recusals:
     """A vote with who is proposed to be recused, or - once it has opened - who is."""
 
-    sheet: Sheet
+    sheet: VoteDetail
     proposals: list[Proposal]
     contests: dict[str, RecusalContest]
 
@@ -79,7 +79,7 @@ def _grounds(vote: Vote, day: date) -> dict[Holder, str]:
     return found
 
 
-def _handed_on(sheet: Sheet, day: date) -> dict[Holder, str]:
+def _handed_on(sheet: VoteDetail, day: date) -> dict[Holder, str]:
     """The conflicts that the next vote on the matter keeps.
 
     Of a vote that was withdrawn while open not its recusals: withdrawing is how a wrong one is put right.
@@ -142,7 +142,7 @@ def _frozen(vote_id: int, contests: dict[str, RecusalContest]) -> list[Proposal]
     ]
 
 
-def _lines(sheet: Sheet, day: date) -> list[RollLine]:
+def _lines(sheet: VoteDetail, day: date) -> list[RollLine]:
     """Members or seats that could stand on the roll; standing and votes are left for the day of opening."""
     if sheet.body_kind is BodyKind.ASSEMBLY:
         members = list_roll(day)

@@ -30,7 +30,7 @@ from govern.votes.models import Motion, Vote
 from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.life import find_earlier_call
 from govern.votes.queries.proposals import check_proposal
-from govern.votes.queries.records import Sheet, get_motion, votes_of
+from govern.votes.queries.records import VoteDetail, get_motion, votes_of
 from govern.votes.queries.recusals import list_proposals
 from govern.votes.queries.wording import check_wording
 from govern.votes.rules.course import VoteKind, VoteState, check_opening, state_of
@@ -151,7 +151,7 @@ def holidays_between(first: date, last: date) -> frozenset[date]:
     return list_holidays(first.year, last.year)
 
 
-def days_proposed(sheet: Sheet) -> int:
+def days_proposed(sheet: VoteDetail) -> int:
     """How long a vote is open as its rule proposes; longer where a member needs a resolution of its own organ first."""
     usual, resolving = sheet.profile.opening_days, sheet.profile.mandate_days
     if resolving <= usual or _is_second_call(sheet.motion):

@@ -27,7 +27,7 @@ from govern.votes.queries.life import bylaw_of_sheet, find_annulment, find_call,
 from govern.votes.queries.motion_papers import read_motion
 from govern.votes.queries.notes import find_withdrawal
 from govern.votes.queries.papers import find_ground
-from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.queries.recusals import get_recusals
 from govern.votes.queries.texts import list_statements
 from govern.votes.queries.verdicts import count_bytes
@@ -57,7 +57,7 @@ COUNTED = {VoteState.CLOSED, VoteState.DECLARED}
 
 @bp.get("/<int:vote_id>")
 @allow(may_see, vote=get_sheet)
-def show(vote: Sheet) -> Response:
+def show(vote: VoteDetail) -> Response:
     """The ballot, the result, or what a prepared vote still lacks."""
     if vote.vote.secret:
         return SECRET[0].show(vote, NOTHING)
@@ -84,14 +84,14 @@ def cast(vote_id: int) -> Response:
 
 @bp.get("/<int:vote_id>/ballots", endpoint="back")
 @allow(may_see, vote=get_sheet)
-def back_to_vote(vote: Sheet) -> Response:
+def back_to_vote(vote: VoteDetail) -> Response:
     """Whoever reloads the address a ballot was sent to comes back to the vote."""
     return Response(status=303, headers={"Location": f"/votes/{vote.vote.id}"})
 
 
 @bp.get("/<int:vote_id>/roll")
 @allow(may_see_roll, vote=get_sheet)
-def roll(vote: Sheet) -> Response:
+def roll(vote: VoteDetail) -> Response:
     """The frozen roll by code, with who took part; how, once a named vote on a motion has closed."""
     closed = vote.state in COUNTED and not vote.vote.unnamed and vote.vote.kind is VoteKind.MOTION
     after, size = request.args.get("after", ""), MOST_SHOWN
@@ -106,25 +106,25 @@ def roll(vote: Sheet) -> Response:
 
 @bp.get("/<int:vote_id>/count-file")
 @allow(may_see_ballots, vote=get_sheet)
-def count_file(vote: Sheet) -> Response:
+def count_file(vote: VoteDetail) -> Response:
     """The file that ``govern count`` recounts."""
     response = Response(count_bytes(vote.vote), mimetype="application/json")
     response.headers["Content-Disposition"] = f"attachment; filename=vote-{vote.vote.id}.json"
     return response
 
 
-def show_again(vote: Sheet, sent: Sent) -> Response:
+def show_again(vote: VoteDetail, sent: Sent) -> Response:
     """The page of an open motion as the answer to one of several ballots, with what is marked on the others."""
     return SECRET[0].show(vote, sent) if vote.vote.secret else show_vote(vote, sent=sent)
 
 
-def show_named(vote: Sheet) -> Response:
+def show_named(vote: VoteDetail) -> Response:
     """The page of a vote whose ballots can be read, of any kind."""
     other = OTHER_KINDS.get(vote.vote.kind)
     return other.show(vote) if other else show_vote(vote)
 
 
-def show_vote(vote: Sheet, form: BallotForm | None = None, sent: Sent = NOTHING) -> Response:
+def show_vote(vote: VoteDetail, form: BallotForm | None = None, sent: Sent = NOTHING) -> Response:
     """The page for the vote's state and this reader; ``form``: a ballot that was sent without a choice."""
     own = find_own_line(actor(), vote.vote)
     if vote.state in COUNTED:
@@ -134,7 +134,7 @@ def show_vote(vote: Sheet, form: BallotForm | None = None, sent: Sent = NOTHING)
     return page("votes/prepared.html", own=own, **waiting(vote), **common(vote), **papers(vote, own))
 
 
-def ask_again(vote: Sheet, show: Callable[[Sheet, BallotForm], Response]) -> Response:
+def ask_again(vote: VoteDetail, show: Callable[[VoteDetail, BallotForm], Response]) -> Response:
     """The page as ``show`` gives it, with what is missing or wrong in the ballot beside its fields."""
     if not may_see(actor(), vote):
         raise NotAllowedError
@@ -146,7 +146,7 @@ def ask_again(vote: Sheet, show: Callable[[Sheet, BallotForm], Response]) -> Res
     return show(vote, form)
 
 
-def _ballot(vote: Sheet, own: OwnLine, form: BallotForm | None, sent: Sent) -> Response:
+def _ballot(vote: VoteDetail, own: OwnLine, form: BallotForm | None, sent: Sent) -> Response:
     ballot, mandate = own.ballot, own.mandate
     given = {"choice": ballot.choice.value if ballot else None, "mandate": mandate.number if mandate else ""}
     given["reason"] = own.reason
@@ -180,7 +180,7 @@ def own_form(given: dict[str, Any], sent: Sent) -> BallotForm:
     return form
 
 
-def _result(vote: Sheet, own: OwnLine) -> Response:
+def _result(vote: VoteDetail, own: OwnLine) -> Response:
     groups = groups_of(vote.vote)
     result, sums = count_motion_groups(vote.rule, groups, vote.count), Roll(groups)
     counted = Roll(heard(vote.rule, groups))  # where silence counts, the silent are not missing beside the bars
@@ -223,13 +223,13 @@ def _own_first(lines: Sequence[Any], own: OwnLine) -> list[Any]:
     return [mine or (own.elector, own.ballot.choice if own.ballot else None, None), *others]
 
 
-def opened_beside(vote: Sheet) -> dict[str, Any]:
+def opened_beside(vote: VoteDetail) -> dict[str, Any]:
     """What stands beside the result of a secret vote, and its template as ``opened``."""
     opened = SECRET[0].opened if vote.vote.secret else None
     return {"opened": opened.template, **opened.shown(vote)} if opened else {"opened": None}
 
 
-def waiting(vote: Sheet) -> dict[str, Any]:
+def waiting(vote: VoteDetail) -> dict[str, Any]:
     """What a vote that is not open waits for, or why it was withdrawn."""
     told = vote.state is VoteState.WITHDRAWN and find_ground(actor(), vote.vote) is None
     withdrawn = find_withdrawal(vote.vote.id) if told else ""
@@ -242,7 +242,7 @@ def waiting(vote: Sheet) -> dict[str, Any]:
     return {"planned": find_call(vote.vote.id), "withdrawn": withdrawn, "key": key, "may_object": may_object}
 
 
-def declared(vote: Sheet) -> dict[str, Any]:
+def declared(vote: VoteDetail) -> dict[str, Any]:
     """What became of a result, on the page of either kind of vote."""
     decision = vote.decision
     return {
@@ -252,7 +252,7 @@ def declared(vote: Sheet) -> dict[str, Any]:
     }
 
 
-def common(vote: Sheet) -> dict[str, Any]:
+def common(vote: VoteDetail) -> dict[str, Any]:
     """What every page of a vote shows."""
     noun = _("members") if vote.body_kind is BodyKind.ASSEMBLY else _("seats")
     bylaw, other = bylaw_of_sheet(vote), OTHER_KINDS.get(vote.vote.kind)
@@ -275,7 +275,7 @@ def common(vote: Sheet) -> dict[str, Any]:
     }
 
 
-def papers(vote: Sheet, own: OwnLine) -> dict[str, Any]:
+def papers(vote: VoteDetail, own: OwnLine) -> dict[str, Any]:
     """Text and subjects of the motion; nothing of them for whoever is recused."""
     if own.recused:
         return {"hidden": True, "proposal": "", "subjects": [], "chain": []}

@@ -14,7 +14,7 @@ from govern.kernel.actor import Role
 from govern.kernel.errors import NotAllowedError
 from govern.votes.models import BallotMandate, Elector
 from govern.votes.queries.ballots import OwnLine, find_own_line
-from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.rules.contents import Content
 from govern.web.access import actor
 
@@ -70,9 +70,9 @@ class Others(NamedTuple):
 
     ballots: str
     links: str
-    shown: Callable[[Sheet, OwnLine, Sent], dict[str, Any]]
-    listed: Callable[[Sheet], Sequence[Other]]
-    find: Callable[[Sheet, str], Other]
+    shown: Callable[[VoteDetail, OwnLine, Sent], dict[str, Any]]
+    listed: Callable[[VoteDetail], Sequence[Other]]
+    find: Callable[[VoteDetail, str], Other]
     mark: Callable[[int, str, Content, str], object]
 
 
@@ -80,7 +80,7 @@ OTHERS: list[Others] = []
 """One at most."""
 
 
-def shown_beside(vote: Sheet, own: OwnLine, sent: Sent = NOTHING) -> dict[str, Any]:
+def shown_beside(vote: VoteDetail, own: OwnLine, sent: Sent = NOTHING) -> dict[str, Any]:
     """What the page of an open vote shows beside the own ballot."""
     others = next(iter(OTHERS), None)
     page: dict[str, Any] = {"beside": others, "carried": [], "uncast": [], "deputy_of": _deputy_of(own)}
@@ -93,12 +93,12 @@ def _deputy_of(own: OwnLine) -> int | None:
     return own.elector.member_id if own.elector and has_vote and actor().has(Role.DELEGATE) else None
 
 
-def list_others(vote: Sheet) -> list[Other]:
+def list_others(vote: VoteDetail) -> list[Other]:
     """The ballots that the reader casts for others in an open vote."""
     return [other for each in OTHERS for other in each.listed(vote)]
 
 
-def find_other(vote: Sheet, key: str) -> Other:
+def find_other(vote: VoteDetail, key: str) -> Other:
     """The one with this key; NotAllowedError where there is none."""
     if not OTHERS:
         raise NotAllowedError
@@ -110,12 +110,12 @@ def mark_other(vote_id: int, other: Other, content: Content, mandate: str) -> No
     OTHERS[0].mark(vote_id, other.key, content, mandate)
 
 
-def stored_answer(vote: Sheet, ballot: Any) -> str | None:
+def stored_answer(vote: VoteDetail, ballot: Any) -> str | None:
     """The answer a ballot holds; None where there is none, or nobody can read it."""
     return None if ballot is None or vote.vote.secret else str(ballot.choice.value)
 
 
-def find_marked(vote_id: int, cast: str) -> Sheet | None:
+def find_marked(vote_id: int, cast: str) -> VoteDetail | None:
     """The vote, when another ballot sent beside the one just cast is marked and not cast; None when none is."""
     marks = {name.removesuffix("-choice"): value for name, value in request.form.items() if name.endswith("-choice")}
     marks[OWN] = request.form.get("choice", "")

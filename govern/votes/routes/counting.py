@@ -2,7 +2,7 @@
 
 from flask import Response
 
-from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.queries.recounts import recount
 from govern.votes.routes import bp, words
 from govern.votes.rules.access import may_see, may_see_ballots
@@ -13,7 +13,7 @@ from govern.web.pages import page
 
 @bp.get("/<int:vote_id>/count")
 @allow(may_see, vote=get_sheet)
-def count(vote: Sheet) -> Response:
+def count(vote: VoteDetail) -> Response:
     """The arithmetic in sentences, and whether the ballots still give what was declared."""
     again, same = recount(vote)
     return page(

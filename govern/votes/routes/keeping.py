@@ -19,12 +19,12 @@ from govern.votes.actions.opening import change_profile, prepare_vote, set_confi
 from govern.votes.forms import KINDS, MotionForm, ReasonForm, motion_form, subject_data
 from govern.votes.models import Vote
 from govern.votes.queries.proposals import FIXED, find_proposed, has_brought_into_force, rule_for_bylaws
-from govern.votes.queries.records import Sheet, get_sheet, list_reviewers, subjects_of
+from govern.votes.queries.records import VoteDetail, get_sheet, list_reviewers, subjects_of
 from govern.votes.routes import bp
 from govern.votes.rules import figures
 from govern.votes.rules.access import may_declare, may_manage, may_manage_prepared, may_withdraw
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 
 
@@ -61,13 +61,13 @@ def propose_tariff(draft: TariffDraft) -> Redirect:
 
 
 def _prepared(vote: Vote) -> Redirect:
-    say(_("The vote is prepared. Check it, then open it."))
+    flash_message(_("The vote is prepared. Check it, then open it."))
     return redirect(url_for("votes.show", vote_id=vote.id), code=303)
 
 
 @bp.route("/<int:vote_id>/edit", methods=["GET", "POST"])
 @allow(may_manage_prepared, vote=get_sheet)
-def edit(vote: Sheet) -> Response | Redirect:
+def edit(vote: VoteDetail) -> Response | Redirect:
     """Change the motion or its rule while the vote is only prepared."""
     form, announced = _form(vote, None if request.method == "POST" else _kept(vote)), vote.announced
 
@@ -91,36 +91,36 @@ def edit(vote: Sheet) -> Response | Redirect:
     return _form_page(form, vote, vote)
 
 
-def say_saved(vote: Sheet, *, announced: bool) -> None:
+def say_saved(vote: VoteDetail, *, announced: bool) -> None:
     """Tell of a change, and where the notice that had been ``announced`` no longer holds."""
     said = _("The changes are saved.")
     if announced and not vote.announced:
         said += " " + _("You changed the vote, so you must give notice again.")
-    say(said)
+    flash_message(said)
 
 
 @bp.route("/<int:vote_id>/withdraw", methods=["GET", "POST"])
 @allow(may_withdraw, vote=get_sheet)
-def withdraw(vote: Sheet) -> Response | Redirect:
+def withdraw(vote: VoteDetail) -> Response | Redirect:
     """Take the vote back."""
     form = ReasonForm()
     if form.validate_on_submit():
         withdraw_vote(actor(), vote.vote, reason=form.reason.data or "")
-        say(_("The vote is withdrawn. Its ballots are not counted."))
+        flash_message(_("The vote is withdrawn. Its ballots are not counted."))
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     return page("votes/withdraw.html", form=form, vote=vote)
 
 
 @bp.post("/<int:vote_id>/declare")
 @allow(may_declare, vote=get_sheet)
-def declare(vote: Sheet) -> Redirect:
+def declare(vote: VoteDetail) -> Redirect:
     """Declare the result, which has been computed and shown since the closing."""
     decision = declaring.declare(actor(), vote.vote, seen=request.form.get("seen", ""))
-    say(_("Decision %(number)s is in the register.", number=decision.number))
+    flash_message(_("Decision %(number)s is in the register.", number=decision.number))
     return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
 
 
-def _kept(vote: Sheet, only: str = "") -> dict[str, object]:
+def _kept(vote: VoteDetail, only: str = "") -> dict[str, object]:
     """What the form of a vote holds; ``only``: the code of a subject whose words are written anew."""
     motion, touched = vote.motion, [each for each in subjects_of(vote.motion.id) if each.kind in KINDS]
     own = [each for each in touched if each.code == only]
@@ -138,7 +138,7 @@ def _kept(vote: Sheet, only: str = "") -> dict[str, object]:
     return kept | {"subjects": subjects}
 
 
-def _form(source: Sheet | None, data: dict[str, object] | None = None) -> MotionForm:
+def _form(source: VoteDetail | None, data: dict[str, object] | None = None) -> MotionForm:
     """The form with the rules that are in force today; without words where those of ``source`` are not free."""
     proposed, offered = find_proposed(source.motion) if source else None, offered_rules()
     if isinstance(proposed, RuleProfile):
@@ -165,7 +165,7 @@ def chosen_rule(code: str) -> RuleProfile:
     return found
 
 
-def _draft(form: MotionForm, earlier: Sheet | None) -> Vote:
+def _draft(form: MotionForm, earlier: VoteDetail | None) -> Vote:
     undecided = earlier and (not earlier.decision or earlier.vote.annulled_at or earlier.decision.outcome == NO_QUORUM)
     follows = earlier.vote if earlier and undecided else None
     rule, mover = chosen_rule(form.profile.data), form.mover.data or ""
@@ -185,6 +185,6 @@ def _draft(form: MotionForm, earlier: Sheet | None) -> Vote:
     return vote
 
 
-def _form_page(form: MotionForm, vote: Sheet | None, source: Sheet | None) -> Response:
+def _form_page(form: MotionForm, vote: VoteDetail | None, source: VoteDetail | None) -> Response:
     fixed = source.motion if source and "text" not in form else None
     return page("votes/edit.html", form=form, vote=vote, fixed=fixed, why=FIXED, currency=current_user.cluster.currency)

@@ -11,7 +11,7 @@ from flask_babel import lazy_gettext as lazy
 from govern.extensions import db
 from govern.kernel import clock
 from govern.votes.forms import CHOICES, read_choice
-from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.routes import bp, words
 from govern.votes.routes.beside import list_others
 from govern.votes.routes.parts import OTHER_KINDS
@@ -30,7 +30,7 @@ WRITTEN = {
 
 @bp.get("/<int:vote_id>/deadline")
 @allow(may_see, vote=get_sheet)
-def deadline(vote: Sheet) -> Response:
+def deadline(vote: VoteDetail) -> Response:
     """Whether the vote is open and until when, for an open page: the clock that counts is this one."""
     closes_at = vote.vote.closes_at
     return jsonify(
@@ -42,7 +42,7 @@ def deadline(vote: Sheet) -> Response:
     )
 
 
-def ended(vote: Sheet) -> str:
+def ended(vote: VoteDetail) -> str:
     """``This vote closed on Fri 18 Dec 2026, 15:20``."""
     if vote.state is VoteState.WITHDRAWN:
         return str(_("This vote was withdrawn"))
@@ -71,7 +71,7 @@ def or_too_late(view: Callable[..., Any]) -> Callable[..., Any]:
     return kept
 
 
-def _written(vote: Sheet) -> list[tuple[str, str]]:
+def _written(vote: VoteDetail) -> list[tuple[str, str]]:
     """What the ballot said, a line for each field or option: it is shown to its writer and kept nowhere.
 
     Those for other members that were sent beside it are shown too.

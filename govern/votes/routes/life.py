@@ -16,7 +16,7 @@ from govern.votes.actions.lifetime import announce_vote, extend_vote
 from govern.votes.forms import ExtensionForm, NoticeForm, ReasonForm
 from govern.votes.queries.certificates import hash_of, in_words
 from govern.votes.queries.life import find_annulment, find_certificate, list_appeal_bodies, list_recused, sheet_terms
-from govern.votes.queries.records import Sheet, get_sheet
+from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.queries.verdicts import verdict_of
 from govern.votes.queries.wording import faults_of
 from govern.votes.routes import bp, words
@@ -39,7 +39,7 @@ from govern.web.pages import page
 
 @bp.route("/<int:vote_id>/notice", methods=["GET", "POST"])
 @allow(may_manage_prepared, vote=get_sheet)
-def notice(vote: Sheet) -> Response | Redirect:
+def notice(vote: VoteDetail) -> Response | Redirect:
     """Give notice and open the discussion."""
     form = NoticeForm()
     if submitted(
@@ -53,7 +53,7 @@ def notice(vote: Sheet) -> Response | Redirect:
 
 @bp.route("/<int:vote_id>/extension", methods=["GET", "POST"])
 @allow(may_extend, vote=get_sheet)
-def extension(vote: Sheet) -> Response | Redirect:
+def extension(vote: VoteDetail) -> Response | Redirect:
     """Close later, and tell everybody."""
     form = ExtensionForm()
 
@@ -68,7 +68,7 @@ def extension(vote: Sheet) -> Response | Redirect:
 
 @bp.post("/<int:vote_id>/extension/check")
 @allow(may_extend, vote=get_sheet)
-def check_extension(vote: Sheet) -> Response:
+def check_extension(vote: VoteDetail) -> Response:
     """The later closing as it would be; nothing is written, nobody is told."""
     form = ExtensionForm()
     wanted = attempt(form, lambda: _plan_extension(form, vote)) if form.validate_on_submit() else None
@@ -78,7 +78,7 @@ def check_extension(vote: Sheet) -> Response:
     return page("votes/extension_check.html", vote=vote, form=form, words=words, closes_at=wanted, remarks=warned)
 
 
-def _plan_extension(form: ExtensionForm, vote: Sheet) -> datetime:
+def _plan_extension(form: ExtensionForm, vote: VoteDetail) -> datetime:
     closes_at = form.closing(current_user.cluster.zone)
     lifetime.check_extension(vote.vote, closes_at=closes_at, reason=form.reason.data or "")
     return closes_at
@@ -86,7 +86,7 @@ def _plan_extension(form: ExtensionForm, vote: Sheet) -> datetime:
 
 @bp.get("/<int:vote_id>/certification")
 @allow(may_certify, vote=get_sheet)
-def certification(vote: Sheet) -> Response:
+def certification(vote: VoteDetail) -> Response:
     """The computed verdict with its arithmetic, for the officer who certifies it."""
     verdict = verdict_of(vote.vote)
     return page(
@@ -101,7 +101,7 @@ def certification(vote: Sheet) -> Response:
 
 @bp.get("/<int:vote_id>/certificate")
 @allow(may_read_certificate, vote=get_sheet)
-def certificate(vote: Sheet) -> Response:
+def certificate(vote: VoteDetail) -> Response:
     """What was certified, to read and to print."""
     found = find_certificate(vote.decision.id) if vote.decision else None
     document, other = loads(found.document) if found else {}, OTHER_KINDS.get(vote.vote.kind)
@@ -123,7 +123,7 @@ def certificate(vote: Sheet) -> Response:
 
 @bp.route("/<int:vote_id>/annulment", methods=["GET", "POST"])
 @allow(may_propose_annulling, vote=get_sheet)
-def annul(vote: Sheet) -> Response | Redirect:
+def annul(vote: VoteDetail) -> Response | Redirect:
     """Annul a declared result, or tell why this person cannot."""
     form = ReasonForm()
 

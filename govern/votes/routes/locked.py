@@ -10,9 +10,9 @@ from govern.bodies.rules import BodyKind
 from govern.bylaws.rules.roll import told_later
 from govern.cluster.queries import today_here
 from govern.dues.queries.standing import standing_of
-from govern.kernel.actor import HatKind
+from govern.kernel.actor import Capacity
 from govern.votes.queries.ballots import OwnLine
-from govern.votes.queries.records import Sheet
+from govern.votes.queries.records import VoteDetail
 from govern.votes.routes.words import by_another
 from govern.votes.rules.access import may_cast
 from govern.votes.rules.precedence import may_replace, rank_of
@@ -29,7 +29,7 @@ class Locked:
     href_text: str | None = None
 
 
-def locked(vote: Sheet, own: OwnLine) -> Locked | None:
+def locked(vote: VoteDetail, own: OwnLine) -> Locked | None:
     """The locked ballot for this reader, or None when the ballot is open to it or not its business."""
     address = current_user.cluster.help_email
     ask = f"mailto:{address}" if address else None
@@ -42,7 +42,7 @@ def locked(vote: Sheet, own: OwnLine) -> Locked | None:
             _("You may not vote: conflict of interest"), f"{cause} {way_out}", ask, _("Write to the secretariat")
         )
     assembly = vote.body_kind is BodyKind.ASSEMBLY
-    if not (actor().hat is HatKind.MEMBER if assembly else actor().body_id == vote.body_id):
+    if not (actor().hat is Capacity.MEMBER if assembly else actor().body_id == vote.body_id):
         return None
     if own.elector is None:
         cause = _("Your organisation could not vote on the day this vote opened.")
@@ -55,7 +55,7 @@ def locked(vote: Sheet, own: OwnLine) -> Locked | None:
     return _outranked(own)
 
 
-def _without_vote(vote: Sheet, own: OwnLine) -> Locked:
+def _without_vote(vote: VoteDetail, own: OwnLine) -> Locked:
     """What the roll said on its day; where dues were late, what they are today, so that nobody pays twice."""
     title, elector, frozen_on = _("You cannot vote on this"), own.elector, vote.vote.record_date
     if elector is None or frozen_on is None:

@@ -27,7 +27,7 @@ from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.life import list_recused
 from govern.votes.queries.motion_papers import read_motion
 from govern.votes.queries.proposals import find_proposed, has_brought_into_force
-from govern.votes.queries.records import Sheet, get_motion, get_sheet, get_vote, subjects_of
+from govern.votes.queries.records import VoteDetail, get_motion, get_sheet, get_vote, subjects_of
 from govern.votes.queries.roll import Opening, days_proposed, list_without_voter, plan_opening
 from govern.votes.routes import bp, words
 from govern.votes.routes.closing import Remark, remarks
@@ -35,13 +35,13 @@ from govern.votes.routes.parts import OPENING, OTHER_KINDS, shown_by
 from govern.votes.rules.access import may_manage_prepared
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, say
+from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 
 
 @bp.get("/<int:vote_id>/opening")
 @allow(may_manage_prepared, vote=get_sheet)
-def opening(vote: Sheet) -> Response:
+def opening(vote: VoteDetail) -> Response:
     """The form, with the closing the rule proposes, and who could not vote before the vote was withdrawn."""
     earlier = get_vote(vote.vote.follows_id) if vote.vote.follows_id else None
     recused = list_recused(earlier.id) if earlier and earlier.withdrawn_at else {}
@@ -52,7 +52,7 @@ def opening(vote: Sheet) -> Response:
 
 @bp.post("/<int:vote_id>/check")
 @allow(may_manage_prepared, vote=get_sheet)
-def check(vote: Sheet) -> Response:
+def check(vote: VoteDetail) -> Response:
     """Everything that opening would freeze; nothing is written."""
     form = OpeningForm()
     planned = attempt(form, lambda: _plan(form, vote)) if form.validate_on_submit() else None
@@ -63,7 +63,7 @@ def check(vote: Sheet) -> Response:
 
 @bp.post("/<int:vote_id>/tell-recused")
 @allow(may_manage_prepared, vote=get_sheet)
-def tell_recused(vote: Sheet) -> Response:
+def tell_recused(vote: VoteDetail) -> Response:
     """Write to those recused by hand, so that they can object, and show the check again: the vote stays as it is."""
     form = OpeningForm()
     planned = attempt(form, lambda: _plan(form, vote)) if form.validate_on_submit() else None
@@ -75,13 +75,13 @@ def tell_recused(vote: Sheet) -> Response:
 
 @bp.post("/<int:vote_id>/open")
 @allow(may_manage_prepared, vote=get_sheet)
-def open_now(vote: Sheet) -> Response | Redirect:
+def open_now(vote: VoteDetail) -> Response | Redirect:
     """Freeze and open."""
     form = OpeningForm()
     opened = attempt(form, lambda: _open(form, vote)) if form.validate_on_submit() else None
     if opened:
         told = len(_voting(opened)) - len(list_without_voter(_voting(opened), opened.day))
-        say(
+        flash_message(
             ngettext(
                 "The vote is open. %(num)s member is being told by e-mail.",
                 "The vote is open. %(num)s members are being told by e-mail.",
@@ -94,17 +94,17 @@ def open_now(vote: Sheet) -> Response | Redirect:
     return _form_page(form, vote)
 
 
-def _form_page(form: OpeningForm, vote: Sheet) -> Response:
+def _form_page(form: OpeningForm, vote: VoteDetail) -> Response:
     """The form, and above it what must be done first."""
     return page("votes/opening.html", vote=vote, form=form, days=days_proposed(vote), **shown_by(OPENING, vote))
 
 
-def _plan(form: OpeningForm, vote: Sheet) -> Opening:
+def _plan(form: OpeningForm, vote: VoteDetail) -> Opening:
     closes_at = form.closing(current_user.cluster.zone)
     return plan_opening(vote.vote, closes_at=closes_at, recusals=form.recused())
 
 
-def _open(form: OpeningForm, vote: Sheet) -> Opening:
+def _open(form: OpeningForm, vote: VoteDetail) -> Opening:
     closes_at = form.closing(current_user.cluster.zone)
     return open_vote(actor(), vote.vote, closes_at=closes_at, recusals=form.recused())
 
@@ -113,7 +113,7 @@ def _voting(planned: Opening) -> list[RollLine]:
     return [line for line in planned.roll if line.entitled and not line.recused]
 
 
-def _shown(planned: Opening, vote: Sheet) -> dict[str, Any]:
+def _shown(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
     voting = _voting(planned)
     electors = [
         Elector(line.code, None, line.label, line.kind.value, line.college, line.category, weight=Fraction(line.weight))

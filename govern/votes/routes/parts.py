@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from flask import Response
 from flask_babel import LazyString
 
-from govern.votes.queries.records import Sheet, SubjectLine
+from govern.votes.queries.records import SubjectLine, VoteDetail
 from govern.votes.routes.beside import Sent
 from govern.votes.rules.course import VoteKind
 
@@ -15,7 +15,7 @@ class Part(NamedTuple):
     """A template, and what it shows of a vote."""
 
     template: str
-    shown: Callable[[Sheet], dict[str, Any]] = lambda _vote: {}
+    shown: Callable[[VoteDetail], dict[str, Any]] = lambda _vote: {}
 
 
 class Pages(NamedTuple):
@@ -28,8 +28,8 @@ class Pages(NamedTuple):
 
     new: str
     offer: LazyString
-    show: Callable[[Sheet], Response]
-    written: Callable[[Sheet], list[tuple[str, str]]]
+    show: Callable[[VoteDetail], Response]
+    written: Callable[[VoteDetail], list[tuple[str, str]]]
     check: str
     certificate: str
     certified: Callable[[dict[str, Any]], dict[str, Any]]
@@ -45,7 +45,7 @@ class Secret(NamedTuple):
     ``key``: the template that tells who holds the key, on the page of a prepared one.
     """
 
-    show: Callable[[Sheet, Sent], Response]
+    show: Callable[[VoteDetail, Sent], Response]
     opened: Part
     key: str
 
@@ -58,16 +58,16 @@ OPENING: dict[str, Part] = {}
 """Above the form that opens a vote."""
 
 
-TOUCHED: dict[str, Callable[[Sheet, Sequence[SubjectLine]], str]] = {}
+TOUCHED: dict[str, Callable[[VoteDetail, Sequence[SubjectLine]], str]] = {}
 """A sentence under the table of what a motion touches, "" for none."""
 
 
-def tell_subjects(vote: Sheet, subjects: Sequence[SubjectLine]) -> list[str]:
+def tell_subjects(vote: VoteDetail, subjects: Sequence[SubjectLine]) -> list[str]:
     """The sentences on these subjects."""
     return [said for tell in TOUCHED.values() if (said := tell(vote, subjects))]
 
 
-def shown_by(parts: dict[str, Part], vote: Sheet) -> dict[str, Any]:
+def shown_by(parts: dict[str, Part], vote: VoteDetail) -> dict[str, Any]:
     """What these templates need, and their names as ``parts``."""
     shown: dict[str, Any] = {"parts": [part.template for part in parts.values()]}
     for part in parts.values():

@@ -11,7 +11,7 @@ from govern.votes.queries.recusals import Recusals, get_recusals
 from govern.votes.routes import bp
 from govern.votes.rules import recusals
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, say
+from govern.web.forms import accepted, flash_message
 from govern.web.pages import page
 
 
@@ -32,7 +32,7 @@ def contest_recusal(vote: Recusals) -> Response | Redirect:
         form, lambda: contest(actor(), vote.sheet.vote, code, reason=reason)
     ):
         return _page(get_recusals(vote.sheet.vote.id), form)
-    say(_("Your objection is saved. The chair decides before the vote opens."))
+    flash_message(_("Your objection is saved. The chair decides before the vote opens."))
     return redirect(url_for("votes.recusals", vote_id=vote.sheet.vote.id), code=303)
 
 
@@ -43,7 +43,7 @@ def rule_recusal(vote: Recusals) -> Response | Redirect:
     form = RulingForm()
     if not form.validate_on_submit() or not accepted(form, lambda: _rule(vote, form)):
         return _page(get_recusals(vote.sheet.vote.id), form)
-    say(_("The ruling is recorded."))
+    flash_message(_("The ruling is recorded."))
     return redirect(url_for("votes.recusals", vote_id=vote.sheet.vote.id), code=303)
 
 

@@ -24,7 +24,7 @@ from govern.kernel import clock
 from govern.votes.models import Elector, Vote
 from govern.votes.queries.ballots import OwnLine, Turnout
 from govern.votes.queries.life import sheet_terms
-from govern.votes.queries.records import Sheet
+from govern.votes.queries.records import VoteDetail
 from govern.votes.rules.course import FEW, Choice, Stage, VoteState, stage_of, state_of
 from govern.votes.rules.precedence import PROXY
 from govern.votes.rules.results import winners_of
@@ -70,12 +70,12 @@ def tag_of(vote: Vote, outcome: str | None) -> tuple[str, str, str]:
     return kind, str(word), icon
 
 
-def stage_of_sheet(vote: Sheet) -> Stage:
+def stage_of_sheet(vote: VoteDetail) -> Stage:
     """Where a vote stands, as its page says it."""
     return stage_of(vote.vote, clock.now(), sheet_terms(vote).contest_days)
 
 
-def stage_tag(vote: Sheet) -> tuple[str, str, str]:
+def stage_tag(vote: VoteDetail) -> tuple[str, str, str]:
     """Kind, word and icon of a vote's stage."""
     stage = stage_of_sheet(vote)
     kind, word, icon = STAGES.get(stage) or STATES[vote.state]

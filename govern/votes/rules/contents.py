@@ -35,7 +35,7 @@ class ContentKind(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Paper:
+class BallotPaper:
     """A ballot paper. ``labels``: the options by number; ``most``: marks or ranks allowed, None for all.
 
     ``top``: the highest score; ``equal``: whether options may share a rank. With equal ranks, numbers may be left out
@@ -54,11 +54,11 @@ class Paper:
         return len(self.labels) if self.most is None else min(self.most, len(self.labels))
 
 
-MOTION = Paper(ContentKind.CHOICE)
+MOTION = BallotPaper(ContentKind.CHOICE)
 """The paper of a motion: for, against, abstain."""
 
 
-def blank(paper: Paper) -> Content:
+def blank(paper: BallotPaper) -> Content:
     """The ballot that marks nothing; on a motion that is an abstention."""
     empty: dict[ContentKind, object] = {
         ContentKind.CHOICE: Choice.ABSTAIN.value,
@@ -74,7 +74,7 @@ def is_blank(content: Content) -> bool:
     return not next(iter(content.values()))
 
 
-def read_fields(paper: Paper, fields: Mapping[str, Sequence[str]]) -> Content:
+def read_fields(paper: BallotPaper, fields: Mapping[str, Sequence[str]]) -> Content:
     """The content from plain form fields; InputError with every fault, in the words of who filled it in.
 
     ``choice`` (yes, no, abstain); ``rank-3`` (1, 2, ... or empty); ``mark`` (numbers, several times); ``score-3``.
@@ -104,7 +104,7 @@ def _choice(fields: Mapping[str, Sequence[str]]) -> Content:
     return {"choice": given[0]}
 
 
-def _marked(paper: Paper, given: Sequence[str]) -> Content:
+def _marked(paper: BallotPaper, given: Sequence[str]) -> Content:
     faults: list[str] = [_unknown(number) for number in given if _option(paper, number) is None]
     _refuse(faults)
     marks = sorted(int(number) for number in given)
@@ -125,7 +125,7 @@ def _marked(paper: Paper, given: Sequence[str]) -> Content:
     return {"approve": marks}
 
 
-def _ranked(paper: Paper, entered: Mapping[int, str]) -> Content:
+def _ranked(paper: BallotPaper, entered: Mapping[int, str]) -> Content:
     faults: list[str] = [
         _(
             "%(option)s: %(text)s is not a rank. Enter a number from 1 on, or leave it empty.",
@@ -175,7 +175,7 @@ def _gap(ranks: Sequence[int]) -> list[str]:
     return []
 
 
-def _scored(paper: Paper, entered: Mapping[int, str]) -> Content:
+def _scored(paper: BallotPaper, entered: Mapping[int, str]) -> Content:
     faults: list[str] = [
         _(
             "%(option)s: %(text)s is not a score. Enter a whole number from 0 to %(top)s.",
@@ -198,7 +198,7 @@ def _scored(paper: Paper, entered: Mapping[int, str]) -> Content:
     return {"scores": {str(number): int(entered[number]) for number in sorted(entered)}}
 
 
-def parse(paper: Paper, data: bytes) -> Content:
+def parse(paper: BallotPaper, data: bytes) -> Content:
     """The content in ``data`` (padding allowed); InputError unless it is the canonical form of an allowed content."""
     try:
         content = loads(data.rstrip(b" "))
@@ -211,7 +211,7 @@ def parse(paper: Paper, data: bytes) -> Content:
     return found
 
 
-def _as_fields(paper: Paper, content: dict[str, object]) -> dict[str, list[str]]:
+def _as_fields(paper: BallotPaper, content: dict[str, object]) -> dict[str, list[str]]:
     (kind, value), *more = content.items()
     if more or kind != paper.kind.value:
         raise ValueError(kind)
@@ -241,7 +241,7 @@ def to_bytes(content: Content) -> bytes:
     return canonical_bytes(content)
 
 
-def largest(paper: Paper) -> int:
+def largest(paper: BallotPaper) -> int:
     """How many bytes the longest content of ``paper`` has."""
     count = len(paper.labels)
     last = range(count, count - paper.limit, -1)
@@ -254,7 +254,7 @@ def largest(paper: Paper) -> int:
     return len(to_bytes(longest[paper.kind]))
 
 
-def padded(paper: Paper, content: Content) -> bytes:
+def padded(paper: BallotPaper, content: Content) -> bytes:
     """``to_bytes`` filled up with spaces: every ballot of a vote has the same length, a multiple of ``PADDING``."""
     return to_bytes(content).ljust(-(-largest(paper) // PADDING) * PADDING)
 
@@ -269,7 +269,7 @@ def numbers_of(content: Content) -> list[int]:
     return []
 
 
-def _option(paper: Paper, number: str) -> int | None:
+def _option(paper: BallotPaper, number: str) -> int | None:
     known = _is_number(number) and str(int(number)) == number and 1 <= int(number) <= len(paper.labels)
     return int(number) if known else None
 
@@ -285,7 +285,7 @@ def _unknown(number: str) -> str:
     )
 
 
-def _shown(paper: Paper, number: int) -> str:
+def _shown(paper: BallotPaper, number: int) -> str:
     return paper.labels[number - 1]
 
 

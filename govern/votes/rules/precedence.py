@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Protocol
 
 from govern.interests.rules import check_confirmed
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 
@@ -44,7 +44,7 @@ class Gates(Protocol):
 
 def rank_of(actor: Actor) -> int:
     """The rank the actor casts at for the member or seat it acts for: as it is appointed today."""
-    if actor.hat is not HatKind.MEMBER or actor.has(Role.DELEGATE):
+    if actor.hat is not Capacity.MEMBER or actor.has(Role.DELEGATE):
         return FIRST
     return 1 + min(max(actor.rank, 0), PROXY - 2)
 

@@ -25,7 +25,7 @@ from govern.extensions import db
 from govern.files.rules import check_upload
 from govern.insights.models import Engagement
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.ledger.actions import book_by_hand
 from govern.ledger.rules import LegDraft
 from govern.meetings.models import Proposal
@@ -62,7 +62,7 @@ def _staff():
     user = db.session.scalars(
         select(User).join(Appointment, Appointment.user_id == User.id).where(Appointment.role == Role.SECRETARIAT)
     ).first()
-    return Actor(user.id, user.name, HatKind.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
+    return Actor(user.id, user.name, Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
 
 
 def _stay(staff, day):
@@ -86,7 +86,7 @@ def _asked(staff, member_id, day):
 def _deputy(delegate, day):
     """Somebody who stands in for the first delegate."""
     user = db.session.get_one(User, delegate.user_id)
-    who = Actor(user.id, user.name, HatKind.MEMBER, roles=frozenset({Role.DELEGATE}), member_id=delegate.member_id)
+    who = Actor(user.id, user.name, Capacity.MEMBER, roles=frozenset({Role.DELEGATE}), member_id=delegate.member_id)
     person = add_user(who, email="deputy@example.org", name="Rui Door")
     return name_deputy(who, db.session.get_one(Member, delegate.member_id), person, first=day, last=day)
 
@@ -262,6 +262,6 @@ def _asked_review():
         select(Appointment).where(Appointment.department_id == running[0].department_id)
     ).first()
     roles = frozenset({Role.LIAISON})
-    asker = Actor(liaison.user_id, "A liaison", HatKind.LIAISON, roles=roles, department_id=liaison.department_id)
+    asker = Actor(liaison.user_id, "A liaison", Capacity.LIAISON, roles=roles, department_id=liaison.department_id)
     ask(asker, running[0], "Who opens the door?")
     return running[0].id

@@ -11,7 +11,7 @@ from govern.bylaws.models import RuleProfile
 from govern.bylaws.rules.terms import Terms
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.secret_ballots.actions import locked_by, name_holders, seal_ballot, set_passphrase
 from govern.votes.actions.motions import draft_motion
 from govern.votes.actions.opening import open_vote, prepare_vote
@@ -58,6 +58,6 @@ def _secret(staff, opened, voter=None):
     if voter is not None:
         roles = frozenset({Role.DELEGATE})
         user = db.session.get_one(User, voter.user_id)
-        me = Actor(user.id, user.name, HatKind.MEMBER, roles=roles, member_id=voter.member_id)
+        me = Actor(user.id, user.name, Capacity.MEMBER, roles=roles, member_id=voter.member_id)
         seal_ballot(me, vote.id, {"choice": "yes"})
     return vote

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.clock import at_local
 from govern.kernel.errors import RuleBrokenError
 from govern.reviews import rules
@@ -125,9 +125,9 @@ def test_effect_is_the_worst_of_its_parts():
 
 
 def test_a_liaison_acts_in_its_own_scope_only():
-    tourism = Actor(1, "Helena", HatKind.LIAISON, "liaison:1", "T", frozenset({Role.LIAISON}), department_id=1)
-    staff = Actor(2, "Petra", HatKind.STAFF, "staff", "S", frozenset({Role.SECRETARIAT}))
-    observer = Actor(3, "Ines", HatKind.OFFICE, "office", "O", frozenset({Role.OBSERVER}))
+    tourism = Actor(1, "Helena", Capacity.LIAISON, "liaison:1", "T", frozenset({Role.LIAISON}), department_id=1)
+    staff = Actor(2, "Petra", Capacity.STAFF, "staff", "S", frozenset({Role.SECRETARIAT}))
+    observer = Actor(3, "Ines", Capacity.OFFICE, "office", "O", frozenset({Role.OBSERVER}))
     own, other = SimpleNamespace(department_id=1), SimpleNamespace(department_id=2)
     assert rules.may_answer(tourism, own)
     assert not rules.may_answer(tourism, other)

@@ -4,17 +4,17 @@ from datetime import date
 
 import pytest
 
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.tasks import rules
-from govern.tasks.rules import Deed, Owner, TaskState
+from govern.tasks.rules import Owner, TaskAction, TaskState
 
-STAFF = Actor(1, "Petra", HatKind.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
-DELEGATE = Actor(2, "Hana", HatKind.MEMBER, "member:5", "Lumen", frozenset({Role.DELEGATE}), member_id=5)
-DUES = Actor(3, "Teresa", HatKind.MEMBER, "member:5", "Lumen", frozenset({Role.DUES_CONTACT}), member_id=5)
-SEAT = Actor(4, "Irene", HatKind.SEAT, "seat:1", "Chair", frozenset({Role.CHAIR}), seat_id=1)
-OBSERVER = Actor(5, "Ines", HatKind.OFFICE, "office", "Observer", frozenset({Role.OBSERVER}))
-LIAISON = Actor(6, "Helena", HatKind.LIAISON, "liaison:1", "Tourism", frozenset({Role.LIAISON}), department_id=1)
+STAFF = Actor(1, "Petra", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
+DELEGATE = Actor(2, "Hana", Capacity.MEMBER, "member:5", "Lumen", frozenset({Role.DELEGATE}), member_id=5)
+DUES = Actor(3, "Teresa", Capacity.MEMBER, "member:5", "Lumen", frozenset({Role.DUES_CONTACT}), member_id=5)
+SEAT = Actor(4, "Irene", Capacity.SEAT, "seat:1", "Chair", frozenset({Role.CHAIR}), seat_id=1)
+OBSERVER = Actor(5, "Ines", Capacity.OFFICE, "office", "Observer", frozenset({Role.OBSERVER}))
+LIAISON = Actor(6, "Helena", Capacity.LIAISON, "liaison:1", "Tourism", frozenset({Role.LIAISON}), department_id=1)
 
 
 def test_the_owner_answers_and_nobody_else():
@@ -29,24 +29,24 @@ def test_the_owner_answers_and_nobody_else():
 
 
 def test_the_secretariat_does_not_answer_in_a_members_name():
-    assert not {Deed.ACCEPT, Deed.DECLINE} & rules.deeds_of(STAFF, Owner(5))
-    assert {Deed.ACCEPT, Deed.DECLINE} < rules.deeds_of(STAFF, Owner())
+    assert not {TaskAction.ACCEPT, TaskAction.DECLINE} & rules.deeds_of(STAFF, Owner(5))
+    assert {TaskAction.ACCEPT, TaskAction.DECLINE} < rules.deeds_of(STAFF, Owner())
 
 
 @pytest.mark.parametrize(
     ("deed", "before", "after"),
     [
-        (Deed.ACCEPT, TaskState.OPEN, TaskState.ACCEPTED),
-        (Deed.DECLINE, TaskState.ACCEPTED, TaskState.DECLINED),
-        (Deed.COMPLETE, TaskState.OPEN, TaskState.DONE),
-        (Deed.REOPEN, TaskState.DONE, TaskState.OPEN),
+        (TaskAction.ACCEPT, TaskState.OPEN, TaskState.ACCEPTED),
+        (TaskAction.DECLINE, TaskState.ACCEPTED, TaskState.DECLINED),
+        (TaskAction.COMPLETE, TaskState.OPEN, TaskState.DONE),
+        (TaskAction.REOPEN, TaskState.DONE, TaskState.OPEN),
     ],
 )
 def test_the_owners_moves(deed, before, after):
     assert rules.check_deed(DELEGATE, Owner(5), before, deed, "because") is after
 
 
-@pytest.mark.parametrize("deed", [Deed.ACCEPT, Deed.DECLINE, Deed.COMPLETE])
+@pytest.mark.parametrize("deed", [TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE])
 def test_an_ended_task_takes_no_answer(deed):
     for state in rules.ENDED:
         with pytest.raises(RuleBrokenError, match="is no longer possible"):
@@ -55,12 +55,12 @@ def test_an_ended_task_takes_no_answer(deed):
 
 def test_declining_needs_a_reason():
     with pytest.raises(RuleBrokenError, match="Give the reason"):
-        rules.check_deed(DELEGATE, Owner(5), TaskState.OPEN, Deed.DECLINE, "  ")
+        rules.check_deed(DELEGATE, Owner(5), TaskState.OPEN, TaskAction.DECLINE, "  ")
 
 
 def test_others_are_refused_by_the_rule_itself():
     with pytest.raises(NotAllowedError):
-        rules.check_deed(DELEGATE, Owner(6), TaskState.OPEN, Deed.COMPLETE)
+        rules.check_deed(DELEGATE, Owner(6), TaskState.OPEN, TaskAction.COMPLETE)
 
 
 def test_every_state_has_a_way_on():

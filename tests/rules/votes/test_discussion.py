@@ -9,7 +9,7 @@ from govern.bodies.rules import BodyKind
 from govern.bylaws.rules.terms import Terms
 from govern.discussion import rules as discussion
 from govern.discussion.rules import AmendmentState, Disposition
-from govern.kernel.actor import Actor, HatKind, Role
+from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.votes.rules.course import VoteState
 
@@ -50,11 +50,11 @@ def actor(hat, *roles, **given):
     return Actor(1, "x", hat=hat, roles=frozenset(roles), **given)
 
 
-DELEGATE = actor(HatKind.MEMBER, Role.DELEGATE, member_id=1)
-HOLDER = actor(HatKind.SEAT, Role.SEAT, seat_id=1, body_id=2)
-STAFF = actor(HatKind.STAFF, Role.SECRETARIAT)
-LIAISON = actor(HatKind.LIAISON, Role.LIAISON, department_id=1)
-OBSERVER = actor(HatKind.OFFICE, Role.OBSERVER)
+DELEGATE = actor(Capacity.MEMBER, Role.DELEGATE, member_id=1)
+HOLDER = actor(Capacity.SEAT, Role.SEAT, seat_id=1, body_id=2)
+STAFF = actor(Capacity.STAFF, Role.SECRETARIAT)
+LIAISON = actor(Capacity.LIAISON, Role.LIAISON, department_id=1)
+OBSERVER = actor(Capacity.OFFICE, Role.OBSERVER)
 EVERYBODY = (DELEGATE, HOLDER, STAFF, LIAISON, OBSERVER)
 
 
@@ -139,8 +139,8 @@ def test_amendments_that_meet_are_flagged_and_the_furthest_is_decided_first():
 def test_the_mover_accepts():
     assert discussion.may_accept(STAFF, Head())
     assert not discussion.may_accept(DELEGATE, Head())
-    own = Actor(1, "x", hat=HatKind.MEMBER, label="Tarrega", roles=frozenset({Role.DELEGATE}), member_id=4)
+    own = Actor(1, "x", hat=Capacity.MEMBER, label="Tarrega", roles=frozenset({Role.DELEGATE}), member_id=4)
     assert discussion.may_accept(own, Head(mover="Tarrega"))
-    chairs = [actor(HatKind.SEAT, Role.CHAIR, seat_id=body, body_id=body) for body in (2, 3)]
+    chairs = [actor(Capacity.SEAT, Role.CHAIR, seat_id=body, body_id=body) for body in (2, 3)]
     assert [discussion.may_accept(chair, Head(mover="Board")) for chair in chairs] == [True, False]
     assert not discussion.may_accept(STAFF, Head(state=VoteState.OPEN))

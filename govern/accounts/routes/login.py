@@ -11,9 +11,9 @@ from govern.accounts.actions.guards import Candidate
 from govern.accounts.actions.rescue import rescue
 from govern.accounts.actions.sessions import end_session, open_session
 from govern.accounts.models import User
+from govern.accounts.queries.auth_methods import get_session
 from govern.accounts.queries.people import get_user
 from govern.accounts.queries.signed_in import SignedIn, load_signed_in
-from govern.accounts.queries.ways_in import get_session
 from govern.accounts.routes.device import remember
 from govern.kernel import clock
 
