@@ -1,6 +1,5 @@
 """The pages of the manual that follow from the code: ``.venv/bin/python -m tests.manual`` writes them."""
 
-import ast
 import inspect
 import json
 import tempfile
@@ -16,7 +15,6 @@ from tests.conftest import make_app
 
 ROOT = Path(__file__).resolve().parents[1]
 REFERENCE = ROOT / "docs" / "reference"
-GLOSSARY_HEAD = "# Glossary\n\nThe words of each area, as its package in `govern/` explains them.\n"
 RIGHTS_HEAD = """# Who may do what
 
 Everything that people may read and do in Govern. A role counts for what it was given for: a delegate's for its member,
@@ -28,16 +26,6 @@ a chair's for its body and the assembly, a liaison's for its department.
 - **The secretariat** includes the administrator of the installation.
 """
 PLUMBING = "web"
-
-
-def glossary():
-    """One section for each area whose docstring explains its words."""
-    sections = [GLOSSARY_HEAD]
-    for path in sorted(ROOT.glob("govern/*/__init__.py")):
-        said = ast.get_docstring(ast.parse(path.read_text())) or ""
-        if "\nWords: " in said:
-            sections.append(f"## {title(path.parent.name)}\n\n{said}\n")
-    return "\n".join(sections).replace("``", "`")
 
 
 def title(area):
@@ -101,7 +89,6 @@ def default(parameter):
 
 PAGES = {
     REFERENCE / "by-law-rule.md": bylaw_parameters,
-    REFERENCE / "glossary.md": glossary,
     REFERENCE / "who-may-do-what.md": who_may_do_what,
 }
 
