@@ -1,6 +1,6 @@
 """Govern: the record in which a cluster of member organisations governs itself.
 
-This file imports nothing, so that ``govern.votes.rules`` and ``govern.counting`` load without Flask or a database.
+This file imports nothing, so that rules and engines load without Flask or a database.
 """
 
 __version__ = "0.2.0"

@@ -6,6 +6,6 @@ own due day; a payment plan agreed later replaces them. An invoice is never edit
 *credit note* of the opposite amount. *Billing* is what stands on it about the cluster, the *party* is to whom it went;
 both stay as they were on the day of issue. All that makes its *paper*: a page, a PDF, and an e-invoice (EN 16931).
 
-Issuing books the claim in the ledger. What of it is paid, open or late, govern.dues derives; how it is collected, an
+Issuing books the claim in the ledger. What of it is paid, open or late, `dues` derives; how it is collected, an
 area above hands in.
 """

@@ -79,7 +79,9 @@ def test_every_icon_is_in_the_sprite(app, name):
 
 
 def test_every_icon_of_the_navigation_is_in_the_sprite():
-    assert set(re.findall(r'icon="([a-z0-9-]+)"', (GOVERN / "areas.py").read_text())) <= SYMBOLS
+    named = {icon for file in GOVERN.rglob("*.py") for icon in re.findall(r'icon="([a-z0-9-]+)"', file.read_text())}
+    assert "house" in named
+    assert named <= SYMBOLS
 
 
 @pytest.mark.parametrize("name", [name for name in NAMES if name != "notifications/mail.html"])  # no page of ours

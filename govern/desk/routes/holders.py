@@ -1,4 +1,4 @@
-"""What papers can hang on beside agenda items and comments: motions, tasks and reviews, as govern.papers asks."""
+"""What papers can hang on beside agenda items and comments: motions, tasks and reviews."""
 
 from collections.abc import Sequence
 

@@ -108,7 +108,7 @@ def open_vote(
     """Freeze rule, text, roll, standing and weights now (the record date is today in the cluster's zone), and open.
 
     ``closes_at``: the first instant that is too late; ``recusals``: elector code to ground; ``room``: how it is held
-    where people meet (govern.room_votes). RuleBrokenError or InputError when the by-laws or the input do not allow it;
+    where people meet (`room_votes`). RuleBrokenError or InputError when the by-laws or the input do not allow it;
     nothing is written then.
     """
     vote = lock_vote(vote.id)
