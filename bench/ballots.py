@@ -17,7 +17,7 @@ from govern.audit.models import AuditEntry
 from govern.extensions import db
 from govern.votes.models import Ballot
 
-RATIO = {"sqlite": 0.40, "postgresql": 0.20}
+RATIO = {"sqlite": 0.30, "postgresql": 0.20}
 CPU = {"sqlite": 6.0, "postgresql": 8.0}
 TAIL, TAIL_TO_HELLO, GROWTH, STATEMENTS, GENERATOR = 4.0, 3.0, 1.25, 5, 0.8
 REPETITIONS, BLOCKS = 3, 4

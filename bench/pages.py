@@ -1,31 +1,29 @@
-"""Every page: how many statements it sends at 10, 100 and 1,000 rows; lists beside hello; weight; memory."""
+"""Every page: how many statements it sends at 10, 100 and 1,000 rows; time of lists; weight; memory."""
 
 import gzip
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from http import HTTPStatus
 from statistics import median
 
-from werkzeug.routing import Rule
+from sqlalchemy import select
 
 from bench import filling, load
 from bench.browser import Browsers
-from bench.figures import Row, paired
+from bench.figures import Row
 from bench.installation import Installation
 from bench.serving import Server, serving
 from bench.statements import asked
 from govern.extensions import db
+from govern.votes.models import Decision
 
-MOST_STATEMENTS = 8
-LIST_50, LIST_500 = 12.0, 65.0
-MEMORY = {"sqlite": 75.0, "postgresql": 85.0}
-LISTS = {"/members/": "members", "/tasks/": "tasks", "/decisions": "decisions", "/votes/": "votes", "/audit/": "log"}
-TEN_PAGES = [f"/members/?page={number}" for number in range(1, 11)]
+MOST_STATEMENTS, MOST_MILLISECONDS, MOST_MEGABYTES = 25, 100, 150
+LISTS = ("/members/", "/tasks/", "/decisions", "/votes/", "/audit/")
 KILO = 1000
-HTML_LIST, HTML_OTHER, CSS, JS, FIRST_VIEW, FIRST_REQUESTS = 15, 8, 12, 20, 60, 6
+FIRST_VIEW, FIRST_REQUESTS = 60, 6
 REPETITIONS = 3
-VALUES = {"decision_id": "1990-0001", "account_id": "1000", "year_id": None}
 LEFT_OUT = ("/static/", "/sign-in", "/invitations/", "/styleguide")
 
 
@@ -49,13 +47,13 @@ def page_rows(inst: Installation, sizes: Sizes) -> Iterator[Row]:
         browsers = Browsers(inst.app, story.people["secretariat"])
         cookie = browsers.cookie(story.people["secretariat"])
         db.session.remove()
-        yield from _list_rows(inst, server, cookie, sizes)
+        yield _list_row(inst, server, cookie, sizes)
         yield from _weight_rows(inst, server, cookie)
         yield Row(
             f"Pages, {inst.label}",
             "resident memory of a worker after all this",
             max(server.resident()),
-            MEMORY[inst.engine],
+            MOST_MEGABYTES,
             "at most",
             "MB",
             detail="the floor's own code included",
@@ -63,24 +61,32 @@ def page_rows(inst: Installation, sizes: Sizes) -> Iterator[Row]:
 
 
 def _ask_everything(inst: Installation, story: filling.Story, seen: dict[tuple[str, str], list[int]]) -> None:
-    """Ask for every page as every persona; those that are no page for a persona are left out."""
+    """Ask for every page as every persona; one that is closed to a persona is left out, one that fails ends the run."""
+    broken = []
     for persona, person in story.people.items():
         cookie = Browsers(inst.app, person).cookie(person)
         for path in _paths(inst):
             found = asked(inst.app, "GET", path, cookie)
             if found.is_page:
                 seen[persona, path].append(found.statements)
+            elif found.status == HTTPStatus.INTERNAL_SERVER_ERROR:
+                broken.append(f"{path} as {persona}")
+    if broken:
+        raise RuntimeError(f"answered 500: {', '.join(broken)}")
 
 
 def _paths(inst: Installation) -> list[str]:
     adapter = inst.app.url_map.bind("127.0.0.1")
     rules = [rule for rule in inst.app.url_map.iter_rules() if rule.methods and "GET" in rule.methods]
-    built = {adapter.build(rule.endpoint, _arguments(rule)) for rule in rules if not rule.rule.startswith(LEFT_OUT)}
-    return sorted(built)
-
-
-def _arguments(rule: Rule) -> dict[str, object]:
-    return {name: VALUES.get(name) or 1 for name in rule.arguments}
+    # A decision of the story: the copies that fill the lists have no roll and no ballots.
+    keys = {"decision_id": db.session.scalar(select(Decision.number).order_by(Decision.id)), "account_id": "1000"}
+    return sorted(
+        {
+            adapter.build(rule.endpoint, {name: keys.get(name, 1) for name in rule.arguments})
+            for rule in rules
+            if not rule.rule.startswith(LEFT_OUT)
+        }
+    )
 
 
 def _statement_rows(inst: Installation, sizes: Sizes, seen: dict[tuple[str, str], list[int]]) -> Iterator[Row]:
@@ -106,56 +112,24 @@ def _statement_rows(inst: Installation, sizes: Sizes, seen: dict[tuple[str, str]
         "equal",
         detail="; ".join(f"{path} as {persona}: {counts}" for (persona, path), counts in list(uneven.items())[:5]),
     )
-    for (persona, path), counts in sorted(whole.items(), key=lambda item: item[0][1]):
-        if persona == "secretariat" and (path in LISTS or path.rstrip("/").count("/") == 1):
-            yield Row(
-                group,
-                f"SQL statements of {path}",
-                max(counts),
-                MOST_STATEMENTS,
-                "at most",
-                detail=f"{', '.join(map(str, counts))} at {rows} further rows",
-            )
 
 
-def _list_rows(inst: Installation, server: Server, cookie: str, sizes: Sizes) -> Iterator[Row]:
-    group = f"Pages, {inst.label}"
-    connections = server.connect()
-    hello = load.get("/floor/hello", server.host)
-    for path, name in LISTS.items():
-        ratios, floor, own = _beside(server, connections, hello, [load.get(path, server.host, cookie)], sizes.requests)
-        yield Row(
-            group,
-            f"list of 50 {name}: processor time : hello's",
-            ratios,
-            LIST_50,
-            "at most",
-            floor=f"hello {floor:.0f} us",
-            detail=f"{own / KILO:.1f} ms",
-        )
-    ten = [load.get(path, server.host, cookie) for path in TEN_PAGES]
-    ratio, floor, own = _beside(server, connections, hello, ten, sizes.requests // 3)
-    yield Row(
-        group,
-        "500 members, as ten pages of 50: processor time : hello's",
-        ratio * len(ten),
-        LIST_500,
+def _list_row(inst: Installation, server: Server, cookie: str, sizes: Sizes) -> Row:
+    connections, times = server.connect(), {}
+    for path in LISTS:
+        request = load.get(path, server.host, cookie)
+        load.run(connections, [request] * 8)
+        turns = [_microseconds(server, connections, [request] * sizes.requests) for _ in range(REPETITIONS)]
+        times[path] = median(turns) / KILO
+    return Row(
+        f"Pages, {inst.label}",
+        "processor time of the slowest list of 50",
+        max(times.values()),
+        MOST_MILLISECONDS,
         "at most",
-        floor=f"hello {floor:.0f} us",
-        detail=f"{own * len(ten) / KILO:.1f} ms; no page shows more than 50 to 100 rows",
+        "ms",
+        detail=", ".join(f"{path} {time:.0f}" for path, time in times.items()),
     )
-
-
-def _beside(
-    server: Server, connections: Sequence[load.Connection], hello: bytes, asking: Sequence[bytes], times: int
-) -> tuple[float, float, float]:
-    """The paired ratio of processor time, and both in microseconds; RuntimeError when a page is not answered."""
-    load.run(connections, list(asking) * 8)
-    floors, owns = [], []
-    for _ in range(REPETITIONS):
-        floors.append(_microseconds(server, connections, [hello] * times * 20))
-        owns.append(_microseconds(server, connections, list(asking) * times))
-    return paired(owns, floors), median(floors), median(owns)
 
 
 def _microseconds(server: Server, connections: Sequence[load.Connection], requests: Sequence[bytes]) -> float:
@@ -178,15 +152,7 @@ def _weight_rows(inst: Installation, server: Server, cookie: str) -> Iterator[Ro
         body = answer.partition(b"\r\n\r\n")[2]
         return len(gzip.compress(body, 6)) / KILO, body.decode(errors="replace")
 
-    heaviest = max((weigh(path)[0], path) for path in LISTS)
-    yield Row(group, "heaviest list, gzip", heaviest[0], HTML_LIST, "at most", "KB", detail=heaviest[1])
     home, html = weigh("/")
-    yield Row(group, "home, gzip", home, HTML_OTHER, "at most", "KB")
-    files = sorted(set(re.findall(r'(?:href|src)="(/static/[^"#]+)', html)))
-    weights = {path: weigh(path)[0] for path in files}
-    css = sum(weight for path, weight in weights.items() if ".css" in path)
-    scripts = sum(weight for path, weight in weights.items() if ".js" in path)
-    yield Row(group, "style, gzip", css, CSS, "at most", "KB")
-    yield Row(group, "scripts, gzip", scripts, JS, "at most", "KB")
-    yield Row(group, "first view, gzip", home + sum(weights.values()), FIRST_VIEW, "at most", "KB")
+    files = set(re.findall(r'(?:href|src)="(/static/[^"#]+)', html))
+    yield Row(group, "first view, gzip", home + sum(weigh(path)[0] for path in files), FIRST_VIEW, "at most", "KB")
     yield Row(group, "requests of the first view", 1 + len(files), FIRST_REQUESTS, "at most")

@@ -12,9 +12,8 @@ HEADINGS = ("what", "value", "target", "verdict", "beside", "detail")
 SIGNS = {"at least": ">= ", "at most": "<= ", "equal": "= ", "shown": ""}
 INTRODUCTION = """# What Govern costs
 
-Written by `python3 run.py bench`; do not edit. Absolute figures do not travel from one machine to another, so every row
-stands beside its floor: the least the same machine needs in the same run, in the same processes. The floor of a page
-is a bare Flask route that says hello; the floor of a ballot is a bare Flask route that stores one row durably through
+Written by `python3 run.py bench`; do not edit. Absolute figures do not travel from one machine to another, so a ballot
+stands beside its floor, taken in the same run and processes: a bare Flask route that stores one row durably through
 the raw driver, as fast as that can honestly be done (`bench/floor.py` says how writers queue). Ratios are medians of
 three repetitions in which floor and application take turns.
 
@@ -57,17 +56,8 @@ def write(rows: Sequence[Row], facts: Mapping[str, str], when: str) -> None:
     judged = sum(row.met is not None for row in rows)
     parts.append(f"\n\n{judged - len(missed)} of {judged} targets met.\n")
     parts.append(f"\n| {' | '.join(('where', *HEADINGS))} |\n|{' --- |' * (len(HEADINGS) + 1)}\n")
-    parts += [
-        f"| {' | '.join((row.group, *cells(row)))} |\n"
-        for row in sorted(rows, key=_importance)
-        if not _is_repeated(row)
-    ]
+    parts += [f"| {' | '.join((row.group, *cells(row)))} |\n" for row in sorted(rows, key=_importance)]
     RESULTS.write_text("".join(parts))
-
-
-def _is_repeated(row: Row) -> bool:
-    """A page within the limit that "SQL statements of any page" speaks for."""
-    return row.met is True and row.name.startswith("SQL statements of /")
 
 
 def _importance(row: Row) -> int:
