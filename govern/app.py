@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import tzinfo
+from types import ModuleType
 
 from flask import Flask, request
 from flask_login import current_user
@@ -12,7 +13,6 @@ from govern.accounts.rules import SESSION_LIFETIME
 from govern.audit.handlers import watch_session
 from govern.config import Settings
 from govern.extensions import Migrations, babel, csrf, db, htmx, login_manager
-from govern.features import FEATURES, Feature
 from govern.kernel.catalogues import SOURCE, languages
 from govern.kernel.clock import zone_of
 from govern.kernel.writing import MEGABYTE
@@ -35,7 +35,7 @@ from govern.web import (
 SIZE_LIMIT = 8 * MEGABYTE + transaction.BESIDE_FILES
 
 
-def create_app(settings: Settings | None = None, *, features: Sequence[Feature] = FEATURES) -> Flask:
+def create_app(settings: Settings | None = None, *, features: Sequence[ModuleType] = areas.FEATURES) -> Flask:
     """Build the application; RuntimeError if a route lacks an access rule, SettingsError if a setting is missing.
 
     ``features``: the areas others do without that are to be there.

@@ -24,8 +24,15 @@ from govern.web.years import asked_year
 
 bp = Blueprint("audit", __name__, url_prefix="/audit")
 
-OBJECT_PAGES: dict[str, str] = {}
-"""Endpoint of an object's page by its kind (``vote`` takes ``vote_id``); govern.areas fills it."""
+OBJECT_PAGES = {
+    "vote": "votes.show",
+    "task": "tasks.show",
+    "review": "reviews.show",
+    "member": "members.show",
+    "meeting": "meetings.show",
+    "body": "bodies.show",
+}
+"""Endpoint of an object's page by its kind (``vote`` takes ``vote_id``)."""
 
 
 @bp.get("/")

@@ -1,6 +1,5 @@
 """Adding bodies and seats, as the statutes say."""
 
-from collections.abc import Callable
 from datetime import date, timedelta
 
 from govern.accounts.actions.mails import appointed as tell_appointed
@@ -8,7 +7,7 @@ from govern.accounts.actions.people import Days, appoint
 from govern.accounts.queries.people import get_user, list_seat_holders
 from govern.accounts.queries.posts import list_members_of
 from govern.audit.actions import record
-from govern.bodies import queries, rules
+from govern.bodies import queries, rules, signals
 from govern.bodies.models import Body, Seat
 from govern.bodies.rules import BodyKind, Stored
 from govern.cluster.queries import today_here
@@ -17,10 +16,6 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.members.rules.calendar import last_day
-
-Founded = Callable[[Actor, Body], object]
-founded: list[Founded] = []
-"""What areas above set up with every new body; filled by govern.areas."""
 
 
 def add_body(actor: Actor, *, code: str, name: str, kind: BodyKind) -> Body:
@@ -32,8 +27,7 @@ def add_body(actor: Actor, *, code: str, name: str, kind: BodyKind) -> Body:
     db.session.add(body)
     db.session.flush()
     record(actor, "body.added", "body", body.id, after={"code": body.code, "name": body.name, "kind": kind})
-    for set_up in founded:
-        set_up(actor, body)
+    signals.body_added.send(actor, body)
     return body
 
 

@@ -1,6 +1,5 @@
 """By-laws as data: adopted on paper, or drafted and brought into force by the decision on a motion."""
 
-from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -61,11 +60,6 @@ class ProfileDraft:
     in_force_from: date
     mandate_days: int = 0
     terms: Terms = Terms()  # noqa: RUF009 - frozen
-
-
-Drafter = Callable[[Actor, ProfileDraft, date], RuleProfile]
-drafters: list[Drafter] = []
-"""Drafts a version on a day together with the motion that brings it into force; filled by govern.areas."""
 
 
 def read_rule_object(rule: dict[str, Any]) -> Rule:

@@ -77,14 +77,14 @@ def _keep(witness: Path, head: Head | None, *, quiet: bool) -> None:
 
 
 def run_checks(witness: Head | None = None) -> list[Finding]:
-    """Run all of govern.areas.CHECKS while the database refuses writes; needs an application context.
+    """Run the checks of all packages while the database refuses writes; needs an application context.
 
     Before the cluster is founded there is nothing but the log to look at, and without its keys not even that.
     """
     from govern import database
-    from govern.areas import CHECKS
     from govern.audit.queries import find_last_entry, invariants
     from govern.audit.queries.known_keys import find_wrong_keys
+    from govern.audit.signals import checks
     from govern.cluster.queries import find_cluster
     from govern.extensions import db
 
@@ -92,7 +92,7 @@ def run_checks(witness: Head | None = None) -> list[Finding]:
     try:
         if wrong := find_wrong_keys():
             return [Finding("keys of the audit log", len(wrong), list(wrong.values()))]
-        chosen = CHECKS if find_cluster() or find_last_entry("cluster.founded") else invariants.CHECKS
+        chosen = checks.receivers() if find_cluster() or find_last_entry("cluster.founded") else invariants.CHECKS
         return [_run(partial(one, witness) if one is invariants.check_log else one) for one in chosen]
     finally:
         db.session.rollback()

@@ -1,7 +1,6 @@
 """Settings: the cluster's profile, its stage, its public holidays, the departments that review its decisions."""
 
 from base64 import b64encode
-from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -12,7 +11,7 @@ from flask_babel import ngettext
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
-from govern.cluster import actions, queries, rules
+from govern.cluster import actions, queries, rules, signals
 from govern.cluster.forms import (
     DepartmentForm,
     EndForm,
@@ -25,7 +24,6 @@ from govern.cluster.forms import (
 )
 from govern.cluster.models import Department, Holiday
 from govern.cluster.queries import Post
-from govern.config import Settings
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.catalogues import languages
@@ -34,9 +32,6 @@ from govern.web.access import actor, allow, public
 from govern.web.forms import accepted, attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
-
-SIGNS: list[Callable[[Settings], Sequence[Any]]] = []
-"""What looks at the server: each sign has a ``level`` (ok, warn, bad) and a ``text``."""
 
 bp = Blueprint("cluster", __name__, url_prefix="/settings")
 
@@ -64,7 +59,7 @@ def index() -> Response:
         departments=queries.list_departments(),
         stage=queries.find_stage(clock.today(current_user.cluster.zone)),
         words=words(),
-        signs=[sign for look in SIGNS for sign in look(current_app.config["GOVERN"])],
+        signs=signals.server_signs.get()(current_app.config["GOVERN"]),
         sets_mail=actor().has(Role.ADMIN),
     )
 

@@ -1,4 +1,4 @@
-"""What other areas ask of those above them, put together where all of them can be seen; registered in govern.areas."""
+"""What other areas ask of those above them, put together where all of them can be seen."""
 
 from collections.abc import Sequence
 from datetime import timedelta

@@ -7,5 +7,5 @@ payment of dues; one that *came back* takes its payment back, and what it settle
 States of a batch, derived from its days: prepared -> sent -> booked, or withdrawn before anything of it is booked.
 
 The secretariat keeps mandates and batches; treasurer and auditors read them. No other area knows this one: what
-invoices, the dues ledger and the bank ask of it, govern.areas hands in.
+invoices, the dues ledger and the bank ask of it, it hands in itself.
 """

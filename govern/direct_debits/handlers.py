@@ -1,4 +1,4 @@
-"""What the bank sets off in direct debits; govern.areas hands it in."""
+"""What the bank sets off in direct debits."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date

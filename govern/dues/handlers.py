@@ -19,7 +19,7 @@ from govern.kernel.actor import Actor
 from govern.web import pdf
 from govern.web.papers import render_paper, render_print
 
-# --- What an adopted motion does to dues; govern.areas registers it at the start.
+# --- What an adopted motion does to dues.
 
 TARIFF = "tariff"
 ADOPTED = "adopted"
@@ -123,4 +123,4 @@ MAKERS = {
     YEARS_RUN: Maker(write=next_invoices),
     YEARS_MAIL: Maker(write=next_mails),
 }
-"""What the worker does in steps for dues; govern.areas registers it."""
+"""What the worker does in steps for dues."""

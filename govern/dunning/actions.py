@@ -1,6 +1,6 @@
 """Reminding: terms, texts, exceptions, and sending, which happens in the worker."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
@@ -15,6 +15,7 @@ from govern.cluster.queries import find_cluster, get_cluster, in_cluster_languag
 from govern.dues.actions.invoicing import charge_costs
 from govern.dues.actions.payments import book_alone
 from govern.dues.queries.tariffs import find_tariff
+from govern.dunning import signals
 from govern.dunning.models import (
     DunningHold,
     DunningItem,
@@ -67,14 +68,6 @@ class Exclusion:
     name: str
     instalment_id: int
     days_late: int
-
-
-_on_exclusion: dict[str, Callable[[Actor, Sequence[Exclusion]], None]] = {}
-
-
-def on_exclusion(name: str, answer: Callable[[Actor, Sequence[Exclusion]], None]) -> None:
-    """Have ``answer`` bring the proposals of a round to whoever decides; govern.areas registers it."""
-    _on_exclusion[name] = answer
 
 
 def set_terms(actor: Actor, terms: Terms) -> None:
@@ -286,8 +279,8 @@ def propose_exclusions(_arguments: Mapping[str, Any] | None = None) -> None:
         db.session.add(ExclusionProposal(**values, proposed_at=now))
         record(SYSTEM, "exclusion.proposed", "member", one.member_id, after=values)
     db.session.flush()
-    for answer in _on_exclusion.values() if late else ():
-        answer(SYSTEM, late)
+    if late:
+        signals.exclusions_proposed.send(SYSTEM, late)
 
 
 def withdraw_exclusions() -> list[int]:

@@ -1,4 +1,4 @@
-"""What votes between options do in place of those on a motion; govern.areas hands it to votes."""
+"""What votes between options do in place of those on a motion."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -79,7 +79,7 @@ class Options:
 
 
 def empty_seats(actor: Actor, decision: Decision, _reason: str) -> Sequence[str]:
-    """For votes' on_annulled: whoever took a seat by this election leaves it, whoever would take it does not."""
+    """For votes' signal annulled: whoever took a seat by this election leaves it, whoever would take it does not."""
     vote = get_vote(decision.vote_id)
     body_id = get_contest(vote.id).contest.body_id if vote.kind is VoteKind.OPTIONS else None
     if body_id is None:

@@ -13,6 +13,7 @@ from govern.audit.actions import record
 from govern.cluster.queries import in_cluster_language
 from govern.database import upsert_into
 from govern.extensions import db
+from govern.files import signals
 from govern.files.models import ExportJob, FileContent, MakingPart, StoredFile
 from govern.files.rules import KEPT_MADE, PDF, ZIP, Checked, clean_name
 from govern.jobs.actions import enqueue
@@ -56,15 +57,6 @@ class Maker:
     make: Callable[[Step], Sequence[Part]] | None = None
     write: Callable[[Step], int] | None = None
     alone: bool = False
-
-
-_makers: dict[str, Maker] = {}
-
-
-def maker(kind: str, made_by: Maker) -> None:
-    """Register how makings of ``kind`` are made; govern.areas does."""
-    if _makers.setdefault(kind, made_by) is not made_by:
-        raise RuntimeError(f"two makers of {kind!r}")
 
 
 def put_file(actor: Actor, checked: Checked) -> StoredFile:
@@ -166,7 +158,7 @@ def step(arguments: dict[str, Any]) -> Callable[[], None]:
     making = db.session.get(ExportJob, arguments["making"])
     if making is None or making.ended_at is not None:
         return lambda: None
-    made_by = _makers[making.kind]
+    made_by = signals.makers.get(making.kind)
     key, now = making.id, _step_of(making)
     if made_by.make is None:
         return lambda: _advance(key, [])
@@ -193,7 +185,7 @@ def _advance(making_id: int, parts: Sequence[Part]) -> None:
     making = _locked(making_id)
     if making is None:
         return
-    write = _makers[making.kind].write
+    write = signals.makers.get(making.kind).write
     try:
         with db.session.begin_nested():  # what a refused step wrote is taken back, what earlier ones wrote stays
             count = write(_step_of(making)) if write is not None else len(parts)
@@ -221,7 +213,7 @@ def _end(making: ExportJob) -> None:
     parts = select(MakingPart).where(MakingPart.making_id == making.id).order_by(MakingPart.position)
     if not making.cancelled and not making.fault and (found := db.session.scalars(parts).all()):
         name, media_type, content = found[0].name, PDF, found[0].content
-        if not _makers[making.kind].alone:
+        if not signals.makers.get(making.kind).alone:
             name, media_type = f"{making.title}.zip", ZIP
             content = zipped([Part(one.name, one.content) for one in found])
         making.file_id = keep_made(name, media_type, content).id

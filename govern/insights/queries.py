@@ -34,7 +34,7 @@ from govern.bodies.models import Body, Seat
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import get_cluster, list_departments, today_here
 from govern.database import Instant, fetch
-from govern.desk.queries.accounts import budgets
+from govern.desk.queries.accounts import list_budget_lines
 from govern.desk.queries.objects import open_with_tasks
 from govern.dues.queries.invoices import list_late
 from govern.extensions import db
@@ -64,6 +64,7 @@ from govern.members.models import Category, Member
 from govern.members.queries.composition import is_inside, list_asked, list_counting
 from govern.members.queries.register import on_the_roll
 from govern.reviews.models import Review
+from govern.standards.queries import in_force as standards_in_force
 from govern.tasks.models import Goal, Task
 from govern.tasks.rules import TO_DO, TaskState
 from govern.votes.models import Decision, Elector, Subject, Vote
@@ -476,13 +477,9 @@ def chosen_actions() -> Mapping[str, Action]:
 def list_lines(day: date) -> tuple[int, Sequence[Any]]:
     """The budget of this year, else the next one, else the last, with its year; (this year, nothing) without any."""
     for year in (day.year, day.year + 1, day.year - 1):
-        if lines := _adopted(year, day):
+        if lines := list_budget_lines(year, day):
             return year, lines
     return day.year, ()
-
-
-def _adopted(year: int, day: date) -> Sequence[Any]:
-    return [line for each in budgets for line in each(year, day)]
 
 
 def get_line(code: str) -> str:
@@ -513,7 +510,7 @@ def own_money(day: date) -> Sequence[Item]:
 
 def next_budget(day: date) -> Sequence[Item]:
     """What is decided already for next year."""
-    return [_line(line, day.year + 1, line.minor, line.minor) for line in _adopted(day.year + 1, day)]
+    return [_line(line, day.year + 1, line.minor, line.minor) for line in list_budget_lines(day.year + 1, day)]
 
 
 def _line(line: Any, year: int, part: int, whole: int) -> Item:
@@ -589,9 +586,6 @@ def _serves(served: Served, wanted: Action | None, vote: int | None, code: str |
 
 # --- Every list that a figure is counted from, by name.
 
-STANDARDS: list[Callable[[date], Sequence[str]]] = []
-"""Who knows the standards in force on a day, by title."""
-
 
 class Period(StrEnum):
     """Which time a list tells of."""
@@ -611,7 +605,7 @@ class Source(NamedTuple):
 
 
 def _standards(day: date) -> Sequence[Item]:
-    return [Item(title) for known in STANDARDS for title in known(day)]
+    return [Item(held.standard.title) for held in standards_in_force(day)]
 
 
 def _thresholds(_day: date) -> Sequence[Item]:

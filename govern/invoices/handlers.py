@@ -152,4 +152,4 @@ def invoice_enclosure(invoice_id: int, _to: str) -> Enclosure:
 
 
 MAKERS = {INVOICES_ZIP: Maker(make=invoices_zip)}
-"""What the worker does in steps for invoices; govern.areas registers it."""
+"""What the worker does in steps for invoices."""

@@ -12,6 +12,7 @@ from sqlalchemy import delete, or_, select, update
 
 from govern import compiled, database
 from govern.extensions import db
+from govern.jobs import signals
 from govern.jobs.models import Job, StuckWork, Submission
 from govern.jobs.rules import KEPT_DONE, KEPT_SUBMISSIONS, LEASE, MOST_TRIES, told, wait_before_next
 from govern.kernel import clock
@@ -22,44 +23,10 @@ Finish = Callable[[], object]
 SlowWork = Callable[[dict[str, Any]], Finish]
 """Work that takes seconds: it reads and computes without holding the write lock, and returns what is to be written."""
 SECONDS_A_ROUND = 20
-_handlers: dict[str, Work] = {}
-_slow: dict[str, SlowWork] = {}
-_daily: set[str] = set()
 
 
 class LeaseLostError(Exception):
     """Another worker took the job over while this one was at it; what this one did is rolled back."""
-
-
-def handler(kind: str, *, daily: bool = False) -> Callable[[Work], Work]:
-    """Register the function that does jobs of ``kind`` (``area.deed``); govern.areas fills the registry.
-
-    ``daily``: the worker queues one such job a day by itself, without arguments.
-    """
-
-    def add(work: Work) -> Work:
-        if daily:
-            _daily.add(kind)
-        if _handlers.setdefault(kind, work) is not work:
-            raise RuntimeError(f"two handlers for jobs of kind {kind!r}")
-        return work
-
-    return add
-
-
-def slow_handler(kind: str) -> Callable[[SlowWork], SlowWork]:
-    """Register work that first runs in a reading transaction; what it returns then writes, and both count as one.
-
-    For what takes seconds (making files): nobody waits for the write lock meanwhile. A worker that dies in between has
-    written nothing.
-    """
-
-    def add(work: SlowWork) -> SlowWork:
-        if _slow.setdefault(kind, work) is not work:
-            raise RuntimeError(f"two handlers for jobs of kind {kind!r}")
-        return work
-
-    return add
 
 
 def enqueue(
@@ -164,9 +131,9 @@ def _do(job_id: int, kind: str, arguments: dict[str, Any], lease: datetime) -> N
 
 def _prepared(kind: str, arguments: dict[str, Any]) -> Finish:
     """What is left to be done in the job's own transaction."""
-    if work := _handlers.get(kind):
+    if work := signals.jobs.find(kind) or signals.daily_jobs.find(kind):
         return partial(work, arguments)
-    if (slow := _slow.get(kind)) is None:
+    if (slow := signals.slow_jobs.find(kind)) is None:
         raise RuntimeError(f"nobody does jobs of kind {kind!r}")
     database.set_mode(database.READ)
     try:
@@ -194,7 +161,7 @@ def forget_done(_arguments: Mapping[str, Any]) -> None:
 def plan_daily() -> None:
     """Queue today's run of every job that is done once a day (UTC); for the worker, in the caller's transaction."""
     day = clock.now().date().isoformat()
-    wanted = {f"daily:{kind}:{day}": kind for kind in _daily}
+    wanted = {f"daily:{kind}:{day}": kind for kind in signals.daily_jobs.all()}
     with database.short_read() as connection:
         planned = set(connection.scalars(select(Job.key).where(Job.key.in_(wanted))))
     for key in sorted(wanted.keys() - planned):

@@ -17,12 +17,12 @@ from govern.kernel.actor import Actor
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.ledger import signals
 from govern.ledger.models import Account, Closing, Entry, Fund, Leg, Promise, Voucher
 from govern.ledger.queries.balances import balance_of, find_moved, find_reversal, find_voucher, legs_of
 from govern.ledger.queries.chart import get_fund
 from govern.ledger.queries.closing import closed_through, digest_of, newest_closing
 from govern.ledger.queries.reports import cash_by_fund
-from govern.ledger.queries.uses import USES
 from govern.ledger.rules import (
     CASH,
     CHART,
@@ -247,9 +247,9 @@ def post_entry(  # noqa: PLR0913 - the fields of a booking
     entry.posted = True
     db.session.flush()
     record(actor, "entry.posted", "entry", entry.id, after=_told(booked_on, text, currency, legs))
-    if reverses is not None or any(leg.use for leg in legs):
-        for uses in USES:
-            uses.follow(actor, entry, legs)
+    uses = signals.cost_uses.find()
+    if uses and (reverses is not None or any(leg.use for leg in legs)):
+        uses.follow(actor, entry, legs)
     return entry
 
 

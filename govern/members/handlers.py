@@ -1,4 +1,4 @@
-"""What areas above hand in: dues to show, votes to put an application to, reactions to a shortfall (govern.areas)."""
+"""How the pages of members read dues, and what a decision does to an application."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -8,9 +8,7 @@ from typing import Any
 from govern.cluster.queries import get_cluster
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
-from govern.members.actions.applications import Proposal, conclude_by_vote, proposers
-from govern.members.actions.composition import Alert
-from govern.members.actions.composition import reactions as composition_reactions
+from govern.members.actions.applications import conclude_by_vote
 from govern.members.rules.admission import SUBJECT
 
 
@@ -28,31 +26,8 @@ class DuesReader:
     list_payments: Callable[[Actor, int], Sequence[Any]]
 
 
-_readers: list[DuesReader] = []
-
-
-def show_dues(reader: DuesReader) -> None:
-    """Let the pages of members read dues through ``reader``."""
-    _readers[:] = [reader]
-
-
-def find_dues() -> DuesReader | None:
-    """The reader handed in, or None in an installation without dues."""
-    return _readers[0] if _readers else None
-
-
-def put_to_vote(propose: Callable[[Actor, Proposal], int]) -> None:
-    """Let applications be put to the vote by ``propose``, which makes motion and vote and returns the vote's key."""
-    proposers[:] = [propose]
-
-
-def on_shortfall(name: str, react: Callable[[Actor, Alert], object]) -> None:
-    """Call ``react(actor, alert)`` when the composition falls below a minimum, in the same transaction."""
-    composition_reactions[name] = react
-
-
 def decide_application(decision: Any, vote: Any, _profile: object, subjects: Sequence[Any]) -> None:
-    """For votes' on_declared: a declared decision on a subject of kind admission admits or refuses the applicant.
+    """For votes' signal declared: a declared decision on a subject of kind admission admits or refuses the applicant.
 
     ``decision`` has number, outcome, decided_at and vote_id, a subject kind and code, as the area of votes declares.
     """

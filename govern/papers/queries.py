@@ -12,11 +12,10 @@ from govern.extensions import db
 from govern.files.queries import get_file
 from govern.kernel.errors import NotFoundError
 from govern.kernel.findings import Finding
+from govern.papers import signals
 from govern.papers.models import Paper
-from govern.papers.rules import Holder, Place
+from govern.papers.rules import Place
 
-HOLDERS: dict[str, Holder] = {}
-"""What papers can hang on; govern.areas fills it."""
 LARGEST_KEY = 2**31 - 1
 
 
@@ -35,7 +34,7 @@ class Line:
 
 def find_place(kind: str, key: int) -> Place:
     """The place with what its area knows of it, or NotFoundError."""
-    holder = HOLDERS.get(kind)
+    holder = signals.holders.find(kind)
     if holder is None or not 0 < key <= LARGEST_KEY:
         raise NotFoundError
     return Place(kind, key, holder.find(key), holder)

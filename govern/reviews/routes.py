@@ -1,6 +1,5 @@
 """URLs of reviews."""
 
-from collections.abc import Callable, Sequence
 from fractions import Fraction
 from json import loads
 from typing import Any
@@ -15,7 +14,7 @@ from govern.cluster.queries import list_departments
 from govern.interests.queries import is_due
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, NotFoundError
-from govern.reviews import queries, rules
+from govern.reviews import queries, rules, signals
 from govern.reviews.actions import answering
 from govern.reviews.actions.answering import ask
 from govern.reviews.forms import ASK, GROUNDS, AnswerForm, ReplyForm, review_filter
@@ -32,8 +31,6 @@ from govern.web.pages import page
 from govern.web.paging import cut, keyset
 
 bp = Blueprint("reviews", __name__, url_prefix="/reviews")
-LIMITS: dict[str, Callable[[ReviewLine], Sequence[tuple[str, str]]]] = {}
-"""What features say of the rules that a department's share has to keep: (tone, sentence), by the feature's name."""
 
 
 @bp.get("/")
@@ -200,7 +197,7 @@ def _show(line: ReviewLine, tried: FlaskForm | None = None) -> Response:
         bar=_bar(sheet),
         sees_text=rules.sees_text(actor()),
         since=_since(sheet, line),
-        limits=[told for tell in LIMITS.values() for told in tell(line)],
+        limits=[told for limits in signals.share_limits.send(line) for told in limits],
         may_reply=rules.may_reply(actor()) and line.state is rules.ReviewState.PAUSED,
         chain=chain,
         may_vote_again=rules.may_reply(actor()) and objected and not any(step.later for step in chain),

@@ -1,6 +1,6 @@
 """Votes held in a meeting: who of the roll is in the room, who can raise a hand, and how silence there is counted."""
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -18,6 +18,7 @@ from govern.interests.rules import is_due
 from govern.kernel import clock
 from govern.kernel.findings import Finding
 from govern.kernel.messages import gettext as _
+from govern.room_votes import signals
 from govern.room_votes.models import HandCount, InRoom
 from govern.secret_ballots.queries import unnamed
 from govern.secret_ballots.rules import spread
@@ -33,11 +34,6 @@ class Carrier(NamedTuple):
 
     proxy_id: int
     holder: str
-
-
-Carrying = Callable[[Vote, Collection[int]], Mapping[int, Carrier]]
-carrying: list[Carrying] = []
-"""Members (by key) whose votes some people (by key) may cast in a vote, as its rule allows; filled by govern.areas."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,7 +67,9 @@ def list_voices(vote: Vote, people: Mapping[int, int | None]) -> list[Voice]:
     Two statements, one more where votes are carried.
     """
     present = {key for key in people.values() if key is not None}
-    carried = {key: held for find in carrying for key, held in find(vote, present).items() if key not in people}
+    carried = {
+        key: held for found in signals.carriers.send(vote, present) for key, held in found.items() if key not in people
+    }
     statement = (
         select(Elector, Ballot.elector_id.is_not(None), BallotMandate.number)
         .outerjoin(Ballot, Ballot.elector_id == Elector.id)

@@ -30,11 +30,11 @@ from govern.secret_ballots.queries import (
 )
 from govern.votes.actions.casting import Slot, check_paper, replace_ballot, until_stored
 from govern.votes.models import BallotReceipt, Vote
-from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.records import get_vote, lock_vote
 from govern.votes.rules import contents
 from govern.votes.rules.contents import MOTION, BallotPaper, Content
 from govern.votes.rules.course import VoteState, check_open, state_of
+from govern.votes.signals import vote_kinds
 
 # --- Secret votes: who holds the key, sealing a ballot, opening all of them, and what must leave the disk afterwards.
 
@@ -57,7 +57,7 @@ def locked_by(passphrase: str, salt: bytes | None = None) -> Locked:
 
 def paper_of_vote(vote: Vote) -> BallotPaper:
     """The ballot paper of any vote."""
-    kind = KINDS.get(vote.kind)
+    kind = vote_kinds.find(vote.kind)
     return kind.paper(vote) if kind else MOTION
 
 

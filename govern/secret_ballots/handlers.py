@@ -1,4 +1,4 @@
-"""What secret votes add to votes; govern.areas hands it in."""
+"""What secret votes add to votes."""
 
 from govern.accounts.queries.privacy import still_acts
 from govern.bylaws.rules.roll import check_alike
@@ -28,6 +28,6 @@ def check_secret(vote: Vote, planned: Opening) -> None:
 
 
 def lock_box(actor: Actor, vote: Vote, _planned: Opening, _roll_hash: str) -> None:
-    """For votes' on_opened: make the key to the ballots of a secret vote."""
+    """For votes' signal opened: make the key to the ballots of a secret vote."""
     if vote.secret:
         make_key(actor, vote)

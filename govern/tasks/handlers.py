@@ -1,4 +1,4 @@
-"""What happens in other areas and leaves a task behind; govern.areas registers it there."""
+"""What happens in other areas and leaves a task behind."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -12,25 +12,13 @@ from govern.kernel.messages import ngettext
 from govern.reviews.actions.starting import ADOPTED
 from govern.reviews.queries import ReviewLine, list_taken_up
 from govern.reviews.rules import PROPOSAL_DAYS, Answer
-from govern.tasks.actions.goals import Reaction as Follower
-from govern.tasks.actions.goals import missed
-from govern.tasks.actions.life import Reaction, assign_task, drop, mistakes
+from govern.tasks.actions.life import assign_task, drop
 from govern.tasks.queries import tasks_of
 from govern.tasks.rules import TaskAction
 from govern.votes.models import Decision, Vote
 from govern.votes.rules.course import SubjectDraft, VoteKind
 
 BY_ELECTION_DAYS = 30
-
-
-def on_mistake(name: str, react: Reaction) -> None:
-    """Call ``react(actor, task)`` when a task is cancelled because it was given by mistake."""
-    mistakes[name] = react
-
-
-def on_missed(name: str, react: Follower) -> None:
-    """Call ``react(actor)`` when a goal was missed, or one that was missed is closed."""
-    missed[name] = react
 
 
 def task_of_objection(actor: Actor, line: ReviewLine) -> None:

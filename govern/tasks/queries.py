@@ -1,6 +1,6 @@
 """Reads of tasks."""
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
@@ -35,6 +35,7 @@ from govern.kernel.errors import NotFoundError
 from govern.members.models import Member
 from govern.members.queries.register import list_roll, member_card
 from govern.papers.queries import Line, lines_of, with_papers
+from govern.tasks import signals
 from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.rules import (
     ENDED,
@@ -64,10 +65,6 @@ class Sources(NamedTuple):
     conflicts: Mapping[str, Select[int]]
 
 
-OpenSources = Callable[[Actor], Sources]
-_open_sources: list[OpenSources] = []
-
-
 class Show(StrEnum):
     """What a list of tasks shows."""
 
@@ -95,11 +92,6 @@ class TaskFilter:
     def newest_first(self) -> bool:
         """What is to do begins with the day that comes first; what is over, with the last one."""
         return self.show not in {Show.TO_DO, Show.OVERDUE}
-
-
-def name_open_sources(told: OpenSources) -> None:
-    """Have ``told`` say which objects the actor may open; govern.areas registers it."""
-    _open_sources[:] = [told]
 
 
 def get_task(task_id: int) -> Task:
@@ -214,16 +206,12 @@ def reach(actor: Actor, task: Task) -> tuple[bool, bool]:
     """Whether the actor may open the task, and what the task came from. One statement beside those of the sources."""
     if actor.is_staff:
         return True, True
-    sources = _sources_of(actor)
+    sources = signals.readable_sources.get()(actor)
     source = sources.open.get(task.source_kind)
     opens = literal(task.source_id).in_(source) if source is not None else false()
     reads = true() if reads_everything(actor) else literal(task.id).in_(readable_tasks(actor, sources))
     readable, open_source = db.session.execute(select(reads, opens)).one()
     return bool(readable), bool(open_source)
-
-
-def _sources_of(actor: Actor) -> Sources:
-    return _open_sources[0](actor)
 
 
 def read_task(task: Task) -> tuple[list[TaskEvent], Sequence[Line]]:
@@ -266,7 +254,11 @@ def list_kept(actor: Actor, task_ids: Collection[int]) -> set[int]:
     """Those of these tasks of bodies from which a conflict of interest keeps the person."""
     if not task_ids or reads_everything(actor):
         return set()
-    kept = (Task.id.in_(task_ids), Task.body_id.is_not(None), came_from(_sources_of(actor).conflicts))
+    kept = (
+        Task.id.in_(task_ids),
+        Task.body_id.is_not(None),
+        came_from(signals.readable_sources.get()(actor).conflicts),
+    )
     return set(db.session.scalars(select(Task.id).where(*kept)))
 
 
@@ -292,7 +284,7 @@ def _readable(actor: Actor, sources: Sources | None = None) -> ColumnElement[boo
     if reads_everything(actor):
         return true()
     if sources is None:
-        sources = _sources_of(actor)
+        sources = signals.readable_sources.get()(actor)
     return Task.id.in_(readable_tasks(actor, sources))
 
 

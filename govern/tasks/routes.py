@@ -16,7 +16,7 @@ from werkzeug.wrappers import Response as Redirect
 from govern.cluster.queries import today_here
 from govern.files.routes import send_table
 from govern.kernel.errors import NotAllowedError
-from govern.tasks import queries, rules
+from govern.tasks import queries, rules, signals
 from govern.tasks.actions import goals as goals_actions
 from govern.tasks.actions import life, waiting
 from govern.tasks.actions.goals import judge_goal, set_goal
@@ -49,10 +49,8 @@ STATES = {
     TaskState.DECLINED: _l("Declined"),
     TaskState.CANCELLED: _l("Cancelled"),
 }
-SOURCE_PAGES: dict[str, str] = {}
-"""Endpoint of a source's page by its kind (``agenda_item`` takes ``agenda_item_id``); govern.areas fills it."""
-SOURCE_LINKS: dict[str, Callable[[int], str]] = {}
-"""Where a source's page is, by its kind, for what is not addressed by its key; govern.areas fills it."""
+SOURCE_PAGES = {"review": "reviews.show", "agenda_item": "meetings.item", "vote": "votes.show"}
+"""Endpoint of a source's page by its kind (``agenda_item`` takes ``agenda_item_id``)."""
 
 
 @bp.get("/")
@@ -305,7 +303,7 @@ def _goal(task: Task) -> dict[str, Any] | None:
 
 def _source_href(task: Task) -> str | None:
     """What it came from, for whoever may open that too: a task is open to its owner in any case."""
-    link, endpoint = SOURCE_LINKS.get(task.source_kind), SOURCE_PAGES.get(task.source_kind)
+    link, endpoint = signals.source_links.find(task.source_kind), SOURCE_PAGES.get(task.source_kind)
     if task.source_id is None or not (link or endpoint):
         return None
     values: dict[str, Any] = {f"{task.source_kind}_id": task.source_id}

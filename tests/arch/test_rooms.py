@@ -1,17 +1,11 @@
-"""Every feature of govern.features can be left out.
+"""Every feature of govern.areas can be left out.
 
 Several are left out at once, so that an installation is opened four times: each feature is missing in two of them, and
 beside each other one that is there.
 """
 
-import json
 import shutil
-import subprocess
-import sys
-from functools import partial
 from itertools import combinations
-from multiprocessing import get_context
-from pathlib import Path
 from unittest.mock import patch
 
 import pytest
@@ -20,14 +14,13 @@ from govern import config
 from govern.accounts.models import Appointment
 from govern.accounts.queries.signed_in import hat_of
 from govern.app import create_app
+from govern.areas import FEATURES
 from govern.extensions import db
-from govern.features import FEATURES
 from govern.kernel.actor import Role
 from govern.papers.models import Paper
 from tests.client import CheckedClient
 
-ROOT = Path(__file__).resolve().parents[2]
-NAMES = [feature.pages.name for feature in FEATURES]
+NAMES = [feature.bp.name for feature in FEATURES]
 NOTHING = ""
 MISSING = [
     " ".join(name for name, places in zip(NAMES, combinations(range(4), 2), strict=True) if place in places)
@@ -39,10 +32,7 @@ MISSING = [
 @pytest.fixture(scope="module")
 def opened(demo_file):
     """What is left out -> who -> the pages that open."""
-    command = [sys.executable, "-m", "tests.arch.test_rooms", str(demo_file)]
-    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stderr
-    return json.loads(done.stdout)
+    return {left_out: open_all(demo_file, left_out) for left_out in (NOTHING, *MISSING)}
 
 
 @pytest.mark.parametrize("left_out", MISSING)
@@ -56,12 +46,12 @@ def test_an_installation_without_some_features_has_every_other_page(opened, left
 
 
 def open_all(demo, left_out):
-    """The demo without these features; an error on any page ends the process."""
+    """The demo without these features."""
     folder = demo.parent.parent / f"without-{left_out.replace(' ', '-') or 'nothing'}"
     shutil.copytree(demo.parent, folder)
     given = {"GOVERN_INSTANCE": str(folder), "GOVERN_SECRET_KEY": "t" * 40}
     settings = config.load(given | {"GOVERN_DATABASE_URL": f"sqlite:///{folder / 'govern.db'}"}, mode="test")
-    app = create_app(settings, features=[feature for feature in FEATURES if feature.pages.name not in left_out.split()])
+    app = create_app(settings, features=[feature for feature in FEATURES if feature.bp.name not in left_out.split()])
     app.test_client_class = CheckedClient
     with app.app_context(), patch("tests.client.check_html"):  # other tests read the pages
         opened = {}
@@ -69,6 +59,8 @@ def open_all(demo, left_out):
             post = select_post(role)
             others = {endpoint for pages in opened.values() for endpoint in pages}
             opened[who] = open_pages(app, app.test_client().as_user(post.user_id, hat_of(post)), others)
+        db.session.remove()
+        db.engine.dispose()
         return opened
 
 
@@ -89,10 +81,3 @@ def open_pages(app, client, others):
             assert status < 500 or rule.endpoint == "installation.health", rule.endpoint  # it has no worker
             found |= {rule.endpoint} if status == 200 else set()
     return sorted(found)
-
-
-if __name__ == "__main__":
-    # Each in a process of its own: what a feature has handed in stays handed in.
-    with get_context("fork").Pool(maxtasksperchild=1) as pool:
-        each = pool.map(partial(open_all, Path(sys.argv[1])), [NOTHING, *MISSING], chunksize=1)
-    print(json.dumps(dict(zip([NOTHING, *MISSING], each, strict=True))))  # noqa: T201 - the answer to the test above

@@ -8,9 +8,9 @@ import pytest
 from click.testing import CliRunner
 
 from govern import database
-from govern.areas import CHECKS
 from govern.audit.actions import record, seal
 from govern.audit.queries.invariants import check_references
+from govern.audit.signals import checks
 from govern.cli import health
 from govern.cli.checking import check, doctor
 from govern.cluster.models import Cluster
@@ -68,7 +68,7 @@ def test_a_sound_record_ends_with_0():
     document = json.loads(run(check, "--json").stdout)
     assert document["holds"] is True
     assert document["head"]["size"] == LOGGED
-    assert len(document["checks"]) == len(CHECKS)
+    assert len(document["checks"]) == len(checks.receivers())
 
 
 @pytest.mark.usefixtures("installation")

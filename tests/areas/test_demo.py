@@ -7,9 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from govern import areas, database
+from govern import database
 from govern.accounts.models import Appointment
 from govern.accounts.rules import hat_key
+from govern.audit.signals import checks
 from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.kernel import clock
@@ -43,7 +44,7 @@ OUTCOMES = {
 def test_it_can_be_started_on(lite_app, instant):
     with clock.frozen_at(instant):
         assert seed_demo()
-        assert [fault for check in areas.CHECKS for fault in check().faults] == []
+        assert [fault for check in checks.receivers() for fault in check().faults] == []
         outcomes = {re.sub(r" \d{4}$", "", row.Decision.title): row.Decision.outcome for row in list_decisions()}
     assert outcomes == OUTCOMES
 

@@ -19,7 +19,6 @@ from govern.dunning.actions import (
     ask_sending,
     hold,
     lift,
-    on_exclusion,
     propose_exclusions,
     send_in_worker,
     set_override,
@@ -36,6 +35,7 @@ from govern.dunning.models import (
 )
 from govern.dunning.queries import check_reminders, find_text, list_letters, preview
 from govern.dunning.rules import Level, Terms
+from govern.dunning.signals import exclusions_proposed
 from govern.extensions import db
 from govern.invoices.actions import set_billing
 from govern.invoices.models import Invoice
@@ -267,15 +267,14 @@ def test_a_delegate_is_written_to_where_there_is_no_contact(late):
     assert [user.id for user in contacts_of([other.id], TODAY)[other.id]] == [person.id]
 
 
-def test_exclusion_is_proposed_once_and_never_done(late):
+def test_exclusion_is_proposed_once_and_never_done(app, late):
     told = []
-    on_exclusion("test", lambda _actor, exclusions: told.extend(exclusions))
+    exclusions_proposed.connect(app, lambda _actor, exclusions: told.extend(exclusions))
     propose_exclusions()
     propose_exclusions()
     assert [(one.name, one.days_late) for one in told] == [("Clinic 001", 265)]
     assert db.session.scalar(select(func.count()).select_from(ExclusionProposal)) == 1
     assert db.session.get(Member, late.id).status == "active"
-    on_exclusion("test", lambda _actor, _exclusions: None)
 
 
 def test_the_pages(app, late):

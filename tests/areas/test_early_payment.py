@@ -7,7 +7,7 @@ import pytest
 from flask import current_app
 from sqlalchemy import select
 
-from govern.areas import CHECKS
+from govern.audit.signals import checks
 from govern.dues import handlers
 from govern.dues.actions.documents import adopt_document
 from govern.dues.actions.invoicing import cancel_invoice, issue_invoices
@@ -76,7 +76,7 @@ def test_it_is_credited_when_all_is_paid_in_time_and_taken_back_with_the_payment
         reverse_payment(SYSTEM, credit, on=ON, reason="x")
     reverse_payment(SYSTEM, first, on=date(2026, 2, 5), reason="Returned by the bank")
     assert owed(member) == (650_00, 0)
-    assert not [fault for check in CHECKS for fault in check().faults if "dues" in check().name]
+    assert not [fault for check in checks.receivers() for fault in check().faults if "dues" in check().name]
     written = db.session.scalars(select(Entry.text)).all()
     assert [text for text in written if not isinstance(title_of(text), Message)] == [], "the journal is in one language"
 

@@ -5,13 +5,14 @@ import zipfile
 from datetime import timedelta
 
 import pytest
+from flask import current_app
 from hypothesis import given
 from hypothesis import strategies as st
 from openpyxl import Workbook
 from sqlalchemy import func, select, update
 
 from govern.extensions import db
-from govern.files import actions
+from govern.files import actions, signals
 from govern.files.models import ExportJob, FileContent, MakingPart, StoredFile
 from govern.files.queries import check_contents, content_of, get_making, list_makings
 from govern.files.rules import PDF, PNG, TEXT, XLSX, ZIP, MakingState, check_upload, clean_name, type_of
@@ -90,7 +91,7 @@ LETTERS = "abcdefg"
 
 
 @pytest.fixture
-def makers(monkeypatch):
+def makers():
     """Two kinds of makings: one of files, two at a time, and one that writes."""
     written = []
 
@@ -106,7 +107,7 @@ def makers(monkeypatch):
         return 2
 
     made = {"files": actions.Maker(make=make), "writes": actions.Maker(write=write)}
-    monkeypatch.setattr(actions, "_makers", made)
+    signals.makers.fill(current_app, made)
     return written
 
 

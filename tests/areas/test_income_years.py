@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 from sqlalchemy import select
 
-from govern.areas import CHECKS
+from govern.audit.signals import checks
 from govern.dues.actions.documents import adopt_document
 from govern.dues.actions.invoicing import cancel_invoice, charge_costs, issue_invoices, reissue_invoice
 from govern.dues.actions.payments import record_payment, reverse_payment
@@ -62,7 +62,9 @@ def on_the_last_day(year):
 
 def holds():
     db.session.commit()
-    return [fault for check in CHECKS for fault in check().faults if not fault.startswith("The audit log")] == []
+    return [
+        fault for check in checks.receivers() for fault in check().faults if not fault.startswith("The audit log")
+    ] == []
 
 
 def test_dues_billed_in_december_are_income_of_the_next_year_by_themselves(member):

@@ -14,8 +14,9 @@ from sqlalchemy import func, select
 from govern import areas
 from govern.cli import work
 from govern.extensions import db
-from govern.jobs import actions
-from govern.jobs.actions import enqueue, handler, plan_daily, run_due
+from govern.hooks import KeyedSlot
+from govern.jobs import actions, signals
+from govern.jobs.actions import enqueue, plan_daily, run_due
 from govern.jobs.models import Job
 from govern.jobs.rules import KEPT_DONE, LEASE, MOST_TRIES, wait_before_next
 from govern.kernel import clock
@@ -29,14 +30,15 @@ WORKER = """
 import json, os, sys, uuid
 from govern import config
 from govern.app import create_app
-from govern.jobs.actions import handler, run_due
-from govern.notifications.actions import queue_mail
+from govern.jobs.actions import run_due
+from govern.jobs.signals import jobs
+from govern.notifications.actions.queue import queue_mail
 
-@handler("test.mark")
 def mark(arguments):
     queue_mail(key=uuid.uuid4().hex, to=str(os.getpid()), subject=str(arguments["number"]), text="")
 
 app = create_app(config.load(mode="test"))
+jobs.fill(app, {"test.mark": mark})
 print("ready", flush=True)
 sys.stdin.readline()
 done = 0
@@ -48,16 +50,10 @@ print(done)
 
 
 @pytest.fixture
-def registry(monkeypatch):
-    monkeypatch.setattr(actions, "_handlers", dict(actions._handlers))
-    monkeypatch.setattr(actions, "_daily", set())
-
-
-@pytest.fixture
-def seen(registry):
+def seen(app):
     """The arguments of every run of the kind ``test.note``."""
     found = []
-    handler("test.note")(found.append)
+    signals.jobs.fill(app, {"test.note": found.append})
     return found
 
 
@@ -129,8 +125,7 @@ def test_a_job_waits_for_its_time(app, seen):
         assert run_due() == 1
 
 
-def test_a_failing_job_leaves_nothing_behind_and_is_tried_later(app, registry):
-    @handler("test.fail")
+def test_a_failing_job_leaves_nothing_behind_and_is_tried_later(app):
     def fail(_arguments):
         queue_mail(key="half", to="a@example.org", subject="s", text="t")
         db.session.flush()
@@ -138,7 +133,7 @@ def test_a_failing_job_leaves_nothing_behind_and_is_tried_later(app, registry):
 
     add(kind="test.fail")
     add("2", "test.note")
-    handler("test.note")(lambda _arguments: None)
+    signals.jobs.fill(app, {"test.fail": fail, "test.note": lambda _arguments: None})
     start = clock.now()
     with clock.frozen_at(start):
         assert run_due() == 1, "the other job is not stopped"
@@ -199,16 +194,16 @@ def test_a_worker_that_lost_its_lease_changes_nothing(app, seen):
     assert (len(seen), jobs()[0].done_at is not None, jobs()[0].last_error) == (1, True, "")
 
 
-def test_a_kind_has_one_handler(app, registry):
-    handler("test.note")(print)
-    handler("test.note")(print)
-    with pytest.raises(RuntimeError, match="two handlers"):
-        handler("test.note")(len)
+def test_a_kind_has_one_handler(app):
+    signals.jobs.fill(app, {"test.note": print})
+    with pytest.raises(RuntimeError, match="two answers"):
+        signals.jobs.fill(app, {"test.note": len})
 
 
-def test_daily_jobs_run_once_a_day(app, registry):
+def test_daily_jobs_run_once_a_day(app, monkeypatch):
     ran = []
-    handler("test.daily", daily=True)(ran.append)
+    monkeypatch.setattr(signals, "daily_jobs", KeyedSlot())
+    signals.daily_jobs.fill(app, {"test.daily": ran.append})
     start = clock.now().replace(hour=8)
     for hours, times in ((0, 1), (3, 1), (26, 2)):
         with clock.frozen_at(start + timedelta(hours=hours)):

@@ -8,8 +8,9 @@ from govern import config, database
 from govern.app import create_app
 from govern.cluster.models import NumberSeries
 from govern.extensions import db
-from govern.jobs.actions import enqueue, handler, run_due
+from govern.jobs.actions import enqueue, run_due
 from govern.jobs.models import Job
+from govern.jobs.signals import jobs
 from govern.votes.models import Ballot
 from tests.areas import votes_material as story
 from tests.client import CheckedClient
@@ -94,13 +95,13 @@ def test_a_full_database_says_so_and_nothing_of_the_ballot(booth, capfd, monkeyp
     assert not VALUES.search(logged + answers[-1].text), logged
 
 
-@handler("test.refused")
 def number(_arguments):
     db.session.execute(db.insert(NumberSeries).values(name="abstain", year=2026, last=0))
 
 
 def test_a_job_keeps_class_and_code_alone(booth, capfd):
     refuse("number_series", condition="NEW.year = 2026")
+    jobs.fill(booth.app, {"test.refused": number})
     enqueue("refused", "test.refused", {})
     db.session.commit()
     assert run_due() == 0

@@ -1,6 +1,8 @@
 """Periodic work goes object by object: one that fails is named and does not stop the others."""
 
+from contextlib import contextmanager
 from datetime import timedelta
+from unittest.mock import patch
 
 import pytest
 from sqlalchemy import select
@@ -13,9 +15,9 @@ from govern.kernel import clock
 from govern.reviews import queries as review_queries
 from govern.reviews.actions import starting
 from govern.reviews.actions.starting import record_deemings
-from govern.votes.actions import declaring
 from govern.votes.actions.declaring import declare, declare_due
 from govern.votes.models import Decision, Vote
+from govern.votes.signals import declared
 from tests.areas import votes_material as story
 from tests.areas.test_reviews import _world, on_day
 
@@ -25,24 +27,26 @@ def house(app):
     return story.found(members=["M01", "M02", "M03"], weights=False)
 
 
-def fails_for(vote_id):
-    """A reaction to declaring that refuses one vote."""
+@contextmanager
+def failing(app, vote_id):
+    """Meanwhile a receiver of declarations refuses one vote."""
 
     def react(_decision, vote, _profile, _subjects):
         if vote.id == vote_id:
             raise RuntimeError("no department answers")
 
-    return react
+    with patch.dict(app.extensions):
+        declared.connect(app, react)
+        yield
 
 
-def test_a_vote_that_cannot_be_declared_does_not_stop_the_others(app, house, monkeypatch):
+def test_a_vote_that_cannot_be_declared_does_not_stop_the_others(app, house):
     profile = story.adopt(house, story.simple())
     broken = story.open_now(house, story.prepare(house, profile, title="Broken"), days=1).id
     sound = story.open_now(house, story.prepare(house, profile, title="Sound"), days=2).id
     db.session.commit()
     with clock.frozen_at(clock.now() + timedelta(days=5)):
-        with monkeypatch.context() as patched:
-            patched.setitem(declaring.reactions, "test", fails_for(broken))
+        with failing(app, broken):
             assert declare_due() == 1
             assert declare_due() == 0
         decision = db.session.scalars(select(Decision)).one()
@@ -57,12 +61,11 @@ def test_a_vote_that_cannot_be_declared_does_not_stop_the_others(app, house, mon
         assert not list_faults()
 
 
-def test_what_somebody_else_did_is_no_longer_stuck(app, house, monkeypatch):
+def test_what_somebody_else_did_is_no_longer_stuck(app, house):
     vote = story.open_now(house, story.prepare(house, story.adopt(house, story.simple())), days=1).id
     db.session.commit()
     with clock.frozen_at(clock.now() + timedelta(days=5)):
-        with monkeypatch.context() as patched:
-            patched.setitem(declaring.reactions, "test", fails_for(vote))
+        with failing(app, vote):
             assert declare_due() == 0
         declare(house.staff, db.session.get_one(Vote, vote))
         db.session.commit()

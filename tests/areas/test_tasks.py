@@ -16,8 +16,8 @@ from govern.tasks import queries
 from govern.tasks.actions.life import accept, assign_task, cancel, complete, decline, reassign, reopen
 from govern.tasks.models import Task
 from govern.tasks.queries import Show, TaskFilter
-from govern.tasks.routes import SOURCE_LINKS
 from govern.tasks.rules import TaskAction, TaskState, open_deeds
+from govern.tasks.signals import source_links
 from tests import factories as make
 
 TODAY = date(2026, 11, 20)
@@ -219,6 +219,6 @@ def test_who_answers_for_a_task_is_told_by_mail_once_per_assignment(world):
 
 def test_a_task_leads_to_the_decision_it_came_from(app):
     with app.test_request_context():
-        assert set(SOURCE_LINKS) >= {"decision"}
+        assert set(source_links.all()) >= {"decision"}
         with pytest.raises(NotFoundError):
-            SOURCE_LINKS["decision"](99)
+            source_links.get("decision")(99)

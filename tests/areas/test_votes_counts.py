@@ -15,8 +15,6 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.members.models import Category, Member
 from govern.notifications.models import Mail
-from govern.votes import handlers
-from govern.votes.actions import declaring
 from govern.votes.actions.casting import cast_ballot
 from govern.votes.actions.declaring import declare, declare_due
 from govern.votes.actions.lifetime import withdraw_vote
@@ -27,6 +25,7 @@ from govern.votes.queries.ballots import count_file, result_of
 from govern.votes.queries.decisions import list_decisions
 from govern.votes.queries.records import get_motion
 from govern.votes.rules.course import SubjectDraft
+from govern.votes.signals import declared
 from tests import factories
 from tests.areas import votes_material as story
 from tests.areas.votes_material import ABSTAIN, ADMISSION, BUDGET, NO, STANDARD, STATUTES, YES
@@ -278,23 +277,20 @@ def test_the_chair_breaks_a_tie():
     assert result(vote)["outcome"] == "adopted"
 
 
-def test_declaring_draws_the_number_of_the_last_day_of_voting_and_tells_others_once():
+def test_declaring_draws_the_number_of_the_last_day_of_voting_and_tells_others_once(app):
     house = story.found(members=["M01", "M02", "M03"], weights=False)
     told = []
-    handlers.on_declared("test", lambda decision, vote, profile, subjects: told.append((decision.number, subjects)))
+    declared.connect(app, lambda decision, vote, profile, subjects: told.append((decision.number, subjects)))
     subject = SubjectDraft("budget_line", "L3", "Fairs", 12_000_00, {factories.department().id: 12_000_00})
     profile = story.adopt(house, story.simple())
-    try:
-        vote = story.prepare(house, profile, subjects=[subject])
-        with clock.frozen_at(datetime(2026, 12, 30, 9, tzinfo=UTC)):
-            open_vote(house.staff, vote, closes_at=datetime(2027, 1, 1, tzinfo=UTC))
-            with pytest.raises(RuleBrokenError, match="still open"):
-                declare(house.staff, vote)
-        with clock.frozen_at(datetime(2027, 1, 1, 0, 30, tzinfo=UTC)):
-            decision = declare(house.staff, vote)
-            assert declare(house.staff, vote) is decision
-    finally:
-        del declaring.reactions["test"]
+    vote = story.prepare(house, profile, subjects=[subject])
+    with clock.frozen_at(datetime(2026, 12, 30, 9, tzinfo=UTC)):
+        open_vote(house.staff, vote, closes_at=datetime(2027, 1, 1, tzinfo=UTC))
+        with pytest.raises(RuleBrokenError, match="still open"):
+            declare(house.staff, vote)
+    with clock.frozen_at(datetime(2027, 1, 1, 0, 30, tzinfo=UTC)):
+        decision = declare(house.staff, vote)
+        assert declare(house.staff, vote) is decision
     # What closes at 24:00 on 31 December was decided on that day, and in that year.
     assert told == [("2026-001", [subject])]
     assert (decision.decided_at, decision.outcome) == (vote.closes_at - timedelta(microseconds=1), "rejected")

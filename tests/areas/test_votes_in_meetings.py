@@ -6,8 +6,8 @@ from json import loads
 import pytest
 
 from govern.accounts.models import User
-from govern.areas import CHECKS
 from govern.audit.actions import seal
+from govern.audit.signals import checks
 from govern.bodies.rules import BodyKind
 from govern.bylaws.actions import adopt_ordinary
 from govern.bylaws.models import RuleProfile
@@ -172,7 +172,7 @@ def test_whoever_comes_in_meanwhile_is_not_taken_for_a_yes(room):
 def test_what_the_checks_say_of_a_vote_in_a_meeting(room):
     room.post("/close", room.opened())
     with room.at():
-        assert [fault for check in CHECKS for fault in check().faults] == []
+        assert [fault for check in checks.receivers() for fault in check().faults] == []
 
 
 def test_a_rule_that_needs_days_says_how_to_proceed(room):

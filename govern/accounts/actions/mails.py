@@ -1,12 +1,13 @@
 """The mails about accounts, in the reader's language."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 
 from govern import config
+from govern.accounts import signals
 from govern.accounts.keys import token_hash
 from govern.accounts.models import Appointment, SignInLink, User
 from govern.accounts.queries.people import get_appointment_label
@@ -46,18 +47,9 @@ def span(held: Appointment) -> str:
     return str(_("from %(first)s on", first=day_text(held.valid_from))) if coming else ""
 
 
-Ballots = Callable[[User, Appointment], str]
-_ballots: list[Ballots] = []
-
-
-def name_ballots(tell: Ballots) -> None:
-    """Have ``tell`` say, in a mail about an appointment, which votes wait for the person; govern.areas registers it."""
-    _ballots[:] = [tell]
-
-
 def list_ballots(user: User, appointment: Appointment) -> str:
     """The votes that wait for the person by this appointment, each with its link; "" for none."""
-    return "\n".join(filter(None, (tell(user, appointment) for tell in _ballots)))
+    return signals.waiting_ballots.get()(user, appointment)
 
 
 @contextmanager

@@ -1,11 +1,10 @@
 """People, what they may act as, and inviting them."""
 
-from collections.abc import Callable
 from datetime import date
 
 from sqlalchemy import select
 
-from govern.accounts import rules
+from govern.accounts import rules, signals
 from govern.accounts.actions import mails
 from govern.accounts.actions.asking import ask_member, ask_secretariat, awaited
 from govern.accounts.actions.changes import tell_ended, tell_others
@@ -43,9 +42,6 @@ def add_user(actor: Actor, *, email: str, name: str) -> User:
 
 Days = tuple[date | None, date | None]
 """The last day of an appointment, and of a term after which its holder stays until somebody follows."""
-Sitting = Callable[[int, int, date], Days]
-sitters: list[Sitting] = []
-"""What areas above check before a person (by key) takes a seat on a day, and when the term ends; see govern.areas."""
 
 
 def appoint(  # noqa: PLR0913 - the fields of an appointment
@@ -70,8 +66,8 @@ def appoint(  # noqa: PLR0913 - the fields of an appointment
     body. RuleBrokenError where a body does not let the person sit.
     """
     term_to = None
-    for check in sitters if seat_id is not None else ():
-        ends = check(user.id, seat_id or 0, valid_from)
+    if seat_id is not None:
+        ends = signals.seat_term.get()(user.id, seat_id, valid_from)
         valid_to, term_to = (valid_to, None) if valid_to else ends
     appointment = Appointment(
         user_id=user.id,

@@ -1,10 +1,11 @@
 """Who leaves: a person with all that it acts as."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from sqlalchemy import exists, func, select
 
+from govern.accounts import signals
 from govern.accounts.models import Appointment, SignInSession, User
 from govern.accounts.queries.people import get_user, list_held
 from govern.accounts.queries.signed_in import stands_on
@@ -25,13 +26,9 @@ class Duty:
     binds: bool = False
 
 
-DUTIES: dict[str, Callable[[int], Sequence[Duty]]] = {}
-"""What areas above know of a person, by their names; govern.areas fills it."""
-
-
 def list_duties(user_id: int) -> list[Duty]:
     """Return what would be left undone if the person went."""
-    return [duty for ask in DUTIES.values() for duty in ask(user_id)]
+    return [duty for duties in signals.duties.send(user_id) for duty in duties]
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,6 @@
 """Everything this installation holds about one person, in whatever area it is kept."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from datetime import date, datetime
 from typing import Any
 
@@ -10,17 +10,16 @@ from sqlalchemy import (
     Integer,
     LargeBinary,
     Row,
-    Select,
     Table,
     and_,
     exists,
-    false,
     func,
     literal,
     or_,
     select,
 )
 
+from govern.accounts import signals
 from govern.accounts.models import Appointment, Erasure, User
 from govern.accounts.queries.signed_in import agreed_on
 from govern.database import fetch
@@ -41,13 +40,6 @@ SENT_TO = "sent_to"
 """Columns of any area that hold the addresses something went to, joined by a comma and a space."""
 CAST = "cast_at"
 """Whatever is cast is a ballot, in any area; its ``vote_id`` says in which vote."""
-
-_closed_votes: list[Callable[[], Select[int]]] = []
-
-
-def name_closed_votes(closed: Callable[[], Select[int]]) -> None:
-    """Have ``closed`` select the votes whose ballots others may read; govern.areas registers it."""
-    _closed_votes[:] = [closed]
 
 
 def collect(user_id: int, *, for_others: bool = False) -> dict[str, list[dict[str, Any]]]:
@@ -72,7 +64,7 @@ def collect(user_id: int, *, for_others: bool = False) -> dict[str, list[dict[st
 
 
 def _closed(table: Table) -> ColumnElement[bool]:
-    return or_(false(), *(table.c.vote_id.in_(closed()) for closed in _closed_votes))
+    return table.c.vote_id.in_(signals.readable_votes.get()())
 
 
 def _without_links(row: dict[str, Any]) -> dict[str, Any]:

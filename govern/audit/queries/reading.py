@@ -1,27 +1,18 @@
 """What of the log somebody may read: it follows the objects, so that it never tells what their pages hide.
 
-Who may open which object the areas say, with the conditions of their own lists; govern.areas names the one function.
+Who may open which object the areas say, with the conditions of their own lists; see ``signals.readable_objects``.
 """
 
-from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any
 
 from sqlalchemy import ColumnElement, Row, Select, String, and_, cast, false, or_, select, true
 
-from govern.audit import rules
+from govern.audit import rules, signals
 from govern.audit.models import AuditEntry, AuditSeal
 from govern.audit.queries import Filters, list_entries
 from govern.extensions import db
 from govern.kernel.actor import Actor
-
-OpenObjects = Callable[[Actor], Mapping[str, Select[int]]]
-_open_objects: list[OpenObjects] = []
-
-
-def name_open_objects(told: OpenObjects) -> None:
-    """Have ``told`` say which objects the actor may open: kind -> keys. Of other kinds only hashes are shown."""
-    _open_objects[:] = [told]
 
 
 def list_for(actor: Actor, filters: Filters) -> Select[*tuple[Any, ...]]:
@@ -47,8 +38,7 @@ def _open_to(actor: Actor) -> ColumnElement[bool]:
         return true()
     kinds = [
         and_(AuditEntry.object_kind == kind, AuditEntry.object_id.in_(_as_text(keys)))
-        for told in _open_objects
-        for kind, keys in told(actor).items()
+        for kind, keys in signals.readable_objects.get()(actor).items()
     ]
     return or_(false(), *kinds)
 

@@ -1,4 +1,4 @@
-"""What the bank asks of an area that collects money itself; govern.areas hands its answers in."""
+"""What the bank asks of an area that collects money itself."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -7,6 +7,7 @@ from typing import Any
 
 from sqlalchemy import Select, false, select
 
+from govern.banking import signals
 from govern.banking.models import AccountMemory
 from govern.banking.rules.matching import Proposal, Received
 from govern.dues.models import Payment
@@ -41,14 +42,6 @@ class Collector:
     running: Callable[[date], Select[int]] = lambda _on: select(AccountMemory.id).where(false())
 
 
-_collectors = [Collector()]
-
-
-def collect_by(collector: Collector) -> None:
-    """Let ``collector`` answer from now on."""
-    _collectors[:] = [collector]
-
-
 def collector() -> Collector:
     """Who answers."""
-    return _collectors[0]
+    return signals.debit_collector.find() or Collector()

@@ -13,7 +13,8 @@ from govern import database
 from govern.bodies.models import Body
 from govern.bodies.queries import get_body_by_id, list_bodies
 from govern.bodies.rules import BodyKind
-from govern.bylaws.actions import ProfileDraft, adopt_on_paper, drafters, enter_rule
+from govern.bylaws import signals
+from govern.bylaws.actions import ProfileDraft, adopt_on_paper, enter_rule
 from govern.bylaws.forms import LONGEST_CODE, BylawForm, bylaw_form, start_data, taken
 from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import (
@@ -210,7 +211,7 @@ def _store(form: BylawForm) -> str:
         **beside,
     )
     if form.adoption.data == "motion":
-        drafters[0](actor(), draft, today_here())
+        signals.drafter.get()(actor(), draft, today_here())
         flash_message(_("The version and its motion are drafted. It comes into force when the motion is adopted."))
         return url_for("votes.index", view="prepared")
     if find_voted_rule(draft.code, draft.body.id, draft.terms.purpose):

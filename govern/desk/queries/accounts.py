@@ -1,12 +1,13 @@
 """The books of a year as the assembly and its auditors read them, out of ledger, register and billing."""
 
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
 from govern.cluster.queries import get_cluster
+from govern.desk import signals
 from govern.invoices.queries.billing import sender_on
 from govern.invoices.rules import Sender
 from govern.ledger.queries.balances import Balance
@@ -14,9 +15,6 @@ from govern.ledger.queries.closing import closed_through
 from govern.ledger.queries.reports import Span, income_elsewhere, list_lines
 from govern.ledger.queries.years import Position, balance_sheets, owed_by_member, year_balance
 from govern.ledger.rules import AccountKind
-
-budgets: list[Callable[[int, date], Sequence[Any]]] = []
-"""Who knows the budget of a year as it stood on a day: lines with code, title, minor and number."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +46,12 @@ class YearPaper:
     booked: Sequence[Booked]
 
 
+def list_budget_lines(year: int, day: date) -> Sequence[Any]:
+    """The budget of a year as it stood on a day; nothing in an installation without budgets."""
+    list_planned = signals.budget_lines.find()
+    return list_planned(year, day) if list_planned else []
+
+
 def read_year(year: int, today: date, result: str) -> YearPaper:
     """The year until its end or ``today``; ``result``: what the balance sheet calls the result of the year."""
     last, currency = min(date(year, 12, 31), today), get_cluster().currency
@@ -65,7 +69,7 @@ def read_year(year: int, today: date, result: str) -> YearPaper:
         sender=sender_on(last),
         balances=balances,
         sheet=balance_sheets(balances, result).get(currency, {}),
-        budget=[line for lines in budgets for line in lines(year, last)],
+        budget=list_budget_lines(year, last),
         elsewhere=income_elsewhere(span),
         owed=owed_by_member(last),
         booked=[

@@ -12,6 +12,7 @@ from govern.audit.queries.heads import list_head_sizes
 from govern.audit.queries.payloads import find_objects
 from govern.audit.rules.heads import Head, head_document, public_bytes
 from govern.bylaws.rules.roll import Block
+from govern.desk import signals
 from govern.desk.queries.dossier import tasks_behind
 from govern.desk.queries.papers import register_told
 from govern.desk.rules.archive import pack
@@ -29,7 +30,6 @@ from govern.secret_ballots.queries import find_box, list_opened, list_receipts
 from govern.votes.models import Decision
 from govern.votes.queries.ballots import count_file
 from govern.votes.queries.evidence import (
-    Exported,
     list_blocks,
     list_frozen_roll,
     list_recusals,
@@ -47,8 +47,6 @@ ENTERED = (
     ("amendment", "amendment.proposed", "vote"),
 )
 """What the log knows of a decision's papers, so that one taken out of the database is missed in the bundle too."""
-EXPORTS: dict[str, Callable[[VoteDetail], Exported]] = {}
-"""What other areas know of a vote."""
 Files = dict[str, bytes]
 Print = Callable[[VoteDetail], bytes | None]
 """Makes the dossier of a declared vote as PDF, or None where that cannot be done."""
@@ -89,7 +87,7 @@ def _json(value: object) -> bytes:
 
 def _add_decision(files: Files, folder: str, decision: Decision, about: dict[str, set[int | str]]) -> VoteDetail:
     sheet = get_sheet(decision.vote_id)
-    added = [export(sheet) for export in EXPORTS.values()]
+    added = signals.exporting.send(sheet)
     reviews, items = lines_of(decision.id), items_of_vote(decision.vote_id)
     by_options = sheet.vote.kind is VoteKind.OPTIONS
     parts: Mapping[str, object] = {

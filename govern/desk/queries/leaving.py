@@ -1,21 +1,21 @@
 """All that a member holds, out of every area, before it leaves the cluster."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Select, nulls_last, select, union_all
+from sqlalchemy import nulls_last, select, union_all
 
 from govern.accounts.queries.leaving import people_of
 from govern.bodies.queries import held_by as seats_held_by
+from govern.desk import signals
+from govern.elections.queries import held_by as elections_held_by
 from govern.extensions import db
 from govern.meetings.queries.lists import held_by as meetings_held_by
 from govern.tasks.queries import held_by as tasks_held_by
 from govern.votes.queries.leaving import held_by as votes_held_by
 
 KINDS = ("vote", "proxy", "candidate", "seat", "task", "meeting", "person")
-MORE: dict[str, Callable[[int, date], Select[Any]]] = {}
-"""What features that can be left out add, by their names."""
 
 
 def list_held(member_id: int, day: date) -> dict[str, Sequence[Any]]:
@@ -29,7 +29,8 @@ def list_held(member_id: int, day: date) -> dict[str, Sequence[Any]]:
         tasks_held_by(member_id),
         meetings_held_by(member_id),
         people_of(member_id, day),
-        *(held_by(member_id, day) for held_by in MORE.values()),
+        elections_held_by(member_id, day),
+        *signals.member_leaving.send(member_id, day),
     ]
     rows = union_all(*(select(part.subquery()) for part in parts)).subquery()
     ordered = select(rows).order_by(

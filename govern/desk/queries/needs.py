@@ -14,6 +14,7 @@ from govern.banking.queries.needs import pending_items as bank_needs
 from govern.bodies.queries import pending_items as body_needs
 from govern.bylaws.queries import pending_items as paper_vote_needs
 from govern.cluster.queries import today_here
+from govern.desk import signals
 from govern.dues.queries.needs import pending_items as dues_needs
 from govern.elections.queries import pending_items as nomination_needs
 from govern.extensions import db
@@ -53,8 +54,6 @@ SOURCES: tuple[Source, ...] = (
     alarm_needs,
     needs_of_recounts,
 )
-MORE: dict[str, Source] = {}
-"""What features that can be left out add, by their names."""
 KEYS = ("user_id", "member_id", "seat_id", "body_id", "department_id", "left_id")
 """What an actor is known by in the database."""
 PERSONAL = frozenset({"appointment", "proxy", "carry", "key", "unseal", "nomination", "interests", "answered"})
@@ -98,7 +97,8 @@ def count_pending(actor: Actor) -> dict[str, int]:
 
 def _ask(roles: Sequence[Actor], *, counting: bool) -> Sequence[Any]:
     keys = {f"{name}_{at}": getattr(role, name) for at, role in enumerate(roles) for name in KEYS}
-    statement = _statement(tuple(map(_like, roles)), today_here(), counting=counting)
+    sources = (*SOURCES, *signals.pending.receivers())
+    statement = _statement(sources, tuple(map(_like, roles)), today_here(), counting=counting)
     return [] if statement is None else db.session.connection().execute(statement, keys).all()
 
 
@@ -109,13 +109,13 @@ def _like(actor: Actor) -> Actor:
 
 
 @lru_cache(maxsize=64)
-def _statement(likes: Sequence[Actor], _day: date, *, counting: bool) -> Select[Any] | None:
+def _statement(sources: Sequence[Source], likes: Sequence[Actor], _day: date, *, counting: bool) -> Select[Any] | None:
     """What everybody like these asks on one day: every page asks it, and composing it costs ten times the answer.
 
     The values are the roles' ``KEYS``. RuntimeError when a source asks for an instant of its own, which would stand
     still from now on: ``at_this_instant`` moves.
     """
-    parts = [part for at, like in enumerate(likes) for part in _parts(like, at)]
+    parts = [part for at, like in enumerate(likes) for part in _parts(sources, like, at)]
     if not parts:
         return None
     rows = (union_all(*parts) if len(parts) > 1 else parts[0]).subquery()
@@ -127,15 +127,13 @@ def _statement(likes: Sequence[Actor], _day: date, *, counting: bool) -> Select[
     return select(rows).order_by(due, nulls_last(rows.c.due_at), rows.c.kind, rows.c.object_id, rows.c.role).limit(MOST)
 
 
-def _parts(like: Actor, at: int) -> list[Select[Any]]:
+def _parts(sources: Sequence[Source], like: Actor, at: int) -> list[Select[Any]]:
     """What each source asks for the role of this place."""
     # Places stand where the keys do: sources write conditions with them, and look only whether there is one.
     keys: dict[str, Any] = {
         name: bindparam(f"{name}_{at}", type_=Integer()) for name in KEYS if getattr(like, name) is not None
     }
-    found = [
-        part.subquery() for source in (*SOURCES, *MORE.values()) if (part := source(replace(like, **keys))) is not None
-    ]
+    found = [part.subquery() for source in sources if (part := source(replace(like, **keys))) is not None]
     return [select(part, literal(at).label("role")) for part in found]
 
 

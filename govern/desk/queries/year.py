@@ -12,7 +12,7 @@ from govern.bodies.models import Body
 from govern.bodies.rules import BodyKind
 from govern.cluster.queries import get_cluster
 from govern.database import in_year
-from govern.desk.queries.accounts import budgets
+from govern.desk import signals
 from govern.desk.rules.year import Part, Topic
 from govern.dues.models import Assessment, Tariff
 from govern.dues.queries.needs import waiting_for
@@ -34,8 +34,8 @@ def list_parts(year: int, today: date) -> list[Part]:
     counts = db.session.execute(_counts(year, today)).one()
     assemblies = _assemblies(year)
     found = [*_money(year, counts, assemblies[0].due_on), *assemblies, *_people(year, today, counts)]
-    lines = [line for each in budgets for line in each(year, today)]
-    if budgets:
+    if list_lines := signals.budget_lines.find():
+        lines = list_lines(year, today)
         found.append(Part(Topic.BUDGET, date(year, 1, 1), done=bool(lines), count=len(lines)))
     return sorted(found, key=lambda part: part.due_on)
 

@@ -88,4 +88,4 @@ def make_document(step: Step) -> list[Part]:
 
 
 MAKERS = {MAKING: Maker(make=make_document, alone=True)}
-"""What the worker makes; govern.areas registers it."""
+"""What the worker makes."""

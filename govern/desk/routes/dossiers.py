@@ -11,7 +11,7 @@ from werkzeug.wrappers import Response as Answer
 
 from govern.bylaws.queries import noun_of
 from govern.cluster.queries import get_cluster, today_here, translated_for
-from govern.desk import rules
+from govern.desk import rules, signals
 from govern.desk.queries.dossier import Declared, Dossier, decision_of, get_declared, load_dossier
 from govern.desk.routes import bp
 from govern.desk.routes.acts import ACTS
@@ -67,9 +67,6 @@ class Before(NamedTuple):
     page: str
     paper: str
     shown: Callable[[Papers], dict[str, Any]]
-
-
-BEFORE: dict[str, Before] = {}
 
 
 @bp.get("/decisions/<string:decision_id>")
@@ -183,8 +180,9 @@ def _told(dossier: Dossier, reader: Actor) -> dict[str, Any]:
 
 def _before(papers: Papers) -> dict[str, Any]:
     """What went before the vote, as the areas that know it tell it."""
-    shown: dict[str, Any] = {"before": list(BEFORE.values())}
-    for part in BEFORE.values():
+    parts = list(signals.before_vote.all().values())
+    shown: dict[str, Any] = {"before": parts}
+    for part in parts:
         shown |= part.shown(papers)
     return shown
 

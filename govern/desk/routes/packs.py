@@ -91,4 +91,4 @@ def _length(joined: Joined | None) -> int:
 
 
 MAKERS = {PACK: Maker(make=make_document, alone=True)}
-"""What the worker makes; govern.areas registers it."""
+"""What the worker makes."""

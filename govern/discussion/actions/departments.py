@@ -29,7 +29,7 @@ def keep_last_day(vote: Vote) -> Discussion:
     return kept
 
 
-def tell_departments(vote: Vote, by_mail: bool) -> None:  # noqa: FBT001 - the shape of votes.handlers.on_announced
+def tell_departments(vote: Vote, by_mail: bool) -> None:  # noqa: FBT001 - the shape of votes.signals.announced
     """Notice goes to the liaisons of each department that reviews part of the motion; to staff where it has none."""
     if vote.kind is not VoteKind.MOTION:
         return

@@ -1,6 +1,5 @@
 """The dues ledger of the secretariat, and the page on which a member sees what it owes and why."""
 
-from collections.abc import Callable
 from datetime import date
 from typing import Any
 
@@ -8,7 +7,7 @@ from flask import request
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import get_cluster, today_here
-from govern.dues import rules
+from govern.dues import rules, signals
 from govern.dues.queries.early import find_offer
 from govern.dues.queries.invoices import InvoiceFilter, InvoiceRow, list_invoices, list_payments
 from govern.dues.queries.overview import open_figures, year_figures
@@ -25,9 +24,6 @@ from govern.members.queries.register import get_card, list_categories
 from govern.web.access import actor, allow
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE, cut
-
-MORE: list[Callable[[], dict[str, str]]] = []
-"""Further pages about dues, of areas above: each as label, href and icon; govern.areas registers them."""
 
 
 def chosen_filter(usual: InvoiceFilter) -> InvoiceFilter:
@@ -70,7 +66,7 @@ def index() -> Response:
         of_year=year_figures(chosen.year, today) if chosen.year else None,
         years=list_fiscal_years(),
         categories=list_categories(),
-        more=[link() for link in MORE],
+        more=signals.dues_links.send(),
         currency=get_cluster().currency,
         keeps=rules.may_keep_dues(actor()),
     )

@@ -19,7 +19,7 @@ from govern.votes.rules.course import VoteKind
 
 
 def freeze_contest(actor: Actor, vote: Vote, planned: Opening, roll_hash: str) -> None:
-    """For votes' on_opened: fix method, options and seats, draw the lot, and publish both in the log.
+    """For votes' signal opened: fix method, options and seats, draw the lot, and publish both in the log.
 
     Before anybody can cast a ballot. Those whom the by-law bars are left off it.
     """

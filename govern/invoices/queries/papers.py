@@ -1,7 +1,7 @@
 """What stands on the paper of an invoice or a credit note."""
 
 from collections import defaultdict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -9,6 +9,7 @@ from typing import Any
 from sqlalchemy import select
 
 from govern.extensions import db
+from govern.invoices import signals
 from govern.invoices.models import Instalment, Invoice, InvoiceParty
 from govern.invoices.queries import list_offers
 from govern.invoices.queries.billing import list_billings, sender_of
@@ -25,14 +26,6 @@ from govern.invoices.rules import (
     title_of,
 )
 from govern.members.queries.addresses import member_address
-
-Orders = Callable[[Sequence[Invoice]], Mapping[int, DirectDebit]]
-_orders: list[Orders] = [lambda _invoices: {}]
-
-
-def name_orders(find: Orders) -> None:
-    """Have ``find`` say which of these invoices are collected, and with which mandate; govern.areas registers it."""
-    _orders[:] = [find]
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,7 +98,9 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
     )
     for invoice_id, due_on, minor in db.session.execute(first_plan.order_by(Instalment.position)):
         parts[invoice_id].append((due_on, minor))
-    senders, parties, orders, offers = list_billings(), _parties(invoices), _orders[0](invoices), list_offers(ids)
+    senders, parties, offers = list_billings(), _parties(invoices), list_offers(ids)
+    find_orders = signals.debit_orders.find()
+    orders = find_orders(invoices) if find_orders else {}
     papers = []
     for invoice in invoices:
         original = originals.get(invoice.cancels_id or 0)

@@ -9,16 +9,9 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.canonical import digest
 from govern.kernel.messages import gettext as _
+from govern.ledger import signals
 from govern.ledger.models import Closing, Entry, Leg
-from govern.ledger.rules import OPENING_BALANCES, ClosingCheck, ClosingPoint
-
-_others: list[ClosingCheck] = []
-
-
-def on_closing(check: ClosingCheck) -> None:
-    """Ask ``check`` too before a period is closed; govern.areas registers those of the areas above."""
-    if check not in _others:
-        _others.append(check)
+from govern.ledger.rules import OPENING_BALANCES, ClosingPoint
 
 
 def closed_through() -> date | None:
@@ -97,4 +90,4 @@ def own_points(last_on: date) -> list[ClosingPoint]:
 
 def closing_points(last_on: date) -> list[ClosingPoint]:
     """The whole checklist for closing everything up to ``last_on``."""
-    return [*own_points(last_on), *(point for check in _others for point in check(last_on))]
+    return [*own_points(last_on), *(point for points in signals.before_closing.send(last_on) for point in points)]

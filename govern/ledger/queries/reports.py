@@ -1,19 +1,17 @@
 """Reports over the books: journal, an account over a time, income and expense by fund, money by fund."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import CompoundSelect, Select, case, extract, func, select, union_all
+from sqlalchemy import Select, case, extract, func, select
 
 from govern.extensions import db
+from govern.ledger import signals
 from govern.ledger.models import Account, Entry, Fund, Leg
 from govern.ledger.rules import RESULT, AccountKind
 from govern.members.queries.register import member_card
-
-YEARS: list[Callable[[], CompoundSelect[*tuple[Any, ...]]]] = []
-"""Select (entry_id, year) of what is income of a certain year, such as dues; govern.areas fills it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,12 +145,7 @@ def income_elsewhere(span: Span) -> Sequence[Any]:
     Such are dues billed before they counted in their own year, or after its books were closed.
     Rows: booked (year), year (it belongs to), currency, result (income positive).
     """
-    if not YEARS:
-        return []
-    belongs, booked = (
-        union_all(*(select_years() for select_years in YEARS)).subquery(),
-        extract("year", Entry.booked_on),
-    )
+    belongs, booked = signals.income_years.get()().subquery(), extract("year", Entry.booked_on)
     inside = Entry.booked_on.between(span.first, span.last) | belongs.c.year.between(span.first.year, span.last.year)
     statement: Any = (
         select(booked.label("booked"), belongs.c.year, Leg.currency, (-func.sum(Leg.minor)).label("result"))

@@ -7,6 +7,7 @@ from typing import Any
 from sqlalchemy import FromClause, select
 
 from govern.kernel.actor import Actor
+from govern.ledger import signals
 from govern.ledger.models import Account, Entry, Leg, Voucher
 from govern.ledger.rules import AccountKind, LegDraft
 
@@ -44,18 +45,16 @@ class Uses:
     links: Callable[[int], Sequence[tuple[str, str]]]
 
 
-USES: list[Uses] = []
-"""One at most; govern.features fills it."""
-
-
 def offer_uses() -> list[tuple[str, str]]:
     """What a cost can be for, as (key, name); nothing where nobody knows."""
-    return [one for uses in USES for one in uses.offer()]
+    uses = signals.cost_uses.find()
+    return list(uses.offer()) if uses else []
 
 
 def links_of(entry: Entry) -> list[tuple[str, str]]:
     """(name, path) of what the costs of an entry were for."""
-    return [one for uses in USES for one in uses.links(entry.id)]
+    uses = signals.cost_uses.find()
+    return list(uses.links(entry.id)) if uses else []
 
 
 def select_legs_of(entry_id: Any) -> Any:

@@ -1,6 +1,5 @@
 """Reading the books: trial balance, journal, an account, income and expense, money by fund."""
 
-from collections.abc import Callable
 from datetime import date
 from typing import TypeVar
 
@@ -10,7 +9,7 @@ from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
 from govern.cluster.queries import get_cluster, today_here
-from govern.ledger import rules
+from govern.ledger import rules, signals
 from govern.ledger.models import Account, Entry, Leg
 from govern.ledger.queries import reports
 from govern.ledger.queries.balances import (
@@ -55,8 +54,6 @@ FUND_KINDS = {
 
 
 Day = TypeVar("Day")
-PROOFS: list[Callable[[int], str | None]] = []
-"""Each finds the address of what an entry was posted for, or None; govern.areas fills it."""
 
 
 def day_of(name: str, otherwise: Day) -> date | Day:
@@ -195,7 +192,7 @@ def show(entry: Entry) -> Response:
         moved=None if is_cost else find_moved(entry),
         reversed_by=find_reversal(entry),
         voucher=find_voucher(entry),
-        proof=next(filter(None, (find(entry.id) for find in PROOFS)), None) or _behind(entry),
+        proof=signals.entry_proof.get()(entry.id) or _behind(entry),
         keeps=rules.may_keep_books(actor()),
         uses=links_of(entry) if is_cost else [],
     )

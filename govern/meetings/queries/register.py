@@ -1,6 +1,6 @@
 """Who is in the room at this instant: the one register that quorum, votes and minutes count from."""
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
@@ -12,14 +12,12 @@ from govern.bylaws.queries import find_profile_for, terms_of
 from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
+from govern.meetings import signals
 from govern.meetings.models import Attendance, Meeting, Movement
 from govern.meetings.queries.sheets import MeetingDetail, attendance_of
 from govern.meetings.rules.course import CAME
 
 ORDINARY = "ordinary"
-Carried = Callable[[int, Collection[int], int], frozenset[int]]
-carried: list[Carried] = []
-"""Members whose votes some people (by key) carry into a meeting (by key), at most so many each; areas fills it."""
 
 
 def _stays() -> ColumnElement[bool]:
@@ -84,4 +82,4 @@ def votes_here(sheet: MeetingDetail) -> frozenset[int]:
     own = frozenset(key for line in here if (key := vote_of(sheet.body_kind, line)) is not None)
     rule = find_ordinary_rule(sheet.meeting)
     most = terms_of(rule).proxies if rule else 0
-    return own.union(*(find(sheet.id, people, most) for find in carried)) if most else own
+    return own.union(*signals.carried_votes.send(sheet.id, people, most)) if most else own

@@ -14,6 +14,7 @@ from govern.jobs.actions import find_made, note_made
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.members import signals
 from govern.members.actions import letters
 from govern.members.actions.register import add_licence, add_member, add_site, report_units
 from govern.members.models import Application, ApplicationAnswer, Category, Criterion, Member
@@ -47,10 +48,6 @@ class Proposal:
     title: str
     text: str
     appeal: bool
-
-
-proposers: list[Callable[[Actor, Proposal], int]] = []
-"""Makes motion and vote out of a proposal and returns the key of the vote; filled through handlers.put_to_vote."""
 
 
 def add_criterion(actor: Actor, *, question: str, evidence: str = "", category: Category | None = None) -> Criterion:
@@ -189,7 +186,7 @@ def propose(actor: Actor, application: Application, *, text: str = "", title: st
         )
     title = title or in_cluster_language(_("Admission of %(name)s", name=application.name))
     proposal = Proposal(number, application.name, title, said, appeal=False)
-    application.vote_id = _propose(actor, proposal)
+    application.vote_id = signals.admission_proposer.get()(actor, proposal)
     application.proposed_on = today_here()
     db.session.flush()
     record(actor, "application.proposed", "application", application.id, after={"vote": application.vote_id})
@@ -198,12 +195,6 @@ def propose(actor: Actor, application: Application, *, text: str = "", title: st
 
 def _findings(application: Application) -> list[tuple[str, Finding, str]]:
     return [(criterion.question, answer.finding, answer.reason) for answer, criterion in list_answers(application.id)]
-
-
-def _propose(actor: Actor, proposal: Proposal) -> int:
-    if not proposers:
-        raise RuleBrokenError(_("This installation has no votes."))
-    return proposers[0](actor, proposal)
 
 
 def conclude(  # noqa: PLR0913 - the facts of a declared result
@@ -300,9 +291,8 @@ def propose_appeal(actor: Actor, application: Application) -> int:
         )
     )
     title = in_cluster_language(_("Appeal of %(name)s", name=application.name))
-    application.appeal_vote_id = _propose(
-        actor, Proposal(application.number, application.name, title, text, appeal=True)
-    )
+    proposal = Proposal(application.number, application.name, title, text, appeal=True)
+    application.appeal_vote_id = signals.admission_proposer.get()(actor, proposal)
     db.session.flush()
     record(
         actor, "application.appeal_proposed", "application", application.id, after={"vote": application.appeal_vote_id}

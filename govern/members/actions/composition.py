@@ -1,6 +1,6 @@
 """Minima of the composition: kept as data, looked at whenever something changes, told once."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from sqlalchemy import select
@@ -11,6 +11,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.members import signals
 from govern.members.models import Category, CompositionAlert, CompositionMinimum
 from govern.members.queries.composition import list_shortfalls
 from govern.members.rules.composition import Shortfall
@@ -24,10 +25,6 @@ class Alert:
     label: str
     shortfall: Shortfall
     cause: str
-
-
-reactions: dict[str, Callable[[Actor, Alert], object]] = {}
-"""What areas above do when a minimum is no longer met, in the same transaction; see handlers.on_shortfall."""
 
 
 def add_minimum(actor: Actor, *, label: str, category: Category, least: int, scope: str = "") -> CompositionMinimum:
@@ -79,8 +76,7 @@ def review_composition(actor: Actor, *, cause: str = "") -> list[Alert]:
         told.append(new)
     db.session.flush()
     for new in told:
-        for react in reactions.values():
-            react(actor, new)
+        signals.shortfall.send(actor, new)
     return told
 
 

@@ -15,10 +15,9 @@ from govern.accounts.queries.terms import list_terms
 from govern.accounts.routes.terms import day_asked, terms_shown
 from govern.accounts.rules import MEMBER_ROLES, may_name_deputy
 from govern.cluster.queries import get_cluster, today_here
-from govern.members import rules
+from govern.members import rules, signals
 from govern.members.actions.register import add_member, change_member
 from govern.members.forms import ROLE_NAMES, STATUS_NAMES, MemberForm, NewMemberForm
-from govern.members.handlers import find_dues
 from govern.members.models import Member
 from govern.members.queries import membership
 from govern.members.queries.membership import list_statuses
@@ -81,7 +80,7 @@ def index() -> Response:
 
 def find_late() -> Mapping[int, Any] | None:
     """Whose dues are late today, by the key of the member; None for who may not know."""
-    dues = find_dues() if rules.may_see_state(actor()) else None
+    dues = signals.dues_reader.get() if rules.may_see_state(actor()) else None
     return dues.list_late(today_here()) if dues else None
 
 
@@ -133,7 +132,7 @@ def show(member: Card) -> Response:
     """Everything about one member that this hat may see."""
     today, who, key = today_here(), actor(), member.member.id
     own = who.member_id == key
-    dues = find_dues() if rules.may_see_state(who) or own else None
+    dues = signals.dues_reader.get() if rules.may_see_state(who) or own else None
     sees_money = dues is not None and rules.may_see_money(who, key)
     invoices = dues.list_invoices(who, key) if dues and sees_money else []
     return page(

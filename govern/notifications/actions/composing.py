@@ -1,7 +1,6 @@
 """The message as it travels: one quiet form for all mails, as text and as HTML."""
 
 import hashlib
-from collections.abc import Callable
 from dataclasses import dataclass
 from email.errors import MessageError
 from email.header import Header
@@ -16,6 +15,7 @@ from sqlalchemy import select
 from govern import database
 from govern.cluster.models import Cluster, Logo
 from govern.config import SettingsError
+from govern.notifications import signals
 from govern.notifications.actions.queue import Due
 
 
@@ -55,14 +55,6 @@ class Letterhead:
     name: str = ""
     answers_to: str = ""
     logo: bytes | None = None
-
-
-_forms: list[Callable[[Due, Letterhead], str]] = []
-
-
-def show_mails(write: Callable[[Due, Letterhead], str]) -> None:
-    """Have ``write`` give the HTML of every mail; govern.areas registers it."""
-    _forms[:] = [write]
 
 
 def read_letterhead() -> Letterhead:
@@ -108,8 +100,7 @@ def compose(mail: Due, sender: str, head: Letterhead, file: Enclosure | None = N
         message["List-Unsubscribe"] = f"<{mail.unsubscribe}>"
         message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
     message.set_content(mail.text)
-    for write in _forms:
-        message.add_alternative(write(mail, head), subtype="html")
+    message.add_alternative(signals.html_writer.get()(mail, head), subtype="html")
     if head.logo:
         _, html = cast("list[MIMEPart]", message.get_payload())
         html.add_related(head.logo, "image", "png", cid=f"<{LOGO}>", disposition="inline", filename="logo.png")

@@ -21,6 +21,7 @@ from govern.config import Settings, SettingsError
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import GovernError
+from govern.notifications import signals
 from govern.notifications.actions.composing import Enclosure, SenderError, compose, read_letterhead, read_sender
 from govern.notifications.actions.queue import Due, claim, has_due, mark_failed, mark_sent, pause
 from govern.notifications.actions.signing_in import sign_in
@@ -59,24 +60,14 @@ ABOUT_ONE_MAIL = (
 )
 
 
-_enclosures: dict[str, Callable[[int, str], Enclosure]] = {}
-
-
-def enclose(kind: str, make: Callable[[int, str], Enclosure]) -> None:
-    """Have ``make(key, to)`` write the files of mails whose enclosure is "kind:key"; govern.areas registers it.
-
-    It is made when the mail goes out, so nothing is kept twice. A GovernError from it: the mail goes without the file.
-    """
-    _enclosures[kind] = make
-
-
 def _enclosed(mail: Due) -> Enclosure | None:
     kind, _, key = mail.enclosure.partition(":")
-    if kind not in _enclosures:
+    make = signals.enclosures.find(kind)
+    if make is None:
         return None
     database.set_mode(database.READ)  # a file takes its time, and must not hold up those who write
     try:
-        return _enclosures[kind](int(key), mail.to)
+        return make(int(key), mail.to)
     except GovernError as error:
         log.warning("mail goes without its file", error=told(error), enclosure=mail.enclosure)
         return None

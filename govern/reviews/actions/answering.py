@@ -1,6 +1,5 @@
 """What departments and the secretariat say."""
 
-from collections.abc import Callable
 from datetime import timedelta
 
 from govern.audit.actions import record
@@ -11,15 +10,11 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError
 from govern.kernel.messages import gettext as _
-from govern.reviews import queries, rules
+from govern.reviews import queries, rules, signals
 from govern.reviews.actions import mails
 from govern.reviews.models import LateReaction, Review, ReviewPause
-from govern.reviews.queries import ReviewLine, list_liaisons
+from govern.reviews.queries import list_liaisons
 from govern.reviews.rules import ANSWERED, PAUSED, REACTED_LATE, RESUMED, Answer, Ground
-
-Reaction = Callable[[Actor, ReviewLine], object]
-reactions: dict[str, Reaction] = {}
-"""What areas above do when a department objects or corrects that; filled through handlers.on_objected."""
 
 
 def answer(  # noqa: PLR0913 - the parts of an answer
@@ -137,5 +132,4 @@ def _tell_objection(actor: Actor, review: Review) -> None:
         mails.objected(line)
     else:
         mails.taken_back(line)
-    for react in reactions.values():
-        react(actor, line)
+    signals.objected.send(actor, line)

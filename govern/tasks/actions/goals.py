@@ -1,6 +1,5 @@
 """Goals: set with a measure and a judge, judged, and closed when they were missed."""
 
-from collections.abc import Callable
 from datetime import date
 from typing import Any
 
@@ -10,6 +9,7 @@ from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.tasks import signals
 from govern.tasks.actions import mails
 from govern.tasks.actions.life import add_history, assign_task
 from govern.tasks.models import Goal, Task
@@ -24,10 +24,6 @@ from govern.tasks.rules import (
     judge_of,
     owner_of,
 )
-
-Reaction = Callable[[Actor], object]
-missed: dict[str, Reaction] = {}
-"""What areas above do when the list of missed goals has changed; filled through handlers.on_missed."""
 
 
 def set_goal(  # noqa: PLR0913 - the fields of a goal
@@ -60,7 +56,7 @@ def judge_goal(actor: Actor, task: Task, *, met: bool, finding: str) -> None:
     record(actor, "goal.judged", "task", task.id, after={"met": met, "finding": goal.finding})
     mails.tell_judged(actor, task, event, mails.MET if met else mails.MISSED)
     if not met:
-        _follow(actor)
+        signals.missed_goals_changed.send(actor)
 
 
 def close_goal(actor: Actor, task: Task, *, reason: str) -> None:
@@ -73,9 +69,4 @@ def close_goal(actor: Actor, task: Task, *, reason: str) -> None:
     event = add_history(actor, task, "closed", reason)
     record(actor, "goal.closed", "task", task.id, after={"reason": goal.closed_why})
     mails.tell_judged(actor, task, event, mails.CLOSED)
-    _follow(actor)
-
-
-def _follow(actor: Actor) -> None:
-    for react in missed.values():
-        react(actor)
+    signals.missed_goals_changed.send(actor)

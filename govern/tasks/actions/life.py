@@ -1,6 +1,5 @@
 """The life of a task. Each action: check, change, write the history, record."""
 
-from collections.abc import Callable
 from datetime import date
 
 from govern.audit.actions import record
@@ -10,6 +9,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.tasks import signals
 from govern.tasks.actions import mails
 from govern.tasks.models import Task, TaskEvent
 from govern.tasks.queries import find_goal
@@ -35,10 +35,6 @@ PAST = {
     TaskAction.CANCEL: "cancelled",
     TaskAction.REASSIGN: "reassigned",
 }
-
-Reaction = Callable[[Actor, Task], None]
-mistakes: dict[str, Reaction] = {}
-"""What areas above do with a task that was given by mistake; filled through handlers.on_mistake."""
 
 
 def assign_task(  # noqa: PLR0913 - the fields of a task
@@ -109,8 +105,8 @@ def reopen(actor: Actor, task: Task, *, reason: str) -> None:
 def cancel(actor: Actor, task: Task, *, reason: str, by_mistake: bool = False) -> None:
     """Nobody has to do it any more; ``by_mistake``: nobody ever had to, so what told of it forgets it."""
     _move(actor, task, TaskAction.CANCEL, reason or (_("Entered by mistake.") if by_mistake else ""))
-    for react in mistakes.values() if by_mistake else ():
-        react(actor, task)
+    if by_mistake:
+        signals.given_by_mistake.send(actor, task)
 
 
 def correct_task(actor: Actor, task: Task, *, title: str, due_on: date, owner: Owner) -> None:

@@ -1,7 +1,5 @@
 """Taking a declared result away, with everything it brought into force."""
 
-from collections.abc import Callable, Sequence
-
 from govern.audit.actions import record
 from govern.bylaws.actions import drop_adopted_by
 from govern.bylaws.queries import terms_of
@@ -11,6 +9,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.votes import signals
 from govern.votes.actions import mails
 from govern.votes.actions.register import end_act
 from govern.votes.models import Annulment, Decision
@@ -19,10 +18,6 @@ from govern.votes.queries.records import get_sheet, lock_vote
 from govern.votes.queries.register import list_done_by
 from govern.votes.rules.access import check_annulling
 from govern.votes.rules.register import ActKind
-
-Effect = Callable[[Actor, Decision, str], Sequence[str]]
-effects: dict[str, Effect] = {}
-"""What areas above do when a decision is annulled, and say of it; filled through handlers.on_annulled."""
 
 
 def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulment:
@@ -39,7 +34,7 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
         raise InputError(_("Give the reason."))
     vote.annulled_at = clock.now()
     said = [*drop_adopted_by(decision.number), *_ended_acts(actor, decision)]
-    said += [line for react in effects.values() for line in react(actor, decision, reason)]
+    said += [line for lines in signals.annulled.send(actor, decision, reason) for line in lines]
     kept = list(map(in_cluster_language, said))
     annulment = Annulment(
         decision_id=decision.id,

@@ -9,10 +9,10 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.votes import signals
 from govern.votes.actions.recusals import tell_proposed
 from govern.votes.actions.versions import store_subjects
 from govern.votes.models import BallotMandate, Decision, Elector, Motion, Vote, VoteCall
-from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.life import find_call, find_call_after, find_earlier_call, known_mandates
 from govern.votes.queries.records import get_motion, lock_vote, subjects_of
 from govern.votes.queries.roll import Opening
@@ -110,7 +110,7 @@ def plan_next_call(decision: Decision, vote: Vote) -> Vote | None:
     )
     db.session.add(further)
     db.session.flush()
-    if kind := KINDS.get(vote.kind):
+    if kind := signals.vote_kinds.find(vote.kind):
         kind.copy(vote.id, further.id)
     row = _add_call(further, vote.id, call, vote.text_hash)
     row.opens_at = next_call_at(terms.second_call, vote.closes_at, get_cluster().zone)

@@ -1,10 +1,7 @@
 """Declaring results: the decision, its number, and what other areas do then."""
 
-from collections.abc import Callable, Sequence
-
 from govern.audit.actions import record
 from govern.bylaws.actions import hand_on_draft, settle_draft
-from govern.bylaws.models import RuleProfile
 from govern.bylaws.queries import get_profile, terms_of
 from govern.bylaws.rules.schedule import last_moment
 from govern.cluster.actions import draw_number
@@ -17,6 +14,7 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.members.actions.applications import hand_on_application
+from govern.votes import signals
 from govern.votes.actions.calls import plan_next_call
 from govern.votes.actions.certifying import certify, check_seen, record_tally
 from govern.votes.models import Ballot, BallotReason, Decision, Vote
@@ -24,13 +22,10 @@ from govern.votes.queries.decisions import find_decision_of
 from govern.votes.queries.lists import list_undeclared
 from govern.votes.queries.records import get_motion, get_vote, lock_vote, subjects_of
 from govern.votes.queries.verdicts import verdict_of
-from govern.votes.rules.course import SubjectDraft, VoteState, check_declaring, decision_number, state_of
+from govern.votes.rules.course import VoteState, check_declaring, decision_number, state_of
 
 SERIES = "decision"
 ADOPTED = "adopted"
-Reaction = Callable[[Decision, Vote, RuleProfile, Sequence[SubjectDraft]], object]
-reactions: dict[str, Reaction] = {}
-"""What areas above do when a result is declared, in the same transaction; filled through handlers.on_declared."""
 
 
 def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
@@ -59,8 +54,7 @@ def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
     certify(actor, decision)
     _settle_bylaw(decision, vote, plan_next_call(decision, vote))
     profile, subjects = get_profile(vote.profile_id), subjects_of(vote.motion_id)
-    for react in reactions.values():
-        react(decision, vote, profile, subjects)
+    signals.declared.send(decision, vote, profile, subjects)
     return decision
 
 

@@ -1,6 +1,5 @@
 """What may happen to a vote beside opening and declaring: notice, extension, withdrawal."""
 
-from collections.abc import Callable
 from datetime import datetime, timedelta
 
 from flask_babel import gettext as _
@@ -15,6 +14,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
+from govern.votes import signals
 from govern.votes.actions import mails
 from govern.votes.models import Vote, VoteExtension
 from govern.votes.queries.lists import is_sealed
@@ -22,13 +22,6 @@ from govern.votes.queries.records import get_motion, lock_vote
 from govern.votes.queries.roll import holidays_between
 from govern.votes.queries.wording import check_wording
 from govern.votes.rules.course import VoteKind, VoteState, check_withdrawing, state_of
-
-Withdrawal = Callable[[Vote], None]
-withdrawals: dict[str, Withdrawal] = {}
-"""What areas above do when a vote is withdrawn; filled through handlers.on_withdrawn."""
-Notice = Callable[[Vote, bool], None]
-notices: dict[str, Notice] = {}
-"""What areas above do when notice is given, and whether by mail; filled through handlers.on_announced."""
 
 
 def announce_vote(actor: Actor, vote: Vote, *, expires_at: datetime | None = None, by_mail: bool = True) -> None:
@@ -50,8 +43,7 @@ def announce_vote(actor: Actor, vote: Vote, *, expires_at: datetime | None = Non
     db.session.flush()
     after = {"text_hash": sha256_hex(motion.text.encode()), "expires_at": expires_at}
     record(actor, "vote.announced", "vote", vote.id, after=after)
-    for react in notices.values():
-        react(vote, by_mail)
+    signals.announced.send(vote, by_mail)
     if not by_mail:
         return
 
@@ -73,8 +65,7 @@ def withdraw_vote(actor: Actor, vote: Vote, *, reason: str = "") -> None:
     check_withdrawing(state_of(vote, clock.now()), sealed=is_sealed(vote))
     vote.withdrawn_at = clock.now()
     settle_draft(vote.motion_id, "", adopted_on=None)
-    for react in withdrawals.values():
-        react(vote)
+    signals.withdrawn.send(vote)
     db.session.flush()
     why = reason.strip()
     record(actor, "vote.withdrawn", "vote", vote.id, after={"reason": why})

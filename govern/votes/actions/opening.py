@@ -1,7 +1,7 @@
 """Preparing and opening votes."""
 
 from collections import Counter
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from datetime import datetime
 
 from sqlalchemy import insert
@@ -17,6 +17,7 @@ from govern.kernel.canonical import canonical_text, digest, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.papers.queries import tell_papers
+from govern.votes import signals
 from govern.votes.actions.calls import seal_roll
 from govern.votes.actions.recusals import tell_proposed, tell_recused
 from govern.votes.models import Conflict, Elector, Motion, RollBlock, Vote
@@ -25,10 +26,6 @@ from govern.votes.queries.records import get_vote, lock_motion, lock_vote, subje
 from govern.votes.queries.recusals import list_conflicts
 from govern.votes.queries.roll import Opening, plan_opening
 from govern.votes.rules.course import Room, VoteState, check_confidential, state_of
-
-AtOpening = Callable[[Actor, Vote, Opening, str], None]
-openings: dict[str, AtOpening] = {}
-"""What areas above do when a vote opens, before anybody can cast a ballot; filled through handlers.on_opened."""
 
 
 def prepare_vote(
@@ -127,8 +124,7 @@ def open_vote(
     _store(vote.id, planned.roll, electors)
     seal_roll(vote, planned)
     tell_recused(vote, planned.roll)
-    for react in openings.values():
-        react(actor, vote, planned, roll_hash)
+    signals.opened.send(actor, vote, planned, roll_hash)
     return planned
 
 

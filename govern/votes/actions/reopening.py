@@ -10,9 +10,9 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.votes import signals
 from govern.votes.actions.opening import open_vote
 from govern.votes.models import Vote, VoteCall
-from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.life import find_call, list_waiting_calls
 from govern.votes.queries.records import get_motion, get_vote
 
@@ -51,7 +51,7 @@ def _changed(call: VoteCall, vote: Vote) -> str:
     """That something is no longer as the earlier call asked it, or nothing."""
     if sha256_hex(get_motion(vote.motion_id).text.encode()) != call.text_hash:
         return _("The text was changed, so this is a new first vote. Open it yourself when it is ready.")
-    kind = KINDS.get(vote.kind)
+    kind = signals.vote_kinds.find(vote.kind)
     if kind and not kind.repeats(kind.get(vote), call.earlier_id):
         return _("The options were changed, so this is a new first vote. Open it yourself when it is ready.")
     return ""

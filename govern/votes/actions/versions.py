@@ -1,6 +1,6 @@
 """Versions of a motion's text, and what it touches."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from govern import texts
@@ -10,6 +10,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.texts import Clause
+from govern.votes import signals
 from govern.votes.models import Motion, Subject, SubjectShare, TextVersion
 from govern.votes.queries.proposals import check_free_words
 from govern.votes.queries.records import lock_motion
@@ -28,11 +29,6 @@ class Rewording:
     now: Mapping[str, Clause]
 
 
-Follower = Callable[[Actor, Motion, Rewording], None]
-followers: dict[str, Follower] = {}
-"""What areas above do when a text gets a new version; filled through handlers.on_reworded."""
-
-
 def keep_version(actor: Actor, motion: Motion, text: str, *, reason: str, rewritten: Clause | None = None) -> int:
     """Note ``text`` as the next version of the motion, which the caller is about to give it; returns its number.
 
@@ -46,8 +42,7 @@ def keep_version(actor: Actor, motion: Motion, text: str, *, reason: str, rewrit
     _store(motion, made)
     clauses = texts.split(motion.text)
     rewording = Rewording(number, reason, clauses, texts.follow(clauses, texts.split(text), rewritten))
-    for follow in followers.values():
-        follow(actor, motion, rewording)
+    signals.reworded.send(actor, motion, rewording)
     db.session.flush()
     return number
 

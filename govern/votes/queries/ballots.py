@@ -20,6 +20,7 @@ from govern.counting.versions import NOW
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
+from govern.votes import signals
 from govern.votes.models import (
     Ballot,
     BallotMandate,
@@ -35,7 +36,6 @@ from govern.votes.queries.gates import Cast, behind_gates, gate_columns
 from govern.votes.queries.notes import PROXIES
 from govern.votes.queries.own import own
 from govern.votes.queries.papers import find_ground
-from govern.votes.queries.sealed import HELD, OPENED
 from govern.votes.rules.course import Choice, VoteKind, check_closed, state_of
 
 MOST_SHOWN = 100
@@ -213,7 +213,7 @@ def groups_of(vote: Vote) -> list[Group]:
     """
     _closed(vote)
     if vote.secret:
-        return OPENED[0].groups(vote)
+        return signals.secret_tally.get().groups(vote)
     tally = select(Ballot.block, Ballot.choice, func.count().label("number")).where(Ballot.vote_id == vote.id)
     counted = tally.group_by(Ballot.block, Ballot.choice).subquery()
     statement = (
@@ -230,7 +230,7 @@ def groups_of(vote: Vote) -> list[Group]:
         found = [_group(block, choice, number) for choice, number in parts.items() if number]
         groups += found
         numbers += [block.number] * len(found)
-    return HELD[0].groups(vote, groups, numbers) if vote.room else groups
+    return signals.room_tally.get().groups(vote, groups, numbers) if vote.room else groups
 
 
 def result_of(vote: Vote, count: int = NOW) -> MotionResult:
@@ -280,10 +280,12 @@ def count_file(vote: Vote) -> dict[str, object]:
     _closed(vote)
     title = db.session.scalars(select(Motion.title).where(Motion.id == vote.motion_id)).one()
     if vote.secret:
-        return MotionFile(parse_rule(loads(vote.rule)), tuple(OPENED[0].electors(vote)), title).to_dict()
+        return MotionFile(
+            parse_rule(loads(vote.rule)), tuple(signals.secret_tally.get().electors(vote)), title
+        ).to_dict()
     rows = db.session.execute(_answers(vote))
     electors = {elector.id: _counted(elector, choice) for elector, choice in rows if elector.entitled}
-    told = HELD[0].electors(vote, electors) if vote.room else electors.values()
+    told = signals.room_tally.get().electors(vote, electors) if vote.room else electors.values()
     return MotionFile(parse_rule(loads(vote.rule)), tuple(told), title).to_dict()
 
 

@@ -10,8 +10,9 @@ from sqlalchemy import select
 from govern.bylaws.rules.sentences import sentences
 from govern.extensions import db
 from govern.kernel.canonical import canonical_text, sha256_hex
+from govern.votes import signals
 from govern.votes.models import Decision, Elector, Vote
-from govern.votes.queries.kinds import KINDS, Verdict
+from govern.votes.queries.kinds import Verdict
 from govern.votes.queries.life import bylaw_of_sheet, find_call, list_extensions, list_mandates
 from govern.votes.queries.notes import list_carriers
 from govern.votes.queries.records import VoteDetail, get_sheet
@@ -39,7 +40,7 @@ def certificate_document(decision: Decision, *, declared_as: str) -> dict[str, o
     sheet = get_sheet(decision.vote_id)
     vote, call, result = sheet.vote, find_call(decision.vote_id), loads(decision.result)
     bylaw, told = bylaw_of_sheet(sheet), {}
-    if kind := KINDS.get(vote.kind):
+    if kind := signals.vote_kinds.find(vote.kind):
         asked = kind.get(vote)
         bylaw, told = kind.explain(asked, bylaw), kind.certify(asked, result)
     return told | {
@@ -80,7 +81,7 @@ def in_words(sheet: VoteDetail, told: Sequence[str]) -> list[str]:
     if str(get_locale() or "en").startswith("en"):
         return list(told)
     bylaw = bylaw_of_sheet(sheet)
-    if kind := KINDS.get(sheet.vote.kind):
+    if kind := signals.vote_kinds.find(sheet.vote.kind):
         bylaw = kind.explain(kind.get(sheet.vote), bylaw)
     known = {line: line for line in (*sentences(bylaw), *steps_of(verdict_of(sheet.vote, sheet.count).to_dict()))}
     return [known.get(line, line) for line in told]

@@ -1,22 +1,18 @@
 """The text of a motion with its figures: written from its subjects, and read back from it."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 
 from govern.cluster.queries import get_cluster, list_departments
+from govern.votes import signals
 from govern.votes.models import Motion
 from govern.votes.queries.records import subjects_of
 from govern.votes.rules import figures
 from govern.votes.rules.course import SubjectDraft, check_subjects
 
-Judge = Callable[[Motion, Sequence[SubjectDraft], Sequence[SubjectDraft]], None]
-judges: dict[str, Judge] = {}
-"""What areas above refuse to be put to the vote; filled through handlers.before_settling."""
-
 
 def judge(motion: Motion, subjects: Sequence[SubjectDraft], before: Sequence[SubjectDraft] = ()) -> None:
     """Ask whether the motion may touch ``subjects``; ``before``: those it touches already, where it is on its way."""
-    for check in judges.values():
-        check(motion, subjects, before)
+    signals.before_settling.send(motion, subjects, before)
 
 
 def _codes() -> dict[int, str]:

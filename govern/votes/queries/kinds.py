@@ -7,7 +7,6 @@ from govern.bylaws.models import RuleProfile
 from govern.bylaws.rules.sentences import Bylaw
 from govern.votes.models import Vote
 from govern.votes.rules.contents import BallotPaper
-from govern.votes.rules.course import VoteKind
 
 
 class Verdict(Protocol):
@@ -50,7 +49,3 @@ class Kind(Protocol):
 
     def count_lines(self, vote: Vote) -> Iterator[bytes]:
         """The file that ``govern count`` recounts; RuleBrokenError before closing."""
-
-
-KINDS: dict[VoteKind, Kind] = {}
-"""Every kind but motions; filled by govern.areas."""

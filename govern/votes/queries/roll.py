@@ -1,6 +1,6 @@
 """The roll as it would be frozen on a day, and whether the by-laws allow opening with it."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from json import loads
@@ -26,8 +26,8 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.members.models import Member
 from govern.members.queries.register import on_the_roll
+from govern.votes import signals
 from govern.votes.models import Motion, Vote
-from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.life import find_earlier_call
 from govern.votes.queries.proposals import check_proposal
 from govern.votes.queries.records import VoteDetail, get_motion, votes_of
@@ -57,11 +57,6 @@ class Opening:
     def rule(self) -> Rule:
         """The rule that would be frozen; a further call has its own quorum."""
         return rule_of_call(parse_rule(loads(self.profile.rule)), self.terms, self.call)
-
-
-Hindrance = Callable[[Vote, Opening], None]
-hindrances: dict[str, Hindrance] = {}
-"""What areas above check before a vote opens; filled through handlers.before_opening."""
 
 
 def profile_for_opening(vote: Vote, day: date) -> RuleProfile:
@@ -96,7 +91,7 @@ def plan_opening(vote: Vote, *, closes_at: datetime, recusals: Mapping[str, str]
     earlier = find_earlier_call(motion, profile.code, before=vote.id)
     roll = roll_of_prepared(vote, profile, day)
     roll = recuse(roll, settled(list_proposals(vote, roll, day), by_code(roll, recusals)))
-    kind = KINDS.get(vote.kind)
+    kind = signals.vote_kinds.find(vote.kind)
     if kind and parse_rule(loads(profile.rule)).weight_cap is not None:
         raise RuleBrokenError(_("This rule is for motions only. Choose a rule for elections."))
     asked = kind.plan(vote, profile) if kind else None
@@ -114,8 +109,7 @@ def plan_opening(vote: Vote, *, closes_at: datetime, recusals: Mapping[str, str]
     if call == 1:  # a further one is on words that were put to the vote already
         check_wording(motion)
         check_proposal(motion, profile, day)
-    for check in hindrances.values():
-        check(vote, planned)
+    signals.before_opening.send(vote, planned)
     return planned
 
 

@@ -1,4 +1,4 @@
-"""Where rolls come from that ballots alone do not tell: of secret votes (OPENED), and of those in a meeting (HELD)."""
+"""Where rolls come from that ballots alone do not tell: of secret votes, and of those in a meeting."""
 
 from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
@@ -17,10 +17,6 @@ class Opened(NamedTuple):
     electors: Callable[[Vote], Sequence[Elector]]
 
 
-OPENED: list[Opened] = []
-"""One at most."""
-
-
 class Held(NamedTuple):
     """``groups``: the roll added up, with those who were in the room; the numbers are the blocks of the groups.
 
@@ -29,7 +25,3 @@ class Held(NamedTuple):
 
     groups: Callable[[Vote, Sequence[Group], Sequence[int]], list[Group]]
     electors: Callable[[Vote, Mapping[int, Elector]], Sequence[Elector]]
-
-
-HELD: list[Held] = []
-"""One at most."""

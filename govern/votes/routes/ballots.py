@@ -12,6 +12,7 @@ from govern.bylaws.rules.sentences import deciding, sentences
 from govern.counting.electors import HERE
 from govern.counting.motion import Roll, count_motion_groups, heard
 from govern.kernel.errors import InputError, NotAllowedError
+from govern.votes import signals
 from govern.votes.actions.casting import cast_and_store
 from govern.votes.forms import BallotForm, read_choice
 from govern.votes.queries.ballots import (
@@ -35,7 +36,7 @@ from govern.votes.routes import bp, words
 from govern.votes.routes.beside import NOTHING, OWN, Sent, find_marked, shown_beside
 from govern.votes.routes.late import or_too_late
 from govern.votes.routes.locked import locked
-from govern.votes.routes.parts import LINKS, OTHER_KINDS, SECRET, tell_subjects
+from govern.votes.routes.parts import tell_subjects
 from govern.votes.routes.results import own_vote
 from govern.votes.rules.access import (
     may_cast,
@@ -60,7 +61,7 @@ COUNTED = {VoteState.CLOSED, VoteState.DECLARED}
 def show(vote: VoteDetail) -> Response:
     """The ballot, the result, or what a prepared vote still lacks."""
     if vote.vote.secret:
-        return SECRET[0].show(vote, NOTHING)
+        return signals.secret_pages.get().show(vote, NOTHING)
     return show_named(vote)
 
 
@@ -115,12 +116,12 @@ def count_file(vote: VoteDetail) -> Response:
 
 def show_again(vote: VoteDetail, sent: Sent) -> Response:
     """The page of an open motion as the answer to one of several ballots, with what is marked on the others."""
-    return SECRET[0].show(vote, sent) if vote.vote.secret else show_vote(vote, sent=sent)
+    return signals.secret_pages.get().show(vote, sent) if vote.vote.secret else show_vote(vote, sent=sent)
 
 
 def show_named(vote: VoteDetail) -> Response:
     """The page of a vote whose ballots can be read, of any kind."""
-    other = OTHER_KINDS.get(vote.vote.kind)
+    other = signals.kind_pages.find(vote.vote.kind)
     return other.show(vote) if other else show_vote(vote)
 
 
@@ -225,7 +226,7 @@ def _own_first(lines: Sequence[Any], own: OwnLine) -> list[Any]:
 
 def opened_beside(vote: VoteDetail) -> dict[str, Any]:
     """What stands beside the result of a secret vote, and its template as ``opened``."""
-    opened = SECRET[0].opened if vote.vote.secret else None
+    opened = signals.secret_pages.get().opened if vote.vote.secret else None
     return {"opened": opened.template, **opened.shown(vote)} if opened else {"opened": None}
 
 
@@ -234,7 +235,7 @@ def waiting(vote: VoteDetail) -> dict[str, Any]:
     told = vote.state is VoteState.WITHDRAWN and find_ground(actor(), vote.vote) is None
     withdrawn = find_withdrawal(vote.vote.id) if told else ""
     sealed = vote.state is VoteState.PREPARED and sheet_terms(vote).secrecy == "secret"
-    key = SECRET[0].key if sealed else None
+    key = signals.secret_pages.get().key if sealed else None
 
     def may_object() -> bool:
         return may_see_recusals(actor(), get_recusals(vote.vote.id))
@@ -255,11 +256,11 @@ def declared(vote: VoteDetail) -> dict[str, Any]:
 def common(vote: VoteDetail) -> dict[str, Any]:
     """What every page of a vote shows."""
     noun = _("members") if vote.body_kind is BodyKind.ASSEMBLY else _("seats")
-    bylaw, other = bylaw_of_sheet(vote), OTHER_KINDS.get(vote.vote.kind)
+    bylaw, other = bylaw_of_sheet(vote), signals.kind_pages.find(vote.vote.kind)
     return {
         "prepare_again": other.new if other else "votes.new",
         "vote": vote,
-        "links": [part.template for part in LINKS.values()],
+        "links": [part.template for part in signals.title_links.all().values()],
         "state": words.stage_tag(vote),
         "stage": words.stage_of_sheet(vote),
         "rule": sentences(bylaw),

@@ -12,6 +12,7 @@ from flask_wtf import FlaskForm
 
 from govern.kernel.actor import Role
 from govern.kernel.errors import NotAllowedError
+from govern.votes import signals
 from govern.votes.models import BallotMandate, Elector
 from govern.votes.queries.ballots import OwnLine, find_own_line
 from govern.votes.queries.records import VoteDetail, get_sheet
@@ -76,13 +77,9 @@ class Others(NamedTuple):
     mark: Callable[[int, str, Content, str], object]
 
 
-OTHERS: list[Others] = []
-"""One at most."""
-
-
 def shown_beside(vote: VoteDetail, own: OwnLine, sent: Sent = NOTHING) -> dict[str, Any]:
     """What the page of an open vote shows beside the own ballot."""
-    others = next(iter(OTHERS), None)
+    others = signals.voting_for_others.find()
     page: dict[str, Any] = {"beside": others, "carried": [], "uncast": [], "deputy_of": _deputy_of(own)}
     return page | (others.shown(vote, own, sent) if others else {})
 
@@ -95,19 +92,21 @@ def _deputy_of(own: OwnLine) -> int | None:
 
 def list_others(vote: VoteDetail) -> list[Other]:
     """The ballots that the reader casts for others in an open vote."""
-    return [other for each in OTHERS for other in each.listed(vote)]
+    others = signals.voting_for_others.find()
+    return list(others.listed(vote)) if others else []
 
 
 def find_other(vote: VoteDetail, key: str) -> Other:
     """The one with this key; NotAllowedError where there is none."""
-    if not OTHERS:
+    others = signals.voting_for_others.find()
+    if others is None:
         raise NotAllowedError
-    return OTHERS[0].find(vote, key)
+    return others.find(vote, key)
 
 
 def mark_other(vote_id: int, other: Other, content: Content, mandate: str) -> None:
     """Cast it in a vote between options."""
-    OTHERS[0].mark(vote_id, other.key, content, mandate)
+    signals.voting_for_others.get().mark(vote_id, other.key, content, mandate)
 
 
 def stored_answer(vote: VoteDetail, ballot: Any) -> str | None:

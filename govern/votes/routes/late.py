@@ -10,11 +10,11 @@ from flask_babel import lazy_gettext as lazy
 
 from govern.extensions import db
 from govern.kernel import clock
+from govern.votes import signals
 from govern.votes.forms import CHOICES, read_choice
 from govern.votes.queries.records import VoteDetail, get_sheet
 from govern.votes.routes import bp, words
 from govern.votes.routes.beside import list_others
-from govern.votes.routes.parts import OTHER_KINDS
 from govern.votes.rules.access import may_see
 from govern.votes.rules.course import TooLateError, VoteState
 from govern.web import formats
@@ -81,7 +81,7 @@ def _written(vote: VoteDetail) -> list[tuple[str, str]]:
         for other in list_others(vote):
             answers = _answers(f"{other.place}-")
             found += [(f"{other.elector.label}: {name}", text) for name, text in answers]
-    if kind := OTHER_KINDS.get(vote.vote.kind):
+    if kind := signals.kind_pages.find(vote.vote.kind):
         found += kind.written(vote)
     return [(name, text) for name, text in found if text]
 

@@ -10,6 +10,7 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.bylaws.queries import terms_of
 from govern.kernel.errors import NotFoundError
+from govern.votes import signals
 from govern.votes.actions import lifetime
 from govern.votes.actions.annulling import annul_decision
 from govern.votes.actions.lifetime import announce_vote, extend_vote
@@ -21,7 +22,6 @@ from govern.votes.queries.verdicts import verdict_of
 from govern.votes.queries.wording import faults_of
 from govern.votes.routes import bp, words
 from govern.votes.routes.closing import remarks
-from govern.votes.routes.parts import OTHER_KINDS
 from govern.votes.rules.access import (
     annuls,
     may_certify,
@@ -104,7 +104,7 @@ def certification(vote: VoteDetail) -> Response:
 def certificate(vote: VoteDetail) -> Response:
     """What was certified, to read and to print."""
     found = find_certificate(vote.decision.id) if vote.decision else None
-    document, other = loads(found.document) if found else {}, OTHER_KINDS.get(vote.vote.kind)
+    document, other = loads(found.document) if found else {}, signals.kind_pages.find(vote.vote.kind)
     document |= {part: in_words(vote, document[part]) for part in ("sentences", "steps") if part in document}
     return page(
         "votes/certificate.html",

@@ -11,9 +11,9 @@ from govern.cluster.queries import get_cluster, today_here
 from govern.extensions import db
 from govern.files.routes import send_table
 from govern.kernel import clock
+from govern.votes import signals
 from govern.votes.queries.lists import VIEWS, VOTE_KEY, VoteFilter, votes_statement
 from govern.votes.routes import bp, words
-from govern.votes.routes.parts import OTHER_KINDS
 from govern.votes.rules.access import may_manage, may_read
 from govern.votes.rules.course import VoteState, state_of
 from govern.web import paging
@@ -38,7 +38,7 @@ def index() -> Response:
         state_of=lambda vote: state_of(vote, clock.now()),
         own=_own,
         may_manage=may_manage(actor()),
-        others=OTHER_KINDS.values(),
+        others=signals.kind_pages.all().values(),
     )
 
 

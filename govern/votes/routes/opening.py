@@ -20,10 +20,10 @@ from govern.counting.motion import count_motion
 from govern.dues.queries.invoices import list_late
 from govern.dunning.queries import bank_known_until
 from govern.members.rules.admission import SUBJECT as ADMISSION
+from govern.votes import signals
 from govern.votes.actions import recusals as recusals_actions
 from govern.votes.actions.opening import open_vote
 from govern.votes.forms import OpeningForm
-from govern.votes.queries.kinds import KINDS
 from govern.votes.queries.life import list_recused
 from govern.votes.queries.motion_papers import read_motion
 from govern.votes.queries.proposals import find_proposed, has_brought_into_force
@@ -31,7 +31,7 @@ from govern.votes.queries.records import VoteDetail, get_motion, get_sheet, get_
 from govern.votes.queries.roll import Opening, days_proposed, list_without_voter, plan_opening
 from govern.votes.routes import bp, words
 from govern.votes.routes.closing import Remark, remarks
-from govern.votes.routes.parts import OPENING, OTHER_KINDS, shown_by
+from govern.votes.routes.parts import shown_by
 from govern.votes.rules.access import may_manage_prepared
 from govern.web import formats
 from govern.web.access import actor, allow
@@ -96,7 +96,13 @@ def open_now(vote: VoteDetail) -> Response | Redirect:
 
 def _form_page(form: OpeningForm, vote: VoteDetail) -> Response:
     """The form, and above it what must be done first."""
-    return page("votes/opening.html", vote=vote, form=form, days=days_proposed(vote), **shown_by(OPENING, vote))
+    return page(
+        "votes/opening.html",
+        vote=vote,
+        form=form,
+        days=days_proposed(vote),
+        **shown_by(signals.opening_parts.all(), vote),
+    )
 
 
 def _plan(form: OpeningForm, vote: VoteDetail) -> Opening:
@@ -121,7 +127,7 @@ def _shown(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
     ]
     says, reviewing = bylaw_of(planned.profile, vote.body_name, vote.body_kind), _reviewing(planned)
     bylaw = replace(says, rule=planned.rule, review_days=says.review_days if reviewing else 0)
-    kind, other = KINDS.get(vote.vote.kind), OTHER_KINDS.get(vote.vote.kind)
+    kind, other = signals.vote_kinds.find(vote.vote.kind), signals.kind_pages.find(vote.vote.kind)
     if kind:
         bylaw = kind.explain(planned.asked, bylaw)
     return {

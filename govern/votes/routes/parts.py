@@ -1,14 +1,14 @@
-"""What areas above add to the pages of votes; govern.areas registers it."""
+"""What areas above add to the pages of votes."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from flask import Response
 from flask_babel import LazyString
 
+from govern.votes import signals
 from govern.votes.queries.records import SubjectLine, VoteDetail
 from govern.votes.routes.beside import Sent
-from govern.votes.rules.course import VoteKind
 
 
 class Part(NamedTuple):
@@ -35,10 +35,6 @@ class Pages(NamedTuple):
     certified: Callable[[dict[str, Any]], dict[str, Any]]
 
 
-OTHER_KINDS: dict[VoteKind, Pages] = {}
-"""Every kind but motions."""
-
-
 class Secret(NamedTuple):
     """How secret votes are shown: ``show``, their page; ``opened``, what stands beside their result.
 
@@ -50,24 +46,12 @@ class Secret(NamedTuple):
     key: str
 
 
-SECRET: list[Secret] = []
-"""One at most."""
-LINKS: dict[str, Part] = {}
-"""Under the title of every vote."""
-OPENING: dict[str, Part] = {}
-"""Above the form that opens a vote."""
-
-
-TOUCHED: dict[str, Callable[[VoteDetail, Sequence[SubjectLine]], str]] = {}
-"""A sentence under the table of what a motion touches, "" for none."""
-
-
 def tell_subjects(vote: VoteDetail, subjects: Sequence[SubjectLine]) -> list[str]:
     """The sentences on these subjects."""
-    return [said for tell in TOUCHED.values() if (said := tell(vote, subjects))]
+    return [said for said in signals.subject_notes.send(vote, subjects) if said]
 
 
-def shown_by(parts: dict[str, Part], vote: VoteDetail) -> dict[str, Any]:
+def shown_by(parts: Mapping[str, Part], vote: VoteDetail) -> dict[str, Any]:
     """What these templates need, and their names as ``parts``."""
     shown: dict[str, Any] = {"parts": [part.template for part in parts.values()]}
     for part in parts.values():

@@ -1,0 +1,41 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+from flask_babel import gettext as _
+
+from govern.audit.signals import checks
+from govern.budgets.actions import enter_lines, follow_entry
+from govern.budgets.queries import held, spending
+from govern.budgets.queries.limits import check_opening, check_subjects
+from govern.budgets.queries.lines import list_planned
+from govern.budgets.queries.spending_checks import check_spending
+from govern.budgets.routes import bp
+from govern.budgets.routes.shares import tell_kept, tell_public
+from govern.budgets.routes.statements import PROOFS
+from govern.budgets.rules import may_read
+from govern.desk.signals import budget_lines, pending
+from govern.ledger.queries.uses import Uses
+from govern.ledger.signals import cost_uses
+from govern.papers.signals import holders
+from govern.reviews.signals import share_limits
+from govern.votes.signals import before_opening, before_settling, declared, subject_notes
+from govern.web.shell import NavEntry
+from govern.web.signals import nav_entries
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    entry = NavEntry(
+        label=lambda: _("Budget"), icon="coins", endpoint="budgets.index", rule=may_read, count_key="budgets"
+    )
+    nav_entries.fill(app, {"budgets": entry})
+    before_settling.connect(app, check_subjects)
+    before_opening.connect(app, check_opening)
+    declared.connect(app, enter_lines)
+    subject_notes.connect(app, tell_public)
+    share_limits.connect(app, tell_kept)
+    budget_lines.fill(app, list_planned)
+    holders.fill(app, {"proof": PROOFS})
+    cost_uses.fill(app, Uses(spending.offer_lines, follow_entry, spending.list_links))
+    pending.connect(app, held.pending_items)
+    checks.connect(app, check_spending)

@@ -1,0 +1,35 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+
+from govern.audit.signals import checks, readable_objects
+from govern.desk.handlers import answer_shortfall, end_tasks, propose_admission, propose_exclusions
+from govern.desk.queries.objects import open_objects, open_with_tasks
+from govern.desk.queries.register_checks import check_register
+from govern.desk.routes import accounts, bp, packs
+from govern.desk.routes.dossiers import decision_href
+from govern.desk.routes.holders import HOLDERS
+from govern.dues.handlers import adopt_tariffs, withdraw_tariffs
+from govern.dunning.signals import exclusions_proposed
+from govern.files.signals import makers
+from govern.members.handlers import decide_application
+from govern.members.signals import admission_proposer, shortfall
+from govern.papers.signals import holders
+from govern.tasks.signals import readable_sources, source_links
+from govern.votes.signals import annulled, declared
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    makers.fill(app, accounts.MAKERS | packs.MAKERS)
+    holders.fill(app, HOLDERS)
+    readable_objects.fill(app, open_with_tasks)
+    readable_sources.fill(app, open_objects)
+    source_links.fill(app, {"decision": decision_href})
+    admission_proposer.fill(app, propose_admission)
+    shortfall.connect(app, answer_shortfall)
+    exclusions_proposed.connect(app, propose_exclusions)
+    # Dues and members stand below votes, and cannot connect to its signals themselves.
+    declared.connect(app, adopt_tariffs, decide_application)
+    annulled.connect(app, withdraw_tariffs, end_tasks)
+    checks.connect(app, check_register)

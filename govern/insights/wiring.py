@@ -1,0 +1,32 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+from flask_babel import gettext as _
+
+from govern.desk.signals import pending
+from govern.insights.actions import count_figures
+from govern.insights.queries import pending_items
+from govern.insights.routes import bp
+from govern.insights.routes.elsewhere import PROOFS, warn_of_promotion
+from govern.insights.rules import may_open
+from govern.jobs.signals import daily_jobs
+from govern.papers.signals import holders
+from govern.votes.signals import subject_notes
+from govern.web.shell import NavEntry
+from govern.web.signals import nav_entries
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    entry = NavEntry(
+        label=lambda: _("How we stand"),
+        icon="chart-column",
+        endpoint="insights.index",
+        rule=may_open,
+        count_key="insights",
+    )
+    nav_entries.fill(app, {"insights": entry})
+    daily_jobs.fill(app, {"insights.count_figures": count_figures})
+    subject_notes.connect(app, warn_of_promotion)
+    holders.fill(app, {"indicator": PROOFS})
+    pending.connect(app, pending_items)

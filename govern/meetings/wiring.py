@@ -1,0 +1,34 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+
+from govern.accounts.actions.days import CHANGED_JOB
+from govern.audit.signals import checks
+from govern.jobs.signals import daily_jobs, jobs
+from govern.meetings.actions import calendar
+from govern.meetings.actions.agreed import forget_mistake
+from govern.meetings.actions.following import follow_appointments
+from govern.meetings.actions.goals import follow_missed
+from govern.meetings.actions.replies import warn_of_quorum
+from govern.meetings.queries.guard import check_unheld
+from govern.meetings.queries.minutes import check_minutes
+from govern.meetings.routes import bp
+from govern.meetings.routes.papers import PAPERS
+from govern.notifications.signals import enclosures
+from govern.papers.signals import holders
+from govern.tasks.signals import given_by_mistake, missed_goals_changed
+from govern.votes.signals import before_opening
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    jobs.fill(app, {CHANGED_JOB: follow_appointments})
+    daily_jobs.fill(
+        app, {"meetings.follow_appointments": follow_appointments, "meetings.warn_of_quorum": warn_of_quorum}
+    )
+    enclosures.fill(app, {calendar.INVITED: calendar.invitation, calendar.NOT_AWAITED: calendar.not_awaited})
+    holders.fill(app, {"agenda_item": PAPERS})
+    before_opening.connect(app, check_unheld)
+    given_by_mistake.connect(app, forget_mistake)
+    missed_goals_changed.connect(app, follow_missed)
+    checks.connect(app, check_minutes)

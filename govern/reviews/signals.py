@@ -1,0 +1,17 @@
+"""What packages above this one hear of it, and answer for it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from govern.hooks import Signal
+from govern.kernel.actor import Actor
+
+if TYPE_CHECKING:
+    from govern.reviews.queries import ReviewLine
+
+objected: Signal[[Actor, ReviewLine], object] = Signal()
+"""A department has objected, or corrected its objection: the line says which."""
+share_limits: Signal[[ReviewLine], Sequence[tuple[str, str]]] = Signal()
+"""Asks for the rules that a department's share has to keep, as (tone, sentence)."""

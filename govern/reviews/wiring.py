@@ -1,0 +1,17 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+
+from govern.audit.signals import checks
+from govern.reviews.actions.starting import start_reviews
+from govern.reviews.actions.withdrawing import withdraw_reviews
+from govern.reviews.queries import check_ends, check_record
+from govern.reviews.routes import bp
+from govern.votes.signals import annulled, declared
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    declared.connect(app, start_reviews)
+    annulled.connect(app, withdraw_reviews)
+    checks.connect(app, check_ends, check_record)

@@ -1,0 +1,38 @@
+"""What this package adds to the application."""
+
+from flask import Flask, url_for
+from flask_babel import gettext as _
+
+from govern.audit.signals import checks
+from govern.desk.signals import pending
+from govern.jobs.signals import daily_jobs
+from govern.papers.signals import holders
+from govern.standards.actions.editions import enter_adopted
+from govern.standards.actions.following import follow_commitments
+from govern.standards.queries import CHANGED, check_editions, inspect, pending_items
+from govern.standards.routes import bp
+from govern.standards.routes.evidence import PAPERS
+from govern.standards.rules import may_read
+from govern.tasks.signals import source_links
+from govern.votes.signals import before_notice, declared
+from govern.web.shell import NavEntry
+from govern.web.signals import nav_entries
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    entry = NavEntry(
+        label=lambda: _("Standards"),
+        icon="badge-check",
+        endpoint="standards.index",
+        rule=may_read,
+        count_key="standards",
+    )
+    nav_entries.fill(app, {"standards": entry})
+    daily_jobs.fill(app, {"standards.follow_commitments": follow_commitments})
+    before_notice.connect(app, inspect)
+    declared.connect(app, enter_adopted)
+    holders.fill(app, {"evidence": PAPERS})
+    source_links.fill(app, {CHANGED: lambda _key: url_for("standards.laws")})
+    pending.connect(app, pending_items)
+    checks.connect(app, check_editions)
