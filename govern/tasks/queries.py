@@ -254,11 +254,8 @@ def list_kept(actor: Actor, task_ids: Collection[int]) -> set[int]:
     """Those of these tasks of bodies from which a conflict of interest keeps the person."""
     if not task_ids or reads_everything(actor):
         return set()
-    kept = (
-        Task.id.in_(task_ids),
-        Task.body_id.is_not(None),
-        came_from(signals.readable_sources.get()(actor).conflicts),
-    )
+    sources = signals.readable_sources.get()(actor)
+    kept = (Task.id.in_(task_ids), Task.body_id.is_not(None), came_from(sources.conflicts))
     return set(db.session.scalars(select(Task.id).where(*kept)))
 
 

@@ -99,9 +99,9 @@ def number(_arguments):
     db.session.execute(db.insert(NumberSeries).values(name="abstain", year=2026, last=0))
 
 
-def test_a_job_keeps_class_and_code_alone(booth, capfd):
+def test_a_job_keeps_class_and_code_alone(app, booth, capfd):
     refuse("number_series", condition="NEW.year = 2026")
-    jobs.fill(booth.app, {"test.refused": number})
+    jobs.fill(app, {"test.refused": number})
     enqueue("refused", "test.refused", {})
     db.session.commit()
     assert run_due() == 0
