@@ -27,6 +27,8 @@ MISSING = [
     for place in range(4)
 ]
 """What is left out together, by name."""
+MONITORS = {"installation.health", "installation.health_all"}
+"""They answer 503 where no worker runs and no backup is made."""
 
 
 @pytest.fixture(scope="module")
@@ -78,6 +80,6 @@ def open_pages(app, client, others):
         if "GET" in rule.methods and rule.endpoint != "static" and rule.endpoint not in others:
             url = urls.build(rule.endpoint, {name: keys.get(name, 1) for name in rule.arguments})
             status = client.get(url).status_code
-            assert status < 500 or rule.endpoint == "installation.health", rule.endpoint  # it has no worker
+            assert status < 500 or rule.endpoint in MONITORS, rule.endpoint
             found |= {rule.endpoint} if status == 200 else set()
     return sorted(found)
