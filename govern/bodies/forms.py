@@ -9,6 +9,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.bodies.rules import BodyKind
+from govern.web.forms import EditForm
 
 LONGEST = 200
 MOST_SEATS = 1000
@@ -30,7 +31,7 @@ class BodyForm(FlaskForm):
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
 
 
-class RulesForm(FlaskForm):
+class RulesForm(EditForm):
     """How long a term of office lasts, and how many seats one organisation may have."""
 
     term_months = IntegerField(_l("Length of a term in months"), validators=[Optional(), NumberRange(0, LONGEST_TERM)])
@@ -47,7 +48,7 @@ class RenewalForm(FlaskForm):
     document = StringField(_l("Decision"), validators=[Length(max=LONGEST)])
 
 
-class SeatForm(FlaskForm):
+class SeatForm(EditForm):
     """What can be changed of a seat."""
 
     label = StringField(_l("Name of the seat"), validators=[InputRequired(_l("Name the seat.")), Length(max=LONGEST)])

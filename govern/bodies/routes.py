@@ -16,7 +16,7 @@ from govern.bodies.rules import BodyKind
 from govern.cluster.queries import today_here
 from govern.members.queries.register import get_member, list_colleges, list_roll
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message, prefilled, submitted
+from govern.web.forms import attempt, editing, flash_message, prefilled, submitted
 from govern.web.pages import page
 
 bp = Blueprint("bodies", __name__, url_prefix="/bodies")
@@ -58,7 +58,7 @@ def show(body: Body) -> Response:
 @allow(rules.may_change, body=queries.get_body_by_id)
 def limit(body: Body) -> Response | Redirect:
     """Change how long a term lasts and how many seats one organisation may have."""
-    form = RulesForm()
+    form = RulesForm().guard(_limits(body))
     if not form.validate_on_submit():
         return _show(body, form)
     most, months = form.most.data or 0, form.term_months.data or 0
@@ -81,8 +81,12 @@ def renew(body: Body) -> Response | Redirect:
     return redirect(url_for(".show", body_id=key), code=303)
 
 
+def _limits(body: Body) -> RulesForm:
+    form = RulesForm(formdata=None, most=body.most_seats, term_months=body.term_months, stays=body.stays)
+    return form.guard(form)
+
+
 def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
-    given = {"most": body.most_seats, "term_months": body.term_months, "stays": body.stays}
     on, terms = day_asked(), list_terms(body_id=body.id)
     today = today_here()
     held = [term for term in terms if term.holds_on(on or today)]
@@ -92,7 +96,7 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
         "bodies/show.html",
         form=form,
         renewal=form if isinstance(form, RenewalForm) else RenewalForm(formdata=None),
-        limits=form if isinstance(form, RulesForm) else RulesForm(formdata=None, data=given),
+        limits=form if isinstance(form, RulesForm) else _limits(body),
         ending=queries.list_ending(body.id, today) if may_change and on is None else (),
         body=body,
         on=on,
@@ -134,9 +138,7 @@ def new_seat(body: Body) -> Response | Redirect:
 @allow(rules.may_change, seat=queries.get_seat)
 def edit_seat(seat: Seat) -> Response | Redirect:
     """Change the name of a seat and whom it belongs to."""
-    form = _offered(
-        prefilled(SeatForm, label=seat.label, member=seat.member_id or 0, college=seat.college_id or 0), seat
-    )
+    form = _offered(editing(SeatForm, label=seat.label, member=seat.member_id or 0, college=seat.college_id or 0), seat)
     if submitted(
         form,
         lambda: actions.change_seat(actor(), seat, label=form.label.data or "", **_owners(form)),

@@ -23,12 +23,12 @@ from govern.tables.sheet import SUMS, ZIP, read_sheet
 from govern.votes.forms import LONGEST_TEXT, LONGEST_TITLE
 from govern.votes.rules.course import SubjectDraft
 from govern.web.amounts import read_amounts
-from govern.web.forms import CheckboxList, SharedForm
+from govern.web.forms import CheckboxList, EditForm
 
 # --- What stands beside the grid of a draft.
 
 
-class DraftForm(SharedForm):
+class DraftForm(EditForm):
     """Words of the motion, a sheet in the place of the grid, and the rule to vote by."""
 
     text = TextAreaField(_l("Text above the lines"), [InputRequired(_l("Write the text.")), Length(max=LONGEST_TEXT)])

@@ -14,7 +14,7 @@ from wtforms.validators import DataRequired, Length, Optional, Regexp, StopValid
 
 from govern.cluster.queries import today_here
 from govern.kernel.clock import is_zone
-from govern.web.forms import text_value
+from govern.web.forms import EditForm, text_value
 
 LONG, SHORT = 300, 20
 LONGEST_LIST = 20_000
@@ -70,7 +70,7 @@ def _a_currency(_form: FlaskForm, field: Field) -> None:
         raise ValidationError(_l("Type the three letters of the currency, such as EUR."))
 
 
-class ProfileForm(FlaskForm):
+class ProfileForm(EditForm):
     """Who the cluster is, where it is and how it counts."""
 
     name = StringField(_l("Name"), [DataRequired(_l("Type the name of the cluster.")), Length(max=LONG)])
@@ -127,7 +127,7 @@ class DepartmentForm(FlaskForm):
     )
 
 
-class RenameForm(FlaskForm):
+class RenameForm(EditForm):
     """Another name."""
 
     name = StringField(_l("Name"), [DataRequired(_l("Type the name of the department.")), Length(max=LONG)])

@@ -29,7 +29,7 @@ from govern.kernel.actor import Role
 from govern.kernel.catalogues import languages
 from govern.kernel.errors import NotFoundError
 from govern.web.access import actor, allow, public
-from govern.web.forms import accepted, attempt, date_value, flash_message, prefilled, submitted, text_value
+from govern.web.forms import accepted, attempt, date_value, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -71,7 +71,7 @@ def index() -> Response:
 @allow(rules.may_administer)
 def edit() -> Response | Redirect:
     """Change the cluster's profile."""
-    form = prefilled(ProfileForm, obj=queries.get_cluster()).offer(languages())
+    form = editing(ProfileForm, obj=queries.get_cluster()).offer(languages())
     if form.validate_on_submit() and accepted(form, lambda: _change(form)):
         flash_message(_("The profile is saved."))
         return _to("cluster.index")
@@ -275,7 +275,7 @@ def new_department() -> Response | Redirect:
 @allow(rules.may_administer, department=queries.get_department_by_id)
 def edit_department(department: Department) -> Response | Redirect:
     """Rename a department; its code stays."""
-    form = prefilled(RenameForm, obj=department)
+    form = editing(RenameForm, obj=department)
     if form.validate_on_submit():
         actions.rename_department(actor(), department, name=text_value(form.name))
         flash_message(_("The department is renamed."))

@@ -11,6 +11,7 @@ from wtforms.validators import InputRequired, Length, NumberRange, Optional
 from govern.cluster.forms import DayToCome
 from govern.discussion.rules import LONGEST_COMMENT, LONGEST_REASON, MOST_GRACE, Disposition
 from govern.kernel import clock
+from govern.web.forms import EditForm
 
 LONGEST_CLAUSE = 20_000
 FARTHEST = 1_000_000
@@ -33,7 +34,7 @@ class CommentForm(FlaskForm):
     parent = HiddenField()
 
 
-class DispositionForm(FlaskForm):
+class DispositionForm(EditForm):
     """What became of a comment."""
 
     disposition = RadioField(
@@ -62,7 +63,7 @@ class DistanceForm(FlaskForm):
     )
 
 
-class WindowForm(FlaskForm):
+class WindowForm(EditForm):
     """The last day for comments, in the cluster's zone."""
 
     last_day = DayToCome(_l("Last day for comments"), validators=[Optional()])

@@ -13,12 +13,12 @@ from govern.dunning.rules import Level, Terms
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.web.amounts import minor_typed
-from govern.web.forms import text_value
+from govern.web.forms import EditForm, text_value
 
 LINE = re.compile(r"(\d{1,4})(?:\s+(\S+))?")
 
 
-class TermsForm(FlaskForm):
+class TermsForm(EditForm):
     """When members are reminded, and what stops it."""
 
     levels = TextAreaField(_l("Levels"), [InputRequired(_l("Write each level on its own line."))])
@@ -62,7 +62,7 @@ class TextForm(FlaskForm):
     body = TextAreaField(_l("Text"), [InputRequired(_l("Write the text.")), Length(max=8000)])
 
 
-class OverrideForm(FlaskForm):
+class OverrideForm(EditForm):
     """What holds for one member instead."""
 
     extra_days = IntegerField(_l("Extra days"), [Optional(), NumberRange(0, 365)])

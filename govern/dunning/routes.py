@@ -106,14 +106,15 @@ def _terms(terms: TermsForm, text: TextForm, shown: TermsForm | TextForm) -> Res
 
 def _terms_in_force() -> TermsForm:
     cluster = get_cluster()
-    return TermsForm(formdata=None).show(queries.get_terms(clock.today(cluster.zone)), cluster.currency)
+    form = TermsForm(formdata=None).show(queries.get_terms(clock.today(cluster.zone)), cluster.currency)
+    return form.guard(form)
 
 
 @bp.route("/terms", methods=["GET", "POST"])
 @allow(rules.may_remind)
 def terms() -> Response:
     """Set levels, fees and what stops reminders; the texts stand beside them."""
-    form = TermsForm() if request.method == "POST" else _terms_in_force()
+    form = TermsForm().guard(_terms_in_force()) if request.method == "POST" else _terms_in_force()
     if submitted(
         form, lambda: actions.set_terms(actor(), form.read(get_cluster().currency)), _("The terms are saved.")
     ):
@@ -158,7 +159,7 @@ def _override_of(member_id: int) -> OverrideForm:
     form, found = OverrideForm(formdata=None), queries.find_override(member_id)
     if found is not None:
         form.extra_days.data, form.language.data, form.no_fee.data = found.extra_days, found.language, found.no_fee
-    return form
+    return form.guard(form)
 
 
 @bp.get("/members/<int:member_id>")
@@ -173,7 +174,7 @@ def member(member: Card) -> Response:
 @allow(rules.may_remind, member=get_card)
 def set_override(member: Card) -> Response:
     """More days, another language, no fee."""
-    form, key = OverrideForm(), member.member.id
+    form, key = OverrideForm().guard(_override_of(member.member.id)), member.member.id
     if form.validate_on_submit() and accepted(form, lambda: _set_override(member, form)):
         flash_message(_("The exception is saved."))
         return redirect(url_for("dunning.member", member_id=key), code=303)

@@ -5,7 +5,6 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import FieldList, Form, FormField, IntegerField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional
@@ -16,6 +15,7 @@ from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft, Ord
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.web.amounts import minor_typed
+from govern.web.forms import EditForm, sent_or
 
 SPARE_ROWS = 3
 ASKED = {
@@ -45,7 +45,7 @@ class OptionRow(Form):
         return not any((self.label.data, self.detail.data, self.person.data, self.cost.data))
 
 
-class ContestForm(FlaskForm):
+class ContestForm(EditForm):
     """A question with options, the rule it is put under and the method. Made by ``contest_form``."""
 
     title = StringField(
@@ -155,7 +155,7 @@ def contest_form(  # noqa: PLR0913 - what the lists of the form offer
     reserve = {f"{RESERVE}{code}": IntegerField(name, validators=[Optional()]) for code, name in colleges}
     entries = len(data.get("options", ())) if data else rows
     options: FieldList[Any] = FieldList(FormField(OptionRow), min_entries=entries + SPARE_ROWS)
-    form: ContestForm = type("ContestFormHere", (ContestForm,), {"options": options} | reserve)(data=data)
+    form: ContestForm = type("ContestFormHere", (ContestForm,), {"options": options} | reserve)(**sent_or(data))
     form.profile.choices = [SelectChoice("", _l("Choose a rule")), *(SelectChoice(*each) for each in profiles)]
     form.method.choices = [SelectChoice("", _l("Choose a method"))]
     form.method.choices += [SelectChoice(each, text) for each, text in ELECTIONS.items()]

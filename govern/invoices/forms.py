@@ -9,12 +9,12 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length
 
 from govern.invoices.rules import Sender
-from govern.web.forms import countries, text_value
+from govern.web.forms import EditForm, countries, text_value
 
 LONG = 300
 
 
-class OrderForm(FlaskForm):
+class OrderForm(EditForm):
     """The payer's purchase order."""
 
     purchase_order = StringField(_l("Purchase order"), [Length(max=LONG)])
@@ -45,7 +45,7 @@ class SenderForm(FlaskForm):
         return replace(before, **{name: text_value(self[name]) for name in Sender.__dataclass_fields__ if name in self})
 
 
-class BillingForm(SenderForm):
+class BillingForm(SenderForm, EditForm):
     """All that invoices and files for banks say about the cluster."""
 
     tax_category = RadioField(

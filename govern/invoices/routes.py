@@ -16,7 +16,7 @@ from govern.invoices.queries.billing import list_billings, sender_on
 from govern.invoices.queries.papers import get_paper
 from govern.invoices.rules import title_of
 from govern.web.access import actor, allow
-from govern.web.forms import flash_message, prefilled, submitted, text_value
+from govern.web.forms import editing, flash_message, submitted, text_value
 from govern.web.pages import page
 
 bp = Blueprint("invoices", __name__, url_prefix="/dues")
@@ -51,7 +51,7 @@ def e_invoice(invoice: Invoice) -> Response:
 @allow(rules.may_name_order, invoice=queries.get_invoice)
 def order(invoice: Invoice) -> Response:
     """Put the payer's purchase order on the invoice."""
-    form = prefilled(OrderForm, purchase_order=queries.find_order(invoice))
+    form = editing(OrderForm, purchase_order=queries.find_order(invoice))
     if form.validate_on_submit():
         name_order(actor(), invoice, text_value(form.purchase_order))
         flash_message(_("The purchase order is on the invoice."))
@@ -63,9 +63,9 @@ def order(invoice: Invoice) -> Response:
 @allow(rules.may_keep_billing)
 def billing() -> Response:
     """Set what stands on invoices from today on; older ones stay as they are."""
-    form, today = BillingForm(), today_here()
-    if not form.is_submitted():
-        form.fill(sender_on(today))
+    stored, today = BillingForm(formdata=None), today_here()
+    stored.fill(sender_on(today))
+    form = (BillingForm() if stored.is_submitted() else stored).guard(stored)
     if submitted(
         form,
         lambda: set_billing(actor(), form.read(sender_on(today)), from_day=today),

@@ -28,7 +28,7 @@ from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError
 from govern.ledger.rules import AccountKind, ClosingPoint, FundKind, LegDraft, Use
 from govern.web.amounts import minor_typed
-from govern.web.forms import text_value
+from govern.web.forms import EditForm, text_value
 
 LONG = 300
 KEY_BYTES = 16
@@ -145,7 +145,7 @@ class AccountForm(FlaskForm):
         return self
 
 
-class NameForm(FlaskForm):
+class NameForm(EditForm):
     """Another name."""
 
     name = StringField(_l("Name"), [InputRequired(_l("Type a name."))])

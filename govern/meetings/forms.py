@@ -33,7 +33,7 @@ from govern.room_votes.queries import Voice
 from govern.room_votes.rules import Numbers
 from govern.votes.forms import RecusingForm
 from govern.votes.rules.course import Choice
-from govern.web.forms import text_value
+from govern.web.forms import EditForm, text_value
 from govern.web.years import asked_year
 
 # --- Who is there, and what is minuted.
@@ -43,7 +43,7 @@ LONGEST_TEXT = 100_000
 LONGEST_NOTE = 2000
 
 
-class NameForm(FlaskForm):
+class NameForm(EditForm):
     """How a person on the attendance list is written."""
 
     name = StringField(_l("Name"), validators=[InputRequired(_l("Give the name.")), Length(max=LONGEST_TITLE)])
@@ -244,7 +244,7 @@ class TimeForm(BodyForm):
         return start, after_midnight if end < start and after_midnight - start < NIGHT else end
 
 
-class MeetingForm(TimeForm):
+class MeetingForm(TimeForm, EditForm):
     """A meeting to plan, with its agenda."""
 
     body = SelectField(_l("Who meets"), coerce=int)
@@ -257,8 +257,10 @@ class MeetingForm(TimeForm):
     seen = HiddenField()
     after = HiddenField()
 
+    mark_name = "seen_plan"  # ``seen`` is the mark of the agenda, which ``write_agenda`` checks
 
-class ItemForm(FlaskForm):
+
+class ItemForm(EditForm):
     """An agenda item. The vote is one of the meeting's body, 0 for none."""
 
     title = StringField(

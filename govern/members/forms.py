@@ -28,7 +28,7 @@ from govern.members.rules import MemberStatus
 from govern.members.rules.admission import ApplicationState, Finding
 from govern.members.rules.persons import mailboxes
 from govern.members.rules.rights import ByLaws
-from govern.web.forms import countries, text_value
+from govern.web.forms import EditForm, countries, text_value
 
 SHORT, LONG = 40, 300
 STATUS_NAMES = {
@@ -91,7 +91,7 @@ def only_emails(_form: FlaskForm, field: Field) -> None:
         raise ValidationError(_l("Type an e-mail address like name@example.org."))
 
 
-class MemberForm(FlaskForm):
+class MemberForm(EditForm):
     """The fields of a member organisation."""
 
     name = StringField(_l("Name"), [InputRequired(_l("Type the name of the organisation.")), Length(max=LONG)])
@@ -236,7 +236,7 @@ class LicenceForm(FlaskForm):
         return found | {"valid_from": self.valid_from.data, "valid_to": self.valid_to.data}
 
 
-class LicenceEndForm(FlaskForm):
+class LicenceEndForm(EditForm):
     """The last day of a licence."""
 
     valid_to = DateField(_l("Last day"), [InputRequired(_l("Choose the last day."))])
@@ -252,14 +252,14 @@ class SiteForm(FlaskForm):
     inside_territory = BooleanField(_l("Inside the territory of the cluster"), default=True)
 
 
-class CollegeForm(FlaskForm):
+class CollegeForm(EditForm):
     """A voting chamber."""
 
     code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as I.")), Length(max=SHORT)])
     name = StringField(_l("Name"), [InputRequired(_l("Type the name of the college.")), Length(max=LONG)])
 
 
-class CategoryForm(FlaskForm):
+class CategoryForm(EditForm):
     """A kind of member."""
 
     code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as HOS.")), Length(max=SHORT)])
@@ -397,7 +397,7 @@ def _whole(label: str, least: int, most: int) -> IntegerField:
     return IntegerField(label, [InputRequired(_l("Type a whole number.")), NumberRange(least, most)])
 
 
-class ClassForm(FlaskForm):
+class ClassForm(EditForm):
     """A kind of membership with its rights."""
 
     name = StringField(_l("Name"), [InputRequired(_l("Type the name of the class.")), Length(max=LONG)])
@@ -458,7 +458,7 @@ class MinimumForm(FlaskForm):
         return self
 
 
-class ByLawsForm(FlaskForm):
+class ByLawsForm(EditForm):
     """The by-laws' figures about membership."""
 
     decision_months = _whole(_l("Months to answer an application"), 1, 60)

@@ -37,7 +37,7 @@ from govern.standards.rules import (
 )
 from govern.texts.files import decode
 from govern.votes.forms import LONGEST_TEXT
-from govern.web.forms import CheckboxList, SharedForm, text_value
+from govern.web.forms import CheckboxList, EditForm, text_value
 
 # --- Shape of an answer to a clause.
 
@@ -80,7 +80,7 @@ class StandardForm(FlaskForm):
     reviewers = CheckboxList(_l("Departments that review every edition"))
 
 
-class EditionForm(SharedForm):
+class EditionForm(EditForm):
     """A whole edition."""
 
     label = StringField(_l("Edition"), [InputRequired(_l("Give the edition a number, such as 1.1."))])
@@ -97,7 +97,7 @@ class EditionForm(SharedForm):
         return read_standard(text).text
 
 
-class ClauseForm(SharedForm):
+class ClauseForm(EditForm):
     """One clause of a draft."""
 
     code = StringField(_l("Code"), [InputRequired(_l("Give the clause a code, such as C-11."))])

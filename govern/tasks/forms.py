@@ -15,6 +15,7 @@ from govern.cluster.forms import DayToCome
 from govern.kernel.actor import Actor
 from govern.tasks.queries import Show, TaskFilter
 from govern.tasks.rules import SECRETARIAT, Owner, answers_for
+from govern.web.forms import EditForm
 from govern.web.years import asked_year
 
 LONGEST = 2000
@@ -78,7 +79,7 @@ class ReassignForm(OwnerForm):
     note = TextAreaField(_l("Note to the new owner"), validators=[Length(max=LONGEST)])
 
 
-class TaskForm(OwnerForm):
+class TaskForm(OwnerForm, EditForm):
     """A new task."""
 
     title = StringField(

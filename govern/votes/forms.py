@@ -33,6 +33,7 @@ from govern.kernel.errors import InputError
 from govern.votes.rules.course import Choice, SubjectDraft
 from govern.votes.rules.statements import LONGEST_STATEMENT
 from govern.web.amounts import minor_typed
+from govern.web.forms import EditForm, sent_or
 
 SPARE_ROWS = 2
 LONGEST_TITLE = 200
@@ -103,7 +104,7 @@ class SubjectRow(Form):
         return not any(field.data for field in self if field.short_name not in {"kind", "reviewers", "cost"})
 
 
-class MotionForm(FlaskForm):
+class MotionForm(EditForm):
     """A motion and the rule it is put to the vote under. Made by ``motion_form``."""
 
     title = StringField(
@@ -172,7 +173,7 @@ def motion_form(
     )
     row = type("SubjectRowHere", (SubjectRow,), asked)
     subjects: FieldList[Any] = FieldList(FormField(row), min_entries=rows + SPARE_ROWS)
-    form: MotionForm = type("MotionFormHere", (MotionForm,), {"subjects": subjects})(data=data)
+    form: MotionForm = type("MotionFormHere", (MotionForm,), {"subjects": subjects})(**sent_or(data))
     # Nothing is chosen beforehand: the wrong rule is noticed too late to be changed.
     form.profile.choices = [SelectChoice("", _l("Choose a rule")), *(SelectChoice(key, text) for key, text in profiles)]
     return form

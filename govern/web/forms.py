@@ -1,49 +1,114 @@
 """What every form shares."""
 
-from collections.abc import Callable, Mapping
-from datetime import date
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from datetime import date, time
 from json import dumps
-from typing import Any, TypeVar
+from typing import Any, Self, TypeVar
 
 from flask import flash, request
 from flask_babel import get_locale
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
-from wtforms import Field, HiddenField, SelectMultipleField
+from wtforms import BooleanField, Field, FieldList, FileField, HiddenField, SelectField, SelectMultipleField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.widgets import CheckboxInput, ListWidget
 
-from govern.kernel.canonical import sha256_hex
+from govern.kernel.canonical import digest
 from govern.kernel.countries import country_names
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.web.transaction import release
 
 T = TypeVar("T")
 F = TypeVar("F", bound=FlaskForm)
+E = TypeVar("E", bound="EditForm")
 
 
 class PlainForm(FlaskForm):
     """A form of one button: only the token."""
 
 
-class SharedForm(FlaskForm):
-    """A form over a text that several people write. ``seen``: hash of the text as the page showed it."""
+class EditForm(FlaskForm):
+    """A form that changes something stored: once guarded, it does not save over a change that its writer never saw.
 
-    seen = HiddenField()
+    ``ui.form(..., edits=form)`` sends ``mark``, a fingerprint of each value as the page showed it, and after a refusal
+    shows ``meanwhile``, what the other one wrote. That page has the new mark, so saving once more replaces it.
+    """
 
-    def show_seen(self, text: str) -> None:
-        """Note which text the page shows."""
-        self.seen.data = sha256_hex(text.encode())
+    mark_name = "seen"
+    mark = ""
+    _unseen: Sequence[tuple[str, Field]] = ()
+    _unseen_texts: Sequence[tuple[str, str]] = ()
 
-    def check_seen(self, text: str) -> bool:
-        """True, or InputError where somebody changed the text meanwhile; sent once more, the form replaces it."""
-        seen = self.seen.data
-        self.show_seen(text)
-        if seen not in {None, self.seen.data}:
+    def guard(self, stored: Iterable[Field] = (), texts: Mapping[str, str] | None = None) -> Self:
+        """Compare with ``stored``, this form filled with what is stored now. What comes without a mark is let through.
+
+        ``texts``: by label, what the form replaces as well and has no field for.
+        """
+        fields, texts = list(_inputs(stored)), texts or {}
+        marks = [_fingerprint(field.name, _value(field)) for _label, field in fields]
+        self.mark = "".join([*marks, *(_fingerprint("", text) for text in texts.values())])
+        if (seen := request.form.get(self.mark_name)) is not None:
+            mine = {field.name: _value(field) for _label, field in _inputs(self)}
+            self._unseen = [
+                (label, field)
+                for (label, field), mark in zip(fields, marks, strict=True)
+                if mark not in seen and _value(field) != mine.get(field.name, "")
+            ]
+            self._unseen_texts = [(label, text) for label, text in texts.items() if _fingerprint("", text) not in seen]
+        return self
+
+    @property
+    def meanwhile(self) -> list[tuple[str, str]]:
+        """Label and words of each value that somebody else has saved and this form would replace."""
+        mine = {field.name: field for _label, field in _inputs(self)}
+        changed = [(label, _in_words(field, mine.get(field.name, field))) for label, field in self._unseen]
+        return [*changed, *self._unseen_texts]
+
+    def check_seen(self) -> None:
+        """Raise InputError where the form would replace such a value."""
+        if self.meanwhile:
             raise InputError(
                 _("Someone else changed this text after you opened it. Save again to replace it with yours.")
             )
-        return True
+
+    def validate(self, extra_validators: Mapping[str, Sequence[Any]] | None = None) -> bool:
+        """Validate the fields, and refuse a second writer."""
+        valid: bool = super().validate(extra_validators)
+        return accepted(self, self.check_seen) and valid
+
+
+def _inputs(fields: Iterable[Field], row: str = "") -> Iterator[tuple[str, Field]]:
+    """Yield the fields that people fill in, those in rows too, each with its label."""
+    for field in fields:
+        if isinstance(field, FieldList):
+            for number, entry in enumerate(field, 1):
+                yield from _inputs(entry.form, _("Row %(row)s", row=number) + ", ")
+        elif not isinstance(field, HiddenField | FileField):
+            yield f"{row}{field.label.text}", field
+
+
+def _value(field: Field) -> str:
+    """Return the same text for the same value, whether it was stored or typed."""
+    if isinstance(field.data, list):
+        return ",".join(sorted(map(str, field.data)))
+    if isinstance(field.data, time):
+        return field.data.isoformat("minutes")
+    return "" if field.data is None or field.data is False else str(field.data).replace("\r\n", "\n").strip()
+
+
+def _fingerprint(name: str, value: str) -> str:
+    return digest([name, value])[:12]
+
+
+def _in_words(stored: Field, shown: Field) -> str:
+    """Return a stored value as people read it; the field that is ``shown`` knows the names of the choices."""
+    if isinstance(stored, BooleanField):
+        return str(_("Yes") if stored.data else _("No"))
+    if isinstance(shown, SelectField) and shown.choices:
+        names = {str(option.data): str(option.label.text) for option in shown}
+        keys = stored.data if isinstance(stored.data, list) else [_value(stored)]
+        return ", ".join(names.get(str(key), str(key)) for key in keys)
+    return _value(stored)
 
 
 class CheckboxList(SelectMultipleField):
@@ -81,6 +146,16 @@ def prefilled(form_class: type[F], **values: Any) -> F:
     """
     form: F = form_class() if request.method == "POST" else form_class(**values)
     return form
+
+
+def sent_or(data: Mapping[str, Any] | None) -> dict[str, Any]:
+    """Return the arguments of a form that holds ``data`` whatever was sent; without any, what was sent."""
+    return {"formdata": None, "data": data} if data else {}
+
+
+def editing(form_class: type[E], **stored: Any) -> E:
+    """Return the form ``prefilled`` with what is ``stored``, and guarded against a second writer."""
+    return prefilled(form_class, **stored).guard(form_class(formdata=None, **stored))
 
 
 def attempt(form: FlaskForm, act: Callable[[], T]) -> T | None:

@@ -49,7 +49,7 @@ def draft(year: int) -> Response:
     text = figures.split(motion.text)[0] if motion else in_cluster_language(begin)
     rule, mover = request.args.get("rule", ""), motion.mover if motion else ""
     form = DraftForm(formdata=None, text=text, mover=mover, profile=rule)
-    form.show_seen(motion.text if motion else "")
+    _guard(form, motion)
     return _page(year, form, read_grid(written_rows(lines, currency), _payers(), currency, "."))
 
 
@@ -58,7 +58,7 @@ def draft(year: int) -> Response:
 @reads_first
 def save_draft(year: int) -> Response | Redirect:
     """Keep it, and put it to the vote where a rule is chosen and no limit is broken."""
-    form = DraftForm().offer(offered_rules())
+    form = _guard(DraftForm().offer(offered_rules()), find_begun(year))
     complete = form.validate_on_submit()
     grid = attempt(form, lambda: _sent(form))
     motion = attempt(form, lambda: _save(year, form, grid)) if complete and grid else None
@@ -84,6 +84,13 @@ def draft_sums(year: int) -> Response:
     return _page(year, DraftForm(), _typed())
 
 
+def _guard(form: DraftForm, begun: Motion | None) -> DraftForm:
+    """Guard the text of the motion, which has the lines in it."""
+    return form.guard(
+        DraftForm(formdata=None, mover=begun.mover if begun else ""), {_("Text"): begun.text if begun else ""}
+    )
+
+
 def _payers() -> dict[str, str]:
     return payers_of(list_departments())
 
@@ -105,8 +112,7 @@ def _sent(form: DraftForm) -> Grid:
 def _save(year: int, form: DraftForm, grid: Grid) -> Motion:
     start_writing()
     draft, lines = find_draft(year), grid.check()
-    begun = draft or find_begun(year)
-    form.check_seen(begun.text if begun else "")
+    _guard(form, draft or find_begun(year)).check_seen()
     return actions.save_draft(
         actor(), year, draft, text=text_value(form.text), mover=text_value(form.mover), subjects=lines
     )

@@ -27,7 +27,7 @@ from govern.votes.routes import words
 from govern.votes.rules.access import may_see
 from govern.votes.rules.course import VoteState
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message, prefilled, submitted
+from govern.web.forms import attempt, editing, flash_message, prefilled, submitted
 from govern.web.markdown import as_file
 from govern.web.pages import page
 
@@ -112,7 +112,7 @@ def disposition(vote: Forum, number: int) -> Response | Redirect:
     """Give the secretariat's answer to a comment."""
     comment = read.get_comment(vote.motion.id, number)
     given = comment.disposition.value if comment.disposition else None
-    form = prefilled(DispositionForm, disposition=given, reason=comment.reason)
+    form = editing(DispositionForm, disposition=given, reason=comment.reason)
 
     def act() -> None:
         chosen = Disposition(form.disposition.data)
@@ -131,7 +131,7 @@ def window(vote: Forum) -> Response | Redirect:
     """Set until when comments are taken."""
     kept, zone = read.find_discussion(vote.motion.id), current_user.cluster.zone
     last = clock.local_day(kept.closes_at - timedelta(microseconds=1), zone) if kept and kept.closes_at else None
-    form = prefilled(WindowForm, obj=kept, last_day=last)
+    form = editing(WindowForm, obj=kept, last_day=last)
 
     def act() -> None:
         actions.set_window(actor(), vote, closes_at=form.closing(zone), grace_days=form.grace_days.data or 0)

@@ -22,7 +22,7 @@ from govern.invoices.forms import SenderForm
 from govern.kernel.errors import InputError
 from govern.ledger.forms import OnceForm
 from govern.web.amounts import minor_typed
-from govern.web.forms import text_value
+from govern.web.forms import EditForm, text_value
 
 LONG = 300
 
@@ -126,7 +126,7 @@ class ReliefForm(FlaskForm):
     reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)])
 
 
-class DraftForm(FlaskForm):
+class DraftForm(EditForm):
     """A tariff as a document."""
 
     from_year = IntegerField(

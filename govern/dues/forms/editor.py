@@ -6,7 +6,6 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from werkzeug.datastructures import MultiDict
 from wtforms import Field, IntegerField, SelectField, SelectMultipleField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
@@ -21,6 +20,7 @@ from govern.tariffs import editing
 from govern.tariffs.places import load
 from govern.tariffs.reading import unit_called
 from govern.web.amounts import plain_number
+from govern.web.forms import EditForm
 
 YEARS = (1900, 2200)
 MOST_ROWS = 200
@@ -56,7 +56,7 @@ class Listing:
     kinds: dict[str, Any]
 
 
-class EditorForm(FlaskForm):
+class EditorForm(EditForm):
     """``from_year`` and, beside it, a field for each value of ``node``; ``sections`` says where they stand."""
 
     from_year = IntegerField(_l("From year"), [InputRequired(_l("Type the first fiscal year.")), NumberRange(*YEARS)])

@@ -24,7 +24,7 @@ from govern.tariffs import FORMAT, slug
 from govern.tariffs.aliases import SAME
 from govern.tariffs.editing import changed
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message, int_value, prefilled, text_value
+from govern.web.forms import attempt, editing, flash_message, int_value, text_value
 from govern.web.pages import page
 
 ITS_OWN = ("name", "adopted_by", "valid_from", "valid_to")
@@ -80,13 +80,18 @@ def _blank_editor(text: str, year: int) -> EditorForm:
     return form
 
 
+def _stored(draft: TariffDraft | None) -> dict[str, str]:
+    """Return what saving the editor replaces; its rows come and go, so it is guarded as a whole."""
+    return {_("Year"): str(draft.from_year), _("Tariff"): draft.document} if draft else {}
+
+
 def _edited(draft: TariffDraft | None) -> Response:
     """Rows come and go without anything written; saving keeps the draft, and faults stand at their field."""
     node, command = sent_node(request.form), request.form.get("do", "")
-    form = editor(node, list_categories(), request.form)
+    form = editor(node, list_categories(), request.form).guard(texts=_stored(draft))
     if command:
         focus = changed(form.node, command)
-        form = editor(form.node, list_categories())
+        form = editor(form.node, list_categories()).guard(texts=_stored(draft))
         form.from_year.process(request.form)
         return _editor_page(form, draft, focus)
     made = attempt(form, lambda: _save(form, form.document(), draft)) if form.validate_on_submit() else None
@@ -162,7 +167,7 @@ def _draft_page(found: TariffDraft, form: DecisionForm) -> Response:
 @allow(rules.may_keep_dues, draft=queries.get_draft)
 def edit_draft(draft: TariffDraft) -> Response:
     """The draft, part by part."""
-    return _editor_page(_blank_editor(draft.document, draft.from_year), draft)
+    return _editor_page(_blank_editor(draft.document, draft.from_year).guard(texts=_stored(draft)), draft)
 
 
 @bp.post("/tariffs/drafts/<int:draft_id>/edit")
@@ -180,7 +185,7 @@ def update_draft(draft: TariffDraft) -> Response:
 @allow(rules.may_keep_dues, draft=queries.get_draft)
 def edit_draft_text(draft: TariffDraft) -> Response:
     """Change the draft as a document."""
-    return _written(prefilled(DraftForm, from_year=draft.from_year, document=draft.document), draft)
+    return _written(editing(DraftForm, from_year=draft.from_year, document=draft.document), draft)
 
 
 @bp.post("/tariffs/drafts/<int:draft_id>/adopt")

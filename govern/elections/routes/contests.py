@@ -54,7 +54,8 @@ def new() -> Response | Redirect:
 def edit(vote: VoteDetail) -> Response | Redirect:
     """Change a vote between options while it is only prepared."""
     _only_options(vote)
-    form, announced = _form(None if request.method == "POST" else _kept(vote)), vote.announced
+    stored, announced = _form(_kept(vote)), vote.announced
+    form = (_form() if request.method == "POST" else stored).guard(stored)
     if "more" not in request.form and form.validate_on_submit() and attempt(form, lambda: _revise(form, vote)):
         say_saved(vote, announced=announced)
         _tell_vacant(vote.vote.id)

@@ -14,7 +14,7 @@ from govern.ledger.routes import bp
 from govern.ledger.routes.reports import FUND_KINDS, KINDS
 from govern.ledger.rules import AccountKind, FundKind
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, flash_message, prefilled, run_and_flash, text_value
+from govern.web.forms import accepted, attempt, editing, flash_message, run_and_flash, text_value
 from govern.web.pages import page
 
 
@@ -58,7 +58,7 @@ def _add_account(form: AccountForm) -> Account:
 @allow(rules.may_keep_books, account=get_account)
 def edit_account(account: Account) -> Response:
     """Rename an account."""
-    form, code = prefilled(NameForm, name=account.name), account.code
+    form, code = editing(NameForm, name=account.name), account.code
     if form.validate_on_submit() and accepted(
         form, lambda: actions.rename_account(actor(), account, name=text_value(form.name))
     ):

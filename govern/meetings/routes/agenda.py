@@ -15,7 +15,7 @@ from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.course import MeetingState
 from govern.meetings.rules.planning import check_prepared
 from govern.web.access import actor, allow
-from govern.web.forms import flash_message, prefilled, submitted
+from govern.web.forms import editing, flash_message, submitted
 from govern.web.pages import page
 
 
@@ -43,7 +43,7 @@ def edit_item(agenda_item: ItemSheet) -> Response | Redirect:
     item = agenda_item.item
     kept = {"title": item.title, "purpose": item.purpose, "kind": item.kind.value, "vote": item.vote_id or 0}
     kept |= {"minutes_planned": item.minutes_planned, "confidential": is_confidential(item)}
-    form = _with_votes(prefilled(ItemForm, data=kept), agenda_item.sheet, item.id)
+    form = _with_votes(editing(ItemForm, data=kept), agenda_item.sheet, item.id)
     if not form.is_submitted():
         check_prepared(agenda_item.state)
     if submitted(form, lambda: change_item(actor(), item, **form.values), _("The changes are saved.")):

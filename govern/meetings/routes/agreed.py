@@ -17,7 +17,7 @@ from govern.tasks.forms import TaskForm, key_of
 from govern.tasks.queries import get_task, list_other_owners, list_owners, name_of
 from govern.tasks.rules import owner_of
 from govern.web.access import actor, allow
-from govern.web.forms import flash_message, submitted
+from govern.web.forms import editing, flash_message, submitted
 from govern.web.pages import page
 
 
@@ -53,7 +53,7 @@ def _form(line: ActionItem) -> TaskForm:
     owners |= {key_of(has): name_of(has)}
     owner = next((key for key, name in owners.items() if name == line.owner), key_of(has))
     del owners["0"]
-    form = TaskForm(title=line.title, due_on=line.due_on, owner=owner)
+    form = editing(TaskForm, title=line.title, due_on=line.due_on, owner=owner)
     form.offer(list(owners.items()))
     return form
 

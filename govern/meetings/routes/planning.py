@@ -60,10 +60,13 @@ def edit(meeting: MeetingDetail) -> Response:
     """The form with what is planned."""
     if meeting.state is not MeetingState.CALLED:
         check_prepared(meeting.state)
+    return page("meetings/edit.html", form=_with_bodies(_stored(meeting)), meeting=meeting)
+
+
+def _stored(meeting: MeetingDetail) -> MeetingForm:
     items = list_items(meeting.id)
-    agenda = {"agenda": _as_text(items), "seen": agenda_mark(items)}
-    form = _with_bodies(MeetingForm(data=_kept(meeting.meeting) | agenda))
-    return page("meetings/edit.html", form=form, meeting=meeting)
+    form = MeetingForm(formdata=None, data=_kept(meeting.meeting), agenda=_as_text(items), seen=agenda_mark(items))
+    return form.guard(form)
 
 
 @bp.post("/<int:meeting_id>/edit")
@@ -71,6 +74,9 @@ def edit(meeting: MeetingDetail) -> Response:
 def update(meeting: MeetingDetail) -> Response | Redirect:
     """Another title, time, place or agenda; once it is called everybody invited is told of another time or place."""
     form, moves = _with_bodies(MeetingForm(data={"body": meeting.body_id})), meeting.state is MeetingState.CALLED
+    stored = _stored(meeting)
+    if form.guard(stored).meanwhile:  # the refusal shows another agenda too
+        form.seen.data = stored.seen.data
     if form.validate_on_submit() and accepted(form, lambda: (_move if moves else _change)(meeting, form)):
         flash_message(_("Everybody invited gets an e-mail.") if moves else _("The changes are saved."))
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)

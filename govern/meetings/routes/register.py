@@ -22,7 +22,7 @@ from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.course import Duty, Mark, MinutesState, Presence
 from govern.tasks import queries as tasks
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, flash_message, text_value
+from govern.web.forms import accepted, attempt, editing, flash_message, text_value
 from govern.web.pages import page, wants_fragment
 
 Choice = TypeVar("Choice", bound=StrEnum)
@@ -106,14 +106,14 @@ def add_alternate(meeting: MeetingDetail) -> Redirect:
 @allow(may_manage, attendance=get_attendee)
 def attendee(attendance: Attendance) -> Response:
     """Everything that can be noted of one person."""
-    return _show_attendee(attendance, NameForm(obj=attendance))
+    return _show_attendee(attendance, editing(NameForm, obj=attendance))
 
 
 @bp.post("/attendance/<int:attendance_id>/name")
 @allow(may_manage, attendance=get_attendee)
 def rename_attendee(attendance: Attendance) -> Response | Redirect:
     """Put right how the person or its organisation is written."""
-    form = NameForm()
+    form = editing(NameForm, obj=attendance)
     if form.validate_on_submit():
         given = {"name": text_value(form.name), "organisation": text_value(form.organisation)}
         attempt(form, lambda: corrections.rename_attendee(actor(), attendance, **given))

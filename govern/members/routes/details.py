@@ -16,7 +16,7 @@ from govern.members.queries.details import get_licence, get_site
 from govern.members.queries.register import Card, get_card, get_member
 from govern.members.routes import bp
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, date_value, flash_message, int_value, prefilled, submitted, text_value
+from govern.web.forms import PlainForm, date_value, editing, flash_message, int_value, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -72,7 +72,7 @@ def renew_licence(licence: Licence) -> Response:
 @allow(rules.may_keep, licence=get_licence)
 def end_licence(licence: Licence) -> Response:
     """Set the last day of a licence."""
-    form = prefilled(LicenceEndForm, obj=licence)
+    form = editing(LicenceEndForm, obj=licence)
     if submitted(
         form,
         lambda: register.end_licence(

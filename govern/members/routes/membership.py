@@ -16,7 +16,7 @@ from govern.members.queries import membership
 from govern.members.queries.register import get_member
 from govern.members.routes import bp
 from govern.web.access import actor, allow
-from govern.web.forms import date_value, prefilled, submitted, text_value
+from govern.web.forms import date_value, editing, prefilled, submitted, text_value
 from govern.web.pages import page
 
 
@@ -136,7 +136,7 @@ def new_class() -> Response:
 @allow(rules.may_keep, found=membership.get_class)
 def edit_class(found: MembershipClass) -> Response:
     """Change a class."""
-    form = prefilled(ClassForm, obj=found)
+    form = editing(ClassForm, obj=found)
     if submitted(form, lambda: save_class(actor(), found, **form.values()), _("The class is changed.")):
         return redirect(url_for("members.classes"), code=303)
     return _class_form_page(form, found)
@@ -146,7 +146,7 @@ def edit_class(found: MembershipClass) -> Response:
 @allow(rules.may_keep)
 def by_laws() -> Response:
     """Set the by-laws' figures about membership from now on."""
-    form = prefilled(ByLawsForm, obj=membership.get_by_laws())
+    form = editing(ByLawsForm, obj=membership.get_by_laws())
     if submitted(form, lambda: set_by_laws(actor(), form.figures()), _("The figures are recorded.")):
         return redirect(url_for("members.by_laws"), code=303)
     return page(

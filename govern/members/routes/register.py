@@ -37,7 +37,7 @@ from govern.members.routes.details import to_member
 from govern.members.rules import MemberStatus
 from govern.members.rules.rights import warning_due
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message, prefilled, submitted, text_value
+from govern.web.forms import attempt, editing, flash_message, submitted, text_value
 from govern.web.pages import page
 
 PAGE_SIZE = 50
@@ -212,9 +212,8 @@ def new() -> Response:
 @allow(rules.may_keep, member=get_card)
 def edit(member: Card) -> Response:
     """Change the member's fields."""
-    form = prefilled(MemberForm, obj=member.member).offer(list_categories(), member.member.country)
-    if not form.is_submitted():
-        form.category.data = member.category.code
+    form = editing(MemberForm, obj=member.member, category=member.category.code)
+    form.offer(list_categories(), member.member.country)
 
     def act() -> None:
         category = get_category(text_value(form.category))

@@ -18,7 +18,7 @@ from govern.members.queries.register import (
 )
 from govern.members.routes import bp
 from govern.web.access import actor, allow
-from govern.web.forms import flash_message, prefilled, submitted, text_value
+from govern.web.forms import editing, flash_message, submitted, text_value
 from govern.web.pages import page
 
 
@@ -62,9 +62,8 @@ def new_category() -> Response:
 def edit_category(category: Category) -> Response:
     """Change the category; its code stays."""
     colleges = list_colleges()
-    form = prefilled(CategoryForm, obj=category).offer(colleges)
-    if not form.is_submitted():
-        form.college.data = next((college.code for college in colleges if college.id == category.college_id), "")
+    code = next((college.code for college in colleges if college.id == category.college_id), "")
+    form = editing(CategoryForm, obj=category, college=code).offer(colleges)
 
     def act() -> None:
         college = get_college(text_value(form.college)) if text_value(form.college) else None
@@ -93,7 +92,7 @@ def new_college() -> Response:
 @allow(rules.may_keep, college=get_college_by_id)
 def edit_college(college: College) -> Response:
     """Change the name of a college; its code stays."""
-    form = prefilled(CollegeForm, obj=college)
+    form = editing(CollegeForm, obj=college)
     if form.validate_on_submit():
         change_college(actor(), college, name=text_value(form.name))
         flash_message(_("The college is changed."))

@@ -63,11 +63,14 @@ def edition(draft: Draft) -> Response:
     return _shown(draft)
 
 
+def _whole(draft: Draft) -> EditionForm:
+    form = EditionForm(None, obj=draft.edition)
+    return form.guard(form)
+
+
 def _shown(draft: Draft, form: EditionForm | None = None, source: SourceForm | None = None) -> Response:
     edition, instruments = draft.edition, list_instruments()
-    clauses, whole = rules.read_clauses(edition.text), form or EditionForm(None, obj=edition)
-    if form is None:
-        whole.show_seen(edition.text)
+    clauses, whole = rules.read_clauses(edition.text), form or _whole(draft)
     none = [_("No clause was found. Write MUST, SHOULD or MAY in capital letters in each clause.")]
     return page(
         "standards/drafts/show.html",
@@ -95,7 +98,7 @@ def _offer(form: SourceForm, draft: Draft, instruments: Mapping[str, Instrument]
 @reads_first
 def revise(draft: Draft) -> Response | Redirect:
     """Save the whole text; one that somebody else changed meanwhile is replaced only when asked again."""
-    form = EditionForm()
+    form = EditionForm().guard(_whole(draft))
     if form.validate_on_submit():
         attempt(form, lambda: _revise(draft, form))
     return _shown(draft, form) if form.errors else _saved(draft)
@@ -104,7 +107,7 @@ def revise(draft: Draft) -> Response | Redirect:
 def _revise(draft: Draft, form: EditionForm) -> None:
     text, given = form.written(), {name: form[name].data for name in ("label", "from_on", "months")}
     start_writing()
-    form.check_seen(draft.edition.text)
+    form.guard(_whole(draft)).check_seen()
     actions.revise_edition(actor(), draft.edition, text=text, **given)
 
 
@@ -119,19 +122,18 @@ def write(draft: Draft) -> Response | Redirect:
     """The form of one clause, ``?code=`` or a new one."""
     code, clauses = request.args.get("code", ""), rules.read_clauses(draft.edition.text)
     there = next((each for each in clauses if each.code == code), None)
-    form, said = ClauseForm(), rules.write_clause(there) if there else ""
+    stored = ClauseForm(formdata=None)
+    if there:
+        stored.show(there)
+    form = (ClauseForm() if request.method == "POST" else stored).guard(stored)
     form.binds.offer({each.code: each.name for each in list_categories()})
     if form.validate_on_submit():
         section, key = (there.section, code) if there else ("", "")
         save = partial(actions.write_clauses, actor(), draft.edition)
-        if accepted(form, lambda: (form.check_seen(said), save({key: form.clause(section)}))):
+        if accepted(form, lambda: save({key: form.clause(section)})):
             return _saved(draft)
-    elif request.method == "GET":
-        form.show_seen(said)
-        if there:
-            form.show(there)
-        else:
-            form.code.data = rules.next_code(each.code for each in clauses)
+    elif request.method == "GET" and not there:
+        form.code.data = rules.next_code(each.code for each in clauses)
     back = url_for(".edition", draft_id=draft.edition.id)
     return page("standards/drafts/form.html", form=form, title=code or _("New clause"), back=back)
 

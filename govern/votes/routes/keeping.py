@@ -69,7 +69,8 @@ def _prepared(vote: Vote) -> Redirect:
 @allow(may_manage_prepared, vote=get_sheet)
 def edit(vote: VoteDetail) -> Response | Redirect:
     """Change the motion or its rule while the vote is only prepared."""
-    form, announced = _form(vote, None if request.method == "POST" else _kept(vote)), vote.announced
+    stored, announced = _form(vote, _kept(vote)), vote.announced
+    form = (_form(vote) if request.method == "POST" else stored).guard(stored)
 
     def act() -> Vote:
         motion, free = vote.motion, "text" in form
