@@ -34,6 +34,7 @@ from govern.room_votes.rules import Numbers
 from govern.votes.forms import RecusingForm
 from govern.votes.rules.course import Choice
 from govern.web.forms import EditForm, text_value
+from govern.web.paging import read_cursor
 from govern.web.years import asked_year
 
 # --- Who is there, and what is minuted.
@@ -181,23 +182,13 @@ class ListAnswerForm(AnswerForm):
 
 def meeting_filter(args: "MultiDict[str, str]") -> MeetingFilter:
     """What the list's address asks for; unknown values fall back to the coming meetings."""
-    view = args.get("view", View.COMING.value)
+    view, before = args.get("view", View.COMING.value), read_cursor("before", datetime.fromisoformat)
     return MeetingFilter(
         view=View(view) if view in {item.value for item in View} else View.COMING,
         q=args.get("q", "").strip(),
-        before=read_cursor(args.get("before", "")),
+        before=before if before and before[0].tzinfo else None,
         year=asked_year(),
     )
-
-
-def read_cursor(text: str) -> tuple[datetime, int] | None:
-    """``2026-11-20T09:00:00+00:00.17`` -> (instant, id); None when it is no cursor."""
-    instant, _dot, number = text.rpartition(".")
-    try:
-        found = datetime.fromisoformat(instant), int(number)
-    except ValueError:
-        return None
-    return found if found[0].tzinfo is not None else None
 
 
 # --- Planning and calling a meeting.

@@ -16,6 +16,7 @@ from govern.kernel.actor import Actor
 from govern.tasks.queries import Show, TaskFilter
 from govern.tasks.rules import SECRETARIAT, Owner, answers_for
 from govern.web.forms import EditForm
+from govern.web.paging import read_cursor
 from govern.web.years import asked_year
 
 LONGEST = 2000
@@ -135,15 +136,6 @@ def task_filter(args: "MultiDict[str, str]", actor: Actor) -> TaskFilter:
         mine=owner == "mine",
         show=Show(show) if show in {item.value for item in Show} else Show.TO_DO,
         q=args.get("q", "").strip(),
-        after=read_cursor(args.get("after", "")),
+        after=read_cursor("after", date.fromisoformat),
         year=asked_year(),
     )
-
-
-def read_cursor(text: str) -> tuple[date, int] | None:
-    """``2026-11-20.17`` -> (day, id); None when it is no cursor."""
-    day, _dot, number = text.partition(".")
-    try:
-        return date.fromisoformat(day), int(number)
-    except ValueError:
-        return None

@@ -49,7 +49,6 @@ from govern.tasks.rules import (
     reads_of_others,
 )
 
-PAGE_SIZE = 50
 MOST_GOALS = 200
 STATES = select(Task.id, Task.state, Task.source_kind, Task.source_id).subquery("task_states")
 """Key, state and source of every task, for others to join."""
@@ -108,7 +107,7 @@ def get_task_with_owner(task_id: int) -> Row[*tuple[Any, ...]]:
 
 
 def list_tasks(
-    actor: Actor, wanted: TaskFilter, *, today: date, size: int | None = PAGE_SIZE, sources: Sources | None = None
+    actor: Actor, wanted: TaskFilter, *, today: date, size: int | None = None, sources: Sources | None = None
 ) -> Sequence[Row[*tuple[Any, ...]]]:
     """Rows ``(Task, owner)`` by due day, those that are over the newest first.
 

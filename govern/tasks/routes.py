@@ -37,6 +37,7 @@ from govern.tasks.rules import TaskAction, TaskState
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, date_value, flash_message, prefilled
 from govern.web.pages import page
+from govern.web.paging import PAGE_SIZE, cut
 from govern.web.sheets import Cell
 
 bp = Blueprint("tasks", __name__, url_prefix="/tasks")
@@ -59,17 +60,16 @@ def index() -> Response:
     """Tasks by due day: mine or all, narrowed by state and words."""
     wanted = task_filter(request.args, actor())
     today = today_here()
-    rows = queries.list_tasks(actor(), wanted, today=today)
-    shown = rows[: queries.PAGE_SIZE]
-    last = shown[-1].Task if len(rows) > queries.PAGE_SIZE else None
+    rows = queries.list_tasks(actor(), wanted, today=today, size=PAGE_SIZE)
+    found = cut(rows, key=lambda row: f"{row.Task.due_on}.{row.Task.id}")
     return page(
         "tasks/index.html",
         fragment="list",
-        rows=shown,
+        rows=found.rows,
         wanted=wanted,
         today=today,
         counts=queries.count_tasks(actor()),
-        cursor=f"{last.due_on.isoformat()}.{last.id}" if last else None,
+        cursor=found.older,
         is_overdue=rules.is_overdue,
         may_assign=rules.may_assign(actor()),
     )
@@ -83,7 +83,7 @@ def export() -> Response | Redirect:
     head = [_("Task"), _("From"), _("Owner"), _("Due"), _("State")]
     rows: list[list[Cell]] = [
         [task.title, task.source_label, owner or _("Secretariat"), task.due_on, _state(task, today)]
-        for task, owner in queries.list_tasks(actor(), wanted, today=today, size=None)
+        for task, owner in queries.list_tasks(actor(), wanted, today=today)
     ]
     return send_table(f"tasks-{today}", head, rows)
 

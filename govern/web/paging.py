@@ -1,6 +1,6 @@
 """Keyset paging: the next page starts after the last row shown, so its cost does not grow with the table."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from operator import attrgetter
 from typing import Any
@@ -28,6 +28,18 @@ def _cursor(text: str) -> int:
     return max(-1, min(int(text), LARGEST_KEY))
 
 
+def read_cursor(name: str, *parts: Callable[[str], Any], between: str = ".") -> tuple[Any, ...] | None:
+    """Read the cursor ``?name=`` of a list that is ordered by ``parts`` and then by key; None where it is none.
+
+    ``read_cursor("after", date.fromisoformat)`` makes (day, 17) of ``2026-11-20.17``.
+    """
+    *texts, key = request.args.get(name, "").rsplit(between, len(parts))
+    try:
+        return (*(read(text) for read, text in zip(parts, texts, strict=True)), _cursor(key))
+    except ValueError:
+        return None
+
+
 def keyset(
     statement: Select[Any], column: InstrumentedAttribute[int], *, size: int = PAGE_SIZE
 ) -> tuple[Select[Any], bool]:
@@ -43,12 +55,14 @@ def keyset(
     return statement.order_by(None).order_by(column.desc()).limit(size + 1), False
 
 
-def cut(rows: Sequence[Any], *, backwards: bool, size: int = PAGE_SIZE, key: str = "id") -> Page:
-    """The page out of the rows ``keyset`` asked for; ``key`` may be a path such as ``Decision.id``."""
+def cut(
+    rows: Sequence[Any], *, backwards: bool = False, size: int = PAGE_SIZE, key: str | Callable[[Any], str] = "id"
+) -> Page:
+    """The page out of one row more than ``size``; ``key``: a path such as ``Decision.id``, or what writes a cursor."""
     more, kept = len(rows) > size, list(rows[:size])
     if backwards:
         kept.reverse()
-    read = attrgetter(key)
+    read = attrgetter(key) if isinstance(key, str) else key
     first, last = (str(read(kept[0])), str(read(kept[-1]))) if kept else (None, None)
     came = request.args.get("before") is not None
     return Page(kept, last if (backwards or more) else None, first if (more if backwards else came) else None)

@@ -23,7 +23,7 @@ from govern.invoices.rules import lines_of, reference_of
 from govern.members.queries.register import get_card, list_categories
 from govern.web.access import actor, allow
 from govern.web.pages import page
-from govern.web.paging import PAGE_SIZE, cut
+from govern.web.paging import PAGE_SIZE, cut, read_cursor
 
 
 def chosen_filter(usual: InvoiceFilter) -> InvoiceFilter:
@@ -39,22 +39,14 @@ def chosen_filter(usual: InvoiceFilter) -> InvoiceFilter:
     )
 
 
-def _cursor() -> tuple[tuple[int, date, int] | None, bool]:
-    """The edge of the page asked for ("0_2026-06-23_19") and whether the list runs backwards; None for a broken one."""
-    backwards = "after" in request.args
-    try:
-        settled, day, key = request.args.get("after" if backwards else "before", "").split("_")
-        return (int(settled), date.fromisoformat(day), int(key)), backwards
-    except ValueError:
-        return None, False
-
-
 @bp.get("/")
 @allow(rules.may_read_ledger)
 def index() -> Response:
     """What is open, the oldest due day first, or the invoices of a year, with the figures."""
-    today = today_here()
-    chosen, (cursor, backwards) = chosen_filter(InvoiceFilter("open")), _cursor()
+    today, chosen = today_here(), chosen_filter(InvoiceFilter("open"))
+    side = "after" if "after" in request.args else "before"
+    cursor = read_cursor(side, int, date.fromisoformat, between="_")
+    backwards = side == "after" and cursor is not None
     rows = list_invoices(actor(), chosen, on=today, cursor=cursor, backwards=backwards, limit=PAGE_SIZE + 1)
     return page(
         "dues/index.html",

@@ -8,7 +8,7 @@ from govern.meetings.actions.calendar import calendar_entry
 from govern.meetings.actions.guard import competition_statement
 from govern.meetings.forms import meeting_filter
 from govern.meetings.queries.guard import objections_of
-from govern.meetings.queries.lists import PAGE_SIZE, count_views, list_meetings
+from govern.meetings.queries.lists import count_views, list_meetings
 from govern.meetings.queries.next_agenda import count_proposals
 from govern.meetings.queries.sheets import (
     ItemSheet,
@@ -36,6 +36,7 @@ from govern.meetings.rules.planning import may_be_cancelled, took_place
 from govern.tasks import rules as task_rules
 from govern.web.access import actor, allow
 from govern.web.pages import page, wants_fragment
+from govern.web.paging import PAGE_SIZE, cut
 
 
 @bp.get("/")
@@ -44,15 +45,14 @@ def index() -> Response:
     """Meetings this person may read: the coming ones, or those that were."""
     chosen = meeting_filter(request.args)
     rows = list_meetings(actor(), chosen=chosen, limit=PAGE_SIZE + 1)
-    shown = rows[:PAGE_SIZE]
-    last = shown[-1].Meeting if len(rows) > PAGE_SIZE else None
+    found = cut(rows, key=lambda row: f"{row.Meeting.starts_at.isoformat()}.{row.Meeting.id}")
     return page(
         "meetings/index.html",
         fragment="list",
-        rows=shown,
+        rows=found.rows,
         chosen=chosen,
         counts=count_views(actor()),
-        cursor=f"{last.starts_at.isoformat()}.{last.id}" if last else None,
+        cursor=found.older,
         words=words,
         may_manage=may_manage(actor()),
         may_propose=may_propose(actor()),
