@@ -11,6 +11,7 @@ from openpyxl import load_workbook
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.tasks.actions.life import assign_task
+from govern.votes.actions.declaring import declare
 from govern.web.sheets import xlsx_file
 from tests.areas import votes_material as story
 from tests.areas.votes_material import YES, simple
@@ -32,7 +33,7 @@ def clients(app, at_d):
     story.cast_all(house, vote, YES)
     assign_task(SYSTEM, title="Send the budget", due_on=date(2027, 1, 9))
     with story.after_closing(vote):
-        story.actions.declare(house.staff, vote)
+        declare(house.staff, vote)
         db.session.commit()
         staff, delegate = house.staff_user.id, house.delegates["M02"].id
         key = f"member:{house.members['M02'].id}"
