@@ -19,4 +19,4 @@ class Finding:
 
 
 Check = Callable[[], Finding]
-"""A self-check reads the database and changes nothing. Packages connect theirs to govern.audit.signals.checks."""
+"""A self-check reads the database and changes nothing. Packages connect theirs to audit.signals.checks."""

@@ -96,7 +96,7 @@ def test_the_words_on_a_rule_cannot_be_edited_nor_its_majority_lowered(house, cl
     send_rule(clerk, "1/10", "motion")
     key, words = newest(Vote).id, get_sheet(newest(Vote).id).motion.text
     form = lxml.html.fromstring(clerk.get(f"/votes/{key}/edit").text).get_element_by_id("vote-form")
-    assert set(form.fields) - {"csrf_token", "as"} == {"follows", "mover", "profile"}
+    assert set(form.fields) - {"csrf_token", "as", "seen"} == {"follows", "mover", "profile"}
     other = {"title": "By-laws", "text": "The assembly decides by three quarters.", "mover": "Board"}
     assert clerk.post(f"/votes/{key}/edit", data=other | {"profile": "ordinary"}).status_code == 422
     assert clerk.post(f"/votes/{key}/edit", data=other | {"profile": "statutes"}).status_code == 303
