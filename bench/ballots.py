@@ -13,9 +13,9 @@ from bench.installation import Installation
 from bench.material import World, add_members, found_world, open_vote, store_ballots
 from bench.serving import Server, serving
 from bench.statements import counted
-from govern.audit.models import AuditEntry
 from govern.extensions import db
-from govern.votes.models import Ballot
+from govern.services.audit.models import AuditEntry
+from govern.voting.votes.models import Ballot
 
 RATIO = {"sqlite": 0.30, "postgresql": 0.20}
 CPU = {"sqlite": 6.0, "postgresql": 8.0}

@@ -9,8 +9,8 @@ from bench.installation import Installation
 from bench.recounts import fastest
 from govern.bankfiles.model import BankFile
 from govern.bankfiles.reading import read_bank_file
-from govern.banking.rules.matching import Known, OpenInvoice, Proposal, Received, Sender, propose
-from govern.invoices.rules import reference_of
+from govern.finance.banking.rules.matching import Known, OpenInvoice, Proposal, Received, Sender, propose
+from govern.finance.invoices.rules import reference_of
 
 LINES = 10_000
 TARGET = 10.0

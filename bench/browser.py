@@ -10,7 +10,7 @@ from flask_login import login_user
 from flask_wtf.csrf import generate_csrf
 from itsdangerous import URLSafeTimedSerializer
 
-from govern.accounts.queries.signed_in import load_signed_in
+from govern.people.accounts.queries.signed_in import load_signed_in
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,13 +12,13 @@ from bench.figures import Row
 from bench.filling import tell
 from bench.installation import Installation
 from govern.extensions import db
-from govern.files.actions import start_making
-from govern.files.queries import get_making
-from govern.invoices.handlers import INVOICES_ZIP
-from govern.invoices.models import Instalment, Invoice
-from govern.invoices.queries import count_issued
-from govern.jobs.actions import run_chains
+from govern.finance.invoices.handlers import INVOICES_ZIP
+from govern.finance.invoices.models import Instalment, Invoice
+from govern.finance.invoices.queries import count_issued
 from govern.kernel.actor import SYSTEM
+from govern.services.files.actions import start_making
+from govern.services.files.queries import get_making
+from govern.services.jobs.actions import run_chains
 from govern.web import pdf
 
 SECONDS = 30.0

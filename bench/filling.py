@@ -10,21 +10,21 @@ from sqlalchemy import insert, select
 
 from bench.browser import Person
 from bench.material import sign_in
-from govern.accounts.models import Appointment, User
-from govern.audit.models import AuditEntry
 from govern.demo.seed import seed_demo
-from govern.dues.models import Assessment, Payment
 from govern.extensions import db
-from govern.invoices.models import Instalment, Invoice
+from govern.finance.dues.models import Assessment, Payment
+from govern.finance.invoices.models import Instalment, Invoice
+from govern.finance.ledger.actions import post_entry
+from govern.finance.ledger.rules import BANK, RECEIVABLES, LegDraft
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
-from govern.ledger.actions import post_entry
-from govern.ledger.rules import BANK, RECEIVABLES, LegDraft
 from govern.meetings.models import AgendaItem, Meeting
-from govern.members.models import Member
+from govern.people.accounts.models import Appointment, User
+from govern.people.members.models import Member
 from govern.reviews.models import Review
+from govern.services.audit.models import AuditEntry
 from govern.tasks.models import Task, TaskEvent
-from govern.votes.models import Decision, Motion, Vote
+from govern.voting.votes.models import Decision, Motion, Vote
 
 PERSONAS = {
     "secretariat": (Capacity.STAFF, Role.SECRETARIAT),

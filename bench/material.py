@@ -8,23 +8,23 @@ from typing import Any
 from sqlalchemy import Integer, LargeBinary, bindparam, insert, text
 
 from bench.browser import Person
-from govern.accounts.keys import new_token, token_hash
-from govern.accounts.models import Appointment, SignInSession, User
-from govern.bodies.models import Body
-from govern.bodies.rules import BodyKind
-from govern.bylaws.actions import ProfileDraft, store_version
-from govern.bylaws.queries import get_profile
-from govern.cluster.models import Cluster
 from govern.database import Instant
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.members.models import Category, College, Member
-from govern.members.rules import MemberStatus
-from govern.votes.actions import opening
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import prepare_vote
-from govern.votes.models import Vote
+from govern.people.accounts.keys import new_token, token_hash
+from govern.people.accounts.models import Appointment, SignInSession, User
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.models import Category, College, Member
+from govern.people.members.rules import MemberStatus
+from govern.services.cluster.models import Cluster
+from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.bylaws.queries import get_profile
+from govern.voting.votes.actions import opening
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import prepare_vote
+from govern.voting.votes.models import Vote
 
 SINCE = date(2020, 1, 1)
 COLLEGES, CATEGORIES = 3, 6

@@ -17,7 +17,7 @@ from bench.installation import Installation
 from bench.serving import Server, serving
 from bench.statements import asked
 from govern.extensions import db
-from govern.votes.models import Decision
+from govern.voting.votes.models import Decision
 
 MOST_STATEMENTS, MOST_MILLISECONDS, MOST_MEGABYTES = 25, 100, 150
 LISTS = ("/members/", "/tasks/", "/decisions", "/votes/", "/audit/")

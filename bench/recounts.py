@@ -13,11 +13,6 @@ from bench import material
 from bench.figures import Row
 from bench.installation import Installation
 from govern import database
-from govern.audit.actions import seal
-from govern.audit.keys import mac_key
-from govern.audit.models import AuditEntry
-from govern.audit.queries.verification import verify_log
-from govern.audit.rules.entries import code_of, payload_of
 from govern.counting.ballots import Ballots
 from govern.counting.irv import count_irv
 from govern.counting.pb import Budget
@@ -27,9 +22,14 @@ from govern.counting.stv_scottish import count_stv_scottish
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.votes.models import Vote
-from govern.votes.queries.ballots import result_of
-from govern.votes.queries.records import get_vote
+from govern.services.audit.actions import seal
+from govern.services.audit.keys import mac_key
+from govern.services.audit.models import AuditEntry
+from govern.services.audit.queries.verification import verify_log
+from govern.services.audit.rules.entries import code_of, payload_of
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.ballots import result_of
+from govern.voting.votes.queries.records import get_vote
 
 MILLION = 1_000_000
 OPTIONS = tuple("ABCDEFGHIJ")

@@ -9,13 +9,13 @@ from flask_login import current_user
 from werkzeug.middleware.proxy_fix import ProxyFix
 
 from govern import areas, config, database
-from govern.accounts.rules import SESSION_LIFETIME
-from govern.audit.handlers import watch_session
 from govern.config import Settings
 from govern.extensions import Migrations, babel, csrf, db, htmx, login_manager
 from govern.kernel.catalogues import SOURCE, languages
 from govern.kernel.clock import zone_of
 from govern.kernel.writing import MEGABYTE
+from govern.people.accounts.rules import SESSION_LIFETIME
+from govern.services.audit.handlers import watch_session
 from govern.web import (
     access,
     acting,

@@ -6,52 +6,52 @@ from types import ModuleType
 from flask import Flask
 
 from govern import config
-from govern.accounts import wiring as accounts
-from govern.audit import wiring as audit
-from govern.audit.actions import seal
-from govern.banking import wiring as banking
-from govern.bodies import wiring as bodies
 from govern.budgets import wiring as budgets
-from govern.bylaws import wiring as bylaws
-from govern.cluster import wiring as cluster
-from govern.cluster.queries import find_cluster
 from govern.desk import wiring as desk
 from govern.desk.handlers import end_exclusions
 from govern.desk.queries.needs import badge_counts
-from govern.direct_debits import wiring as direct_debits
-from govern.discussion import wiring as discussion
-from govern.dues import wiring as dues
-from govern.dunning import wiring as dunning
-from govern.elections import wiring as elections
-from govern.files import wiring as files
+from govern.finance.banking import wiring as banking
+from govern.finance.direct_debits import wiring as direct_debits
+from govern.finance.dues import wiring as dues
+from govern.finance.dunning import wiring as dunning
+from govern.finance.invoices import wiring as invoices
+from govern.finance.ledger import wiring as ledger
 from govern.insights import wiring as insights
-from govern.installation import wiring as installation
-from govern.interests import wiring as interests
-from govern.invoices import wiring as invoices
-from govern.jobs import wiring as jobs
-from govern.jobs.actions import plan_daily, run_chains
-from govern.ledger import wiring as ledger
 from govern.meetings import wiring as meetings
-from govern.members import wiring as members
 from govern.navigation import GROUPS, with_entries
-from govern.notifications import wiring as notifications
-from govern.notifications.actions.sending import send_due
-from govern.papers import wiring as papers
-from govern.proxies import wiring as proxies
+from govern.people.accounts import wiring as accounts
+from govern.people.bodies import wiring as bodies
+from govern.people.installation import wiring as installation
+from govern.people.interests import wiring as interests
+from govern.people.members import wiring as members
 from govern.reviews import wiring as reviews
 from govern.reviews.actions.reminding import remind_departments
 from govern.reviews.actions.starting import record_deemings
-from govern.room_votes import wiring as room_votes
-from govern.search.actions import index_pending
-from govern.secret_ballots import wiring as secret_ballots
-from govern.secret_ballots.actions import destroy_remains
+from govern.services.audit import wiring as audit
+from govern.services.audit.actions import seal
+from govern.services.cluster import wiring as cluster
+from govern.services.cluster.queries import find_cluster
+from govern.services.files import wiring as files
+from govern.services.jobs import wiring as jobs
+from govern.services.jobs.actions import plan_daily, run_chains
+from govern.services.notifications import wiring as notifications
+from govern.services.notifications.actions.sending import send_due
+from govern.services.papers import wiring as papers
+from govern.services.search.actions import index_pending
 from govern.standards import wiring as standards
 from govern.tasks import wiring as tasks
-from govern.vote_reminders import wiring as vote_reminders
-from govern.vote_reminders.actions import remind_due
-from govern.votes import wiring as votes
-from govern.votes.actions.declaring import declare_due
-from govern.votes.actions.reopening import open_due_calls
+from govern.voting.bylaws import wiring as bylaws
+from govern.voting.discussion import wiring as discussion
+from govern.voting.elections import wiring as elections
+from govern.voting.proxies import wiring as proxies
+from govern.voting.room_votes import wiring as room_votes
+from govern.voting.secret_ballots import wiring as secret_ballots
+from govern.voting.secret_ballots.actions import destroy_remains
+from govern.voting.vote_reminders import wiring as vote_reminders
+from govern.voting.vote_reminders.actions import remind_due
+from govern.voting.votes import wiring as votes
+from govern.voting.votes.actions.declaring import declare_due
+from govern.voting.votes.actions.reopening import open_due_calls
 from govern.web import styleguide
 from govern.web.shell import Frame
 from govern.web.signals import nav_entries

@@ -4,21 +4,21 @@ from collections.abc import Iterable
 
 from flask_babel import gettext as _
 
-from govern.accounts import rules as account_rules
-from govern.audit import rules as audit_rules
-from govern.banking import rules as banking_rules
-from govern.bodies import rules as body_rules
-from govern.cluster import rules as cluster_rules
 from govern.desk import rules as desk_rules
-from govern.dues import rules as dues_rules
-from govern.interests import rules as interest_rules
+from govern.finance.banking import rules as banking_rules
+from govern.finance.dues import rules as dues_rules
+from govern.finance.ledger import rules as ledger_rules
 from govern.kernel.actor import Capacity
-from govern.ledger import rules as ledger_rules
 from govern.meetings.rules.access import acts
-from govern.members import rules as member_rules
+from govern.people.accounts import rules as account_rules
+from govern.people.bodies import rules as body_rules
+from govern.people.interests import rules as interest_rules
+from govern.people.members import rules as member_rules
 from govern.reviews import rules as review_rules
+from govern.services.audit import rules as audit_rules
+from govern.services.cluster import rules as cluster_rules
 from govern.tasks import rules as task_rules
-from govern.votes.rules.access import may_read
+from govern.voting.votes.rules.access import may_read
 from govern.web.shell import NavEntry
 
 NAVIGATION = (

@@ -17,10 +17,10 @@ from sqlalchemy import event, select
 from sqlalchemy.exc import DatabaseError
 
 from govern import database
-from govern.accounts.keys import token_hash
-from govern.accounts.models import SignInSession, User
 from govern.extensions import db
 from govern.kernel import clock
+from govern.people.accounts.keys import token_hash
+from govern.people.accounts.models import SignInSession, User
 
 PAGE_STATEMENTS = 25
 COUNTED = re.compile(r"\s*(SELECT|INSERT|UPDATE|DELETE|WITH)", re.IGNORECASE)

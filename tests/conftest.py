@@ -96,7 +96,7 @@ def make_app(instance, url):
 
 def _make_app(settings):
     app = create_app(settings)
-    app.config["WTF_CSRF_ENABLED"] = False  # tests/areas/test_csrf.py switches it on
+    app.config["WTF_CSRF_ENABLED"] = False  # tests/web/test_csrf.py switches it on
     app.test_client_class = CheckedClient
     return app
 

@@ -6,19 +6,19 @@ They add and flush; they do not go through actions, so use them only for what th
 from datetime import date, timedelta
 from itertools import count
 
-from govern.accounts.models import Appointment, User
-from govern.accounts.rules import Awaits, hat_key
-from govern.audit.handlers import enter_as_found
-from govern.bodies.models import Body, Seat
-from govern.bodies.rules import BodyKind
-from govern.cluster.models import Cluster, Department
 from govern.extensions import db
-from govern.invoices.models import Billing
+from govern.finance.invoices.models import Billing
+from govern.finance.ledger.models import Fund
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.ledger.models import Fund
-from govern.members.models import Category, College, Member
-from govern.members.rules import MemberStatus
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.rules import Awaits, hat_key
+from govern.people.bodies.models import Body, Seat
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.models import Category, College, Member
+from govern.people.members.rules import MemberStatus
+from govern.services.audit.handlers import enter_as_found
+from govern.services.cluster.models import Cluster, Department
 
 _next = count(1)
 

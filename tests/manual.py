@@ -5,15 +5,16 @@ import json
 import tempfile
 from pathlib import Path
 
-from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.counting.document import REQUIRED
 from govern.counting.parameters import parameters
 from govern.counting.rule import Colleges, Criterion, Quorum, Rule
+from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from tests.arch.conftest import PERSONAS
 from tests.arch.test_access import TABLE
 from tests.conftest import make_app
 
 ROOT = Path(__file__).resolve().parents[1]
+WINGS = ("voting", "finance", "people", "services")
 REFERENCE = ROOT / "docs" / "reference"
 RIGHTS_HEAD = """# Who may do what
 
@@ -45,7 +46,8 @@ def rights():
             source = inspect.getclosurevars(source).nonlocals["rule"]
             said = " ".join(inspect.getdoc(source).split())
         who, _, what = said.removesuffix(".").partition(" may ")
-        found.setdefault((source.__module__.split(".")[1], who, what), set()).update(roles)
+        package = next(name for name in source.__module__.split(".")[1:] if name not in WINGS)
+        found.setdefault((package, who, what), set()).update(roles)
     return found
 
 

@@ -11,13 +11,13 @@ from pathlib import Path
 
 import lxml.html
 
-from govern.audit.models import AuditEntry
-from govern.audit.rules.entries import details_of
 from govern.cli.running import migrate_database
 from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.kernel import clock
-from govern.notifications.models import Mail
+from govern.services.audit.models import AuditEntry
+from govern.services.audit.rules.entries import details_of
+from govern.services.notifications.models import Mail
 from tests.arch.access_table._objects import make_objects
 from tests.arch.conftest import PERSONAS, appointment_of
 from tests.arch.test_access import TABLE, arguments_of

@@ -7,8 +7,6 @@ from typing import Any
 
 from sqlalchemy import select, update
 
-from govern.accounts.queries.people import list_holders
-from govern.audit.actions import record
 from govern.budgets.models import Booking, Budget, Limit, Notice, Order, Statement, StatementBooking
 from govern.budgets.queries.held import TREASURER
 from govern.budgets.queries.limits import breaches_of
@@ -17,9 +15,10 @@ from govern.budgets.queries.spending import ORDER, Place, get_place, list_usage
 from govern.budgets.queries.statements import Account, Claim, list_claims, was_told
 from govern.budgets.queries.years import year_of
 from govern.budgets.rules import read_share
-from govern.bylaws.models import RuleProfile
-from govern.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.extensions import db
+from govern.finance.ledger.models import Entry
+from govern.finance.ledger.queries.uses import COSTS, select_legs_of
+from govern.finance.ledger.rules import LegDraft, Use
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.canonical import canonical_text, digest
@@ -27,18 +26,19 @@ from govern.kernel.clock import local_day
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.ledger.models import Entry
-from govern.ledger.queries.uses import COSTS, select_legs_of
-from govern.ledger.rules import LegDraft, Use
-from govern.notifications.actions.words import link
-from govern.notifications.rules import Words
-from govern.papers.queries import LARGEST_KEY
+from govern.people.accounts.queries.people import list_holders
 from govern.reviews.actions.mails import liaisons_of, secretariat, send
 from govern.reviews.rules import EffectState
-from govern.votes.actions.motions import REVISED, draft_motion, revise_motion
-from govern.votes.models import Decision, Motion, Vote
-from govern.votes.queries.records import subjects_of
-from govern.votes.rules.course import SubjectDraft
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
+from govern.services.notifications.actions.words import link
+from govern.services.notifications.rules import Words
+from govern.services.papers.queries import LARGEST_KEY
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.votes.actions.motions import REVISED, draft_motion, revise_motion
+from govern.voting.votes.models import Decision, Motion, Vote
+from govern.voting.votes.queries.records import subjects_of
+from govern.voting.votes.rules.course import SubjectDraft
 
 # --- Orders: money of a line that is promised to a supplier.
 

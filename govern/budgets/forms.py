@@ -15,13 +15,13 @@ from wtforms.validators import InputRequired, Length, NumberRange
 
 from govern.budgets.queries.lines import BUDGET_LINE
 from govern.budgets.rules import PROOFS, USUAL
+from govern.finance.ledger.forms import LONG
 from govern.kernel.currency import grouped
 from govern.kernel.errors import InputError
-from govern.ledger.forms import LONG
 from govern.tables.headings import key_of, understood_by, words_of
 from govern.tables.sheet import SUMS, ZIP, read_sheet
-from govern.votes.forms import LONGEST_TEXT, LONGEST_TITLE
-from govern.votes.rules.course import SubjectDraft
+from govern.voting.votes.forms import LONGEST_TEXT, LONGEST_TITLE
+from govern.voting.votes.rules.course import SubjectDraft
 from govern.web.amounts import read_amounts
 from govern.web.forms import CheckboxList, EditForm
 

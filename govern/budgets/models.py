@@ -5,9 +5,9 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
 
-from govern.audit.models import certified
 from govern.database import Instant
 from govern.extensions import Model
+from govern.services.audit.models import certified
 
 # --- Which motions set the budget of a year, and what the funds allow.
 

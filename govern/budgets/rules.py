@@ -7,12 +7,12 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any, Protocol
 
+from govern.finance.ledger.rules import may_read_books
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.currency import Money, round_half_up
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import shown
-from govern.ledger.rules import may_read_books
 
 # --- Who may do what with budgets.
 

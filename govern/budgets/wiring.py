@@ -3,7 +3,6 @@
 from flask import Flask
 from flask_babel import gettext as _
 
-from govern.audit.signals import checks
 from govern.budgets.actions import enter_lines, follow_entry
 from govern.budgets.queries import held, spending
 from govern.budgets.queries.limits import check_opening, check_subjects
@@ -14,11 +13,12 @@ from govern.budgets.routes.shares import tell_kept, tell_public
 from govern.budgets.routes.statements import PROOFS
 from govern.budgets.rules import may_read
 from govern.desk.signals import budget_lines, pending
-from govern.ledger.queries.uses import Uses
-from govern.ledger.signals import cost_uses
-from govern.papers.signals import holders
+from govern.finance.ledger.queries.uses import Uses
+from govern.finance.ledger.signals import cost_uses
 from govern.reviews.signals import share_limits
-from govern.votes.signals import before_opening, before_settling, declared, subject_notes
+from govern.services.audit.signals import checks
+from govern.services.papers.signals import holders
+from govern.voting.votes.signals import before_opening, before_settling, declared, subject_notes
 from govern.web.shell import NavEntry
 from govern.web.signals import nav_entries
 

@@ -10,12 +10,12 @@ from tempfile import NamedTemporaryFile
 import click
 from flask import Flask
 
-from govern.audit.rules.heads import Head, head_document, head_text, parse_head
 from govern.cli import refuse
 from govern.cli.running import make_app, opened, require_version, revisions
-from govern.installation.rules import Event
-from govern.jobs.rules import told
 from govern.kernel.findings import Check, Finding
+from govern.people.installation.rules import Event
+from govern.services.audit.rules.heads import Head, head_document, head_text, parse_head
+from govern.services.jobs.rules import told
 
 
 @click.command()
@@ -28,7 +28,7 @@ from govern.kernel.findings import Check, Finding
 def check(witness: Path | None, *, as_json: bool) -> None:
     """Verify the books and the register: every invariant, with its count. For cron."""
     from govern import database
-    from govern.audit.queries import find_latest_head
+    from govern.services.audit.queries import find_latest_head
 
     kept = parse_head(witness.read_bytes()) if witness and witness.exists() else None
     with opened(make_app()) as app:
@@ -82,11 +82,11 @@ def run_checks(witness: Head | None = None) -> list[Finding]:
     Before the cluster is founded there is nothing but the log to look at, and without its keys not even that.
     """
     from govern import database
-    from govern.audit.queries import find_last_entry, invariants
-    from govern.audit.queries.known_keys import find_wrong_keys
-    from govern.audit.signals import checks
-    from govern.cluster.queries import find_cluster
     from govern.extensions import db
+    from govern.services.audit.queries import find_last_entry, invariants
+    from govern.services.audit.queries.known_keys import find_wrong_keys
+    from govern.services.audit.signals import checks
+    from govern.services.cluster.queries import find_cluster
 
     database.set_mode(database.READ)
     try:
@@ -114,8 +114,8 @@ def note_outcome(app: Flask, *, failed: Event | None = None, reason: str = "", m
     """Tell the administrator of a failure, or end its alarm; where the database takes neither, say so and go on."""
     from govern import database
     from govern.extensions import db
-    from govern.installation.actions import end_alarms, raise_alarm
-    from govern.installation.queries import list_alarms
+    from govern.people.installation.actions import end_alarms, raise_alarm
+    from govern.people.installation.queries import list_alarms
 
     try:
         with opened(app):
@@ -136,8 +136,8 @@ def note_outcome(app: Flask, *, failed: Event | None = None, reason: str = "", m
 def require_database() -> None:
     """GovernError unless the database is there, is of this version, and knows the keys of this machine."""
     from govern import database
-    from govern.audit.queries.known_keys import check_keys
     from govern.extensions import db
+    from govern.services.audit.queries.known_keys import check_keys
 
     require_version()
     try:
@@ -153,7 +153,7 @@ def doctor(*, as_json: bool) -> None:
     """Look at the installation: versions, settings, file rights, mail, backups, the worker, the clock."""
     from govern import database
     from govern.cli.health import examine
-    from govern.installation.rules import BAD
+    from govern.people.installation.rules import BAD
 
     with opened(make_app()) as app:
         database.set_mode(database.READ)

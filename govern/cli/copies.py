@@ -15,14 +15,14 @@ from flask import Flask
 from sqlalchemy import event
 
 from govern import config
-from govern.audit.keys import VARIABLES
 from govern.cli import databases, refuse, services
 from govern.cli.archives import Manifest, Verdict, file_digest, find_verdict, read_archive, write_archive
 from govern.cli.checking import note_outcome, require_database, run_checks
 from govern.cli.locks import RUNNING, WORKING, nothing_running
 from govern.cli.running import COMMAND_LINE, make_app, migrate_database, mode_of, opened, require_version, revisions
-from govern.installation.rules import Event
 from govern.kernel.errors import InputError, RuleBrokenError, WrongKeyError
+from govern.people.installation.rules import Event
+from govern.services.audit.keys import VARIABLES
 
 SECRET = "GOVERN_SECRET_KEY"  # noqa: S105 - the name of a variable
 DATABASE = "GOVERN_DATABASE_URL"
@@ -93,8 +93,8 @@ def write_copy(name: Callable[[Verdict | None], Path]) -> tuple[Path, Verdict | 
     A database of another version is copied without a verdict: the checks are written for this one.
     """
     from govern import database as modes
-    from govern.audit.queries.known_keys import find_wrong_keys
     from govern.extensions import db
+    from govern.services.audit.queries.known_keys import find_wrong_keys
 
     there, needed = revisions()
     if there is None:
@@ -128,7 +128,7 @@ def _judge(settings: config.Settings, view: databases.View) -> Verdict:
     """Check the copy, not the database that goes on changing beside it."""
     from govern.app import create_app
     from govern.extensions import db
-    from govern.secret_ballots.queries import has_sealed_ballots
+    from govern.voting.secret_ballots.queries import has_sealed_ballots
 
     with opened(create_app(replace(settings, database_url=view.url))):
         if view.begin:
@@ -240,7 +240,7 @@ def _prove(app: Flask, digest: str, made_at: str, *, accept_flaws: bool) -> Sequ
     """Bring the restored installation to this version where it lies, and check it; returns the flaws accepted."""
     from govern import database
     from govern.extensions import db
-    from govern.installation.actions import note_restored, raise_alarm
+    from govern.people.installation.actions import note_restored, raise_alarm
 
     has_keys = True
     try:
@@ -282,7 +282,7 @@ def confirm_restore() -> None:
     """Say that the restored copy replaces the original, which no longer runs: its mails go out from now on."""
     from govern import database
     from govern.extensions import db
-    from govern.installation import actions
+    from govern.people.installation import actions
 
     with opened(make_app()):
         require_database()
@@ -300,7 +300,7 @@ def _app_in(instance: Path, url: str) -> Flask:
 
 
 def _record(action: str, digest: str, after: dict[str, object]) -> None:
-    from govern.audit.actions import record
+    from govern.services.audit.actions import record
 
     record(COMMAND_LINE, action, "backup", digest[:16], after={"sha256": digest} | after)
 

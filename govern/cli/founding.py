@@ -7,12 +7,12 @@ from flask import Flask, url_for
 
 from govern.cli.running import COMMAND_LINE, make_app, opened
 from govern.cli.upgrading import upgrade_database
-from govern.cluster.queries import in_cluster_language, today_here
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.catalogues import languages
 from govern.kernel.clock import is_zone
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import in_cluster_language, today_here
 
 
 @click.command(hidden=True)  # the part of setup that came first; scripts still call it
@@ -60,7 +60,7 @@ def found(  # noqa: PLR0913 - one per answer
 ) -> str:
     """Found the cluster unless it is there; returns a sign-in link, "" when it is there and nobody asks for one."""
     from govern import database
-    from govern.cluster.queries import find_cluster
+    from govern.services.cluster.queries import find_cluster
 
     upgrade_database(app)
     with opened(app):
@@ -89,9 +89,9 @@ def department(code: str, name: str) -> None:
     """Add a department (ministry, public body) that reviews decisions, such as: health "Department of Health"."""
     from govern import database
     from govern.cli.checking import require_database
-    from govern.cluster.actions import add_department
-    from govern.cluster.queries import find_cluster
     from govern.extensions import db
+    from govern.services.cluster.actions import add_department
+    from govern.services.cluster.queries import find_cluster
 
     code, name = _text(code), _text(name)
     with opened(make_app()):
@@ -106,8 +106,8 @@ def department(code: str, name: str) -> None:
 
 def _again(app: Flask, cluster: str, email: str | None) -> str:
     """The cluster is there: nothing is founded twice, but an administrator who cannot get in gets a new link."""
-    from govern.accounts.queries.people import list_holders
     from govern.extensions import db
+    from govern.people.accounts.queries.people import list_holders
 
     click.echo(f"The database is up to date, and {cluster} is founded already.")
     if email is None:
@@ -123,12 +123,12 @@ def _again(app: Flask, cluster: str, email: str | None) -> str:
 
 def _found(app: Flask, answers: dict[str, str], *, email: str, person: str) -> str:
     from govern import database
-    from govern.accounts.actions.people import add_user, appoint
-    from govern.bodies.actions import add_body
-    from govern.bodies.rules import BodyKind
-    from govern.cluster.actions import found_cluster
     from govern.extensions import db
     from govern.kernel import clock
+    from govern.people.accounts.actions.people import add_user, appoint
+    from govern.people.bodies.actions import add_body
+    from govern.people.bodies.rules import BodyKind
+    from govern.services.cluster.actions import found_cluster
 
     db.session.rollback()
     database.set_mode(database.WRITE)
@@ -151,10 +151,10 @@ def _found(app: Flask, answers: dict[str, str], *, email: str, person: str) -> s
 
 def _link(app: Flask, user_id: int) -> str:
     from govern import config, database
-    from govern.accounts.actions.people import renew_invitation
-    from govern.accounts.queries.people import get_user
-    from govern.audit.actions import record
     from govern.extensions import db
+    from govern.people.accounts.actions.people import renew_invitation
+    from govern.people.accounts.queries.people import get_user
+    from govern.services.audit.actions import record
 
     database.set_mode(database.WRITE)
     link, token = renew_invitation(get_user(user_id))
@@ -204,7 +204,7 @@ def _currency(text: str) -> str:
 
 
 def _email(text: str) -> str:
-    from govern.accounts.rules import looks_like_email
+    from govern.people.accounts.rules import looks_like_email
 
     if not looks_like_email(text):
         raise click.UsageError(f"{text} is no e-mail address. Use one like name@example.org.")

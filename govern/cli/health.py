@@ -12,12 +12,12 @@ from zoneinfo import ZoneInfoNotFoundError
 from sqlalchemy import text
 
 from govern import config, database
-from govern.audit.keys import VARIABLES
 from govern.cli.running import revisions
 from govern.config import Settings, SettingsError
-from govern.installation.queries import list_signs
-from govern.installation.rules import BAD, OK, WARN, Sign
 from govern.kernel import clock
+from govern.people.installation.queries import list_signs
+from govern.people.installation.rules import BAD, OK, WARN, Sign
+from govern.services.audit.keys import VARIABLES
 
 # The last days of PostgreSQL's releases: https://www.postgresql.org/support/versioning/
 POSTGRESQL_ENDS = {
@@ -94,7 +94,7 @@ def postgresql_sign(major: int, minor: int, today: date) -> Sign:
 
 
 def _keys() -> list[Sign]:
-    from govern.audit.queries.known_keys import find_wrong_keys
+    from govern.services.audit.queries.known_keys import find_wrong_keys
 
     wrong = [Sign(BAD, "keys", told) for told in find_wrong_keys().values()]
     return wrong or [Sign(OK, "keys", "both are those of the database")]
@@ -130,7 +130,7 @@ def _rights(settings: Settings) -> Sequence[Sign]:
 
 
 def _mail_server() -> Iterator[Sign]:
-    from govern.notifications.actions.sending import check_server
+    from govern.services.notifications.actions.sending import check_server
 
     settings = config.current()
     if not settings.mail_url:
@@ -145,7 +145,7 @@ def _mail_server() -> Iterator[Sign]:
 
 
 def _sealing() -> Iterator[Sign]:
-    from govern.audit.queries import find_oldest_unsealed
+    from govern.services.audit.queries import find_oldest_unsealed
 
     waiting = find_oldest_unsealed()
     if waiting is not None and clock.now() - waiting > SEALING_DELAY:
@@ -153,7 +153,7 @@ def _sealing() -> Iterator[Sign]:
 
 
 def _stuck() -> Iterator[Sign]:
-    from govern.jobs.queries import list_faults
+    from govern.services.jobs.queries import list_faults
 
     for fault in list_faults():
         yield Sign(BAD, "worker", fault)
@@ -161,7 +161,7 @@ def _stuck() -> Iterator[Sign]:
 
 def secret_signs() -> Iterator[Sign]:
     """Where sealed ballots of secret votes, still tied to their electors, may have stayed behind."""
-    from govern.secret_ballots.queries import find_uncleaned, list_exposures
+    from govern.voting.secret_ballots.queries import find_uncleaned, list_exposures
 
     since = find_uncleaned(SEALING_DELAY)
     if since is not None:
@@ -183,9 +183,9 @@ def secret_signs() -> Iterator[Sign]:
 
 
 def _clocks() -> Iterator[Sign]:
-    from govern.audit.queries import newest_instant
-    from govern.cluster.queries import find_cluster
     from govern.extensions import db
+    from govern.services.audit.queries import newest_instant
+    from govern.services.cluster.queries import find_cluster
 
     now, newest, cluster = clock.now(), newest_instant(), find_cluster()
     if newest is not None and newest > now + CLOCK_SKEW:

@@ -69,8 +69,8 @@ def _import(
     from govern.extensions import db
     from govern.kernel import clock
     from govern.kernel.actor import SYSTEM
-    from govern.members.actions.importing import apply_import, upload_import
-    from govern.members.queries.imports import plan_of
+    from govern.people.members.actions.importing import apply_import, upload_import
+    from govern.people.members.queries.imports import plan_of
 
     today = clock.today(zone_of_cluster())
     plan = plan_of(content, given, today=today)
@@ -87,7 +87,7 @@ def _import(
 
 def zone_of_cluster() -> str:
     """The zone of the cluster; one sentence when there is no cluster to import into yet."""
-    from govern.cluster.queries import find_cluster
+    from govern.services.cluster.queries import find_cluster
 
     cluster = find_cluster()
     if cluster is None:
@@ -126,8 +126,8 @@ def undo(run: int | None) -> None:
     from govern.extensions import db
     from govern.kernel.actor import SYSTEM
     from govern.kernel.errors import NotFoundError
-    from govern.members.actions.importing import undo_import
-    from govern.members.queries.imports import get_run, last_run
+    from govern.people.members.actions.importing import undo_import
+    from govern.people.members.queries.imports import get_run, last_run
 
     with opened(make_app()):
         require_database()

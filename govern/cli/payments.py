@@ -41,9 +41,9 @@ def _record(
     name: str, content: bytes, given: dict[str, str], *, dry_run: bool, skip_refused: bool
 ) -> tuple[dict[str, Any], list[dict[str, Any]]]:
     """The report and the rows that stop the import; a dry run is rolled back whatever it finds."""
-    from govern.banking.actions.past import import_past
-    from govern.banking.queries.past import plan_of
     from govern.extensions import db
+    from govern.finance.banking.actions.past import import_past
+    from govern.finance.banking.queries.past import plan_of
     from govern.kernel import clock
     from govern.kernel.actor import SYSTEM
 
@@ -76,11 +76,11 @@ def _tell(report: dict[str, Any], *, written: bool) -> None:
 @click.argument("run", type=int, required=False)
 def undo_payments(run: int | None) -> None:
     """Take import RUN of past payments back as a whole, or the last one."""
-    from govern.banking.actions.past import undo_past
-    from govern.banking.queries.past import get_past_import, last_past_import
     from govern.cli.checking import require_database
     from govern.cli.running import make_app, opened
     from govern.extensions import db
+    from govern.finance.banking.actions.past import undo_past
+    from govern.finance.banking.queries.past import get_past_import, last_past_import
     from govern.kernel.actor import SYSTEM
     from govern.kernel.errors import NotFoundError
 

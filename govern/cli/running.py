@@ -106,9 +106,9 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
     from flask_migrate import upgrade as run_migrations
 
     from govern import database
-    from govern.audit.actions import note_keys, replace_keys
-    from govern.audit.handlers import enter_as_found
     from govern.extensions import db
+    from govern.services.audit.actions import note_keys, replace_keys
+    from govern.services.audit.handlers import enter_as_found
 
     database.set_mode(database.WRITE)  # whatever this process did before
     with opened(app):

@@ -9,7 +9,7 @@ from flask import Flask
 
 from govern import config
 from govern.cli.locks import running
-from govern.cluster.queries import today_here
+from govern.services.cluster.queries import today_here
 
 THREADS = 8
 
@@ -38,8 +38,8 @@ def serve_demo(app: Flask, port: int) -> None:
 
 def _sign_ins() -> list[tuple[str, str, str]]:
     from govern import database
-    from govern.accounts.queries.people import list_demo_people
     from govern.extensions import db
+    from govern.people.accounts.queries.people import list_demo_people
 
     database.set_mode(database.READ)
     people = list_demo_people(today_here())

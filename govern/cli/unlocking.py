@@ -15,11 +15,11 @@ def unlock(email: str, name: str) -> None:
     For whoever runs the server. A secretariat of two or more people does it under People.
     """
     from govern import database
-    from govern.accounts.actions.auth_methods import stop_second_step
-    from govern.accounts.queries.mailboxes import list_people_at
-    from govern.accounts.rules import same_name
     from govern.cli.checking import require_database
     from govern.extensions import db
+    from govern.people.accounts.actions.auth_methods import stop_second_step
+    from govern.people.accounts.queries.mailboxes import list_people_at
+    from govern.people.accounts.rules import same_name
 
     with opened(make_app()):
         require_database()

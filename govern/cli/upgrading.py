@@ -5,14 +5,14 @@ from collections.abc import Collection
 import click
 from flask import Flask
 
-from govern.audit.keys import SIGNING, VARIABLES, key_file, signing_key
-from govern.audit.rules.heads import fingerprint, public_bytes
 from govern.cli import databases
 from govern.cli.archives import Manifest
 from govern.cli.copies import BEFORE_UPGRADE, write_copy
 from govern.cli.locks import nothing_running
 from govern.cli.running import make_app, migrate_database, opened, require_version, revisions
 from govern.kernel.errors import GovernError, RuleBrokenError
+from govern.services.audit.keys import SIGNING, VARIABLES, key_file, signing_key
+from govern.services.audit.rules.heads import fingerprint, public_bytes
 
 
 @click.command()

@@ -44,7 +44,7 @@ def work(once: bool) -> None:  # noqa: FBT001 - click passes options by name
 
 def _only_one(app: Flask) -> IO[bytes]:
     """The file that a worker locks while it runs. The only one takes over what another had begun when it ended."""
-    from govern.jobs.actions import free_abandoned
+    from govern.services.jobs.actions import free_abandoned
 
     settings: Settings = app.config["GOVERN"]
     file = (settings.instance / WORKING).open("ab")
@@ -62,7 +62,7 @@ def run_round(app: Flask) -> list[str]:
 def _run_periodic(app: Flask) -> list[str]:
     """Every entry of govern.areas.PERIODIC, each in its own transaction."""
     from govern.areas import PERIODIC
-    from govern.installation.actions import note_round
+    from govern.people.installation.actions import note_round
 
     return [failure for one in (*PERIODIC, note_round) if (failure := _run_one(app, one))]
 
@@ -74,7 +74,7 @@ def _send_mails(app: Flask, go_on: Callable[[], bool]) -> list[str]:
 def _deliver(go_on: Callable[[], bool]) -> None:
     """A restored copy may be a trial beside the original: its mails wait."""
     from govern.areas import deliver
-    from govern.installation.queries import awaits_confirmation
+    from govern.people.installation.queries import awaits_confirmation
 
     if not awaits_confirmation():
         deliver(go_on)

@@ -2,16 +2,16 @@
 
 from datetime import date
 
-from govern.banking.actions.accounts import add_account
-from govern.banking.actions.booking import book_other
-from govern.banking.actions.imports import confirm_import, upload_statement
-from govern.banking.queries.lines import list_open
 from govern.demo.founding import World
 from govern.demo.people import FINANCE
-from govern.invoices.queries import find_live_invoice
-from govern.invoices.rules import reference_of
-from govern.ledger.queries.balances import balance_of
-from govern.ledger.rules import BANK, DUES_FUND
+from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.actions.booking import book_other
+from govern.finance.banking.actions.imports import confirm_import, upload_statement
+from govern.finance.banking.queries.lines import list_open
+from govern.finance.invoices.queries import find_live_invoice
+from govern.finance.invoices.rules import reference_of
+from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.rules import BANK, DUES_FUND
 
 IBAN = "PT50000201231234567890154"
 NATIONAL = "0002/01231234567890154"

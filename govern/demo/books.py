@@ -4,10 +4,17 @@ from datetime import date
 
 from govern.demo.founding import World
 from govern.demo.people import FINANCE, TREASURER
+from govern.finance.ledger.actions import (
+    add_fund,
+    book_by_hand,
+    book_opening,
+    close_period,
+    note_delivery,
+    record_promise,
+)
+from govern.finance.ledger.queries.closing import closing_points
+from govern.finance.ledger.rules import BANK, FundKind, LegDraft
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.ledger.actions import add_fund, book_by_hand, book_opening, close_period, note_delivery, record_promise
-from govern.ledger.queries.closing import closing_points
-from govern.ledger.rules import BANK, FundKind, LegDraft
 
 MINOR = 100
 GRANT, HEALTH_GRANT, CAMPAIGN = "g-tourism", "g-health", "autumn"

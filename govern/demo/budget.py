@@ -8,9 +8,9 @@ from govern.budgets.rules import PROOFS, USUAL
 from govern.demo.people import RECORDS
 from govern.demo.texts import flow
 from govern.kernel.errors import NotFoundError
-from govern.votes.actions.motions import draft_motion
-from govern.votes.models import Motion
-from govern.votes.rules.course import SubjectDraft
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.models import Motion
+from govern.voting.votes.rules.course import SubjectDraft
 
 if TYPE_CHECKING:
     from govern.demo.decisions import Record

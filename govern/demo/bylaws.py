@@ -3,8 +3,8 @@
 from fractions import Fraction
 from typing import Any, NamedTuple
 
-from govern.bylaws.rules.terms import SecondCall, Terms
 from govern.counting.rule import Quorum
+from govern.voting.bylaws.rules.terms import SecondCall, Terms
 
 
 class Bylaw(NamedTuple):

@@ -5,14 +5,14 @@ from functools import partial
 from typing import TYPE_CHECKING, NamedTuple
 
 from govern.demo.people import HEALTH_LIAISON, RECORDS
-from govern.discussion.actions.amendments import accept_amendment, propose_amendment, withdraw_amendment
-from govern.discussion.actions.comments import dispose_comment, write_comment
-from govern.discussion.queries import get_forum, list_amendments, list_comments
-from govern.discussion.rules import Disposition
 from govern.kernel.actor import Actor
-from govern.votes.actions.lifetime import announce_vote
-from govern.votes.actions.opening import prepare_vote
-from govern.votes.models import Motion
+from govern.voting.discussion.actions.amendments import accept_amendment, propose_amendment, withdraw_amendment
+from govern.voting.discussion.actions.comments import dispose_comment, write_comment
+from govern.voting.discussion.queries import get_forum, list_amendments, list_comments
+from govern.voting.discussion.rules import Disposition
+from govern.voting.votes.actions.lifetime import announce_vote
+from govern.voting.votes.actions.opening import prepare_vote
+from govern.voting.votes.models import Motion
 
 if TYPE_CHECKING:
     from govern.demo.decisions import Record

@@ -5,8 +5,6 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import partial
 
-from govern.bylaws.actions import ProfileDraft, store_version
-from govern.bylaws.models import RuleProfile
 from govern.demo import budget, consultation, membership
 from govern.demo.bylaws import BYLAWS
 from govern.demo.founding import World
@@ -18,15 +16,17 @@ from govern.reviews.actions.answering import answer, ask
 from govern.reviews.models import Review
 from govern.reviews.queries import reviews_of
 from govern.reviews.rules import Answer, Ground
-from govern.votes.actions.casting import cast_by_key
-from govern.votes.actions.declaring import declare
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import open_vote, prepare_vote
-from govern.votes.actions.reopening import open_call
-from govern.votes.models import Decision, Motion, Vote
-from govern.votes.queries.life import find_call_after
-from govern.votes.queries.records import get_vote
-from govern.votes.rules.course import Choice
+from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.votes.actions.casting import cast_by_key
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import open_vote, prepare_vote
+from govern.voting.votes.actions.reopening import open_call
+from govern.voting.votes.models import Decision, Motion, Vote
+from govern.voting.votes.queries.life import find_call_after
+from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.rules.course import Choice
 
 REVIEW_DAYS = 15
 CLOSING_HOUR = 17

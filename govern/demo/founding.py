@@ -3,14 +3,6 @@
 from dataclasses import dataclass, field
 from datetime import date
 
-from govern.accounts.actions.people import add_user, appoint
-from govern.accounts.models import User
-from govern.accounts.queries.mailboxes import find_person
-from govern.bodies.actions import add_body, add_seat
-from govern.bodies.models import Body, Seat
-from govern.bodies.rules import BodyKind
-from govern.cluster.actions import add_department, add_holiday, found_cluster
-from govern.cluster.models import Department
 from govern.demo.people import (
     AUDITORS,
     BOARD,
@@ -33,9 +25,24 @@ from govern.demo.people import (
 )
 from govern.demo.timeline import HOLIDAYS, ZONE, Timeline
 from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
-from govern.members.actions.people import appoint_representative
-from govern.members.actions.register import add_category, add_college, add_licence, add_member, add_site, report_units
-from govern.members.models import Category, Member
+from govern.people.accounts.actions.people import add_user, appoint
+from govern.people.accounts.models import User
+from govern.people.accounts.queries.mailboxes import find_person
+from govern.people.bodies.actions import add_body, add_seat
+from govern.people.bodies.models import Body, Seat
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.actions.people import appoint_representative
+from govern.people.members.actions.register import (
+    add_category,
+    add_college,
+    add_licence,
+    add_member,
+    add_site,
+    report_units,
+)
+from govern.people.members.models import Category, Member
+from govern.services.cluster.actions import add_department, add_holiday, found_cluster
+from govern.services.cluster.models import Department
 
 
 @dataclass

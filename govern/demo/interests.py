@@ -14,9 +14,9 @@ from govern.demo.people import (
     TOURISM_DEPUTY,
     TOURISM_LIAISON,
 )
-from govern.interests.actions import ask_yearly, confirm, declare
-from govern.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.kernel.actor import Actor, Capacity, Role
+from govern.people.interests.actions import ask_yearly, confirm, declare
+from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 
 DECLARED, CONFIRMED, COMPETES, ASKED = -300, -290, -41, -5
 SILENT = "Renata Voss"

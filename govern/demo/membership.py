@@ -5,7 +5,7 @@ from datetime import timedelta
 from govern.demo.founding import World
 from govern.demo.people import APPLICANT, FINANCE
 from govern.demo.texts import ADMISSION
-from govern.members.actions.applications import (
+from govern.people.members.actions.applications import (
     add_criterion,
     complete,
     examine,
@@ -13,12 +13,12 @@ from govern.members.actions.applications import (
     submit_application,
     tell_applicant,
 )
-from govern.members.actions.composition import add_minimum
-from govern.members.actions.register import add_licence
-from govern.members.actions.status import save_class
-from govern.members.models import Application
-from govern.members.queries.applications import list_answers, list_applications, list_criteria
-from govern.members.rules.admission import Finding
+from govern.people.members.actions.composition import add_minimum
+from govern.people.members.actions.register import add_licence
+from govern.people.members.actions.status import save_class
+from govern.people.members.models import Application
+from govern.people.members.queries.applications import list_answers, list_applications, list_criteria
+from govern.people.members.rules.admission import Finding
 
 CRITERIA = (
     ("Do you hold the licence your work needs?", "Number and issuer of the licence"),

@@ -4,25 +4,25 @@ import json
 from datetime import date, timedelta
 from functools import partial
 
-from govern.cluster.queries import get_cluster
 from govern.demo.founding import World
 from govern.demo.people import BANDS, CATEGORIES, FINANCE, ORGANISATIONS
 from govern.demo.timeline import ZONE
-from govern.direct_debits.actions import add_mandate
-from govern.direct_debits.rules import Scheme
-from govern.dues.actions.declarations import declare_units, propose_relief
-from govern.dues.actions.documents import save_draft
-from govern.dues.actions.invoicing import cancel_invoice, issue_invoices, reissue_invoice
-from govern.dues.actions.payments import record_payment
-from govern.dues.actions.tariffs import adopt_tariff, open_year
-from govern.dues.queries.payers import document_of
-from govern.dues.queries.tariffs import find_tariff, list_assessments
-from govern.dues.rules.declarations import ReliefKind
-from govern.invoices.actions import set_billing
-from govern.invoices.queries import find_live_invoice
-from govern.invoices.rules import Sender
+from govern.finance.direct_debits.actions import add_mandate
+from govern.finance.direct_debits.rules import Scheme
+from govern.finance.dues.actions.declarations import declare_units, propose_relief
+from govern.finance.dues.actions.documents import save_draft
+from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices, reissue_invoice
+from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.dues.queries.payers import document_of
+from govern.finance.dues.queries.tariffs import find_tariff, list_assessments
+from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.invoices.actions import set_billing
+from govern.finance.invoices.queries import find_live_invoice
+from govern.finance.invoices.rules import Sender
 from govern.kernel import clock
-from govern.members.actions.register import report_units
+from govern.people.members.actions.register import report_units
+from govern.services.cluster.queries import get_cluster
 
 MINOR = 100
 WRONG_ROOMS = 160

@@ -2,10 +2,10 @@
 
 from govern.demo.founding import World
 from govern.demo.people import FINANCE
-from govern.dues.actions.requests import ask_relief
-from govern.dues.rules.declarations import ReliefKind
-from govern.dunning.actions import ask_sending, hold, send_in_worker, set_terms
-from govern.dunning.rules import Level, Terms
+from govern.finance.dues.actions.requests import ask_relief
+from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.dunning.actions import ask_sending, hold, send_in_worker, set_terms
+from govern.finance.dunning.rules import Level, Terms
 
 LEVELS = (Level(15), Level(45), Level(75))
 TOLERANCE = 5_00

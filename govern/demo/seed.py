@@ -3,7 +3,6 @@
 from datetime import date
 
 from govern import database
-from govern.cluster.queries import find_cluster
 from govern.demo import (
     bank,
     books,
@@ -25,6 +24,7 @@ from govern.demo.timeline import ZONE, Timeline
 from govern.extensions import db
 from govern.insights.actions import count_figures
 from govern.kernel import clock
+from govern.services.cluster.queries import find_cluster
 
 
 def seed_demo(day: date | None = None) -> bool:

@@ -7,15 +7,15 @@ from govern.budgets.models import Booking
 from govern.budgets.queries.spending import get_place
 from govern.budgets.queries.statements import get_account, list_claims
 from govern.budgets.rules import PROOFS, proof_key
-from govern.cluster.queries import today_here
 from govern.demo.books import GRANT, treasurer
 from govern.demo.founding import World
 from govern.extensions import db
-from govern.ledger.actions import book_by_hand, note_delivery, record_promise
-from govern.ledger.queries.promises import list_promises
-from govern.ledger.rules import BANK, LegDraft, Use
-from govern.papers.actions import Upload, add_papers
-from govern.papers.queries import find_place
+from govern.finance.ledger.actions import book_by_hand, note_delivery, record_promise
+from govern.finance.ledger.queries.promises import list_promises
+from govern.finance.ledger.rules import BANK, LegDraft, Use
+from govern.services.cluster.queries import today_here
+from govern.services.papers.actions import Upload, add_papers
+from govern.services.papers.queries import find_place
 
 MINOR = 100
 FILES = Path(__file__).parent / "files"

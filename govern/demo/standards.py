@@ -12,7 +12,7 @@ from govern.standards.actions.sources import add_instrument, record_change
 from govern.standards.models import Standard
 from govern.standards.queries import list_instruments
 from govern.standards.rules import Reach
-from govern.votes.models import Motion
+from govern.voting.votes.models import Motion
 
 INSTRUMENTS = {
     "FLR": ("Facility Licensing Regulation 2014", Reach.NATIONAL),

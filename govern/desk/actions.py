@@ -3,13 +3,13 @@
 from datetime import date
 from typing import Any
 
-from govern.audit.actions import record
-from govern.cluster.queries import today_here
 from govern.desk.queries.leaving import list_held
 from govern.kernel.actor import Actor
-from govern.members.actions.status import merge_member, move_member
-from govern.members.models import Member
-from govern.members.rules import MemberStatus
+from govern.people.members.actions.status import merge_member, move_member
+from govern.people.members.models import Member
+from govern.people.members.rules import MemberStatus
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
 
 
 def record_leaving(  # noqa: PLR0913 - the facts of a departure

@@ -10,8 +10,8 @@ from wtforms import DateField, RadioField, SelectField, StringField, TextAreaFie
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, Optional, ValidationError
 
-from govern.members.rules import MemberStatus
-from govern.votes.rules.register import ActKind
+from govern.people.members.rules import MemberStatus
+from govern.voting.votes.rules.register import ActKind
 
 LONGEST_REASON = 2000
 LONGEST_DOCUMENT = 200

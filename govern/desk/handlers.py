@@ -3,38 +3,38 @@
 from collections.abc import Sequence
 from datetime import timedelta
 
-from govern.accounts.queries.people import list_seat_holders
-from govern.bodies.queries import list_bodies, list_seats
-from govern.bodies.rules import BodyKind
-from govern.bylaws.models import RuleProfile
-from govern.bylaws.queries import find_profile_in_force, in_force, list_profiles
-from govern.bylaws.rules.roll import BY_HEADS
-from govern.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.desk.queries.dossier import tasks_behind
-from govern.dunning.actions import Exclusion, withdraw_exclusions
+from govern.finance.dunning.actions import Exclusion, withdraw_exclusions
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.agenda import add_item
 from govern.meetings.queries.lists import find_prepared_meeting, items_of_vote
 from govern.meetings.rules.course import ItemKind
-from govern.members.actions.applications import Proposal
-from govern.members.actions.composition import Alert
-from govern.members.queries.register import get_member
-from govern.members.rules import GONE
-from govern.members.rules.admission import SUBJECT
-from govern.members.rules.composition import told
-from govern.notifications.actions.queue import queue_mail
+from govern.people.accounts.queries.people import list_seat_holders
+from govern.people.bodies.queries import list_bodies, list_seats
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.actions.applications import Proposal
+from govern.people.members.actions.composition import Alert
+from govern.people.members.queries.register import get_member
+from govern.people.members.rules import GONE
+from govern.people.members.rules.admission import SUBJECT
+from govern.people.members.rules.composition import told
 from govern.reviews.queries import lines_of
+from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
+from govern.services.notifications.actions.queue import queue_mail
 from govern.tasks.actions.life import assign_task
 from govern.tasks.actions.life import drop as drop_task
 from govern.tasks.actions.life import question as question_task
 from govern.tasks.queries import tasks_of
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import prepare_vote
-from govern.votes.models import Decision
-from govern.votes.queries.records import get_vote, subjects_of
-from govern.votes.rules.course import SubjectDraft
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries import find_profile_in_force, in_force, list_profiles
+from govern.voting.bylaws.rules.roll import BY_HEADS
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import prepare_vote
+from govern.voting.votes.models import Decision
+from govern.voting.votes.queries.records import get_vote, subjects_of
+from govern.voting.votes.rules.course import SubjectDraft
 
 ADMISSION, APPEAL = "admission", "admission-appeal"
 """Codes of the rules admissions and appeals are decided by; without them the first rule of the right body is taken."""

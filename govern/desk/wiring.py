@@ -2,21 +2,21 @@
 
 from flask import Flask
 
-from govern.audit.signals import checks, readable_objects
 from govern.desk.handlers import answer_shortfall, end_tasks, propose_admission, propose_exclusions
 from govern.desk.queries.objects import open_objects, open_with_tasks
 from govern.desk.queries.register_checks import check_register
 from govern.desk.routes import accounts, bp, packs
 from govern.desk.routes.dossiers import decision_href
 from govern.desk.routes.holders import HOLDERS
-from govern.dues.handlers import adopt_tariffs, withdraw_tariffs
-from govern.dunning.signals import exclusions_proposed
-from govern.files.signals import makers
-from govern.members.handlers import decide_application
-from govern.members.signals import admission_proposer, shortfall
-from govern.papers.signals import holders
+from govern.finance.dues.handlers import adopt_tariffs, withdraw_tariffs
+from govern.finance.dunning.signals import exclusions_proposed
+from govern.people.members.handlers import decide_application
+from govern.people.members.signals import admission_proposer, shortfall
+from govern.services.audit.signals import checks, readable_objects
+from govern.services.files.signals import makers
+from govern.services.papers.signals import holders
 from govern.tasks.signals import readable_sources, source_links
-from govern.votes.signals import annulled, declared
+from govern.voting.votes.signals import annulled, declared
 
 
 def register(app: Flask) -> None:

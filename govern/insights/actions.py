@@ -5,8 +5,6 @@ from typing import Any
 
 from sqlalchemy import delete, select
 
-from govern.audit.actions import record
-from govern.cluster.queries import find_cluster, today_here
 from govern.database import upsert_into
 from govern.extensions import Model, db
 from govern.insights.models import Engagement, Figure, LineAction, Threshold
@@ -14,8 +12,10 @@ from govern.insights.queries import BUDGET, YEAR, list_lines, list_sources, meas
 from govern.insights.rules import Action, Amount, TakingPart, add_up, is_falling, points_of
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.members.models import Member
-from govern.members.queries.register import on_the_roll
+from govern.people.members.models import Member
+from govern.people.members.queries.register import on_the_roll
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import find_cluster, today_here
 
 
 def count_figures(_arguments: object = None) -> None:

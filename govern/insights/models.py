@@ -5,10 +5,10 @@ from datetime import date
 from sqlalchemy import BigInteger, ForeignKey
 from sqlalchemy.orm import Mapped, mapped_column
 
-from govern.audit.models import certified
 from govern.database import choice_type
 from govern.extensions import Model
 from govern.insights.rules import Action
+from govern.services.audit.models import certified
 
 
 class Figure(Model):

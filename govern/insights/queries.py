@@ -28,16 +28,12 @@ from sqlalchemy import (
     true,
 )
 
-from govern.accounts.models import Appointment, User
-from govern.accounts.queries.signed_in import valid_on
-from govern.bodies.models import Body, Seat
-from govern.bodies.rules import BodyKind
-from govern.cluster.queries import get_cluster, list_departments, today_here
 from govern.database import Instant, fetch
 from govern.desk.queries.accounts import list_budget_lines
 from govern.desk.queries.objects import open_with_tasks
-from govern.dues.queries.invoices import list_late
 from govern.extensions import db
+from govern.finance.dues.queries.invoices import list_late
+from govern.finance.ledger.queries.closing import closed_through, first_booked_on
 from govern.insights.models import Engagement, Figure, LineAction, Threshold
 from govern.insights.rules import (
     INDICATORS,
@@ -57,19 +53,23 @@ from govern.kernel.actor import STAFF_ROLES, Actor
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
-from govern.ledger.queries.closing import closed_through, first_booked_on
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.rules.course import CAME, Presence
-from govern.members.models import Category, Member
-from govern.members.queries.composition import is_inside, list_asked, list_counting
-from govern.members.queries.register import on_the_roll
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.signed_in import valid_on
+from govern.people.bodies.models import Body, Seat
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.models import Category, Member
+from govern.people.members.queries.composition import is_inside, list_asked, list_counting
+from govern.people.members.queries.register import on_the_roll
 from govern.reviews.models import Review
+from govern.services.cluster.queries import get_cluster, list_departments, today_here
 from govern.standards.queries import in_force as standards_in_force
 from govern.tasks.models import Goal, Task
 from govern.tasks.rules import TO_DO, TaskState
-from govern.votes.models import Decision, Elector, Subject, Vote
-from govern.votes.queries.own import TOOK_PART
-from govern.votes.rules.course import Room
+from govern.voting.votes.models import Decision, Elector, Subject, Vote
+from govern.voting.votes.queries.own import TOOK_PART
+from govern.voting.votes.rules.course import Room
 
 # --- Who belongs to the cluster and who runs it: lists that are counted.
 

@@ -9,9 +9,9 @@ from govern.insights.queries import pending_items
 from govern.insights.routes import bp
 from govern.insights.routes.elsewhere import PROOFS, warn_of_promotion
 from govern.insights.rules import may_open
-from govern.jobs.signals import daily_jobs
-from govern.papers.signals import holders
-from govern.votes.signals import subject_notes
+from govern.services.jobs.signals import daily_jobs
+from govern.services.papers.signals import holders
+from govern.voting.votes.signals import subject_notes
 from govern.web.shell import NavEntry
 from govern.web.signals import nav_entries
 

@@ -22,17 +22,17 @@ from wtforms import (
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, ValidationError
 
-from govern.cluster.forms import DayToCome
 from govern.kernel import clock
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import Attendance
 from govern.meetings.queries.lists import MeetingFilter, View
 from govern.meetings.rules.course import PRESENCES, ItemKind, Mode, Presence
 from govern.meetings.rules.minutes import ListChange, text_mark
-from govern.room_votes.queries import Voice
-from govern.room_votes.rules import Numbers
-from govern.votes.forms import RecusingForm
-from govern.votes.rules.course import Choice
+from govern.services.cluster.forms import DayToCome
+from govern.voting.room_votes.queries import Voice
+from govern.voting.room_votes.rules import Numbers
+from govern.voting.votes.forms import RecusingForm
+from govern.voting.votes.rules.course import Choice
 from govern.web.forms import EditForm, text_value
 from govern.web.paging import read_cursor
 from govern.web.years import asked_year

@@ -5,11 +5,11 @@ from datetime import date, datetime
 from sqlalchemy import CheckConstraint, ForeignKey, Index, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column
 
-from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.meetings.rules.course import Answer, Duty, ItemKind, MinutesState, Mode, Outcome, Presence
 from govern.meetings.rules.minutes import without_access
+from govern.services.audit.models import certified
 
 
 @certified(without=("changes",))

@@ -2,9 +2,6 @@
 
 from flask import Flask
 
-from govern.accounts.actions.days import CHANGED_JOB
-from govern.audit.signals import checks
-from govern.jobs.signals import daily_jobs, jobs
 from govern.meetings.actions import calendar
 from govern.meetings.actions.agreed import forget_mistake
 from govern.meetings.actions.following import follow_appointments
@@ -14,10 +11,13 @@ from govern.meetings.queries.guard import check_unheld
 from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.routes import bp
 from govern.meetings.routes.papers import PAPERS
-from govern.notifications.signals import enclosures
-from govern.papers.signals import holders
+from govern.people.accounts.actions.days import CHANGED_JOB
+from govern.services.audit.signals import checks
+from govern.services.jobs.signals import daily_jobs, jobs
+from govern.services.notifications.signals import enclosures
+from govern.services.papers.signals import holders
 from govern.tasks.signals import given_by_mistake, missed_goals_changed
-from govern.votes.signals import before_opening
+from govern.voting.votes.signals import before_opening
 
 
 def register(app: Flask) -> None:

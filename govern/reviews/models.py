@@ -5,10 +5,10 @@ from datetime import date, datetime
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.reviews.rules import Answer, Ground
+from govern.services.audit.models import certified
 
 
 @certified()

@@ -27,28 +27,28 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute, aliased
 
-from govern.accounts.models import User
-from govern.accounts.queries.posts import liaisons
-from govern.audit.queries.payloads import read_payloads
-from govern.cluster.models import Department
-from govern.cluster.queries import get_cluster, today_here
 from govern.database import Instant, at_this_instant, fetch
 from govern.extensions import db
-from govern.interests.queries import tied_to
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, digest
 from govern.kernel.errors import NotFoundError
 from govern.kernel.findings import Finding
-from govern.papers.queries import count_on
+from govern.people.accounts.models import User
+from govern.people.accounts.queries.posts import liaisons
+from govern.people.interests.queries import tied_to
 from govern.reviews import rules
 from govern.reviews.models import LateReaction, Review, ReviewPause
 from govern.reviews.rules import ACTIONS, Answer, Clock, Effect, EffectState, Entry, ReviewState, differences
-from govern.votes.models import Decision
-from govern.votes.queries.chains import text_of, votes_taken_up
-from govern.votes.queries.papers import Barred, barred_for
-from govern.votes.queries.records import count_subjects
-from govern.votes.rules.course import SubjectDraft
+from govern.services.audit.queries.payloads import read_payloads
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.papers.queries import count_on
+from govern.voting.votes.models import Decision
+from govern.voting.votes.queries.chains import text_of, votes_taken_up
+from govern.voting.votes.queries.papers import Barred, barred_for
+from govern.voting.votes.queries.records import count_subjects
+from govern.voting.votes.rules.course import SubjectDraft
 
 # --- Who answers for a department, and who has an interest of its own in what is reviewed.
 

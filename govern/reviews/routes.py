@@ -10,10 +10,9 @@ from flask_login import current_user
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Redirect
 
-from govern.cluster.queries import list_departments
-from govern.interests.queries import is_due
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, NotFoundError
+from govern.people.interests.queries import is_due
 from govern.reviews import queries, rules, signals
 from govern.reviews.actions import answering
 from govern.reviews.actions.answering import ask
@@ -21,10 +20,11 @@ from govern.reviews.forms import ASK, GROUNDS, AnswerForm, ReplyForm, review_fil
 from govern.reviews.models import Review
 from govern.reviews.queries import ReviewLine, find_earlier, list_liaisons
 from govern.reviews.rules import Answer, changed_since
-from govern.votes.models import Vote
-from govern.votes.queries.motion_papers import read_motion
-from govern.votes.queries.papers import barred_for
-from govern.votes.queries.records import VoteDetail, get_sheet, get_vote
+from govern.services.cluster.queries import list_departments
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.motion_papers import read_motion
+from govern.voting.votes.queries.papers import barred_for
+from govern.voting.votes.queries.records import VoteDetail, get_sheet, get_vote
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page

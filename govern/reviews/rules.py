@@ -18,7 +18,7 @@ from govern.kernel.clock import at_local, end_of_day, local_day
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.texts import Change
-from govern.votes.rules import figures
+from govern.voting.votes.rules import figures
 
 
 class Answer(StrEnum):

@@ -2,12 +2,12 @@
 
 from flask import Flask
 
-from govern.audit.signals import checks
 from govern.reviews.actions.starting import start_reviews
 from govern.reviews.actions.withdrawing import withdraw_reviews
 from govern.reviews.queries import check_ends, check_record
 from govern.reviews.routes import bp
-from govern.votes.signals import annulled, declared
+from govern.services.audit.signals import checks
+from govern.voting.votes.signals import annulled, declared
 
 
 def register(app: Flask) -> None:

@@ -20,10 +20,10 @@ from wtforms import (
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, Regexp, ValidationError
 
-from govern.cluster.forms import DayToCome
 from govern.kernel.errors import InputError
-from govern.papers.forms import uploads
-from govern.papers.rules import LONGEST_TITLE
+from govern.services.cluster.forms import DayToCome
+from govern.services.papers.forms import uploads
+from govern.services.papers.rules import LONGEST_TITLE
 from govern.standards.rules import (
     REASONED,
     Basis,
@@ -36,7 +36,7 @@ from govern.standards.rules import (
     write_bases,
 )
 from govern.texts.files import decode
-from govern.votes.forms import LONGEST_TEXT
+from govern.voting.votes.forms import LONGEST_TEXT
 from govern.web.forms import CheckboxList, EditForm, text_value
 
 # --- Shape of an answer to a clause.

@@ -5,9 +5,9 @@ from datetime import date, datetime
 from sqlalchemy import ForeignKey, Index, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from govern.audit.models import certified
 from govern.database import Instant, choice_type
 from govern.extensions import Model
+from govern.services.audit.models import certified
 from govern.standards.rules import Choice
 
 # --- What members answer to clauses, and what proves it.

@@ -25,9 +25,6 @@ from sqlalchemy import (
 )
 
 from govern import texts
-from govern.accounts.queries.belonging import has_left
-from govern.audit.queries.payloads import compare_with_entries
-from govern.cluster.queries import get_cluster, today_here
 from govern.database import Instant
 from govern.extensions import db
 from govern.kernel.actor import Actor
@@ -35,10 +32,13 @@ from govern.kernel.canonical import sha256_hex
 from govern.kernel.clock import local_day
 from govern.kernel.errors import NotFoundError
 from govern.kernel.findings import Finding
-from govern.members.queries.details import LICENCES
-from govern.members.queries.register import list_categories, member_card
+from govern.people.accounts.queries.belonging import has_left
+from govern.people.members.queries.details import LICENCES
+from govern.people.members.queries.register import list_categories, member_card
 from govern.reviews.queries import states_of
 from govern.reviews.rules import Effect, EffectState
+from govern.services.audit.queries.payloads import compare_with_entries
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.standards.models import (
     Answer,
     Edition,
@@ -67,11 +67,11 @@ from govern.standards.rules import (
 )
 from govern.tasks.queries import STATES
 from govern.tasks.rules import TO_DO, answers_for
-from govern.votes.models import Decision, Motion, Vote
-from govern.votes.queries.records import subjects_of
-from govern.votes.queries.register import stands
-from govern.votes.rules.figures import split
-from govern.votes.rules.register import PRECEDENCE, TAKES_EFFECT
+from govern.voting.votes.models import Decision, Motion, Vote
+from govern.voting.votes.queries.records import subjects_of
+from govern.voting.votes.queries.register import stands
+from govern.voting.votes.rules.figures import split
+from govern.voting.votes.rules.register import PRECEDENCE, TAKES_EFFECT
 
 # --- Every edition with what became of it, derived from votes, reviews, the register and the clock.
 

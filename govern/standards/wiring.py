@@ -3,10 +3,10 @@
 from flask import Flask, url_for
 from flask_babel import gettext as _
 
-from govern.audit.signals import checks
 from govern.desk.signals import pending
-from govern.jobs.signals import daily_jobs
-from govern.papers.signals import holders
+from govern.services.audit.signals import checks
+from govern.services.jobs.signals import daily_jobs
+from govern.services.papers.signals import holders
 from govern.standards.actions.editions import enter_adopted
 from govern.standards.actions.following import follow_commitments
 from govern.standards.queries import CHANGED, check_editions, inspect, pending_items
@@ -14,7 +14,7 @@ from govern.standards.routes import bp
 from govern.standards.routes.evidence import PAPERS
 from govern.standards.rules import may_read
 from govern.tasks.signals import source_links
-from govern.votes.signals import before_notice, declared
+from govern.voting.votes.signals import before_notice, declared
 from govern.web.shell import NavEntry
 from govern.web.signals import nav_entries
 

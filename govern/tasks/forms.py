@@ -11,8 +11,8 @@ from wtforms import BooleanField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
-from govern.cluster.forms import DayToCome
 from govern.kernel.actor import Actor
+from govern.services.cluster.forms import DayToCome
 from govern.tasks.queries import Show, TaskFilter
 from govern.tasks.rules import SECRETARIAT, Owner, answers_for
 from govern.web.forms import EditForm

@@ -24,17 +24,17 @@ from sqlalchemy import (
     tuple_,
 )
 
-from govern.accounts.queries.belonging import has_left
-from govern.bodies.models import Body
-from govern.cluster.models import Department
-from govern.cluster.queries import get_cluster, today_here
 from govern.database import Instant, fetch, in_year
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import NotFoundError
-from govern.members.models import Member
-from govern.members.queries.register import list_roll, member_card
-from govern.papers.queries import Line, lines_of, with_papers
+from govern.people.accounts.queries.belonging import has_left
+from govern.people.bodies.models import Body
+from govern.people.members.models import Member
+from govern.people.members.queries.register import list_roll, member_card
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.papers.queries import Line, lines_of, with_papers
 from govern.tasks import signals
 from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.rules import (

@@ -13,9 +13,9 @@ from flask_wtf import FlaskForm
 from sqlalchemy import Row
 from werkzeug.wrappers import Response as Redirect
 
-from govern.cluster.queries import today_here
-from govern.files.routes import send_table
 from govern.kernel.errors import NotAllowedError
+from govern.services.cluster.queries import today_here
+from govern.services.files.routes import send_table
 from govern.tasks import queries, rules, signals
 from govern.tasks.actions import goals as goals_actions
 from govern.tasks.actions import life, waiting

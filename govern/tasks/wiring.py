@@ -2,12 +2,12 @@
 
 from flask import Flask
 
-from govern.jobs.signals import daily_jobs
 from govern.reviews.signals import objected
+from govern.services.jobs.signals import daily_jobs
 from govern.tasks.actions.reminding import remind_of_tasks
 from govern.tasks.handlers import meet_objections, task_of_objection, task_of_vacancy
 from govern.tasks.routes import bp
-from govern.votes.signals import declared
+from govern.voting.votes.signals import declared
 
 
 def register(app: Flask) -> None:

@@ -7,9 +7,9 @@ from contextlib import closing
 import pytest
 from sqlalchemy import select
 
-from govern.accounts.models import Appointment, User
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
+from govern.people.accounts.models import Appointment, User
 from tests.arch.access_table._objects import make_objects
 from tests.conftest import make_app
 

@@ -4,13 +4,7 @@ from datetime import timedelta
 
 from sqlalchemy import select
 
-from govern.bodies.actions import add_body, add_seat
-from govern.bodies.models import Body, Seat
-from govern.bodies.rules import BodyKind
-from govern.bylaws.queries import find_profile_for
 from govern.extensions import db
-from govern.interests.actions import declare as declare_interest
-from govern.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.kernel import clock
 from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.actions.calling import call_meeting
@@ -21,13 +15,19 @@ from govern.meetings.actions.writing import carry_over, write_agenda
 from govern.meetings.queries.next_agenda import first_items
 from govern.meetings.queries.sheets import get_sheet, list_attendance, list_items
 from govern.meetings.rules.course import ItemKind, Presence
-from govern.papers.actions import Upload, add_papers
-from govern.papers.queries import find_place
+from govern.people.bodies.actions import add_body, add_seat
+from govern.people.bodies.models import Body, Seat
+from govern.people.bodies.rules import BodyKind
+from govern.people.interests.actions import declare as declare_interest
+from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
+from govern.services.papers.actions import Upload, add_papers
+from govern.services.papers.queries import find_place
 from govern.tasks.actions.reminding import remind_of_tasks
-from govern.votes.actions.declaring import declare
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import open_vote, prepare_vote
-from govern.votes.rules.course import SubjectDraft
+from govern.voting.bylaws.queries import find_profile_for
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import open_vote, prepare_vote
+from govern.voting.votes.rules.course import SubjectDraft
 from tests.factories import seat_holder
 
 DAY = timedelta(days=1)

@@ -4,53 +4,53 @@ from datetime import timedelta
 
 from sqlalchemy import func, select, update
 
-from govern.accounts.actions.privacy import request_erasure
-from govern.accounts.models import Appointment, SignInSession, User
-from govern.audit.models import AuditEntry
-from govern.banking.actions.booking import set_aside
-from govern.banking.models import BankLine, LineBooking
-from govern.bodies.actions import add_body, add_seat
-from govern.bodies.models import Body
-from govern.bodies.rules import BodyKind
-from govern.bylaws.models import RuleProfile
-from govern.direct_debits.actions import add_mandate, end_mandate
-from govern.direct_debits.rules import Scheme
-from govern.discussion.actions.comments import write_comment
-from govern.discussion.queries import get_forum
-from govern.dues.actions.declarations import declare_units, propose_relief
-from govern.dues.actions.invoicing import charge_costs
-from govern.dues.actions.payments import record_payment
-from govern.dues.actions.requests import ask_relief, decline_request
-from govern.dues.rules.declarations import ReliefKind
-from govern.dunning.actions import hold
 from govern.extensions import db
+from govern.finance.banking.actions.booking import set_aside
+from govern.finance.banking.models import BankLine, LineBooking
+from govern.finance.direct_debits.actions import add_mandate, end_mandate
+from govern.finance.direct_debits.rules import Scheme
+from govern.finance.dues.actions.declarations import declare_units, propose_relief
+from govern.finance.dues.actions.invoicing import charge_costs
+from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.requests import ask_relief, decline_request
+from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.dunning.actions import hold
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.actions.minuting import write_minute
 from govern.meetings.models import AgendaItem
 from govern.meetings.rules.course import ItemKind, MinutesState
-from govern.members.actions.applications import examine, submit_application
-from govern.members.actions.people import appoint_representative
-from govern.members.actions.status import move_member, restrict_vote
-from govern.members.models import Category, Member
-from govern.members.queries.applications import list_answers
-from govern.members.rules import MemberStatus
-from govern.members.rules.admission import Finding
-from govern.papers.actions import Upload
-from govern.papers.queries import papers_of
-from govern.secret_ballots.actions import seal_ballot
+from govern.people.accounts.actions.privacy import request_erasure
+from govern.people.accounts.models import Appointment, SignInSession, User
+from govern.people.bodies.actions import add_body, add_seat
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.actions.applications import examine, submit_application
+from govern.people.members.actions.people import appoint_representative
+from govern.people.members.actions.status import move_member, restrict_vote
+from govern.people.members.models import Category, Member
+from govern.people.members.queries.applications import list_answers
+from govern.people.members.rules import MemberStatus
+from govern.people.members.rules.admission import Finding
+from govern.services.audit.models import AuditEntry
+from govern.services.papers.actions import Upload
+from govern.services.papers.queries import papers_of
 from govern.standards.actions.commitments import answer_clause
 from govern.standards.actions.evidence import add_evidence
 from govern.standards.queries import open_book
 from govern.standards.rules import Choice as Commitment
 from govern.tasks.actions.life import assign_task, decline, reassign
-from govern.votes.actions.casting import cast_by_key
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import open_vote, prepare_vote
-from govern.votes.models import Elector, Vote
-from govern.votes.rules.course import Choice
-from tests.areas.votes_material import thaw
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.discussion.actions.comments import write_comment
+from govern.voting.discussion.queries import get_forum
+from govern.voting.secret_ballots.actions import seal_ballot
+from govern.voting.votes.actions.casting import cast_by_key
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import open_vote, prepare_vote
+from govern.voting.votes.models import Elector, Vote
+from govern.voting.votes.rules.course import Choice
+from tests.support.votes import thaw
 
 
 def plant(staff, own_id, secret_vote_id):

@@ -11,12 +11,12 @@ from pathlib import Path
 import pytest
 from sqlalchemy import select
 
-from govern.accounts.models import User
-from govern.audit.models import AuditEntry
 from govern.extensions import db
 from govern.kernel import clock
-from govern.members.models import Category
-from govern.members.rules import MemberStatus
+from govern.people.accounts.models import User
+from govern.people.members.models import Category
+from govern.people.members.rules import MemberStatus
+from govern.services.audit.models import AuditEntry
 from govern.web import access
 from tests import factories
 from tests.arch.access_table import audit as log_table

@@ -11,18 +11,18 @@ import pytest
 from sqlalchemy import Enum, delete, insert, select, text, update
 
 from govern import database
-from govern.audit.handlers import enter_as_found
-from govern.audit.models import AuditEntry, certified_tables, facts_of
-from govern.audit.queries.facts import check_facts
-from govern.audit.queries.invariants import check_references
 from govern.cli.checking import run_checks
 from govern.cli.running import migrate_database, opened
-from govern.cluster.models import Holiday
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import GovernError
-from govern.secret_ballots.queries import CHECKS
-from govern.votes.queries import invariants as vote_checks
+from govern.services.audit.handlers import enter_as_found
+from govern.services.audit.models import AuditEntry, certified_tables, facts_of
+from govern.services.audit.queries.facts import check_facts
+from govern.services.audit.queries.invariants import check_references
+from govern.services.cluster.models import Holiday
+from govern.voting.secret_ballots.queries import CHECKS
+from govern.voting.votes.queries import invariants as vote_checks
 from tests import factories
 from tests.arch.conftest import appointment_of
 from tests.conftest import running_app

@@ -14,11 +14,11 @@ from sqlalchemy import BigInteger, inspect, text
 
 from govern import config
 from govern.app import create_app
-from govern.audit.queries.invariants import check_triggers
-from govern.dues.models import Relief
-from govern.dues.rules.declarations import ReliefKind
 from govern.extensions import Model, db
+from govern.finance.dues.models import Relief
+from govern.finance.dues.rules.declarations import ReliefKind
 from govern.kernel import clock
+from govern.services.audit.queries.invariants import check_triggers
 from tests import factories
 
 ROOT = Path(__file__).resolve().parents[2]

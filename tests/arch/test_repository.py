@@ -145,10 +145,11 @@ def contracts(kind):
 
 
 def test_every_area_keeps_the_order_of_rooms():
-    rooms = next(contract for contract in contracts("layers") if contract["containers"] != ["govern"])
+    rooms = next(contract for contract in contracts("layers") if "(routes)" in contract["layers"])
     found = ("routes.py", "routes", "models.py", "models", "rules.py", "rules", "actions.py", "actions")
-    areas = {path.parent.name for path in (ROOT / "govern").glob("*/*") if path.name in found}
-    assert areas <= {container.removeprefix("govern.") for container in rooms["containers"]}
+    layers = [path for depth in ("*/*", "*/*/*") for path in (ROOT / "govern").glob(depth) if path.name in found]
+    areas = {".".join(path.parent.relative_to(ROOT).parts) for path in layers if path.parent.name not in found}
+    assert areas == set(rooms["containers"])
 
 
 @pytest.mark.parametrize("page", manual.PAGES, ids=lambda page: page.stem)

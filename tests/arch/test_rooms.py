@@ -11,13 +11,13 @@ from unittest.mock import patch
 import pytest
 
 from govern import config
-from govern.accounts.models import Appointment
-from govern.accounts.queries.signed_in import hat_of
 from govern.app import create_app
 from govern.areas import FEATURES
 from govern.extensions import db
 from govern.kernel.actor import Role
-from govern.papers.models import Paper
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.signed_in import hat_of
+from govern.services.papers.models import Paper
 from tests.client import CheckedClient
 
 NAMES = [feature.bp.name for feature in FEATURES]

@@ -17,9 +17,9 @@ from sqlalchemy import select
 from werkzeug.exceptions import HTTPException
 from werkzeug.routing import RequestRedirect
 
-from govern.accounts.models import Appointment
 from govern.extensions import db
-from govern.notifications.models import Mail
+from govern.people.accounts.models import Appointment
+from govern.services.notifications.models import Mail
 from govern.web.pdf import Printer
 from tests.arch.access_table._objects import _staff
 from tests.arch.access_table._told import TOLD, WAYS

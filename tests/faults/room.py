@@ -12,15 +12,15 @@ from urllib.parse import urlencode
 from flask.sessions import SecureCookieSessionInterface
 from itsdangerous import URLSafeTimedSerializer
 
-from govern.accounts.keys import token_hash
-from govern.accounts.models import SignInSession
-from govern.bodies.models import Body
-from govern.bylaws.actions import ProfileDraft, store_version
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import open_vote, prepare_vote
+from govern.people.accounts.keys import token_hash
+from govern.people.accounts.models import SignInSession
+from govern.people.bodies.models import Body
+from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import open_vote, prepare_vote
 from tests import factories
 from tests.journeys.conftest import wait_until_up
 

@@ -7,12 +7,12 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.invoices.actions import _draw
-from govern.invoices.models import Invoice
-from govern.invoices.queries.invariants import check_numbers
+from govern.finance.invoices.actions import _draw
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.invariants import check_numbers
+from govern.finance.ledger.actions import post_entry, seed_chart
+from govern.finance.ledger.rules import DUES_INCOME, RECEIVABLES, LegDraft
 from govern.kernel.actor import SYSTEM
-from govern.ledger.actions import post_entry, seed_chart
-from govern.ledger.rules import DUES_INCOME, RECEIVABLES, LegDraft
 from tests import factories
 from tests.conftest import make_app
 from tests.faults import room

@@ -13,7 +13,7 @@ from govern import config, database
 from govern.app import create_app
 from govern.extensions import db
 from govern.kernel import clock
-from govern.votes.models import Ballot, Elector
+from govern.voting.votes.models import Ballot, Elector
 from tests import factories
 from tests.faults.room import SECRET, cast, members, open_one, run, serve, sign_in
 from tests.journeys.conftest import free_port

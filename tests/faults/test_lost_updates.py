@@ -12,9 +12,9 @@ import pytest
 from sqlalchemy import func, select
 
 from govern import database
-from govern.cluster.actions import draw_number
-from govern.cluster.models import NumberSeries
 from govern.extensions import db
+from govern.services.cluster.actions import draw_number
+from govern.services.cluster.models import NumberSeries
 
 PROCESSES = 8
 TRANSACTIONS = 250

@@ -7,14 +7,14 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.secret_ballots import actions as sealing
-from govern.secret_ballots.actions import destroy_remains, give_share, locked_by
-from govern.secret_ballots.queries import CHECKS, find_box, find_holder, list_opened, list_undestroyed
-from govern.votes.models import Vote
-from tests.areas import secrecy_material as secret
-from tests.areas import votes_material as story
+from govern.voting.secret_ballots import actions as sealing
+from govern.voting.secret_ballots.actions import destroy_remains, give_share, locked_by
+from govern.voting.secret_ballots.queries import CHECKS, find_box, find_holder, list_opened, list_undestroyed
+from govern.voting.votes.models import Vote
 from tests.conftest import make_app
 from tests.faults import room
+from tests.support import secrecy as secret
+from tests.support import votes as story
 
 pytestmark = pytest.mark.filterwarnings("ignore:This process")
 

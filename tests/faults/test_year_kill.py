@@ -7,17 +7,17 @@ from datetime import date
 import pytest
 from sqlalchemy import event, func, select
 
-from govern.dues.actions.invoicing import issue_invoices
-from govern.dues.actions.tariffs import open_year
 from govern.extensions import db
-from govern.invoices.models import Invoice
-from govern.invoices.queries.invariants import check_numbers
+from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.tariffs import open_year
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.invariants import check_numbers
+from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.rules import RECEIVABLES
 from govern.kernel.actor import SYSTEM
-from govern.ledger.queries.balances import balance_of
-from govern.ledger.rules import RECEIVABLES
-from tests.areas.test_dues import cluster  # noqa: F401 - a fixture
 from tests.conftest import make_app
 from tests.faults import room
+from tests.finance.test_dues import cluster  # noqa: F401 - a fixture
 
 DAY = date(2026, 1, 15)
 MEMBERS, STEP = 24, 5

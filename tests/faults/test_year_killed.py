@@ -7,17 +7,17 @@ from datetime import date
 import pytest
 from sqlalchemy import func, select
 
-from govern.dues.actions.invoicing import issue_invoices
-from govern.dues.actions.tariffs import adopt_tariff, open_year
-from govern.dues.queries.invariants import CHECKS
 from govern.extensions import db
-from govern.invoices import actions as issuing
-from govern.invoices.models import Invoice
-from govern.invoices.queries.invariants import CHECKS as INVOICE_CHECKS
+from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.dues.queries.invariants import CHECKS
+from govern.finance.invoices import actions as issuing
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.invariants import CHECKS as INVOICE_CHECKS
+from govern.finance.ledger.models import Entry
+from govern.finance.ledger.queries.invariants import CHECKS as BOOKS
 from govern.kernel.actor import SYSTEM
-from govern.ledger.models import Entry
-from govern.ledger.queries.invariants import CHECKS as BOOKS
-from govern.members.actions.register import report_units
+from govern.people.members.actions.register import report_units
 from tests import factories
 from tests.conftest import make_app
 from tests.faults import room

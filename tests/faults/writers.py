@@ -10,7 +10,7 @@ import time
 from sqlalchemy import create_engine, insert, select, update
 
 from govern import database
-from govern.cluster.models import NumberSeries
+from govern.services.cluster.models import NumberSeries
 
 
 def write(url, writer, transactions):

@@ -19,17 +19,17 @@ from sqlalchemy import select
 from waitress.server import create_server
 
 from govern import config, database
-from govern.accounts.queries.people import list_representatives
 from govern.app import create_app
 from govern.cli.work import run_round
 from govern.extensions import db
-from govern.interests.actions import confirm
-from govern.interests.queries import is_due
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.members.models import Member
-from govern.votes.actions.casting import cast_by_key
-from govern.votes.rules.course import Choice
+from govern.people.accounts.queries.people import list_representatives
+from govern.people.interests.actions import confirm
+from govern.people.interests.queries import is_due
+from govern.people.members.models import Member
+from govern.voting.votes.actions.casting import cast_by_key
+from govern.voting.votes.rules.course import Choice
 
 CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser")
 AXE = next((Path(__file__).parents[1] / "vendor").glob("axe-core-*/axe.min.js"))

@@ -5,17 +5,17 @@ from datetime import timedelta
 import pytest
 
 from govern import database
-from govern.bodies.models import Body
-from govern.bylaws.actions import ProfileDraft, store_version
-from govern.bylaws.rules.terms import Terms
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import open_vote, prepare_vote
-from govern.votes.models import Ballot, Elector, Motion, Vote
-from govern.votes.rules.course import Choice
-from tests.areas.votes_material import simple
+from govern.people.bodies.models import Body
+from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import open_vote, prepare_vote
+from govern.voting.votes.models import Ballot, Elector, Motion, Vote
+from govern.voting.votes.rules.course import Choice
+from tests.support.votes import simple
 
 MEMBER = "Miguel Sarmento"
 REASON = "The second hall is not needed before spring."

@@ -6,18 +6,18 @@ import re
 from datetime import timedelta
 
 from govern import database
-from govern.accounts.models import Appointment, User
-from govern.bodies.models import Body, Seat
-from govern.bylaws.actions import ProfileDraft, store_version
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
-from govern.members.models import Member
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import open_vote, prepare_vote
-from govern.votes.models import Ballot, Elector
+from govern.people.accounts.models import Appointment, User
+from govern.people.bodies.models import Body, Seat
+from govern.people.members.models import Member
+from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import open_vote, prepare_vote
+from govern.voting.votes.models import Ballot, Elector
 from tests import factories
-from tests.areas.votes_material import simple
+from tests.support.votes import simple
 
 TITLES = ("A hall for Sorriso", "A hall for the other", "A hall for the board")
 

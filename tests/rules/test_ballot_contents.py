@@ -5,8 +5,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from govern.kernel.errors import InputError
-from govern.votes.rules import contents
-from govern.votes.rules.contents import BallotPaper, ContentKind
+from govern.voting.votes.rules import contents
+from govern.voting.votes.rules.contents import BallotPaper, ContentKind
 
 NAMES = ("Marsh", "Feld", "Vale")
 RANKED = BallotPaper(ContentKind.RANKING, NAMES)

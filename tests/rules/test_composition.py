@@ -5,11 +5,11 @@ from datetime import date
 import pytest
 
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.members.rules import MemberStatus, day_left
-from govern.members.rules.admission import Finding, Share, check_appeal, check_findings, check_reasons
-from govern.members.rules.calendar import last_day
-from govern.members.rules.composition import Span, both, scope_fits, shortfall_on
-from govern.members.rules.rights import Rights, check_notice, late_notice, warning_due, why_no_vote
+from govern.people.members.rules import MemberStatus, day_left
+from govern.people.members.rules.admission import Finding, Share, check_appeal, check_findings, check_reasons
+from govern.people.members.rules.calendar import last_day
+from govern.people.members.rules.composition import Span, both, scope_fits, shortfall_on
+from govern.people.members.rules.rights import Rights, check_notice, late_notice, warning_due, why_no_vote
 from govern.tariffs.years import add_months
 
 BEGIN = date(2019, 1, 1)

@@ -6,12 +6,21 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from govern.dues.rules import may_keep_dues, may_read_ledger
-from govern.dues.rules.assessment import Band, Computation, Scale, Terms, check_bands, check_scale, plural, votes_for
-from govern.dues.rules.running import lines_of_steps
-from govern.dues.rules.scales import document_of_scales
-from govern.dues.rules.standing import Due, Policy, allocate, due_day, label_of, standing, state_of
-from govern.invoices.rules import check_instalments, lines_of, may_read_invoice
+from govern.finance.dues.rules import may_keep_dues, may_read_ledger
+from govern.finance.dues.rules.assessment import (
+    Band,
+    Computation,
+    Scale,
+    Terms,
+    check_bands,
+    check_scale,
+    plural,
+    votes_for,
+)
+from govern.finance.dues.rules.running import lines_of_steps
+from govern.finance.dues.rules.scales import document_of_scales
+from govern.finance.dues.rules.standing import Due, Policy, allocate, due_day, label_of, standing, state_of
+from govern.finance.invoices.rules import check_instalments, lines_of, may_read_invoice
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.tariffs import Payer, compute_all, read_tariff

@@ -4,8 +4,8 @@ from datetime import date
 
 import pytest
 
-from govern.members.rules.cells import columns_of, understood
-from govern.members.rules.intake import Known, plan_import
+from govern.people.members.rules.cells import columns_of, understood
+from govern.people.members.rules.intake import Known, plan_import
 from govern.tables.sheet import read_sheet
 
 TODAY = date(2026, 12, 18)

@@ -6,7 +6,6 @@ from types import SimpleNamespace
 
 import pytest
 
-from govern.bodies.rules import BodyKind
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.meetings.rules.access import check_may_ask, may_approve, may_ask_correction, may_read, may_read_minutes
@@ -24,6 +23,7 @@ from govern.meetings.rules.minutes import (
     minutes_hash,
 )
 from govern.meetings.rules.planning import check_call, check_period
+from govern.people.bodies.rules import BodyKind
 
 NOW = datetime(2026, 11, 20, 9, tzinfo=UTC)
 TODAY = date(2026, 11, 20)

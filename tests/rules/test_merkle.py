@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from govern.audit.rules import merkle
-from govern.audit.rules.merkle import Frontier, Tree
+from govern.services.audit.rules import merkle
+from govern.services.audit.rules.merkle import Frontier, Tree
 
 MOST = 70
 

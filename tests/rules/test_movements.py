@@ -2,8 +2,8 @@
 
 from datetime import date
 
-from govern.banking.rules import identity
-from govern.banking.rules.identity import Found, Keys, Told, sort_out, words_of
+from govern.finance.banking.rules import identity
+from govern.finance.banking.rules.identity import Found, Keys, Told, sort_out, words_of
 
 DAY = date(2026, 3, 2)
 

@@ -3,8 +3,8 @@
 import pytest
 
 from govern.kernel.actor import Role
-from govern.members.rules.cells import recognise
-from govern.members.rules.persons import Person, mailboxes, people_in
+from govern.people.members.rules.cells import recognise
+from govern.people.members.rules.persons import Person, mailboxes, people_in
 
 DELEGATE, ALTERNATE, PAYS = Role.DELEGATE, Role.ALTERNATE, Role.DUES_CONTACT
 

@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from stdnum import iso11649
 
-from govern.invoices.rules import number_of, reference_of
+from govern.finance.invoices.rules import number_of, reference_of
 from govern.kernel.texts import in_fours
 
 

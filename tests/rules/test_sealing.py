@@ -7,9 +7,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from govern.kernel import sealing, sharing
-from govern.secret_ballots import rules as secrecy
-from govern.votes.rules import contents
-from govern.votes.rules.contents import BallotPaper, ContentKind
+from govern.voting.secret_ballots import rules as secrecy
+from govern.voting.votes.rules import contents
+from govern.voting.votes.rules.contents import BallotPaper, ContentKind
 
 
 @settings(max_examples=60)

@@ -3,7 +3,7 @@
 from datetime import date
 from decimal import Decimal
 
-from govern.invoices.rules import Line, lines_of, lines_text, title_of
+from govern.finance.invoices.rules import Line, lines_of, lines_text, title_of
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext

@@ -7,15 +7,15 @@ from fractions import Fraction
 import pytest
 from flask_babel import force_locale
 
-from govern.bodies.rules import BodyKind, check_seat
-from govern.bylaws.rules.roll import ElectorKind, RollLine, check_mandates, check_roll, member_line
 from govern.counting.rule import Criterion, Rule
-from govern.dues.rules.standing import Due, Policy, Standing, label_of, standing
+from govern.finance.dues.rules.standing import Due, Policy, Standing, label_of, standing
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
-from govern.members.rules import MemberStatus, RollMember
-from govern.votes.rules.access import may_cast, may_declare, may_see, may_see_ballots
-from govern.votes.rules.course import (
+from govern.people.bodies.rules import BodyKind, check_seat
+from govern.people.members.rules import MemberStatus, RollMember
+from govern.voting.bylaws.rules.roll import ElectorKind, RollLine, check_mandates, check_roll, member_line
+from govern.voting.votes.rules.access import may_cast, may_declare, may_see, may_see_ballots
+from govern.voting.votes.rules.course import (
     Choice,
     SubjectDraft,
     VoteState,
@@ -30,7 +30,7 @@ from govern.votes.rules.course import (
     receipt,
     state_of,
 )
-from govern.votes.rules.recusals import by_code
+from govern.voting.votes.rules.recusals import by_code
 
 T = datetime(2026, 11, 24, 16, tzinfo=UTC)
 TICK = timedelta(microseconds=1)

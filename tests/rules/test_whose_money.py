@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from govern.banking.rules.matching import Known, OpenInvoice, Received, propose
+from govern.finance.banking.rules.matching import Known, OpenInvoice, Received, propose
 
 NORTH, SECOND, MIRAMAR, JOAO = 1, 2, 3, 4
 MEMBERS = [

@@ -9,9 +9,9 @@ from govern.budgets.models import Booking, Notice
 from govern.budgets.queries.spending import get_cost
 from govern.database import Instant
 from govern.extensions import db
+from govern.finance.ledger.queries.uses import COSTS
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import NotFoundError
-from govern.ledger.queries.uses import COSTS
 
 TREASURER = 0
 """In the place of a department."""

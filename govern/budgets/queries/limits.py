@@ -10,17 +10,17 @@ from govern.budgets.models import Limit as Stored
 from govern.budgets.queries.lines import BUDGET_LINE, Line, list_planned
 from govern.budgets.queries.years import year_of
 from govern.budgets.rules import Costed, Limit, Use, find_breaches, measure
-from govern.cluster.models import Department
-from govern.cluster.queries import get_cluster, today_here
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.reviews.queries import ReviewLine
-from govern.votes.models import Motion, Subject, SubjectShare, Vote
-from govern.votes.queries.records import drafts_of, subjects_of
-from govern.votes.queries.roll import Opening
-from govern.votes.rules.course import SubjectDraft
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.voting.votes.models import Motion, Subject, SubjectShare, Vote
+from govern.voting.votes.queries.records import drafts_of, subjects_of
+from govern.voting.votes.queries.roll import Opening
+from govern.voting.votes.rules.course import SubjectDraft
 
 PUBLIC = _("Public money")
 

@@ -10,8 +10,8 @@ from govern.budgets.models import Budget
 from govern.extensions import db
 from govern.reviews.queries import states_of
 from govern.reviews.rules import TICK, Effect, EffectState, SubjectEffect
-from govern.votes.models import Decision, Subject, SubjectShare, Vote
-from govern.votes.queries.register import untouched
+from govern.voting.votes.models import Decision, Subject, SubjectShare, Vote
+from govern.voting.votes.queries.register import untouched
 
 BUDGET_LINE = "budget_line"
 

@@ -10,11 +10,11 @@ from sqlalchemy.orm import aliased
 from govern.budgets.models import Booking, Order
 from govern.budgets.queries.lines import Line, list_lines, read_years
 from govern.budgets.rules import Usage
-from govern.cluster.queries import today_here
 from govern.database import fetch
 from govern.extensions import db
+from govern.finance.ledger.queries.uses import COSTS
 from govern.kernel.errors import NotFoundError
-from govern.ledger.queries.uses import COSTS
+from govern.services.cluster.queries import today_here
 
 LINE, ORDER = "line", "order"
 

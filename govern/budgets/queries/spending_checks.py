@@ -4,12 +4,12 @@ from collections.abc import Iterable
 
 from sqlalchemy import select
 
-from govern.audit.queries.payloads import compare_with_entries, read_afterwards
 from govern.budgets.models import Booking, Order, Statement, StatementBooking
 from govern.extensions import db
+from govern.finance.ledger.queries.uses import COSTS
 from govern.kernel.canonical import digest
 from govern.kernel.findings import Finding
-from govern.ledger.queries.uses import COSTS
+from govern.services.audit.queries.payloads import compare_with_entries, read_afterwards
 
 TOLD = ("year", "line", "order_id", "supplier", "invoice", "held")
 ORDERED = ("year", "line", "what", "supplier", "minor")

@@ -12,16 +12,16 @@ from govern.budgets.models import Booking, Limit, Statement, StatementBooking
 from govern.budgets.queries.lines import Line, read_years
 from govern.budgets.queries.spending import get_cost, select_costs
 from govern.budgets.rules import PROOFS, USUAL, part_of, proof_key, same_cost
-from govern.cluster.models import Department
-from govern.cluster.queries import get_department_by_id
 from govern.database import fetch
 from govern.extensions import db
+from govern.finance.ledger.queries.promises import list_promises
+from govern.finance.ledger.queries.uses import COSTS
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import NotFoundError
-from govern.ledger.queries.promises import list_promises
-from govern.ledger.queries.uses import COSTS
-from govern.papers.models import Paper
-from govern.papers.queries import papers_of
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_department_by_id
+from govern.services.papers.models import Paper
+from govern.services.papers.queries import papers_of
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,11 +6,11 @@ from collections.abc import Sequence
 from sqlalchemy import Select, or_, select
 
 from govern.budgets.models import Budget
-from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel.clock import local_day
-from govern.votes.models import Decision, Motion, Vote
-from govern.votes.queries.register import took_effect
+from govern.services.cluster.queries import get_cluster
+from govern.voting.votes.models import Decision, Motion, Vote
+from govern.voting.votes.queries.register import took_effect
 
 _OPENED = select(Vote.id).where(Vote.motion_id == Motion.id, Vote.opens_at.is_not(None)).exists()
 _YEAR = re.compile(r"\b2\d{3}\b")

@@ -24,15 +24,15 @@ from govern.budgets.queries.lines import list_planned, read_years
 from govern.budgets.queries.years import find_begun, find_draft
 from govern.budgets.routes import YEAR, bp
 from govern.budgets.rules import percent
-from govern.cluster.queries import in_cluster_language, list_departments, today_here
 from govern.database import start_writing
 from govern.kernel import messages
-from govern.votes.actions.opening import prepare_vote
-from govern.votes.models import Motion
-from govern.votes.queries.records import subjects_of
-from govern.votes.routes.keeping import chosen_rule, offered_rules
-from govern.votes.rules import figures
-from govern.votes.rules.access import may_manage
+from govern.services.cluster.queries import in_cluster_language, list_departments, today_here
+from govern.voting.votes.actions.opening import prepare_vote
+from govern.voting.votes.models import Motion
+from govern.voting.votes.queries.records import subjects_of
+from govern.voting.votes.routes.keeping import chosen_rule, offered_rules
+from govern.voting.votes.rules import figures
+from govern.voting.votes.rules.access import may_manage
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page, wants_fragment

@@ -11,7 +11,7 @@ from govern.budgets.models import Limit
 from govern.budgets.queries.limits import get_limit, list_limits
 from govern.budgets.queries.lines import list_planned
 from govern.budgets.routes import YEAR, bp
-from govern.cluster.queries import list_departments, today_here
+from govern.services.cluster.queries import list_departments, today_here
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
 from govern.web.forms import attempt, flash_message, text_value

@@ -11,9 +11,9 @@ from govern.budgets.queries.lines import read_years
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.queries.years import list_years
 from govern.budgets.routes import YEAR, bp
-from govern.cluster.queries import list_departments, today_here
+from govern.finance.ledger.rules import may_read_books
 from govern.kernel.actor import Role
-from govern.ledger.rules import may_read_books
+from govern.services.cluster.queries import list_departments, today_here
 from govern.web.access import actor, allow
 from govern.web.pages import page
 

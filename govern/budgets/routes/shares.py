@@ -7,12 +7,12 @@ from fractions import Fraction
 from govern.budgets.queries.limits import find_public_limit, measure_reviewed
 from govern.budgets.queries.lines import BUDGET_LINE
 from govern.budgets.rules import percent
-from govern.cluster.queries import get_cluster
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.reviews.queries import ReviewLine
-from govern.votes.queries.records import SubjectLine, VoteDetail
-from govern.votes.rules.course import VoteState
+from govern.services.cluster.queries import get_cluster
+from govern.voting.votes.queries.records import SubjectLine, VoteDetail
+from govern.voting.votes.rules.course import VoteState
 
 
 def tell_public(vote: VoteDetail, subjects: Sequence[SubjectLine]) -> str:

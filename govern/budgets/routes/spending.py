@@ -16,10 +16,10 @@ from govern.budgets.queries.held import Held, find_notice, get_held
 from govern.budgets.queries.spending import Place
 from govern.budgets.routes import bp
 from govern.budgets.rules import PROOFS, may_read_held, proof_key
-from govern.cluster.queries import get_cluster
-from govern.ledger.forms import offer_use
-from govern.ledger.rules import Use, may_read_books
-from govern.papers.queries import list_papers
+from govern.finance.ledger.forms import offer_use
+from govern.finance.ledger.rules import Use, may_read_books
+from govern.services.cluster.queries import get_cluster
+from govern.services.papers.queries import list_papers
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
 from govern.web.forms import PlainForm, attempt, flash_message, run_and_flash, text_value

@@ -15,13 +15,13 @@ from govern.budgets.models import Statement
 from govern.budgets.queries.statements import Account, get_account, get_proof, get_statement, list_claims, was_told
 from govern.budgets.routes import bp
 from govern.budgets.rules import may_read_account, proof_key
-from govern.cluster.queries import get_cluster, today_here
-from govern.files.queries import content_of, get_file
-from govern.files.routes import send_pdf, why_no_pdf
-from govern.invoices.queries.billing import sender_on
-from govern.ledger.rules import may_read_books
-from govern.papers.queries import papers_of
-from govern.papers.rules import Holder
+from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.ledger.rules import may_read_books
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.queries import content_of, get_file
+from govern.services.files.routes import send_pdf, why_no_pdf
+from govern.services.papers.queries import papers_of
+from govern.services.papers.rules import Holder
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, attempt, flash_message
 from govern.web.pages import page
@@ -104,4 +104,4 @@ PROOFS = Holder(
     name=lambda found: str(found[0].text),
     href=lambda found: url_for("budgets.cost", cost_id=found[0].id),
 )
-"""Papers that prove a cost, as govern.papers asks about them."""
+"""Papers that prove a cost, as govern.services.papers asks about them."""

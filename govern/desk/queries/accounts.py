@@ -6,15 +6,15 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from govern.cluster.queries import get_cluster
 from govern.desk import signals
-from govern.invoices.queries.billing import sender_on
-from govern.invoices.rules import Sender
-from govern.ledger.queries.balances import Balance
-from govern.ledger.queries.closing import closed_through
-from govern.ledger.queries.reports import Span, income_elsewhere, list_lines
-from govern.ledger.queries.years import Position, balance_sheets, owed_by_member, year_balance
-from govern.ledger.rules import AccountKind
+from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.rules import Sender
+from govern.finance.ledger.queries.balances import Balance
+from govern.finance.ledger.queries.closing import closed_through
+from govern.finance.ledger.queries.reports import Span, income_elsewhere, list_lines
+from govern.finance.ledger.queries.years import Position, balance_sheets, owed_by_member, year_balance
+from govern.finance.ledger.rules import AccountKind
+from govern.services.cluster.queries import get_cluster
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,12 +6,6 @@ from collections.abc import Callable, Mapping, Sequence
 from itertools import chain
 from typing import Any
 
-from govern.audit.keys import signing_key
-from govern.audit.queries import list_entry_ids, load_tree, prove
-from govern.audit.queries.heads import list_head_sizes
-from govern.audit.queries.payloads import find_objects
-from govern.audit.rules.heads import Head, head_document, public_bytes
-from govern.bylaws.rules.roll import Block
 from govern.desk import signals
 from govern.desk.queries.dossier import tasks_behind
 from govern.desk.queries.papers import register_told
@@ -20,26 +14,32 @@ from govern.desk.rules.papers_verification import ATTACHED, REGISTER, ROLL
 from govern.desk.rules.review_verification import REVIEWS
 from govern.desk.rules.secret_verification import SEALED
 from govern.desk.rules.verification import FORMAT
-from govern.elections.queries import get_contest, lot_of
 from govern.kernel.canonical import canonical_bytes, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.queries.lists import items_of_vote
-from govern.papers.queries import tell_papers
 from govern.reviews.queries import lines_of, tell
-from govern.secret_ballots.queries import find_box, list_opened, list_receipts
-from govern.votes.models import Decision
-from govern.votes.queries.ballots import count_file
-from govern.votes.queries.evidence import (
+from govern.services.audit.keys import signing_key
+from govern.services.audit.queries import list_entry_ids, load_tree, prove
+from govern.services.audit.queries.heads import list_head_sizes
+from govern.services.audit.queries.payloads import find_objects
+from govern.services.audit.rules.heads import Head, head_document, public_bytes
+from govern.services.papers.queries import tell_papers
+from govern.voting.bylaws.rules.roll import Block
+from govern.voting.elections.queries import get_contest, lot_of
+from govern.voting.secret_ballots.queries import find_box, list_opened, list_receipts
+from govern.voting.votes.models import Decision
+from govern.voting.votes.queries.ballots import count_file
+from govern.voting.votes.queries.evidence import (
     list_blocks,
     list_frozen_roll,
     list_recusals,
     list_salted_ballots,
     list_salted_contents,
 )
-from govern.votes.queries.life import find_certificate
-from govern.votes.queries.records import VoteDetail, get_sheet, subjects_of
-from govern.votes.queries.verdicts import count_bytes
-from govern.votes.rules.course import VoteKind
+from govern.voting.votes.queries.life import find_certificate
+from govern.voting.votes.queries.records import VoteDetail, get_sheet, subjects_of
+from govern.voting.votes.queries.verdicts import count_bytes
+from govern.voting.votes.rules.course import VoteKind
 
 ENTERED = (
     ("review", "review.started", "decision"),

@@ -8,16 +8,16 @@ from typing import Any
 from sqlalchemy import select, true
 
 from govern.desk.queries.register import newest
-from govern.dues.queries.standing import standing_of
-from govern.dues.queries.tariffs import weights
-from govern.dues.queries.totals import YearTotals, find_year_totals
-from govern.dues.rules import may_read_totals
-from govern.dues.rules.standing import Standing
 from govern.extensions import db
+from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.tariffs import weights
+from govern.finance.dues.queries.totals import YearTotals, find_year_totals
+from govern.finance.dues.rules import may_read_totals
+from govern.finance.dues.rules.standing import Standing
 from govern.kernel.actor import Actor, Capacity
 from govern.meetings.queries.lists import find_next_meeting
 from govern.tasks.queries import tasks_late
-from govern.votes.queries.participation import turnout_lately
+from govern.voting.votes.queries.participation import turnout_lately
 
 SHOWN = 4
 VOTES = 6

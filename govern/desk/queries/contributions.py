@@ -5,15 +5,15 @@ from datetime import date
 
 from sqlalchemy import select, true
 
-from govern.cluster.queries import get_cluster
-from govern.dues.queries.statements import Statement, get_statement
-from govern.dues.queries.tariffs import find_share
 from govern.extensions import db
+from govern.finance.dues.queries.statements import Statement, get_statement
+from govern.finance.dues.queries.tariffs import find_share
 from govern.kernel import clock
 from govern.meetings.queries.participation import attendance
-from govern.members.models import Member
+from govern.people.members.models import Member
+from govern.services.cluster.queries import get_cluster
 from govern.tasks.queries import tasks_done
-from govern.votes.queries.participation import participation
+from govern.voting.votes.queries.participation import participation
 
 
 @dataclass(frozen=True, slots=True)

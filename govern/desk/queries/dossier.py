@@ -14,16 +14,16 @@ from govern.reviews.queries import ReviewLine, lines_of
 from govern.reviews.rules import Effect, SubjectEffect, effect_of, worst
 from govern.tasks.models import Task
 from govern.tasks.queries import list_readable, tasks_from
-from govern.votes.models import Decision
-from govern.votes.queries.chains import Step, list_chain
-from govern.votes.queries.dossiers import Papers, read_papers
-from govern.votes.queries.notes import Notes, list_notes
-from govern.votes.queries.papers import barred_for
-from govern.votes.queries.records import VoteDetail, sheet_statement
-from govern.votes.queries.recounts import Corrected, corrected_of, with_corrections
-from govern.votes.queries.register import ActLine, acts_of
-from govern.votes.rules.access import may_see_roll
-from govern.votes.rules.register import standing_act
+from govern.voting.votes.models import Decision
+from govern.voting.votes.queries.chains import Step, list_chain
+from govern.voting.votes.queries.dossiers import Papers, read_papers
+from govern.voting.votes.queries.notes import Notes, list_notes
+from govern.voting.votes.queries.papers import barred_for
+from govern.voting.votes.queries.records import VoteDetail, sheet_statement
+from govern.voting.votes.queries.recounts import Corrected, corrected_of, with_corrections
+from govern.voting.votes.queries.register import ActLine, acts_of
+from govern.voting.votes.rules.access import may_see_roll
+from govern.voting.votes.rules.register import standing_act
 
 LINES_SHOWN = 100
 """Electors on the page of a decision; the whole roll has a page of its own."""

@@ -6,14 +6,14 @@ from typing import Any
 
 from sqlalchemy import nulls_last, select, union_all
 
-from govern.accounts.queries.leaving import people_of
-from govern.bodies.queries import held_by as seats_held_by
 from govern.desk import signals
-from govern.elections.queries import held_by as elections_held_by
 from govern.extensions import db
 from govern.meetings.queries.lists import held_by as meetings_held_by
+from govern.people.accounts.queries.leaving import people_of
+from govern.people.bodies.queries import held_by as seats_held_by
 from govern.tasks.queries import held_by as tasks_held_by
-from govern.votes.queries.leaving import held_by as votes_held_by
+from govern.voting.elections.queries import held_by as elections_held_by
+from govern.voting.votes.queries.leaving import held_by as votes_held_by
 
 KINDS = ("vote", "proxy", "candidate", "seat", "task", "meeting", "person")
 

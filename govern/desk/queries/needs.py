@@ -9,29 +9,29 @@ from typing import Any
 from sqlalchemy import Integer, Select, bindparam, func, literal, nulls_last, select, union_all
 from sqlalchemy.sql.visitors import iterate
 
-from govern.accounts.queries.asked import pending_items as appointment_needs
-from govern.banking.queries.needs import pending_items as bank_needs
-from govern.bodies.queries import pending_items as body_needs
-from govern.bylaws.queries import pending_items as paper_vote_needs
-from govern.cluster.queries import today_here
 from govern.desk import signals
-from govern.dues.queries.needs import pending_items as dues_needs
-from govern.elections.queries import pending_items as nomination_needs
 from govern.extensions import db
-from govern.installation.queries import pending_items as alarm_needs
-from govern.interests.queries import pending_items as interest_needs
+from govern.finance.banking.queries.needs import pending_items as bank_needs
+from govern.finance.dues.queries.needs import pending_items as dues_needs
 from govern.kernel.actor import Actor
 from govern.meetings.queries.lists import pending_items as meeting_needs
-from govern.members.queries.needs import pending_items as member_needs
-from govern.notifications.queries import pending_items as mail_needs
-from govern.notifications.queries import pending_pause as pause_needs
+from govern.people.accounts.queries.asked import pending_items as appointment_needs
+from govern.people.bodies.queries import pending_items as body_needs
+from govern.people.installation.queries import pending_items as alarm_needs
+from govern.people.interests.queries import pending_items as interest_needs
+from govern.people.members.queries.needs import pending_items as member_needs
 from govern.reviews.queries import pending_items as review_needs
-from govern.secret_ballots.queries import pending_items as key_needs
+from govern.services.cluster.queries import today_here
+from govern.services.notifications.queries import pending_items as mail_needs
+from govern.services.notifications.queries import pending_pause as pause_needs
 from govern.tasks.queries import list_kept
 from govern.tasks.queries import pending_goals as goal_needs
 from govern.tasks.queries import pending_items as task_needs
-from govern.votes.queries.lists import pending_items as vote_needs
-from govern.votes.queries.recounts import needs_of_recounts
+from govern.voting.bylaws.queries import pending_items as paper_vote_needs
+from govern.voting.elections.queries import pending_items as nomination_needs
+from govern.voting.secret_ballots.queries import pending_items as key_needs
+from govern.voting.votes.queries.lists import pending_items as vote_needs
+from govern.voting.votes.queries.recounts import needs_of_recounts
 
 Source = Callable[[Actor], Select[Any] | None]
 SOURCES: tuple[Source, ...] = (

@@ -4,17 +4,17 @@ from collections.abc import Mapping
 
 from sqlalchemy import Select, select
 
-from govern.bodies.models import Body, Seat
 from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.lists import readable_items, readable_meetings
 from govern.meetings.queries.reading import conflicted_items
+from govern.people.bodies.models import Body, Seat
 from govern.reviews.models import Review
 from govern.reviews.queries import readable_reviews
 from govern.tasks.queries import Sources, readable_tasks
-from govern.votes.models import Decision, Vote
-from govern.votes.queries.papers import Barred, barred_for
-from govern.votes.queries.register import readable_votes
+from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.papers import Barred, barred_for
+from govern.voting.votes.queries.register import readable_votes
 
 
 def open_objects(actor: Actor, barred: Barred | None = None) -> Sources:

@@ -4,9 +4,6 @@ from collections.abc import Mapping, Sequence
 from contextlib import closing
 from typing import Any, NamedTuple
 
-from govern.cluster.queries import get_cluster
-from govern.files.queries import content_of, get_file
-from govern.files.rules import JPEG, PDF, PNG
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import digest
 from govern.kernel.errors import NotFoundError
@@ -14,11 +11,14 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.writing import MEGABYTE
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.sheets import MeetingDetail, get_sheet, list_item_lines, list_items
-from govern.papers.models import Paper
-from govern.papers.queries import get_papers, papers_of
-from govern.papers.rules.merging import Joined
-from govern.papers.rules.renderer import Renderer
-from govern.votes.rules.access import may_see
+from govern.services.cluster.queries import get_cluster
+from govern.services.files.queries import content_of, get_file
+from govern.services.files.rules import JPEG, PDF, PNG
+from govern.services.papers.models import Paper
+from govern.services.papers.queries import get_papers, papers_of
+from govern.services.papers.rules.merging import Joined
+from govern.services.papers.rules.renderer import Renderer
+from govern.voting.votes.rules.access import may_see
 
 MOST_BYTES = 150 * MEGABYTE
 """Of the papers in one pack; what comes behind them is named with its address, as what cannot be joined is."""

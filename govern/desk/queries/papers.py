@@ -1,8 +1,8 @@
 """What became of a decision, as an export holds it."""
 
-from govern.votes.models import Decision
-from govern.votes.queries.life import find_annulment
-from govern.votes.queries.register import acts_of
+from govern.voting.votes.models import Decision
+from govern.voting.votes.queries.life import find_annulment
+from govern.voting.votes.queries.register import acts_of
 
 
 def register_told(decision: Decision) -> dict[str, object]:

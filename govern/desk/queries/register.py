@@ -12,12 +12,12 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.reviews.queries import effect_is, states_of
 from govern.reviews.rules import Effect
-from govern.search.queries import DOCUMENT, hits
-from govern.search.rules import words_of
-from govern.votes.models import Decision
-from govern.votes.queries.papers import Barred, barred_for
-from govern.votes.queries.recounts import with_corrections
-from govern.votes.queries.register import (
+from govern.services.search.queries import DOCUMENT, hits
+from govern.services.search.rules import words_of
+from govern.voting.votes.models import Decision
+from govern.voting.votes.queries.papers import Barred, barred_for
+from govern.voting.votes.queries.recounts import with_corrections
+from govern.voting.votes.queries.register import (
     Mark,
     RegisterFilter,
     is_annulled,
@@ -29,7 +29,7 @@ from govern.votes.queries.register import (
     untouched,
     without_effect,
 )
-from govern.votes.rules.register import may_keep_register
+from govern.voting.votes.rules.register import may_keep_register
 
 
 def register(

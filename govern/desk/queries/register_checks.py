@@ -5,18 +5,18 @@ from collections.abc import Iterator, Mapping
 from json import loads
 from typing import Any
 
-from govern.audit.queries.payloads import read_payloads
-from govern.bylaws.rules.schedule import last_moment
-from govern.cluster.queries import get_cluster
 from govern.desk.queries.papers import register_told
 from govern.desk.rules.papers_verification import REGISTER_ACTIONS, Entered, register_faults
 from govern.desk.rules.verification import signs
 from govern.extensions import db
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.findings import Finding
-from govern.votes.models import Decision
-from govern.votes.queries.life import find_certificate
-from govern.votes.queries.records import VoteDetail, sheet_statement
+from govern.services.audit.queries.payloads import read_payloads
+from govern.services.cluster.queries import get_cluster
+from govern.voting.bylaws.rules.schedule import last_moment
+from govern.voting.votes.models import Decision
+from govern.voting.votes.queries.life import find_certificate
+from govern.voting.votes.queries.records import VoteDetail, sheet_statement
 
 CERTIFIED = "decision.certified"
 

@@ -25,23 +25,23 @@ from sqlalchemy import (
     union_all,
 )
 
-from govern.bodies.models import Body
-from govern.cluster.queries import get_cluster
 from govern.database import Instant, in_year
 from govern.desk.queries.objects import open_objects
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.meetings.models import Meeting
 from govern.meetings.queries.lists import readable_items, readable_meetings
-from govern.members.queries.register import member_card
-from govern.papers.models import Paper
-from govern.search.queries import DOCUMENT, hits
-from govern.search.rules import excerpt, words_of
+from govern.people.bodies.models import Body
+from govern.people.members.queries.register import member_card
+from govern.services.cluster.queries import get_cluster
+from govern.services.papers.models import Paper
+from govern.services.search.queries import DOCUMENT, hits
+from govern.services.search.rules import excerpt, words_of
 from govern.tasks.queries import found_tasks
 from govern.texts import plain
-from govern.votes.models import Decision, Vote
-from govern.votes.queries.papers import Barred, barred_for
-from govern.votes.queries.register import readable_votes
+from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.papers import Barred, barred_for
+from govern.voting.votes.queries.register import readable_votes
 
 SHORTEST = 2
 EACH, MOST = 10, 200

@@ -5,15 +5,15 @@ from typing import Any
 
 from sqlalchemy import ScalarSelect, and_, exists, func, or_, select
 
-from govern.accounts.models import Appointment
-from govern.bodies.models import Body
-from govern.bylaws.models import RuleProfile
-from govern.cluster.models import Cluster, Department, Holiday, SetupSkip
 from govern.desk.rules.setup import Counts, StepState, steps_of
-from govern.dues.models import Tariff
 from govern.extensions import db
-from govern.invoices.models import Billing
-from govern.members.models import Category, College, Member
+from govern.finance.dues.models import Tariff
+from govern.finance.invoices.models import Billing
+from govern.people.accounts.models import Appointment
+from govern.people.bodies.models import Body
+from govern.people.members.models import Category, College, Member
+from govern.services.cluster.models import Cluster, Department, Holiday, SetupSkip
+from govern.voting.bylaws.models import RuleProfile
 
 
 def list_steps(day: date) -> list[StepState]:

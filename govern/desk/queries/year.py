@@ -6,27 +6,27 @@ from typing import Any
 from sqlalchemy import and_, case, exists, func, or_, select
 from sqlalchemy.orm import aliased
 
-from govern.accounts.models import Appointment
-from govern.audit.models import AuditEntry
-from govern.bodies.models import Body
-from govern.bodies.rules import BodyKind
-from govern.cluster.queries import get_cluster
 from govern.database import in_year
 from govern.desk import signals
 from govern.desk.rules.year import Part, Topic
-from govern.dues.models import Assessment, Tariff
-from govern.dues.queries.needs import waiting_for
 from govern.extensions import db
-from govern.interests.models import InterestConfirmation, InterestDuty
-from govern.invoices.models import Invoice
+from govern.finance.dues.models import Assessment, Tariff
+from govern.finance.dues.queries.needs import waiting_for
+from govern.finance.invoices.models import Invoice
+from govern.finance.ledger.models import Closing, Entry
 from govern.kernel import clock
 from govern.kernel.actor import STAFF_ROLES, VOTING_ROLES, Role
-from govern.ledger.models import Closing, Entry
 from govern.meetings.models import Meeting
 from govern.meetings.rules.course import MinutesState
 from govern.meetings.rules.planning import NOTICE_DAYS
-from govern.members.models import Category, Member, UnitReport
-from govern.members.queries.payers import belongs_in
+from govern.people.accounts.models import Appointment
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
+from govern.people.interests.models import InterestConfirmation, InterestDuty
+from govern.people.members.models import Category, Member, UnitReport
+from govern.people.members.queries.payers import belongs_in
+from govern.services.audit.models import AuditEntry
+from govern.services.cluster.queries import get_cluster
 
 
 def list_parts(year: int, today: date) -> list[Part]:

@@ -7,16 +7,16 @@ from flask_babel import force_locale
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Answer
 
-from govern.cluster.queries import get_cluster, today_here
 from govern.desk.queries.accounts import read_year
 from govern.desk.routes import bp
-from govern.files.actions import Maker, Part, Step, start_making
-from govern.files.models import ExportJob
-from govern.files.routes import send_pdf, why_no_pdf
+from govern.finance.ledger.queries.years import count_lines
+from govern.finance.ledger.rules import may_read_books
 from govern.kernel import messages
 from govern.kernel.errors import NotFoundError
-from govern.ledger.queries.years import count_lines
-from govern.ledger.rules import may_read_books
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.actions import Maker, Part, Step, start_making
+from govern.services.files.models import ExportJob
+from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, attempt
 from govern.web.pages import page

@@ -5,16 +5,16 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from werkzeug.wrappers import Response as Redirect
 
-from govern.cluster.queries import today_here
 from govern.desk.forms import ActForm, EndForm
 from govern.desk.queries.dossier import decision_of, get_declared_sheet
 from govern.desk.routes import bp
-from govern.votes.actions.register import end_act, enter_act
-from govern.votes.models import Decision, RegisterAct
-from govern.votes.queries.decisions import get_decision
-from govern.votes.queries.records import VoteDetail
-from govern.votes.queries.register import get_act
-from govern.votes.rules.register import ActKind, may_keep_register
+from govern.services.cluster.queries import today_here
+from govern.voting.votes.actions.register import end_act, enter_act
+from govern.voting.votes.models import Decision, RegisterAct
+from govern.voting.votes.queries.decisions import get_decision
+from govern.voting.votes.queries.records import VoteDetail
+from govern.voting.votes.queries.register import get_act
+from govern.voting.votes.rules.register import ActKind, may_keep_register
 from govern.web.access import actor, allow
 from govern.web.forms import prefilled, submitted
 from govern.web.pages import page

@@ -8,10 +8,6 @@ from urllib.parse import urlsplit
 from flask import Response, url_for
 from flask_babel import gettext as _
 
-from govern.accounts.queries.people import get_user
-from govern.accounts.queries.posts import list_posts_of
-from govern.bodies.queries import get_seat
-from govern.cluster.queries import get_cluster, translated_for
 from govern.config import address
 from govern.desk.routes import bp
 from govern.kernel import clock
@@ -19,14 +15,18 @@ from govern.kernel.actor import VOTING_ROLES, Role
 from govern.kernel.errors import NotFoundError
 from govern.meetings.actions.calendar import event_of
 from govern.meetings.queries.invited import list_own_meetings
-from govern.notifications.actions import preferences
+from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.queries.posts import list_posts_of
+from govern.people.bodies.queries import get_seat
+from govern.services.cluster.queries import get_cluster, translated_for
+from govern.services.notifications.actions import preferences
 from govern.tasks.models import Task
 from govern.tasks.queries import list_kept, list_owed
 from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, Owner
-from govern.vote_reminders.queries import count_extensions, list_closings
-from govern.votes.queries.papers import seat_holder
-from govern.votes.queries.records import VoteDetail, get_sheet
-from govern.votes.rules.access import may_see
+from govern.voting.vote_reminders.queries import count_extensions, list_closings
+from govern.voting.votes.queries.papers import seat_holder
+from govern.voting.votes.queries.records import VoteDetail, get_sheet
+from govern.voting.votes.rules.access import may_see
 from govern.web.access import allow, public
 
 if TYPE_CHECKING:

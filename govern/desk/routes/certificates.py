@@ -6,18 +6,18 @@ from typing import Any
 from flask import Response, make_response, url_for
 from werkzeug.wrappers import Response as Answer
 
-from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.desk import rules
 from govern.desk.queries.dossier import Declared, decision_of, get_declared
 from govern.desk.routes import bp
 from govern.desk.routes.words import OUTCOMES
-from govern.elections.routes import words as contest_words
-from govern.files.routes import send_pdf, why_no_pdf
-from govern.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.billing import sender_on
 from govern.kernel.errors import NotFoundError
-from govern.votes.queries.certificates import in_words
-from govern.votes.queries.life import find_annulment, find_certificate
-from govern.votes.queries.records import VoteDetail
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.files.routes import send_pdf, why_no_pdf
+from govern.voting.elections.routes import words as contest_words
+from govern.voting.votes.queries.certificates import in_words
+from govern.voting.votes.queries.life import find_annulment, find_certificate
+from govern.voting.votes.queries.records import VoteDetail
 from govern.web.access import allow
 from govern.web.papers import render_paper, render_print
 from govern.web.pdf import Attachment, Document

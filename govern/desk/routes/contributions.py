@@ -3,12 +3,12 @@
 from flask import Response, make_response, url_for
 from werkzeug.wrappers import Response as Answer
 
-from govern.cluster.queries import get_cluster, today_here
 from govern.desk.queries.contributions import get_contribution
 from govern.desk.routes import bp
-from govern.dues.rules import may_read_dues_of
-from govern.files.routes import send_pdf, why_no_pdf
-from govern.members.queries.register import Card, get_card
+from govern.finance.dues.rules import may_read_dues_of
+from govern.people.members.queries.register import Card, get_card
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import allow
 from govern.web.papers import render_paper, render_print
 from govern.web.pdf import Document

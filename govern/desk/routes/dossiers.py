@@ -9,37 +9,37 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from werkzeug.wrappers import Response as Answer
 
-from govern.bylaws.queries import noun_of
-from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.desk import rules, signals
 from govern.desk.queries.dossier import Declared, Dossier, decision_of, get_declared, load_dossier
 from govern.desk.routes import bp
 from govern.desk.routes.acts import ACTS
 from govern.desk.routes.words import EFFECTS, OUTCOMES, effect_tag
 from govern.desk.rules.register import BY_REVIEW, DecisionState
-from govern.elections.models import Contest
-from govern.elections.queries import lot_of
-from govern.elections.routes import words as contest_words
-from govern.elections.rules import contest_told, labels_of, question_of
 from govern.extensions import db
-from govern.files.routes import send_pdf, why_no_pdf
-from govern.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.billing import sender_on
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.reviews.rules import ReviewState
 from govern.reviews.rules import may_read as may_read_reviews
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.tasks.rules import is_overdue
-from govern.votes.models import RegisterAct
-from govern.votes.queries.certificates import in_words
-from govern.votes.queries.decisions import get_decision
-from govern.votes.queries.dossiers import Papers, RollEntry
-from govern.votes.queries.records import VoteDetail
-from govern.votes.queries.register import ActLine
-from govern.votes.routes.results import glance_at, own_vote
-from govern.votes.routes.words import VOTED, why_no_vote
-from govern.votes.rules.access import is_closed_to, sees_reasons
-from govern.votes.rules.register import may_keep_register
-from govern.votes.rules.results import steps_of
+from govern.voting.bylaws.queries import noun_of
+from govern.voting.elections.models import Contest
+from govern.voting.elections.queries import lot_of
+from govern.voting.elections.routes import words as contest_words
+from govern.voting.elections.rules import contest_told, labels_of, question_of
+from govern.voting.votes.models import RegisterAct
+from govern.voting.votes.queries.certificates import in_words
+from govern.voting.votes.queries.decisions import get_decision
+from govern.voting.votes.queries.dossiers import Papers, RollEntry
+from govern.voting.votes.queries.records import VoteDetail
+from govern.voting.votes.queries.register import ActLine
+from govern.voting.votes.routes.results import glance_at, own_vote
+from govern.voting.votes.routes.words import VOTED, why_no_vote
+from govern.voting.votes.rules.access import is_closed_to, sees_reasons
+from govern.voting.votes.rules.register import may_keep_register
+from govern.voting.votes.rules.results import steps_of
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.pages import page

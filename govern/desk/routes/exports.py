@@ -7,8 +7,8 @@ from govern.desk.queries.bundle import bundle
 from govern.desk.queries.dossier import decision_of, get_declared_sheet
 from govern.desk.routes import bp
 from govern.desk.routes.dossiers import Press
-from govern.files.routes import send
-from govern.votes.queries.records import VoteDetail
+from govern.services.files.routes import send
+from govern.voting.votes.queries.records import VoteDetail
 from govern.web.access import allow
 
 

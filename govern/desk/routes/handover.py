@@ -5,19 +5,19 @@ from dataclasses import replace
 from flask import Response, current_app, url_for
 from flask_babel import gettext as _
 
-from govern.accounts.actions.mails import ROLE_NAMES
-from govern.accounts.models import Appointment
-from govern.accounts.queries.people import get_appointment, get_appointment_label, get_user
-from govern.accounts.queries.terms import Term, list_terms
-from govern.accounts.rules import may_read_person
-from govern.bodies.queries import get_seat
 from govern.desk import rules
 from govern.desk.queries.needs import list_pending
 from govern.desk.routes import bp
 from govern.desk.routes.home import lines_of
-from govern.dues.rules import may_read_totals
+from govern.finance.dues.rules import may_read_totals
 from govern.kernel.actor import Actor, Capacity
 from govern.meetings.queries.lists import MeetingFilter, View, list_meetings
+from govern.people.accounts.actions.mails import ROLE_NAMES
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.people import get_appointment, get_appointment_label, get_user
+from govern.people.accounts.queries.terms import Term, list_terms
+from govern.people.accounts.rules import may_read_person
+from govern.people.bodies.queries import get_seat
 from govern.web.access import actor, allow
 from govern.web.pages import page
 

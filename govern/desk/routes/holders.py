@@ -7,16 +7,16 @@ from flask import url_for
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
-from govern.papers.rules import Holder
 from govern.reviews import rules as reviews
 from govern.reviews.queries import ReviewLine, get_line, lock_review
+from govern.services.papers.rules import Holder
 from govern.tasks import rules as tasks
 from govern.tasks.models import Task
 from govern.tasks.queries import get_task, is_readable
 from govern.tasks.rules import TaskState
-from govern.votes.queries.papers import barred_for
-from govern.votes.queries.records import VoteDetail, get_sheet, lock_motion, votes_of
-from govern.votes.rules.access import may_manage, may_see
+from govern.voting.votes.queries.papers import barred_for
+from govern.voting.votes.queries.records import VoteDetail, get_sheet, lock_motion, votes_of
+from govern.voting.votes.rules.access import may_manage, may_see
 
 
 def _find_motion(motion_id: int) -> Sequence[VoteDetail]:

@@ -11,8 +11,6 @@ from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 from flask_login import current_user
 
-from govern.accounts.queries.people import list_held
-from govern.cluster.queries import today_here
 from govern.desk import rules
 from govern.desk.queries.cards import find_figures, home_cards
 from govern.desk.queries.needs import PendingItem, badges_of, list_pending
@@ -20,10 +18,12 @@ from govern.desk.routes import bp
 from govern.desk.routes.office import daily_work, share_bars
 from govern.desk.routes.setup import setup_lines
 from govern.desk.routes.words import decision_rows
-from govern.installation.rules import ALARMS, Event
-from govern.invoices.rules import title_of
+from govern.finance.invoices.rules import title_of
 from govern.kernel import clock
 from govern.kernel.actor import AS, Capacity, Role
+from govern.people.accounts.queries.people import list_held
+from govern.people.installation.rules import ALARMS, Event
+from govern.services.cluster.queries import today_here
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.pages import page

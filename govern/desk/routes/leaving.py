@@ -8,16 +8,16 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from werkzeug.wrappers import Response as Redirect
 
-from govern.accounts.actions.mails import ROLE_NAMES
-from govern.cluster.queries import get_cluster, today_here
 from govern.desk import actions
 from govern.desk.forms import MERGED, LeavingForm
 from govern.desk.queries.leaving import list_held
 from govern.desk.routes import bp
-from govern.dues.queries.standing import standing_of
-from govern.members.forms import STATUS_NAMES
-from govern.members.queries.register import Card, get_card, get_member, list_roll
-from govern.members.rules import MemberStatus, may_keep
+from govern.finance.dues.queries.standing import standing_of
+from govern.people.accounts.actions.mails import ROLE_NAMES
+from govern.people.members.forms import STATUS_NAMES
+from govern.people.members.queries.register import Card, get_card, get_member, list_roll
+from govern.people.members.rules import MemberStatus, may_keep
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, flash_message

@@ -6,12 +6,12 @@ from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
-from govern.accounts.rules import is_signed_in
 from govern.desk.routes import bp
 from govern.extensions import csrf
-from govern.notifications.actions import preferences
-from govern.notifications.forms import MEANINGS, NAMES, MailsForm
-from govern.notifications.rules import MailKind
+from govern.people.accounts.rules import is_signed_in
+from govern.services.notifications.actions import preferences
+from govern.services.notifications.forms import MEANINGS, NAMES, MailsForm
+from govern.services.notifications.rules import MailKind
 from govern.web.access import actor, allow, public
 from govern.web.forms import flash_message
 from govern.web.pages import page

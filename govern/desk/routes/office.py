@@ -8,11 +8,11 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 
 from govern.desk.queries.cards import Figures
-from govern.dues.queries.totals import YearTotals
-from govern.dues.rules import may_keep_dues, may_read_ledger
+from govern.finance.dues.queries.totals import YearTotals
+from govern.finance.dues.rules import may_keep_dues, may_read_ledger
 from govern.kernel.actor import Actor, Role
 from govern.meetings.rules.access import may_manage as may_manage_meetings
-from govern.votes.rules.access import may_manage as may_manage_votes
+from govern.voting.votes.rules.access import may_manage as may_manage_votes
 from govern.web import formats
 
 

@@ -8,21 +8,21 @@ from flask import redirect, url_for
 from pypdf import PdfReader
 from werkzeug.wrappers import Response
 
-from govern.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.config import address
 from govern.desk.queries.packs import ask_pack, read_pack
 from govern.desk.routes import bp
-from govern.files.actions import Maker, Part, Step, start_making
-from govern.files.queries import find_making, get_file
-from govern.files.routes import send_file
-from govern.files.rules import MakingState
-from govern.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.billing import sender_on
 from govern.kernel.actor import SYSTEM
 from govern.kernel.messages import gettext as _
 from govern.meetings.queries.sheets import MeetingDetail, get_sheet
 from govern.meetings.rules.access import may_read
-from govern.papers.rules import PACK
-from govern.papers.rules.merging import Joined, join
+from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
+from govern.services.files.actions import Maker, Part, Step, start_making
+from govern.services.files.queries import find_making, get_file
+from govern.services.files.routes import send_file
+from govern.services.files.rules import MakingState
+from govern.services.papers.rules import PACK
+from govern.services.papers.rules.merging import Joined, join
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.pages import page

@@ -6,11 +6,11 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.desk.forms import ConfirmationForm
 from govern.desk.routes import bp
-from govern.votes.actions.recounts import confirm_result
-from govern.votes.queries.recounts import Corrected, get_corrected
-from govern.votes.routes.words import result_words
-from govern.votes.rules.register import may_keep_register
-from govern.votes.rules.results import steps_of
+from govern.voting.votes.actions.recounts import confirm_result
+from govern.voting.votes.queries.recounts import Corrected, get_corrected
+from govern.voting.votes.routes.words import result_words
+from govern.voting.votes.rules.register import may_keep_register
+from govern.voting.votes.rules.results import steps_of
 from govern.web.access import actor, allow
 from govern.web.forms import submitted
 from govern.web.pages import page

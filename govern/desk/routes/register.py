@@ -6,17 +6,17 @@ from flask import Response, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as File
 
-from govern.bodies.queries import list_bodies
-from govern.cluster.queries import get_cluster, list_departments, today_here
 from govern.desk import rules
 from govern.desk.queries.register import list_register, register, states_on
 from govern.desk.routes import bp
 from govern.desk.routes.words import EFFECTS, OUTCOMES, decision_rows
 from govern.desk.rules.register import DecisionState
-from govern.files.routes import send_table
 from govern.kernel.clock import local_day
-from govern.votes.queries.decisions import DECISION_KEY
-from govern.votes.queries.register import RegisterFilter, list_years
+from govern.people.bodies.queries import list_bodies
+from govern.services.cluster.queries import get_cluster, list_departments, today_here
+from govern.services.files.routes import send_table
+from govern.voting.votes.queries.decisions import DECISION_KEY
+from govern.voting.votes.queries.register import RegisterFilter, list_years
 from govern.web.access import LARGEST_KEY, actor, allow
 from govern.web.pages import page
 from govern.web.paging import cut, keyset

@@ -9,13 +9,13 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
-from govern.cluster.actions import skip_step
-from govern.cluster.queries import today_here
-from govern.cluster.rules import may_administer
 from govern.desk.queries.setup import list_steps
 from govern.desk.routes import bp
 from govern.desk.rules.setup import SKIPPABLE, Step, StepState, is_over
 from govern.kernel.errors import NotFoundError
+from govern.services.cluster.actions import skip_step
+from govern.services.cluster.queries import today_here
+from govern.services.cluster.rules import may_administer
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message
 

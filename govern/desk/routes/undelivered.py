@@ -6,8 +6,8 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.desk import rules
 from govern.desk.routes import bp
-from govern.notifications.actions.queue import send_again, settle
-from govern.notifications.queries import find_pause, list_undelivered
+from govern.services.notifications.actions.queue import send_again, settle
+from govern.services.notifications.queries import find_pause, list_undelivered
 from govern.web.access import allow
 from govern.web.forms import flash_message
 from govern.web.pages import page

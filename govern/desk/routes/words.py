@@ -10,7 +10,7 @@ from flask_babel import lazy_gettext as lazy
 
 from govern.desk.rules.register import DecisionState
 from govern.reviews.rules import Effect
-from govern.votes.routes import words as votes
+from govern.voting.votes.routes import words as votes
 from govern.web import formats
 
 OUTCOMES = {outcome: (tone, word) for outcome, (tone, word, _icon) in votes.OUTCOMES.items()}

@@ -9,14 +9,14 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 
-from govern.cluster.queries import today_here
 from govern.desk.queries.year import list_parts
 from govern.desk.routes import bp
 from govern.desk.rules.year import Part, PartState, Topic
-from govern.dues.rules import may_keep_dues, may_read_ledger, may_read_totals
+from govern.finance.dues.rules import may_keep_dues, may_read_ledger, may_read_totals
+from govern.finance.ledger.rules import may_read_books
 from govern.kernel.actor import Actor
-from govern.ledger.rules import may_read_books
 from govern.meetings.rules.access import may_manage
+from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
 from govern.web.pages import page
 from govern.web.years import asked_year

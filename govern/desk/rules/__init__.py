@@ -2,9 +2,9 @@
 
 from typing import Protocol
 
-from govern.accounts.rules import holds
 from govern.kernel.actor import Actor, Capacity
-from govern.votes.rules.access import VoteHead, keeps_record, may_see
+from govern.people.accounts.rules import holds
+from govern.voting.votes.rules.access import VoteHead, keeps_record, may_see
 
 
 def may_open_home(_actor: Actor) -> bool:

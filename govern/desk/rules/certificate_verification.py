@@ -4,11 +4,11 @@ import json
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from govern.audit.rules.heads import fingerprint
 from govern.desk.rules.contest_verification import OPTIONS
-from govern.elections.rules import contest_told
 from govern.kernel.canonical import canonical_text, sha256_hex
-from govern.votes.rules.results import steps_of
+from govern.services.audit.rules.heads import fingerprint
+from govern.voting.elections.rules import contest_told
+from govern.voting.votes.rules.results import steps_of
 
 SAME = ("number", "title", "outcome", "body", "rule_hash", "text_hash", "result_hash", "declared_by")
 Signs = Callable[[bytes, bytes, bytes], bool]

@@ -11,7 +11,8 @@ from govern.counting.motion import QuorumResult, count_motion_groups
 from govern.counting.rule import parse_rule
 from govern.counting.versions import FIRST
 from govern.desk.rules.secret_verification import SEALED, ballots_of
-from govern.elections.rules import (
+from govern.kernel.canonical import canonical_bytes, canonical_text, sha256_hex
+from govern.voting.elections.rules import (
     commitment_of,
     conclude,
     count_contest,
@@ -22,8 +23,7 @@ from govern.elections.rules import (
     paper_of,
     seed_of,
 )
-from govern.kernel.canonical import canonical_bytes, canonical_text, sha256_hex
-from govern.votes.rules.contents import parse, to_bytes
+from govern.voting.votes.rules.contents import parse, to_bytes
 
 OPTIONS = "options.json"
 Files = Mapping[str, bytes]

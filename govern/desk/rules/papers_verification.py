@@ -12,8 +12,8 @@ from typing import Any
 from govern.desk.rules.room_verification import is_unnamed
 from govern.desk.rules.secret_verification import SEALED
 from govern.kernel.canonical import digest, sha256_hex
-from govern.votes.rules.course import SubjectDraft
-from govern.votes.rules.figures import agree
+from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.figures import agree
 
 ROLL, COMMENTS, AMENDMENTS, REGISTER = "roll.json", "comments.json", "amendments.json", "register.json"
 ATTACHED = "papers.json"

@@ -3,7 +3,7 @@
 from enum import StrEnum
 
 from govern.reviews.rules import EffectState
-from govern.votes.rules.register import TAKES_EFFECT, ActKind
+from govern.voting.votes.rules.register import TAKES_EFFECT, ActKind
 
 
 class DecisionState(StrEnum):

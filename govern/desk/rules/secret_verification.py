@@ -5,7 +5,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from govern.secret_ballots.rules import INVALID, hash_of_contents, hash_of_list
+from govern.voting.secret_ballots.rules import INVALID, hash_of_contents, hash_of_list
 
 SEALED = "sealed.json"
 Files = Mapping[str, bytes]

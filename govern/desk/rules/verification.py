@@ -11,8 +11,6 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any
 
-from govern.audit.rules.heads import Head, fingerprint, parse_head
-from govern.audit.rules.merkle import extends, includes, leaf_hash
 from govern.counting.electors import parse_motion
 from govern.counting.errors import CountingError
 from govern.counting.motion import count_motion
@@ -28,7 +26,9 @@ from govern.desk.rules.room_verification import is_unnamed, room_faults
 from govern.desk.rules.secret_verification import SEALED, answer_faults, secret_faults
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError
-from govern.votes.rules.results import correction, count_of, recountable
+from govern.services.audit.rules.heads import Head, fingerprint, parse_head
+from govern.services.audit.rules.merkle import extends, includes, leaf_hash
+from govern.voting.votes.rules.results import correction, count_of, recountable
 
 FORMAT = "govern-bundle/1"
 Recount = Callable[[int], Mapping[str, Any]]

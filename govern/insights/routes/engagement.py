@@ -4,12 +4,12 @@ from flask import Response, redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
-from govern.cluster.queries import today_here
 from govern.insights import actions, rules
 from govern.insights.models import Engagement
 from govern.insights.queries import get_falling, list_falling, year_of
 from govern.insights.routes import bp
 from govern.insights.routes.words import TAKING_PART
+from govern.services.cluster.queries import today_here
 from govern.web.access import allow
 from govern.web.forms import flash_message
 from govern.web.pages import page

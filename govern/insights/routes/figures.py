@@ -8,7 +8,6 @@ from flask import Response, redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
-from govern.cluster.queries import get_cluster, today_here
 from govern.insights import actions, rules
 from govern.insights.forms import ActionForm, ThresholdForm
 from govern.insights.queries import (
@@ -25,6 +24,7 @@ from govern.insights.queries import (
 from govern.insights.routes import bp, words
 from govern.insights.rules import Action, Item, Measure, add_up, least_of
 from govern.kernel.errors import NotFoundError
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
 from govern.web.forms import accepted, flash_message, text_value

@@ -5,17 +5,17 @@ from decimal import Decimal
 
 from werkzeug.wrappers import Response
 
-from govern.cluster.queries import get_cluster, today_here
-from govern.files.actions import Part, zipped
-from govern.files.queries import content_of, get_file
-from govern.files.routes import send
-from govern.files.rules import ZIP
 from govern.insights import rules
 from govern.insights.queries import SOURCES, newest
 from govern.insights.routes import bp
 from govern.insights.routes.standing import Line, list_indicators
 from govern.kernel.currency import major_text
 from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.actions import Part, zipped
+from govern.services.files.queries import content_of, get_file
+from govern.services.files.routes import send
+from govern.services.files.rules import ZIP
 from govern.web.access import allow
 from govern.web.sheets import Cell, xlsx_file
 

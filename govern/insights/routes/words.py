@@ -6,12 +6,12 @@ from typing import Any
 
 from flask import current_app, url_for
 
-from govern.cluster.queries import get_cluster
 from govern.insights.queries import Period, Source
 from govern.insights.rules import Amount, Item, Kind, Measure, is_reached
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.meetings.rules.access import may_propose
+from govern.services.cluster.queries import get_cluster
 from govern.tasks.rules import may_assign
 from govern.web import formats
 

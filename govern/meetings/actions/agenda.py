@@ -4,8 +4,6 @@ from datetime import datetime
 
 from sqlalchemy import update
 
-from govern.audit.actions import record
-from govern.bodies.models import Body
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -19,10 +17,12 @@ from govern.meetings.queries.voting import is_embedded
 from govern.meetings.rules.course import ItemKind, MinutesState, Mode, state_of
 from govern.meetings.rules.planning import check_late_item, check_period, check_prepared
 from govern.meetings.rules.topics import check_released, check_subject, held_words
-from govern.papers.actions import forget_place
-from govern.papers.queries import papers_of
-from govern.votes.actions.opening import follow, set_confidential
-from govern.votes.queries.records import get_vote
+from govern.people.bodies.models import Body
+from govern.services.audit.actions import record
+from govern.services.papers.actions import forget_place
+from govern.services.papers.queries import papers_of
+from govern.voting.votes.actions.opening import follow, set_confidential
+from govern.voting.votes.queries.records import get_vote
 
 
 def plan_meeting(  # noqa: PLR0913 - the fields of a meeting

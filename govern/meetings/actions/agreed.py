@@ -4,8 +4,6 @@ from datetime import date
 
 from sqlalchemy import select
 
-from govern.audit.actions import record
-from govern.cluster.queries import in_cluster_language
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -14,6 +12,8 @@ from govern.meetings.models import ActionItem, AgendaItem, Correction, Meeting
 from govern.meetings.queries.sheets import get_item_sheet, get_meeting
 from govern.meetings.rules.course import MinutesState, state_of
 from govern.meetings.rules.minutes import check_tasks
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import in_cluster_language
 from govern.tasks.actions.life import correct_task, drop
 from govern.tasks.models import Task
 from govern.tasks.queries import get_task, name_of

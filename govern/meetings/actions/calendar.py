@@ -5,13 +5,13 @@ from email.utils import parseaddr
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
-from govern.bodies.queries import get_body_by_id
-from govern.cluster.queries import get_cluster
 from govern.config import address, sender
 from govern.kernel import clock
 from govern.meetings.models import Meeting
 from govern.meetings.queries.sheets import get_meeting
-from govern.notifications.actions.composing import Enclosure
+from govern.people.bodies.queries import get_body_by_id
+from govern.services.cluster.queries import get_cluster
+from govern.services.notifications.actions.composing import Enclosure
 
 if TYPE_CHECKING:
     from icalendar import Event

@@ -2,10 +2,6 @@
 
 from datetime import date, datetime
 
-from govern.audit.actions import record
-from govern.bodies.queries import get_body_by_id
-from govern.bodies.rules import BodyKind
-from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -31,6 +27,10 @@ from govern.meetings.rules.planning import (
     took_place,
 )
 from govern.meetings.rules.topics import check_released
+from govern.people.bodies.queries import get_body_by_id
+from govern.people.bodies.rules import BodyKind
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import get_cluster
 
 
 def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "") -> None:

@@ -1,8 +1,5 @@
 """Corrections to circulated minutes: asked for by the people of the body, answered by the secretariat."""
 
-from govern.accounts.queries.people import get_user
-from govern.audit.actions import record
-from govern.cluster.queries import in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -28,7 +25,10 @@ from govern.meetings.rules.minutes import (
     check_list_change,
     check_unchanged,
 )
-from govern.members.queries.register import list_names
+from govern.people.accounts.queries.people import get_user
+from govern.people.members.queries.register import list_names
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import in_cluster_language, today_here
 
 
 def ask_correction(actor: Actor, meeting: Meeting, *, text: str, item: AgendaItem | None = None) -> Correction:

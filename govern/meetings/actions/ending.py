@@ -2,9 +2,6 @@
 
 from flask_babel import gettext as _
 
-from govern.accounts.queries.people import get_user
-from govern.audit.actions import record
-from govern.cluster.queries import today_here, translated_for
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -19,6 +16,9 @@ from govern.meetings.queries.sheets import list_attendance, list_items
 from govern.meetings.rules import ending
 from govern.meetings.rules.course import Duty, MinutesState
 from govern.meetings.rules.minutes import check_approving, minutes_hash
+from govern.people.accounts.queries.people import get_user
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here, translated_for
 
 
 def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None) -> None:

@@ -3,9 +3,6 @@
 from collections.abc import Mapping
 from dataclasses import replace
 
-from govern.audit.actions import record
-from govern.bodies.queries import get_body_by_id
-from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
@@ -17,6 +14,9 @@ from govern.meetings.queries.invited import lines_of, list_coming_meetings, list
 from govern.meetings.queries.participants import list_participants
 from govern.meetings.queries.sheets import list_items
 from govern.meetings.rules.course import Participant
+from govern.people.bodies.queries import get_body_by_id
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import get_cluster
 
 CLERK = replace(SYSTEM, hat=Capacity.STAFF, roles=frozenset({Role.SECRETARIAT}))
 """The clock, looking after everybody's appointments as the secretariat does."""

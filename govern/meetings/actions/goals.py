@@ -5,9 +5,6 @@ from typing import Any
 from flask_babel import gettext as _
 from sqlalchemy import select
 
-from govern.bodies.models import Body
-from govern.bodies.rules import BodyKind
-from govern.cluster.queries import translated_for
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -16,8 +13,11 @@ from govern.meetings.models import Meeting
 from govern.meetings.queries.reading import guarded_tasks
 from govern.meetings.queries.sheets import list_items
 from govern.meetings.rules.course import ItemKind
-from govern.notifications.actions.words import day_text
-from govern.papers.queries import papers_of
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
+from govern.services.cluster.queries import translated_for
+from govern.services.notifications.actions.words import day_text
+from govern.services.papers.queries import papers_of
 from govern.tasks.models import Task
 from govern.tasks.queries import list_missed
 

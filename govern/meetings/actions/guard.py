@@ -1,7 +1,5 @@
 """The competition guard: releasing items that wait, the statement that is read out, and objections."""
 
-from govern.audit.actions import record
-from govern.cluster.queries import get_cluster, in_cluster_language
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -13,6 +11,8 @@ from govern.meetings.queries.sheets import get_item_sheet, get_meeting
 from govern.meetings.rules.course import state_of
 from govern.meetings.rules.minutes import check_minutable
 from govern.meetings.rules.topics import held_words, is_own_purchase
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import get_cluster, in_cluster_language
 
 
 def competition_statement() -> str:

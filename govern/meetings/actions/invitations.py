@@ -7,8 +7,6 @@ from textwrap import indent
 from flask_babel import gettext as _
 from flask_babel import ngettext
 
-from govern.accounts.queries.people import list_holders
-from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.calendar import INVITED, NOT_AWAITED
@@ -16,10 +14,12 @@ from govern.meetings.actions.signed import reply_address
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.rules.course import Participant
 from govern.meetings.rules.quorum import Needed
-from govern.notifications.actions.queue import queue_mail
-from govern.notifications.actions.words import day_text, link, zone_text
-from govern.notifications.rules import Words
-from govern.papers.queries import papers_of
+from govern.people.accounts.queries.people import list_holders
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.words import day_text, link, zone_text
+from govern.services.notifications.rules import Words
+from govern.services.papers.queries import papers_of
 
 Letter = Callable[[Participant], Words]
 """Writes the mail in the language now in force."""

@@ -2,9 +2,6 @@
 
 from datetime import date
 
-from govern.audit.actions import record
-from govern.bodies.queries import get_body_by_id
-from govern.cluster.queries import in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -16,6 +13,9 @@ from govern.meetings.queries.reading import SOURCE
 from govern.meetings.queries.sheets import get_item_line, get_meeting, list_attendance, list_item_lines, list_items
 from govern.meetings.rules.course import MinutesState, state_of
 from govern.meetings.rules.minutes import check_circulating, check_tasks, last_day_for_corrections
+from govern.people.bodies.queries import get_body_by_id
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tasks.actions import life
 from govern.tasks.models import Task
 from govern.tasks.queries import name_of

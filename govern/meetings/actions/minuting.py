@@ -2,7 +2,6 @@
 
 from sqlalchemy import select
 
-from govern.audit.actions import record
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -12,6 +11,7 @@ from govern.meetings.models import AgendaItem, MinuteVersion
 from govern.meetings.queries.sheets import get_meeting
 from govern.meetings.rules.course import state_of
 from govern.meetings.rules.minutes import check_minutable, text_mark
+from govern.services.audit.actions import record
 
 
 def write_minute(actor: Actor, item: AgendaItem, text: str, *, seen: str | None = None) -> None:

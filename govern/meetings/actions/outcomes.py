@@ -1,6 +1,5 @@
 """Items of the agenda that were not dealt with."""
 
-from govern.audit.actions import record
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -10,7 +9,8 @@ from govern.meetings.models import AgendaItem
 from govern.meetings.queries.sheets import get_meeting
 from govern.meetings.rules.course import Outcome, state_of
 from govern.meetings.rules.minutes import check_minutable
-from govern.votes.queries.records import get_vote
+from govern.services.audit.actions import record
+from govern.voting.votes.queries.records import get_vote
 
 
 def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> None:

@@ -1,9 +1,5 @@
 """Items that people of a body propose; the secretariat puts them on an agenda or says why not."""
 
-from govern.accounts.queries.people import get_user
-from govern.audit.actions import record
-from govern.bodies.models import Body
-from govern.cluster.queries import translated_for
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -15,8 +11,12 @@ from govern.meetings.queries.lists import find_prepared_meeting
 from govern.meetings.rules.access import proposes_to
 from govern.meetings.rules.course import ItemKind
 from govern.meetings.rules.topics import check_subject
-from govern.notifications.actions.queue import queue_mail
-from govern.notifications.actions.words import link
+from govern.people.accounts.queries.people import get_user
+from govern.people.bodies.models import Body
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.words import link
 
 
 def propose_item(actor: Actor, body: Body, *, title: str, purpose: str) -> Proposal:

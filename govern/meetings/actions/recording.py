@@ -3,9 +3,6 @@
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from govern.audit.actions import record
-from govern.bodies.models import Body
-from govern.cluster.queries import in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -15,8 +12,11 @@ from govern.meetings.actions.agenda import plan_meeting
 from govern.meetings.actions.ending import approve
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.rules.course import ItemKind, MinutesState, Mode, Presence
-from govern.papers.actions import Upload, add_papers
-from govern.papers.queries import find_place
+from govern.people.bodies.models import Body
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.services.papers.actions import Upload, add_papers
+from govern.services.papers.queries import find_place
 
 
 def record_held(  # noqa: PLR0913 - what is known of such a meeting

@@ -5,12 +5,6 @@ from json import loads
 
 from sqlalchemy import delete, select, update
 
-from govern.audit.actions import record
-from govern.bodies.queries import get_body_by_id
-from govern.bylaws.queries import draw_up_roll, terms_of
-from govern.bylaws.rules.roll import BY_HEADS
-from govern.bylaws.rules.terms import Terms
-from govern.cluster.queries import get_cluster
 from govern.counting.rule import parse_rule
 from govern.extensions import db
 from govern.kernel import clock
@@ -31,7 +25,13 @@ from govern.meetings.rules import voting as voting_rules
 from govern.meetings.rules.course import CAME, Duty, Mark, Presence
 from govern.meetings.rules.minutes import arrives, check_attendance
 from govern.meetings.rules.voting import check_ending
-from govern.votes.rules.course import VoteState
+from govern.people.bodies.queries import get_body_by_id
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import get_cluster
+from govern.voting.bylaws.queries import draw_up_roll, terms_of
+from govern.voting.bylaws.rules.roll import BY_HEADS
+from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.votes.rules.course import VoteState
 
 
 def mark(actor: Actor, line: Attendance, made: Mark) -> None:

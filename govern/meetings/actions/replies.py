@@ -2,9 +2,6 @@
 
 from collections.abc import Mapping
 
-from govern.audit.actions import record
-from govern.bodies.queries import get_body_by_id
-from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -26,6 +23,9 @@ from govern.meetings.queries.sheets import get_meeting, list_items
 from govern.meetings.rules import quorum
 from govern.meetings.rules.course import FORECAST, Answer, Presence, state_of
 from govern.meetings.rules.planning import check_answerable
+from govern.people.bodies.queries import get_body_by_id
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import get_cluster
 
 
 def reply(actor: Actor, meeting: Meeting, user_id: int, answer: Answer) -> None:

@@ -3,8 +3,6 @@
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from govern.audit.actions import record
-from govern.bylaws.models import RuleProfile
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -17,15 +15,17 @@ from govern.meetings.models import AgendaItem
 from govern.meetings.queries.sheets import MeetingDetail, get_meeting, get_sheet
 from govern.meetings.queries.voting import people_here, who_came
 from govern.meetings.rules.voting import check_voting
-from govern.room_votes.actions import close_in_room, open_in_room
-from govern.room_votes.queries import list_voices, list_voters
-from govern.room_votes.rules import Numbers
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import prepare_vote
-from govern.votes.models import Decision, Vote
-from govern.votes.queries.life import find_call_after
-from govern.votes.queries.records import get_vote
-from govern.votes.rules.course import Choice, Room, VoteState, state_of
+from govern.services.audit.actions import record
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.room_votes.actions import close_in_room, open_in_room
+from govern.voting.room_votes.queries import list_voices, list_voters
+from govern.voting.room_votes.rules import Numbers
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import prepare_vote
+from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.life import find_call_after
+from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.rules.course import Choice, Room, VoteState, state_of
 
 
 class Proposal(NamedTuple):

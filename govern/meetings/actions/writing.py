@@ -4,7 +4,6 @@ import re
 from collections.abc import Sequence
 from difflib import get_close_matches
 
-from govern.audit.actions import record
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -20,11 +19,12 @@ from govern.meetings.queries.sheets import list_items
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.course import ItemKind, Outcome
 from govern.meetings.rules.topics import check_subject
-from govern.papers.actions import carry_papers
-from govern.votes.models import Vote
-from govern.votes.queries.papers import guarded_votes
-from govern.votes.queries.records import get_vote
-from govern.votes.rules.course import VoteState, state_of
+from govern.services.audit.actions import record
+from govern.services.papers.actions import carry_papers
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.papers import guarded_votes
+from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.rules.course import VoteState, state_of
 
 ASIDE = 10_000
 """Two items never hold one place, not even for a moment: they step aside first."""

@@ -5,14 +5,14 @@ from dataclasses import dataclass
 
 from sqlalchemy import select
 
-from govern.accounts.queries.posts import list_posts_of
-from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.sheets import MeetingDetail, get_sheet, list_attendance
 from govern.meetings.rules.course import MinutesState
 from govern.meetings.rules.ending import who_presided
+from govern.people.accounts.queries.posts import list_posts_of
+from govern.services.cluster.queries import today_here
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,7 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.meetings.models import AgendaItem, Meeting, Objection
 from govern.meetings.rules.topics import check_released
-from govern.votes.models import Vote
+from govern.voting.votes.models import Vote
 
 
 def get_objection(objection_id: int) -> Objection:

@@ -6,12 +6,6 @@ from datetime import date
 
 from sqlalchemy import case, select
 
-from govern.accounts.models import User
-from govern.accounts.queries.posts import list_voting_posts
-from govern.accounts.rules import hat_key
-from govern.bodies.models import Body
-from govern.bodies.rules import BodyKind
-from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity
@@ -19,6 +13,12 @@ from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.register import vote_of
 from govern.meetings.queries.sheets import MeetingDetail, list_attendance
 from govern.meetings.rules.course import Answer, Participant
+from govern.people.accounts.models import User
+from govern.people.accounts.queries.posts import list_voting_posts
+from govern.people.accounts.rules import hat_key
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
+from govern.services.cluster.queries import get_cluster
 
 
 def list_invited(meeting_id: int) -> list[Participant]:

@@ -27,9 +27,6 @@ from sqlalchemy import (
     union_all,
 )
 
-from govern.bodies.models import Body
-from govern.bodies.rules import BodyKind
-from govern.cluster.queries import get_cluster, today_here
 from govern.database import Instant, at_this_instant, in_year
 from govern.extensions import db
 from govern.kernel import clock
@@ -38,7 +35,10 @@ from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, 
 from govern.meetings.queries.reading import hidden_items
 from govern.meetings.rules.access import CORRECTING_ROLES, may_release
 from govern.meetings.rules.course import SOON_DAYS, Duty, MinutesState
-from govern.votes.queries.papers import Barred, barred_for
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.voting.votes.queries.papers import Barred, barred_for
 
 PAGE_SIZE = 50
 

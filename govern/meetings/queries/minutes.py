@@ -5,7 +5,6 @@ from datetime import datetime
 
 from sqlalchemy import func, select
 
-from govern.audit.queries.payloads import compare_with_entries
 from govern.extensions import db
 from govern.kernel.findings import Finding
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, Movement, Objection
@@ -20,9 +19,10 @@ from govern.meetings.queries.sheets import (
 )
 from govern.meetings.rules.course import MinutesState, Outcome
 from govern.meetings.rules.minutes import minutes_hash
-from govern.votes.queries.embedding import list_embedded
-from govern.votes.queries.records import VoteDetail
-from govern.votes.rules.course import VoteState
+from govern.services.audit.queries.payloads import compare_with_entries
+from govern.voting.votes.queries.embedding import list_embedded
+from govern.voting.votes.queries.records import VoteDetail
+from govern.voting.votes.rules.course import VoteState
 
 IN_ATTENDANCE = ("name", "organisation", "presence")
 IN_AGREED = ("task_id", "title", "owner", "due_on")

@@ -6,7 +6,6 @@ from typing import Any
 from flask_babel import gettext as _
 from sqlalchemy import ColumnElement, Row, and_, func, or_, select
 
-from govern.cluster.queries import get_cluster, translated_for
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
@@ -16,12 +15,13 @@ from govern.meetings.queries.reading import SOURCE, guarded_tasks
 from govern.meetings.queries.sheets import MeetingDetail
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.course import ItemKind, MeetingState, MinutesState, Outcome
-from govern.notifications.actions.words import day_text
+from govern.services.cluster.queries import get_cluster, translated_for
+from govern.services.notifications.actions.words import day_text
 from govern.tasks.models import Task
 from govern.tasks.queries import came_from, list_readable, list_told
 from govern.tasks.rules import TaskState
-from govern.votes.queries.life import votes_to_repeat
-from govern.votes.queries.records import get_vote
+from govern.voting.votes.queries.life import votes_to_repeat
+from govern.voting.votes.queries.records import get_vote
 
 LATEST = 5
 WAITING = (TaskState.OPEN, TaskState.ACCEPTED, TaskState.DECLINED)

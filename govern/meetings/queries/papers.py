@@ -9,9 +9,9 @@ from govern.meetings.models import AgendaItem
 from govern.meetings.queries.lists import readable_items
 from govern.meetings.queries.sheets import ItemSheet, get_item_sheet
 from govern.meetings.rules.course import MeetingState, MinutesState
-from govern.votes.models import Vote
-from govern.votes.queries.papers import barred_for
-from govern.votes.queries.records import get_vote, lock_vote
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.papers import barred_for
+from govern.voting.votes.queries.records import get_vote, lock_vote
 
 
 class ItemPlace(NamedTuple):

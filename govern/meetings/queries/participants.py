@@ -3,16 +3,16 @@
 from collections.abc import Sequence
 from datetime import date
 
-from govern.accounts.queries.people import people_statement
-from govern.accounts.queries.signed_in import hat_of
-from govern.accounts.rules import hat_key
-from govern.bodies.models import Body
-from govern.bodies.queries import list_chair_seats, list_seat_lines
-from govern.bodies.rules import BodyKind
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.rules.course import Participant
-from govern.members.queries.register import list_roll
+from govern.people.accounts.queries.people import people_statement
+from govern.people.accounts.queries.signed_in import hat_of
+from govern.people.accounts.rules import hat_key
+from govern.people.bodies.models import Body
+from govern.people.bodies.queries import list_chair_seats, list_seat_lines
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.queries.register import list_roll
 
 
 def list_participants(actor: Actor, body: Body, day: date) -> Sequence[Participant]:

@@ -11,9 +11,9 @@ from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, Meeting
 from govern.tasks.queries import came_from
-from govern.votes.models import Decision, Vote
-from govern.votes.queries.lists import outside
-from govern.votes.queries.papers import Barred, guarded_votes
+from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.lists import outside
+from govern.voting.votes.queries.papers import Barred, guarded_votes
 
 SOURCE = "agenda_item"
 """How tasks and papers name an agenda item."""

@@ -6,16 +6,16 @@ from datetime import datetime
 
 from sqlalchemy import ColumnElement, and_, func, select, true
 
-from govern.bodies.rules import BodyKind
-from govern.bylaws.models import RuleProfile
-from govern.bylaws.queries import find_profile_for, terms_of
-from govern.cluster.queries import get_cluster
 from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings import signals
 from govern.meetings.models import Attendance, Meeting, Movement
 from govern.meetings.queries.sheets import MeetingDetail, attendance_of
 from govern.meetings.rules.course import CAME
+from govern.people.bodies.rules import BodyKind
+from govern.services.cluster.queries import get_cluster
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries import find_profile_for, terms_of
 
 ORDINARY = "ordinary"
 

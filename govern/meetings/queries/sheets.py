@@ -9,10 +9,6 @@ from flask_babel import gettext as _
 from sqlalchemy import ColumnElement, Row, or_, select
 from sqlalchemy.orm import aliased
 
-from govern.accounts.queries.belonging import has_left
-from govern.bodies.models import Body
-from govern.bodies.rules import BodyKind
-from govern.cluster.queries import get_cluster
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
@@ -22,14 +18,18 @@ from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correctio
 from govern.meetings.queries.guard import objections_of
 from govern.meetings.queries.reading import SOURCE, closed_items, hidden_items
 from govern.meetings.rules.course import MeetingState, MinutesState, Presence, state_of
-from govern.papers.queries import Line as PaperLine
-from govern.papers.queries import lines_of, with_papers
+from govern.people.accounts.queries.belonging import has_left
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
+from govern.services.cluster.queries import get_cluster
+from govern.services.papers.queries import Line as PaperLine
+from govern.services.papers.queries import lines_of, with_papers
 from govern.tasks.queries import STATES, tasks_of
 from govern.tasks.rules import TaskState
-from govern.votes.queries.embedding import Embedded, list_embedded
-from govern.votes.queries.notes import NO_NOTES, Notes
-from govern.votes.queries.papers import barred_for
-from govern.votes.queries.records import VoteDetail
+from govern.voting.votes.queries.embedding import Embedded, list_embedded
+from govern.voting.votes.queries.notes import NO_NOTES, Notes
+from govern.voting.votes.queries.papers import barred_for
+from govern.voting.votes.queries.records import VoteDetail
 
 Movements = Mapping[int, Sequence[Movement]]
 """Who came and went when, by key of the line on the attendance list."""

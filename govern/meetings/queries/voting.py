@@ -4,15 +4,15 @@ from collections.abc import Mapping, Sequence
 
 from sqlalchemy import Select, select
 
-from govern.bylaws.models import RuleProfile
-from govern.bylaws.queries import find_profile_for, list_motion_rules
-from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.register import ORDINARY, list_here, vote_of
 from govern.meetings.queries.sheets import MeetingDetail, list_attendance
 from govern.meetings.rules.course import CAME
-from govern.votes.queries.embedding import list_votes_of_body
+from govern.services.cluster.queries import today_here
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries import find_profile_for, list_motion_rules
+from govern.voting.votes.queries.embedding import list_votes_of_body
 
 
 def _embedded(item_id: int | None) -> Select[int | None]:

@@ -6,13 +6,13 @@ from flask import Response, redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
-from govern.cluster.queries import today_here
 from govern.meetings.actions.agreed import change_agreed, take_out
 from govern.meetings.models import ActionItem
 from govern.meetings.queries.sheets import AgreedCase, get_agreed
 from govern.meetings.routes import bp
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.minutes import check_tasks
+from govern.services.cluster.queries import today_here
 from govern.tasks.forms import TaskForm, key_of
 from govern.tasks.queries import get_task, list_other_owners, list_owners, name_of
 from govern.tasks.rules import owner_of

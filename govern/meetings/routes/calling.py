@@ -7,7 +7,6 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
-from govern.bodies.queries import get_body_by_id
 from govern.kernel import clock
 from govern.meetings.actions.calling import call_meeting, cancel_meeting
 from govern.meetings.forms import CallForm, ReasonForm
@@ -19,6 +18,7 @@ from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.course import Participant
 from govern.meetings.rules.planning import check_prepared, notice_days
 from govern.meetings.rules.topics import held_words
+from govern.people.bodies.queries import get_body_by_id
 from govern.web.access import actor, allow
 from govern.web.forms import submitted
 from govern.web.pages import page

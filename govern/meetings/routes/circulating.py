@@ -5,7 +5,6 @@ from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Redirect
 
-from govern.cluster.queries import today_here
 from govern.meetings.actions import minutes
 from govern.meetings.queries.sheets import MeetingDetail, get_sheet
 from govern.meetings.routes import bp, words
@@ -14,6 +13,7 @@ from govern.meetings.routes.minutes import document_of
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.course import MinutesState
 from govern.meetings.rules.minutes import last_day_for_corrections
+from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
 from govern.web.forms import submitted
 from govern.web.pages import page

@@ -9,9 +9,7 @@ from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Answer
 
-from govern.cluster.queries import get_cluster, today_here
-from govern.files.routes import send_pdf, why_no_pdf
-from govern.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.billing import sender_on
 from govern.meetings.actions import ending as ending_actions
 from govern.meetings.forms import AddendumForm
 from govern.meetings.queries.ending import SigningCase, get_signing, list_deciding
@@ -22,6 +20,8 @@ from govern.meetings.routes.minutes import document_of, show_minutes
 from govern.meetings.rules import ending
 from govern.meetings.rules.access import may_approve, may_manage, may_read_minutes
 from govern.meetings.rules.course import MinutesState
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, attempt, flash_message
 from govern.web.pages import page

@@ -12,7 +12,7 @@ from govern.meetings.rules.course import CAME
 from govern.meetings.rules.ending import who_presided
 from govern.meetings.rules.hints import Doubt, Hint, Listed, Told, find_hints
 from govern.meetings.rules.topics import sensitive_words
-from govern.room_votes.queries import Voter, list_voters
+from govern.voting.room_votes.queries import Voter, list_voters
 from govern.web import formats
 
 BEFORE = timedelta(hours=1)

@@ -10,8 +10,6 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
-from govern.bodies.queries import get_body_by_id, list_bodies
-from govern.cluster.queries import translated_for
 from govern.kernel import clock
 from govern.meetings.actions.agenda import change_meeting, plan_meeting
 from govern.meetings.actions.calling import move_meeting
@@ -26,6 +24,8 @@ from govern.meetings.rules.agenda_text import ItemText, agenda_text, read_agenda
 from govern.meetings.rules.course import ItemKind, MeetingState, Mode, state_of
 from govern.meetings.rules.next_meeting import next_day, next_title
 from govern.meetings.rules.planning import NOTICE_DAYS, check_prepared
+from govern.people.bodies.queries import get_body_by_id, list_bodies
+from govern.services.cluster.queries import translated_for
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, flash_message
 from govern.web.pages import page

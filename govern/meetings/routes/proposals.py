@@ -4,7 +4,6 @@ from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
-from govern.bodies.queries import get_body_by_id, list_bodies
 from govern.meetings.actions import proposals as proposals_actions
 from govern.meetings.actions.proposals import propose_item
 from govern.meetings.forms import ProposalForm, ReasonForm
@@ -14,6 +13,7 @@ from govern.meetings.queries.next_agenda import get_proposal, list_latest, list_
 from govern.meetings.routes import bp
 from govern.meetings.rules import access
 from govern.meetings.rules.access import may_propose, proposes_to
+from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, flash_message, prefilled
 from govern.web.pages import page

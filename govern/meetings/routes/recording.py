@@ -7,15 +7,15 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
-from govern.bodies.queries import get_body_by_id, list_bodies
 from govern.database import start_writing
 from govern.meetings.actions import recording
 from govern.meetings.forms import RecordForm
 from govern.meetings.models import Meeting
 from govern.meetings.routes import bp
 from govern.meetings.rules.access import may_manage
-from govern.papers.forms import uploads
-from govern.papers.rules import MOST_AT_ONCE
+from govern.people.bodies.queries import get_body_by_id, list_bodies
+from govern.services.papers.forms import uploads
+from govern.services.papers.rules import MOST_AT_ONCE
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page

@@ -7,7 +7,6 @@ from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
-from govern.cluster.queries import today_here
 from govern.kernel.errors import InputError, NotFoundError
 from govern.meetings.actions import corrections, register
 from govern.meetings.actions.register import add_attendee, end_meeting, mark, mark_rest, take_minutes
@@ -20,6 +19,7 @@ from govern.meetings.routes import bp, words
 from govern.meetings.rules import quorum
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.course import Duty, Mark, MinutesState, Presence
+from govern.services.cluster.queries import today_here
 from govern.tasks import queries as tasks
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, editing, flash_message, text_value

@@ -5,8 +5,6 @@ from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Redirect
 
-from govern.accounts.queries.people import get_user
-from govern.cluster.queries import get_cluster
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, NotFoundError
@@ -19,6 +17,8 @@ from govern.meetings.queries.sheets import MeetingDetail, get_sheet
 from govern.meetings.routes import bp, words
 from govern.meetings.rules.access import may_read
 from govern.meetings.rules.course import Answer, MeetingState, Mode
+from govern.people.accounts.queries.people import get_user
+from govern.services.cluster.queries import get_cluster
 from govern.web.access import find_actor, public
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page

@@ -5,7 +5,6 @@ from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Redirect
 
-from govern.bylaws.queries import get_profile
 from govern.kernel import clock
 from govern.meetings.actions import voting
 from govern.meetings.forms import HandsForm, MotionForm, NumbersForm, hands_form
@@ -15,12 +14,13 @@ from govern.meetings.queries.voting import people_here, rules_of
 from govern.meetings.routes import bp, words
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.voting import runs
-from govern.room_votes.queries import Voice, list_voices
-from govern.room_votes.rules import counts_heads
-from govern.votes.forms import RecusingForm
-from govern.votes.queries.records import VoteDetail, get_sheet
-from govern.votes.queries.recusals import get_recusals
-from govern.votes.rules.course import Room, VoteState
+from govern.voting.bylaws.queries import get_profile
+from govern.voting.room_votes.queries import Voice, list_voices
+from govern.voting.room_votes.rules import counts_heads
+from govern.voting.votes.forms import RecusingForm
+from govern.voting.votes.queries.records import VoteDetail, get_sheet
+from govern.voting.votes.queries.recusals import get_recusals
+from govern.voting.votes.rules.course import Room, VoteState
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page, wants_fragment

@@ -13,7 +13,6 @@ from flask_babel import lazy_gettext as lazy
 from flask_login import current_user
 from sqlalchemy import Row
 
-from govern.bylaws.rules.roll import BY_WEIGHT
 from govern.counting.motion import CriterionResult
 from govern.counting.numbers import readable
 from govern.counting.parameters import COLLEGE
@@ -39,11 +38,12 @@ from govern.meetings.rules.course import (
 )
 from govern.meetings.rules.topics import held_words, is_own_purchase
 from govern.meetings.rules.voting import lasts, runs
-from govern.votes.queries.records import VoteDetail
-from govern.votes.routes import words as vote_words
-from govern.votes.rules.access import may_see
-from govern.votes.rules.course import VoteKind, VoteState
-from govern.votes.rules.results import read_motion_result
+from govern.voting.bylaws.rules.roll import BY_WEIGHT
+from govern.voting.votes.queries.records import VoteDetail
+from govern.voting.votes.routes import words as vote_words
+from govern.voting.votes.rules.access import may_see
+from govern.voting.votes.rules.course import VoteKind, VoteState
+from govern.voting.votes.rules.results import read_motion_result
 from govern.web import formats
 from govern.web.access import actor
 

@@ -7,7 +7,6 @@ from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Redirect
 
-from govern.cluster.queries import today_here
 from govern.kernel import clock
 from govern.meetings.actions import minutes, minuting, outcomes
 from govern.meetings.actions.minuting import keep_text
@@ -28,6 +27,7 @@ from govern.meetings.routes import bp, register, words
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.course import MinutesState, Outcome
 from govern.meetings.rules.minutes import check_room, join_texts, text_mark
+from govern.services.cluster.queries import today_here
 from govern.tasks import queries as tasks
 from govern.tasks.forms import TaskForm
 from govern.web.access import actor, allow

@@ -1,11 +1,11 @@
 """Who may read and do what."""
 
-from govern.bodies.rules import BodyKind
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotAllowedError
 from govern.kernel.messages import gettext as _
 from govern.meetings.rules.course import Head, MinutesState
-from govern.votes.rules.access import belongs_to
+from govern.people.bodies.rules import BodyKind
+from govern.voting.votes.rules.access import belongs_to
 
 CORRECTING_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.MEMBER_ADMIN, Role.SEAT, Role.CHAIR)
 

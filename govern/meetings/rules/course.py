@@ -5,8 +5,8 @@ from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Protocol
 
-from govern.bodies.rules import BodyKind
 from govern.kernel.messages import gettext as _
+from govern.people.bodies.rules import BodyKind
 
 LASTING = timedelta(hours=6)
 """Until so long after its planned end a meeting may still run, if nobody has noted that it is over."""

@@ -4,11 +4,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from typing import Protocol
 
-from govern.bodies.rules import BodyKind
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.rules.course import CAME, MeetingState, MinutesState, Presence
 from govern.meetings.rules.minutes import check_minutable
+from govern.people.bodies.rules import BodyKind
 
 NOTICE_DAYS: Mapping[BodyKind, int] = dict.fromkeys(BodyKind, 7)
 """Full days between the call and the meeting, by kind of body; a shorter notice needs a reason for the record."""

@@ -5,9 +5,9 @@ from dataclasses import replace
 from json import dumps, loads
 from typing import Literal, NamedTuple
 
-from govern.bylaws.rules.roll import RollLine, groups
 from govern.counting.motion import count_motion_groups
 from govern.counting.rule import Rule
+from govern.voting.bylaws.rules.roll import RollLine, groups
 
 
 class Needed(NamedTuple):

@@ -2,19 +2,19 @@
 
 from datetime import timedelta
 
-from govern.audit.actions import record
-from govern.cluster.queries import get_cluster, today_here
 from govern.extensions import db
-from govern.interests.queries import check_confirmed
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError
 from govern.kernel.messages import gettext as _
+from govern.people.interests.queries import check_confirmed
 from govern.reviews import queries, rules, signals
 from govern.reviews.actions import mails
 from govern.reviews.models import LateReaction, Review, ReviewPause
 from govern.reviews.queries import list_liaisons
 from govern.reviews.rules import ANSWERED, PAUSED, REACTED_LATE, RESUMED, Answer, Ground
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import get_cluster, today_here
 
 
 def answer(  # noqa: PLR0913 - the parts of an answer

@@ -6,17 +6,17 @@ from typing import Protocol
 
 from flask_babel import gettext as _
 
-from govern.accounts.queries.people import list_holders
-from govern.accounts.rules import hat_key
-from govern.cluster.queries import get_cluster, today_here, translated_for
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.clock import local_day
-from govern.notifications.actions.queue import queue_mail
-from govern.notifications.actions.words import day_text, link
-from govern.notifications.rules import Words
+from govern.people.accounts.queries.people import list_holders
+from govern.people.accounts.rules import hat_key
 from govern.reviews.models import ReviewPause
 from govern.reviews.queries import ReviewLine, list_liaisons
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.words import day_text, link
+from govern.services.notifications.rules import Words
 
 Letter = Callable[[str], Words]
 """Writes the mail in the language now in force; its links open in the role that is given."""

@@ -3,13 +3,13 @@
 from collections import defaultdict
 from collections.abc import Sequence
 
-from govern.cluster.queries import find_cluster
 from govern.extensions import db
-from govern.jobs.actions import do_each
 from govern.kernel import clock
 from govern.reviews import queries, rules
 from govern.reviews.actions import mails
 from govern.reviews.rules import is_due, is_reply_due
+from govern.services.cluster.queries import find_cluster
+from govern.services.jobs.actions import do_each
 
 
 def remind_departments() -> int:

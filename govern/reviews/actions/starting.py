@@ -3,16 +3,16 @@
 from collections.abc import Mapping, Sequence
 from typing import Protocol
 
-from govern.audit.actions import record
-from govern.cluster.queries import get_cluster
 from govern.extensions import db
-from govern.jobs.actions import do_each
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.reviews import queries, rules
 from govern.reviews.actions import mails
 from govern.reviews.models import Review
 from govern.reviews.rules import STARTED
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import get_cluster
+from govern.services.jobs.actions import do_each
 
 ADOPTED = "adopted"
 

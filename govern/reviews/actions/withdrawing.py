@@ -2,7 +2,6 @@
 
 from typing import Protocol
 
-from govern.audit.actions import record
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -10,6 +9,7 @@ from govern.kernel.messages import gettext as _
 from govern.reviews import queries, rules
 from govern.reviews.actions import mails
 from govern.reviews.rules import WITHDRAWN
+from govern.services.audit.actions import record
 
 
 class Annulled(Protocol):

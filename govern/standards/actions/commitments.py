@@ -5,15 +5,15 @@ from datetime import date
 
 from sqlalchemy import delete, select
 
-from govern.audit.actions import record
-from govern.cluster.queries import today_here
 from govern.database import upsert_into
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.queries.register import member_card
+from govern.people.members.queries.register import member_card
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
 from govern.standards.models import Answer, Waiting
 from govern.standards.queries import Book, Line
 from govern.standards.rules import Choice, check_answer

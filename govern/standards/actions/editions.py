@@ -6,29 +6,29 @@ from dataclasses import replace
 from datetime import date
 
 from govern import texts
-from govern.audit.actions import record
-from govern.bodies.models import Body
-from govern.bodies.queries import get_body_by_id
-from govern.bylaws.models import RuleProfile
-from govern.bylaws.queries import find_profile_for, find_profile_in_force
-from govern.cluster.models import Department
-from govern.cluster.queries import get_department_by_id, in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.members.queries.register import list_categories
+from govern.people.bodies.models import Body
+from govern.people.bodies.queries import get_body_by_id
+from govern.people.members.queries.register import list_categories
+from govern.services.audit.actions import record
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_department_by_id, in_cluster_language, today_here
 from govern.standards.models import Edition, Standard, StandardReviewer
 from govern.standards.queries import list_courses, list_instruments
 from govern.standards.rules import Clause, check_code, parts_of, read_clauses, spell_out, write_clause
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import prepare_vote
-from govern.votes.models import Decision, Motion, Vote
-from govern.votes.queries.records import get_motion
-from govern.votes.rules.course import SubjectDraft
-from govern.votes.rules.register import TAKES_EFFECT
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries import find_profile_for, find_profile_in_force
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import prepare_vote
+from govern.voting.votes.models import Decision, Motion, Vote
+from govern.voting.votes.queries.records import get_motion
+from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.register import TAKES_EFFECT
 
 
 def found_standard(

@@ -5,14 +5,14 @@ from datetime import date
 
 from flask_babel import gettext as _
 
-from govern.audit.actions import record
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.members.queries.register import get_member
-from govern.papers.actions import Upload, add_papers
-from govern.papers.queries import find_place
+from govern.people.members.queries.register import get_member
+from govern.services.audit.actions import record
+from govern.services.papers.actions import Upload, add_papers
+from govern.services.papers.queries import find_place
 from govern.standards.actions.mails import Said, tell_member
 from govern.standards.models import Evidence, EvidenceClause
 from govern.standards.queries import lock_evidence

@@ -9,14 +9,14 @@ from flask_babel import gettext as _
 from flask_babel import ngettext
 from sqlalchemy import delete, func, select
 
-from govern.bodies.queries import list_bodies
-from govern.bodies.rules import BodyKind
-from govern.cluster.queries import find_cluster, translated_for
 from govern.extensions import db
 from govern.kernel import clock
-from govern.members.queries.register import list_roll
-from govern.notifications.actions.queue import queue_mail
-from govern.notifications.actions.words import day_text, link
+from govern.people.bodies.queries import list_bodies
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.queries.register import list_roll
+from govern.services.cluster.queries import find_cluster, translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.words import day_text, link
 from govern.standards.actions.commitments import count_waiting
 from govern.standards.actions.mails import Said, tell_member
 from govern.standards.models import Waiting

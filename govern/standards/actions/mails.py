@@ -2,9 +2,9 @@
 
 from collections.abc import Callable
 
-from govern.cluster.queries import translated_for
-from govern.notifications.actions.queue import queue_mail
-from govern.notifications.actions.words import link
+from govern.services.cluster.queries import translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.words import link
 from govern.tasks.actions.mails import owners
 from govern.tasks.rules import Owner
 

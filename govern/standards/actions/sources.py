@@ -2,13 +2,13 @@
 
 from datetime import date
 
-from govern.audit.actions import record
-from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
 from govern.standards.models import Instrument, SourceChange
 from govern.standards.queries import CHANGED, in_force
 from govern.standards.rules import Reach, comes_from

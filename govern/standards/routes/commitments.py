@@ -7,8 +7,8 @@ from flask import Response, redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
-from govern.cluster.queries import today_here
 from govern.kernel.errors import NotFoundError
+from govern.services.cluster.queries import today_here
 from govern.standards.actions.commitments import answer_clause, count_waiting
 from govern.standards.forms import AnswerForm
 from govern.standards.queries import Book, Line, Party, find_party, open_book

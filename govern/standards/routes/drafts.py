@@ -8,10 +8,10 @@ from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
-from govern.bodies.queries import get_body_by_id, list_bodies
-from govern.cluster.queries import list_departments, today_here
 from govern.database import start_writing
-from govern.members.queries.register import list_categories
+from govern.people.bodies.queries import get_body_by_id, list_bodies
+from govern.people.members.queries.register import list_categories
+from govern.services.cluster.queries import list_departments, today_here
 from govern.standards import rules
 from govern.standards.actions import editions as actions
 from govern.standards.forms import ClauseForm, EditionForm, SourceForm, StandardForm

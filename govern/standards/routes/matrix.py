@@ -3,8 +3,8 @@
 from flask import Response, request, url_for
 from flask_babel import gettext as _
 
-from govern.cluster.queries import today_here
-from govern.members.queries.register import list_roll
+from govern.people.members.queries.register import list_roll
+from govern.services.cluster.queries import today_here
 from govern.standards.queries import open_book
 from govern.standards.routes import bp
 from govern.standards.rules import Clause, may_compare, may_see_network, reads_states

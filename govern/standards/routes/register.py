@@ -7,9 +7,9 @@ from flask import Response, request
 from flask_babel import gettext as _
 from flask_login import current_user
 
-from govern.cluster.queries import today_here
 from govern.kernel.errors import NotFoundError
-from govern.members.queries.register import list_categories
+from govern.people.members.queries.register import list_categories
+from govern.services.cluster.queries import today_here
 from govern.standards import rules
 from govern.standards.models import Standard
 from govern.standards.queries import find_party, get_by_code, history_of, in_force, list_courses, list_instruments

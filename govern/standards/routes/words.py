@@ -6,7 +6,7 @@ from flask_babel import lazy_gettext as lazy
 
 from govern.standards.queries import Course, Held
 from govern.standards.rules import Clause, Level, Reach, Relation
-from govern.votes.routes.words import tag_of
+from govern.voting.votes.routes.words import tag_of
 
 LEVELS = {
     Level.MUST: ("info", lazy("must"), "circle-dot"),

@@ -3,12 +3,12 @@
 from datetime import date
 from typing import Any
 
-from govern.audit.actions import record
-from govern.bodies.queries import list_seats
-from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.people.bodies.queries import list_seats
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
 from govern.tasks import signals
 from govern.tasks.actions import mails
 from govern.tasks.actions.life import add_history, assign_task

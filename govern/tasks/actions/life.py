@@ -2,13 +2,13 @@
 
 from datetime import date
 
-from govern.audit.actions import record
-from govern.cluster.queries import in_cluster_language, today_here
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.tasks import signals
 from govern.tasks.actions import mails
 from govern.tasks.models import Task, TaskEvent

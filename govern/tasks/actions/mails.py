@@ -7,19 +7,19 @@ from flask_babel import LazyString, ngettext
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 
-from govern.accounts.models import User
-from govern.accounts.queries.people import get_user, list_holders, list_representatives, list_seat_holders
-from govern.accounts.rules import hat_key
-from govern.bodies.queries import list_seats
-from govern.cluster.queries import today_here, translated_for
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.notifications.actions.queue import queue_mail
-from govern.notifications.actions.words import day_text, link
-from govern.notifications.rules import MailKind
+from govern.people.accounts.models import User
+from govern.people.accounts.queries.people import get_user, list_holders, list_representatives, list_seat_holders
+from govern.people.accounts.rules import hat_key
+from govern.people.bodies.queries import list_seats
+from govern.services.cluster.queries import today_here, translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.words import day_text, link
+from govern.services.notifications.rules import MailKind
 from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.queries import list_kept
 from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, TO_DO, Owned, Owner, TaskAction, judge_of, owner_of
-from govern.votes.queries.papers import seat_holder
+from govern.voting.votes.queries.papers import seat_holder
 
 CANCELLED = _l("Task cancelled: %(title)s")
 CORRECTED = _l("Task corrected: %(title)s")

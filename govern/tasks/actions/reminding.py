@@ -3,10 +3,10 @@
 from collections import defaultdict
 from datetime import date
 
-from govern.accounts.models import User
-from govern.cluster.queries import find_cluster
 from govern.extensions import db
 from govern.kernel import clock
+from govern.people.accounts.models import User
+from govern.services.cluster.queries import find_cluster
 from govern.tasks import queries
 from govern.tasks.actions import mails
 from govern.tasks.models import Task

@@ -2,12 +2,12 @@
 
 from datetime import date
 
-from govern.audit.actions import record
-from govern.cluster.queries import today_here
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
 from govern.tasks.actions import mails
 from govern.tasks.actions.life import add_history
 from govern.tasks.models import Task

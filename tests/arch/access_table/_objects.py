@@ -7,50 +7,50 @@ from datetime import date, timedelta
 
 from sqlalchemy import select
 
-from govern.accounts.actions.people import add_user
-from govern.accounts.actions.privacy import request_erasure
-from govern.accounts.models import Appointment, Rescue, User
-from govern.audit.actions import seal
-from govern.banking.actions.past import record_past, upload_past
 from govern.budgets.actions import add_limit
-from govern.bylaws.actions import enter_tariff
-from govern.bylaws.models import RuleProfile
-from govern.discussion.actions.amendments import propose_amendment
-from govern.discussion.actions.comments import write_comment
-from govern.discussion.queries import get_forum
-from govern.dues.models import TariffDraft
-from govern.elections.actions.contests import prepare_contest
-from govern.elections.rules import Asked, ContestDraft, Method, OptionDraft
 from govern.extensions import db
-from govern.files.rules import check_upload
+from govern.finance.banking.actions.past import record_past, upload_past
+from govern.finance.dues.models import TariffDraft
+from govern.finance.ledger.actions import book_by_hand
+from govern.finance.ledger.rules import LegDraft
 from govern.insights.models import Engagement
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.ledger.actions import book_by_hand
-from govern.ledger.rules import LegDraft
 from govern.meetings.models import Proposal
-from govern.members.actions.deputies import name_deputy
-from govern.members.actions.importing import apply_import, upload_import
-from govern.members.actions.people import appoint_representative
-from govern.members.models import Contact, Member
-from govern.papers.models import Paper
-from govern.proxies.models import Proxy
+from govern.people.accounts.actions.people import add_user
+from govern.people.accounts.actions.privacy import request_erasure
+from govern.people.accounts.models import Appointment, Rescue, User
+from govern.people.members.actions.deputies import name_deputy
+from govern.people.members.actions.importing import apply_import, upload_import
+from govern.people.members.actions.people import appoint_representative
+from govern.people.members.models import Contact, Member
 from govern.reviews.actions.answering import ask
 from govern.reviews.models import Review
 from govern.reviews.queries import pauses_of
 from govern.reviews.rules import ReviewState, state_of
+from govern.services.audit.actions import seal
+from govern.services.files.rules import check_upload
+from govern.services.papers.models import Paper
 from govern.standards.actions.evidence import add_evidence
 from govern.standards.models import Edition, Standard
 from govern.tasks.actions.goals import set_goal
 from govern.tasks.actions.life import assign_task, complete
 from govern.tasks.rules import Owner
-from govern.votes.actions.lifetime import announce_vote
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import open_vote, prepare_vote
-from govern.votes.actions.register import enter_act
-from govern.votes.models import Decision, Recount, Vote
-from govern.votes.rules.course import VoteKind
-from govern.votes.rules.register import ActKind
+from govern.voting.bylaws.actions import enter_tariff
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.discussion.actions.amendments import propose_amendment
+from govern.voting.discussion.actions.comments import write_comment
+from govern.voting.discussion.queries import get_forum
+from govern.voting.elections.actions.contests import prepare_contest
+from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft
+from govern.voting.proxies.models import Proxy
+from govern.voting.votes.actions.lifetime import announce_vote
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import open_vote, prepare_vote
+from govern.voting.votes.actions.register import enter_act
+from govern.voting.votes.models import Decision, Recount, Vote
+from govern.voting.votes.rules.course import VoteKind
+from govern.voting.votes.rules.register import ActKind
 from tests.arch.access_table._secret_votes import secret_votes
 from tests.arch.access_table._spending import spending
 

@@ -4,17 +4,17 @@ from datetime import date, timedelta
 
 from sqlalchemy import select
 
-from govern.accounts.models import User
-from govern.bodies.models import Body
-from govern.bylaws.actions import ProfileDraft, store_version
-from govern.bylaws.models import RuleProfile
-from govern.bylaws.rules.terms import Terms
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.secret_ballots.actions import locked_by, name_holders, seal_ballot, set_passphrase
-from govern.votes.actions.motions import draft_motion
-from govern.votes.actions.opening import open_vote, prepare_vote
+from govern.people.accounts.models import User
+from govern.people.bodies.models import Body
+from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.secret_ballots.actions import locked_by, name_holders, seal_ballot, set_passphrase
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import open_vote, prepare_vote
 
 
 def secret_votes(staff, delegate):

@@ -6,11 +6,11 @@ from govern.budgets.actions import place_order, send_statement
 from govern.budgets.models import Booking, Budget
 from govern.budgets.queries.spending import get_place
 from govern.budgets.queries.statements import get_account
-from govern.cluster.queries import today_here
 from govern.extensions import db
-from govern.ledger.actions import book_by_hand
-from govern.ledger.rules import LegDraft, Use
-from govern.votes.models import Subject
+from govern.finance.ledger.actions import book_by_hand
+from govern.finance.ledger.rules import LegDraft, Use
+from govern.services.cluster.queries import today_here
+from govern.voting.votes.models import Subject
 
 
 def spending(staff):

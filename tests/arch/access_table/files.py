@@ -1,4 +1,4 @@
-"""Doors of what is being made: seen by who asked for it, tried on their own in tests/areas/test_files.py."""
+"""Doors of what is being made: seen by who asked for it, tried on their own in tests/services/test_files.py."""
 
 NOBODY_ELSE = {"secretariat"}
 TABLE = {

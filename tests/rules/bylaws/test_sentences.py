@@ -7,10 +7,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from govern.bylaws.rules.sentences import Bylaw, compare, sentences
-from govern.bylaws.rules.terms import SecondCall, Terms, check_terms, parse_terms, rule_of_call
 from govern.counting.rule import Colleges, Criterion, Quorum, Rule
 from govern.kernel.errors import InputError
+from govern.voting.bylaws.rules.sentences import Bylaw, compare, sentences
+from govern.voting.bylaws.rules.terms import SecondCall, Terms, check_terms, parse_terms, rule_of_call
 
 HALF, THIRD = Fraction(1, 2), Fraction(1, 3)
 MEMBERS = Criterion("Members", "heads", "cast", HALF, "more_than")

@@ -7,9 +7,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from govern.bylaws.rules import simulation
-from govern.bylaws.rules.simulation import Voice, category_shares, fewest, passes, simulate, sufficient
 from govern.counting.rule import Colleges, Criterion, Quorum, Rule
+from govern.voting.bylaws.rules import simulation
+from govern.voting.bylaws.rules.simulation import Voice, category_shares, fewest, passes, simulate, sufficient
 
 SHARES = st.sampled_from([Fraction(1, 3), Fraction(1, 2), Fraction(3, 5), Fraction(2, 3), Fraction(3, 4), Fraction(1)])
 COLLEGE = st.sampled_from(["I", "II", "III"])

@@ -5,11 +5,11 @@ from typing import Any
 
 import pytest
 
-from govern.bylaws.rules.simulation import simulate, voices_of
 from govern.counting.command import run
 from govern.counting.electors import groups_of, parse_groups, parse_motion
 from govern.counting.errors import CountingError
 from govern.counting.motion import count_motion, count_motion_groups
+from govern.voting.bylaws.rules.simulation import simulate, voices_of
 
 HALF = [{"count": "heads", "share": "1/2"}]
 

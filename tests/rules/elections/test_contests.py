@@ -5,7 +5,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from govern.counting.rule import Rule
-from govern.elections.rules import (
+from govern.kernel.errors import InputError
+from govern.voting.elections.rules import (
     SMALLEST_GROUP,
     Asked,
     ContestDraft,
@@ -20,7 +21,6 @@ from govern.elections.rules import (
     surely_vacant,
     vacancies,
 )
-from govern.kernel.errors import InputError
 
 TWO = (OptionDraft("Marsh", college="II"), OptionDraft("Feld", college="II"))
 

@@ -91,7 +91,7 @@ def no_floats(value):
 
 
 def test_no_code_of_money_makes_a_float():
-    folders = [ROOT / "govern" / name for name in ("dues", "ledger")] + [ROOT / "govern" / "kernel" / "money.py"]
+    folders = [ROOT / "govern" / name for name in ("finance/dues", "finance/ledger", "kernel/money.py")]
     files = [file for folder in folders for file in ([folder] if folder.is_file() else folder.rglob("*.py"))]
     assert files
     assert [file.name for file in files if "float(" in file.read_text(encoding="utf-8")] == []

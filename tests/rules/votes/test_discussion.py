@@ -5,13 +5,13 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from govern.bodies.rules import BodyKind
-from govern.bylaws.rules.terms import Terms
-from govern.discussion import rules as discussion
-from govern.discussion.rules import AmendmentState, Disposition
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.votes.rules.course import VoteState
+from govern.people.bodies.rules import BodyKind
+from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.discussion import rules as discussion
+from govern.voting.discussion.rules import AmendmentState, Disposition
+from govern.voting.votes.rules.course import VoteState
 
 LISBON = "Europe/Lisbon"
 NOW = datetime(2026, 6, 1, 10, tzinfo=UTC)

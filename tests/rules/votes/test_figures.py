@@ -5,8 +5,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from govern.kernel.errors import InputError
-from govern.votes.rules import figures
-from govern.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules import figures
+from govern.voting.votes.rules.course import SubjectDraft
 
 CODES = {1: "tourism", 2: "health"}
 CAMPAIGN = "- Budget line L2, Campaign: abroad: own share EUR 18,000.00; tourism EUR 1,250.50"

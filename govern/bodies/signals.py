@@ -1,8 +1,0 @@
-"""What packages above this one hear of it, and answer for it."""
-
-from govern.bodies.models import Body
-from govern.hooks import Signal
-from govern.kernel.actor import Actor
-
-body_added: Signal[[Actor, Body], object] = Signal()
-"""A new body is stored."""

@@ -1,0 +1,1 @@
+"""What members owe and pay: dues, invoices, the books, the bank, direct debits and reminders."""

@@ -1,0 +1,144 @@
+"""Shapes of what is typed on the pages of the bank."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from flask_wtf.file import FileField, FileRequired, MultipleFileField
+from wtforms import BooleanField, IntegerField, SelectField, StringField, TextAreaField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import InputRequired, Length
+
+from govern.finance.ledger.forms import offer_use
+from govern.kernel.errors import InputError
+from govern.web.amounts import minor_typed
+from govern.web.forms import text_value
+
+LONG = 300
+
+
+class StatementForm(FlaskForm):
+    """Bank files, with what they do not say themselves."""
+
+    file = MultipleFileField(_l("Bank files"), [FileRequired(_l("Choose a file."))])
+    account = SelectField(_l("Account"), coerce=int, default=0)
+
+    def offer(self, accounts: Iterable[Any]) -> "StatementForm":
+        """Fill in the accounts to choose from."""
+        self.account.choices = [SelectChoice(value=key, label=name) for key, name in account_names(accounts).items()]
+        return self
+
+
+def account_names(accounts: Iterable[Any]) -> dict[int, str]:
+    """What is chosen where a file does not name its account."""
+    return {0: _("As the file says")} | {one.id: f"{one.name}, {one.number}" for one in accounts}
+
+
+BANK_FIELDS = {
+    "date": _l("Day of booking"),
+    "amount": _l("Amount"),
+    "credit": _l("Money in"),
+    "debit": _l("Money out"),
+    "mark": _l("Credit or debit"),
+    "currency": _l("Currency"),
+    "name": _l("Sender or receiver"),
+    "reference": _l("Reference"),
+    "counter_account": _l("Account of the sender or receiver"),
+    "balance": _l("Balance"),
+    "fee": _l("Fee"),
+    "gross": _l("Amount before the fee"),
+    "kind": _l("Kind of transaction"),
+    "status": _l("Status"),
+    "value_date": _l("Day of value"),
+    "account": _l("Our account"),
+    "end_to_end": _l("Reference of the sender"),
+    "bank_reference": _l("Reference of the bank"),
+    "mandate": _l("Mandate"),
+}
+PAST_FIELDS = {
+    "member": _l("Code of the member"),
+    "invoice": _l("Number of an invoice"),
+    "date": _l("Day"),
+    "amount": _l("Amount"),
+    "currency": _l("Currency"),
+    "reference": _l("Reference"),
+}
+
+
+class PastForm(FlaskForm):
+    """A table of past payments."""
+
+    file = FileField(_l("File"), [FileRequired(_l("Choose a CSV or XLSX file."))])
+
+
+class ImportForm(FlaskForm):
+    """Whether movements that seem to be here are others after all."""
+
+    with_alike = BooleanField(_l("These are other payments: add them too"))
+
+
+class RecordForm(FlaskForm):
+    """Whether to go on without refused rows."""
+
+    skip_refused = BooleanField(_l("Go on without the refused rows"))
+
+
+class AccountForm(FlaskForm):
+    """One of the cluster's accounts."""
+
+    name = StringField(_l("Name"), [InputRequired(_l("Type a name, such as Main account.")), Length(max=LONG)])
+    number = StringField(_l("IBAN or number"), [InputRequired(_l("Type the IBAN of the account.")), Length(max=60)])
+
+
+class LineForm(FlaskForm):
+    """Whose money a line is."""
+
+    member = StringField(_l("Member"), [Length(max=LONG)])
+    kept = StringField(_l("Bank charges deducted"), [Length(max=40)])
+    parts = TextAreaField(_l("Several members"), [Length(max=4000)])
+
+    def read_parts(self, currency: str) -> list[tuple[str, int]]:
+        """(member, minor units) of each line "M05 225.00"; InputError naming the lines that are not so."""
+        parts, faults = [], []
+        for number, line in enumerate(text_value(self.parts).splitlines(), 1):
+            try:
+                name, amount = line.rsplit(maxsplit=1)
+                parts.append((name, minor_typed(amount, currency)))
+            except (ValueError, InputError):
+                faults.append(_("Line %(number)s must be a member and an amount, such as M05 225.00.", number=number))
+        if faults:
+            raise InputError(faults)
+        return parts
+
+
+class AsideForm(FlaskForm):
+    """Why a line is not ours."""
+
+    reason = StringField(_l("What it is"), [Length(max=LONG)])
+
+
+class OtherForm(FlaskForm):
+    """What money is that no member paid."""
+
+    account = SelectField(_l("Account of the books"), [InputRequired(_l("Choose the account."))], validate_choice=False)
+    fund = SelectField(_l("Fund"), validate_choice=False)
+    text = StringField(_l("What it is"), [Length(max=LONG)])
+    use = SelectField(_l("Budget line"), validate_choice=False)
+    invoice = StringField(_l("Number of the invoice"), [Length(max=LONG)])
+
+    def offer(self, accounts: Iterable[Any], funds: Iterable[Any], uses: Iterable[tuple[str, str]]) -> "OtherForm":
+        """Fill in the accounts and funds to choose from, and what a cost can be for."""
+        self.use.choices = offer_use(uses)
+        self.account.choices = [SelectChoice(value="", label=_("Choose an account"))]
+        self.account.choices += [SelectChoice(value=one.code, label=f"{one.code} {one.name}") for one in accounts]
+        self.fund.choices = [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
+        return self
+
+
+class ReturnForm(FlaskForm):
+    """Which payment came back, and why."""
+
+    payment = IntegerField(_l("Payment"), [InputRequired(_l("Choose the payment that came back."))])
+    reason = StringField(_l("Reason"), [Length(max=LONG)])

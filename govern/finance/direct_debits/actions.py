@@ -1,0 +1,361 @@
+"""SEPA direct debit: mandates, batches, and what comes back."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from sqlalchemy import func, select, update
+
+from govern.extensions import db
+from govern.finance.direct_debits.models import Debit, DebitBatch, Mandate
+from govern.finance.direct_debits.queries import (
+    Collectable,
+    find_mandate,
+    free_reference,
+    invoice_of_debit,
+    list_collectable,
+    state_of_batch,
+)
+from govern.finance.direct_debits.rules import (
+    EURO,
+    MANDATE,
+    VERSIONS,
+    BatchState,
+    Collection,
+    Scheme,
+    check_collection_day,
+    check_mandate,
+    check_state,
+    postal_address,
+    write_pain,
+)
+from govern.finance.dues.actions.invoicing import charge_costs
+from govern.finance.dues.actions.payments import account_into, book_alone, record_payment, reverse_payment
+from govern.finance.dues.models import Payment
+from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.contacts import Contact, contacts_of
+from govern.finance.invoices.rules import Sender, checked_bic, checked_iban, reference_of
+from govern.finance.ledger.actions import post_entry, seed_chart
+from govern.finance.ledger.rules import BANK, BANK_CHARGES, LegDraft
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.currency import Money
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.members.models import Member
+from govern.people.members.queries.register import get_member
+from govern.services.audit.actions import record
+from govern.services.cluster.actions import draw_number
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.files.actions import keep_made
+from govern.services.files.rules import XML
+from govern.services.notifications.actions.queue import queue_mail
+
+
+def add_mandate(  # noqa: PLR0913 - the fields of a mandate
+    actor: Actor,
+    member: Member,
+    *,
+    scheme: Scheme,
+    iban: str,
+    holder: str,
+    signed_on: date,
+    reference: str = "",
+    bic: str = "",
+    one_off: bool = False,
+) -> Mandate:
+    """Record a signed mandate; without ``reference`` it gets the member's code and a number.
+
+    InputError for a wrong account number; RuleBrokenError while another mandate of the member stands.
+    """
+    today = today_here()
+    if find_mandate(member.id, today) is not None:
+        raise RuleBrokenError(
+            _("%(name)s already has a mandate. End it before you record another one.", name=member.name)
+        )
+    chosen = reference.strip() or free_reference(member)
+    check_mandate(chosen, signed_on, today)
+    if db.session.scalar(select(Mandate.id).where(func.lower(Mandate.reference) == chosen.lower())) is not None:
+        raise InputError(_("Mandate %(chosen)s exists already.", chosen=chosen))
+    mandate = Mandate(
+        member_id=member.id,
+        reference=chosen,
+        scheme=scheme,
+        one_off=one_off,
+        holder=holder.strip() or member.name,
+        iban=checked_iban(iban),
+        bic=checked_bic(bic),
+        signed_on=signed_on,
+        recorded_at=clock.now(),
+    )
+    db.session.add(mandate)
+    db.session.flush()
+    after = {"member": member.code, "reference": chosen, "scheme": scheme.value, "signed_on": signed_on}
+    record(actor, "mandate.recorded", "mandate", mandate.id, after=after | {"account": mandate.iban[-4:]})
+    return mandate
+
+
+def renew_reference(actor: Actor, mandate: Mandate) -> None:
+    """Give a mandate a reference that banks take; no bank knows the old one, and the notice before a debit names it."""
+    if mandate.ended_on is not None or MANDATE.fullmatch(mandate.reference):
+        raise RuleBrokenError(_("Banks accept this mandate reference. It does not need to change."))
+    before, mandate.reference = mandate.reference, free_reference(get_member(mandate.member_id))
+    db.session.flush()
+    after = {"reference": mandate.reference}
+    record(actor, "mandate.renamed", "mandate", mandate.id, before={"reference": before}, after=after)
+
+
+def end_mandate(actor: Actor, mandate: Mandate, *, on: date, reason: str) -> None:
+    """From ``on`` nothing is collected with it any more."""
+    if mandate.ended_on is not None:
+        raise RuleBrokenError(_("This mandate was already ended."))
+    if on < mandate.signed_on:
+        raise RuleBrokenError(_("A mandate cannot end before it was signed."))
+    mandate.ended_on, mandate.end_reason = on, reason
+    db.session.flush()
+    record(actor, "mandate.ended", "mandate", mandate.id, after={"on": on, "reason": reason})
+
+
+def prepare_batch(actor: Actor, *, scheme: Scheme, collect_on: date, version: str = VERSIONS[0]) -> DebitBatch:
+    """A file for the bank over everything ``list_collectable`` finds and banks take, and a notice to each member.
+
+    RuleBrokenError when nothing is to be collected, the day is too near, or Billing lacks account or identifier.
+    """
+    book_alone()
+    today = today_here()
+    sender = sender_on(today)
+    check_collection_day(collect_on, today)
+    _check_sender(sender, version)
+    due = list_collectable(scheme, collect_on, today)
+    found = [one for one in due if not one.refused]
+    if not found:
+        reasons = dict.fromkeys(f"{one.member_name}: {one.refused}" for one in due)
+        raise RuleBrokenError(*(reasons or [_("Nothing is to be collected by that day.")]))
+    message = f"DD{today.year}-{draw_number('debit', today.year):04}"
+    content = write_pain(
+        sender,
+        [_collection(one, message, nth) for nth, one in enumerate(found, 1)],
+        scheme=scheme,
+        collect_on=collect_on,
+        message=message,
+        version=version,
+    )
+    batch = DebitBatch(
+        message=message,
+        scheme=scheme,
+        collect_on=collect_on,
+        currency=EURO,
+        version=version,
+        file_id=keep_made(f"{message}.xml", XML, content).id,
+        prepared_at=clock.now(),
+    )
+    db.session.add(batch)
+    db.session.flush()
+    total = sum(one.amount_minor for one in found)
+    record(
+        actor,
+        "debits.prepared",
+        "debit_batch",
+        batch.id,
+        after={"message": message, "count": len(found), "minor": total},
+    )
+    debits = [_debit(batch, nth, one) for nth, one in enumerate(found, 1)]
+    db.session.add_all(debits)
+    db.session.flush()
+    contacts = contacts_of({one.member_id for one in found}, today)
+    for debit, one in zip(debits, found, strict=True):
+        _tell(batch, debit, one, sender, contacts.get(one.member_id, ()))
+    return batch
+
+
+def _check_sender(sender: Sender, version: str) -> None:
+    if get_cluster().currency != EURO:
+        raise RuleBrokenError(_("SEPA direct debit collects euros only."))
+    if not (sender.iban and sender.creditor_id):
+        raise RuleBrokenError(_("Fill in IBAN and creditor identifier under Billing first."))
+    if version not in VERSIONS:
+        raise InputError(_("There is no version %(version)s.", version=version))
+    if version == VERSIONS[1] and not sender.bic:
+        raise RuleBrokenError(
+            _("%(version)s needs the BIC of the cluster's bank: fill it in under Billing.", version=version)
+        )
+
+
+def _collection(one: Collectable, message: str, nth: int) -> Collection:
+    mandate = one.mandate
+    return Collection(
+        name=mandate.holder,
+        iban=mandate.iban,
+        bic=mandate.bic,
+        amount_minor=one.amount_minor,
+        sequence=one.sequence,
+        mandate=mandate.reference,
+        signed_on=mandate.signed_on,
+        end_to_end=f"{message}-{nth}",
+        text=f"{reference_of(one.number)} {one.number}",
+        address=postal_address(mandate.iban, one.address, one.country) or {},
+    )
+
+
+def _debit(batch: DebitBatch, nth: int, one: Collectable) -> Debit:
+    return Debit(
+        batch_id=batch.id,
+        position=nth,
+        instalment_id=one.instalment_id,
+        invoice_id=one.invoice_id,
+        mandate_id=one.mandate.id,
+        sequence=one.sequence,
+        amount_minor=one.amount_minor,
+    )
+
+
+def _tell(batch: DebitBatch, debit: Debit, one: Collectable, sender: Sender, people: Sequence[Contact]) -> None:
+    values = {"amount": Money(one.amount_minor, EURO), "day": batch.collect_on}
+    for contact in people:
+        with translated_for(contact):
+            queue_mail(
+                key=f"debit:{debit.id}:{contact.id or contact.email}",
+                to=contact.email,
+                subject=_("%(amount)s will be collected on %(day)s", **values),
+                text=_(
+                    "On %(day)s we collect %(amount)s for invoice %(number)s from the account ending in %(ending)s. "
+                    "You need not do anything.",
+                    number=one.number,
+                    ending=one.mandate.iban[-4:],
+                    **values,
+                ),
+                more=_(
+                    "Mandate: %(mandate)s\nCreditor identifier: %(creditor)s\nReference: %(reference)s",
+                    mandate=one.mandate.reference,
+                    creditor=sender.creditor_id,
+                    reference=reference_of(one.number),
+                ),
+                user_id=contact.id,
+            )
+
+
+def send_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
+    """The file went to the bank."""
+    check_state(state_of_batch(batch), BatchState.PREPARED)
+    batch.sent_on = on
+    db.session.flush()
+    record(actor, "debits.sent", "debit_batch", batch.id, after={"on": on})
+
+
+def withdraw_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
+    """The file does not go to the bank, or the bank refused it; its instalments may be collected another time."""
+    book_alone()
+    db.session.refresh(batch)
+    booked = select(Debit.id).where(Debit.batch_id == batch.id, Debit.payment_id.is_not(None)).limit(1)
+    is_over = state_of_batch(batch) not in {BatchState.PREPARED, BatchState.SENT}
+    if is_over or db.session.scalar(booked) is not None:
+        raise RuleBrokenError(_("This batch was already booked or withdrawn."))
+    batch.withdrawn_on = on
+    ended = {"ended_on": on, "end_reason": "withdrawn"}
+    db.session.execute(update(Debit).where(Debit.batch_id == batch.id).values(**ended))
+    db.session.flush()
+    record(actor, "debits.withdrawn", "debit_batch", batch.id, after={"on": on})
+
+
+def book_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
+    """The bank has credited it: every debit becomes a payment of ``on``."""
+    book_alone()
+    db.session.refresh(batch)
+    check_state(state_of_batch(batch), BatchState.SENT)
+    if on < batch.collect_on:
+        raise RuleBrokenError(
+            _("The bank collects the money on %(collect_on)s. Book it from that day.", collect_on=batch.collect_on)
+        )
+    debits = db.session.scalars(select(Debit.id).where(Debit.batch_id == batch.id, Debit.ended_on.is_(None))).all()
+    credit_debits(actor, debits, on=on)
+
+
+def credit_debits(actor: Actor, debit_ids: Sequence[int], *, on: date, into: str = BANK) -> list[Payment]:
+    """The bank has credited these debits on ``on``: each becomes a payment, unless it is one already; in their order.
+
+    A batch whose every debit is credited is booked. ``into``: the account of the chart that the money came into.
+    """
+    book_alone()
+    debits = db.session.scalars(
+        select(Debit)
+        .where(Debit.id.in_(debit_ids))
+        .order_by(Debit.batch_id, Debit.position)
+        .execution_options(populate_existing=True)
+    ).all()
+    if any(debit.ended_on is not None for debit in debits):
+        raise RuleBrokenError(_("One of these debits was already withdrawn or returned."))
+    for debit in debits:
+        if debit.payment_id is None:
+            invoice = invoice_of_debit(debit)
+            debit.payment_id = record_payment(
+                actor,
+                get_member(invoice.member_id),
+                received_on=on,
+                amount_minor=debit.amount_minor,
+                reference=reference_of(invoice.number),
+                into=into,
+            ).id
+    db.session.flush()
+    for batch_id in dict.fromkeys(debit.batch_id for debit in debits):
+        _note_booked(actor, batch_id, on)
+    return [get_payment(debit.payment_id) for debit in debits if debit.payment_id is not None]
+
+
+def _note_booked(actor: Actor, batch_id: int, on: date) -> None:
+    batch = db.session.get_one(DebitBatch, batch_id)
+    waiting = select(Debit.id).where(Debit.batch_id == batch_id, Debit.payment_id.is_(None), Debit.ended_on.is_(None))
+    if batch.booked_on is None and db.session.scalar(waiting.limit(1)) is None:
+        batch.booked_on = on
+        db.session.flush()
+        record(actor, "debits.booked", "debit_batch", batch.id, after={"on": on})
+
+
+def uncredit_debit(actor: Actor, debit: Debit, *, on: date, reason: str) -> None:
+    """The money was something else: the payment is taken back, and the debit waits for the bank again."""
+    if debit.payment_id is None:
+        raise RuleBrokenError(_("This debit was not booked."))
+    _take_back(actor, get_payment(debit.payment_id), on, reason)
+    debit.payment_id = None
+    db.session.get_one(DebitBatch, debit.batch_id).booked_on = None
+    db.session.flush()
+    record(actor, "debit.waiting", "debit", debit.id, after={"on": on, "reason": reason})
+
+
+def _take_back(actor: Actor, payment: Payment, on: date, reason: str) -> None:
+    if payment.reversed_on is None:  # somebody may have done it in the ledger of dues
+        reverse_payment(actor, payment, on=on, reason=reason)
+
+
+def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
+    actor: Actor, debit: Debit, *, on: date, reason: str, charges_minor: int = 0, pass_on: bool = False
+) -> None:
+    """The bank took it back: so is the payment, what it settled is owed again, the bank's charges are booked.
+
+    ``pass_on``: the member is invoiced for the charges.
+    """
+    book_alone()
+    db.session.refresh(debit)
+    if debit.payment_id is None or debit.ended_on is not None:
+        raise RuleBrokenError(_("Only a booked debit can be returned."))
+    if charges_minor < 0:
+        raise RuleBrokenError(_("Charges cannot be below 0."))
+    invoice = invoice_of_debit(debit)
+    text = f"Charges for the returned debit of invoice {invoice.number}"
+    payment = get_payment(debit.payment_id)
+    _take_back(actor, payment, on, reason)
+    debit.ended_on, debit.end_reason, debit.charges_minor = on, reason, charges_minor
+    db.session.flush()
+    if charges_minor:
+        seed_chart(actor)
+        post_entry(
+            actor,
+            booked_on=on,
+            text=text,
+            source=f"debit {debit.id}",
+            currency=invoice.currency,
+            legs=[LegDraft(BANK_CHARGES, charges_minor), LegDraft(account_into(payment), -charges_minor)],
+        )
+    if charges_minor and pass_on:
+        charge_costs(actor, get_member(invoice.member_id), amount_minor=charges_minor, text=text, issued_on=on)
+    after = {"on": on, "reason": reason, "charges_minor": charges_minor, "invoice": invoice.number}
+    record(actor, "debit.returned", "debit", debit.id, after=after)

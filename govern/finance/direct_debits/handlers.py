@@ -1,0 +1,49 @@
+"""What the bank sets off in direct debits."""
+
+from collections.abc import Mapping, Sequence
+from datetime import date
+
+from govern.finance.banking.queries.collecting import Collector
+from govern.finance.banking.rules.matching import Proposal, Received
+from govern.finance.direct_debits.actions import credit_debits, return_debit, uncredit_debit
+from govern.finance.direct_debits.queries import (
+    find_debit_of,
+    list_collected,
+    mandate_accounts,
+    payment_named,
+    select_running,
+)
+from govern.finance.direct_debits.rules import propose_collections
+from govern.finance.dues.models import Payment
+from govern.kernel.actor import Actor
+
+
+def _propose(lines: Sequence[tuple[Received, date]], others: Mapping[int, Proposal]) -> dict[int, Proposal]:
+    return propose_collections(lines, list_collected(), others)
+
+
+def _uncredit(actor: Actor, payment: Payment, *, on: date, reason: str) -> bool:
+    debit = find_debit_of(payment.id)
+    if debit is None:
+        return False
+    uncredit_debit(actor, debit, on=on, reason=reason)
+    return True
+
+
+def _give_back(actor: Actor, payment: Payment, *, on: date, reason: str, charges_minor: int) -> bool:
+    debit = find_debit_of(payment.id)
+    if debit is None:
+        return False
+    return_debit(actor, debit, on=on, reason=reason, charges_minor=charges_minor)
+    return True
+
+
+COLLECTOR = Collector(
+    accounts=mandate_accounts,
+    propose=_propose,
+    named=payment_named,
+    credit=credit_debits,
+    uncredit=_uncredit,
+    give_back=_give_back,
+    running=select_running,
+)

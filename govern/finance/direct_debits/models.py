@@ -1,0 +1,87 @@
+"""SEPA direct debit: mandates, and the batches that collect with them."""
+
+from datetime import date, datetime
+
+from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, text
+from sqlalchemy.orm import Mapped, mapped_column
+
+from govern.database import Instant, choice_type
+from govern.extensions import Model
+from govern.finance.direct_debits.rules import Scheme
+from govern.services.audit.models import certified
+
+
+@certified()
+class Mandate(Model):
+    """A member's signed permission to collect from its account, until ``ended_on``."""
+
+    __tablename__ = "mandate"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), index=True)
+    reference: Mapped[str] = mapped_column(unique=True)
+    scheme: Mapped[Scheme] = mapped_column(choice_type(Scheme))
+    one_off: Mapped[bool] = mapped_column(default=False)
+    holder: Mapped[str]
+    iban: Mapped[str]
+    bic: Mapped[str] = mapped_column(default="")
+    signed_on: Mapped[date]
+    recorded_at: Mapped[datetime] = mapped_column(Instant)
+    ended_on: Mapped[date | None]
+    end_reason: Mapped[str] = mapped_column(default="")
+
+
+@certified()
+class DebitBatch(Model):
+    """Collections of one scheme and day, handed to the bank as one file. State: prepared -> sent -> booked, derived.
+
+    It can be withdrawn until something of it is booked.
+    """
+
+    __tablename__ = "debit_batch"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    message: Mapped[str] = mapped_column(unique=True)
+    scheme: Mapped[Scheme] = mapped_column(choice_type(Scheme))
+    collect_on: Mapped[date]
+    currency: Mapped[str]
+    version: Mapped[str]
+    file_id: Mapped[int] = mapped_column(ForeignKey("stored_file.id"))
+    prepared_at: Mapped[datetime] = mapped_column(Instant)
+    sent_on: Mapped[date | None]
+    booked_on: Mapped[date | None]
+    withdrawn_on: Mapped[date | None]
+
+
+@certified()
+class Debit(Model):
+    """One instalment, or what is open of it, in a batch. ``ended_on``: returned by the bank, or the batch withdrawn.
+
+    Only one debit of an instalment runs at a time; the database holds that.
+    """
+
+    __tablename__ = "debit"
+    __table_args__ = (
+        UniqueConstraint("batch_id", "position"),
+        CheckConstraint("amount_minor > 0 AND charges_minor >= 0", name="amounts"),
+        Index(
+            "uq_debit_running",
+            "instalment_id",
+            unique=True,
+            sqlite_where=text("ended_on IS NULL"),
+            postgresql_where=text("ended_on IS NULL"),
+        ),
+    )
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    batch_id: Mapped[int] = mapped_column(ForeignKey("debit_batch.id"))
+    position: Mapped[int]
+    instalment_id: Mapped[int] = mapped_column(ForeignKey("instalment.id"))
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"))
+    mandate_id: Mapped[int] = mapped_column(ForeignKey("mandate.id"))
+    sequence: Mapped[str]
+    amount_minor: Mapped[int] = mapped_column(BigInteger)
+    payment_id: Mapped[int | None] = mapped_column(ForeignKey("payment.id"))
+    ended_on: Mapped[date | None]
+    end_reason: Mapped[str] = mapped_column(default="")
+    charges_minor: Mapped[int] = mapped_column(BigInteger, default=0)

@@ -1,0 +1,287 @@
+"""Mandates, what can be collected with them, and the batches."""
+
+import itertools
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any
+
+from sqlalchemy import ColumnElement, Select, and_, exists, func, or_, select
+
+from govern.database import fetch
+from govern.extensions import db
+from govern.finance.banking.queries.lines import is_tied
+from govern.finance.direct_debits.models import Debit, DebitBatch, Mandate
+from govern.finance.direct_debits.rules import (
+    DAYS,
+    MANDATE,
+    Collected,
+    Scheme,
+    batch_state,
+    debit_named,
+    is_spent,
+    postal_address,
+    sequence_of,
+)
+from govern.finance.dues.queries.invoices import asked_on
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.rules import DirectDebit
+from govern.kernel.messages import gettext as _
+from govern.people.members.models import Member
+from govern.people.members.queries.addresses import member_address
+from govern.people.members.queries.register import member_card
+
+LONGEST_CODE = 30
+"""So much of a member's code fits into the reference of a mandate."""
+
+
+@dataclass(frozen=True, slots=True)
+class Collectable:
+    """What is open of an instalment whose member lets it be collected."""
+
+    instalment_id: int
+    invoice_id: int
+    member_id: int
+    member_name: str
+    number: str
+    due_on: date
+    amount_minor: int
+    mandate: Mandate
+    sequence: str
+    address: str
+    country: str
+
+    @property
+    def refused(self) -> str:
+        """Why banks would refuse the whole file for it, "" when they take it."""
+        if not MANDATE.fullmatch(self.mandate.reference):
+            return _("Banks refuse the reference of its mandate, %(text)s.", text=self.mandate.reference)
+        if postal_address(self.mandate.iban, self.address, self.country) is None:
+            return _(
+                "Its account lies outside the European Economic Area, so banks ask for its address. Fill in address "
+                "(the town last) and country at the member."
+            )
+        return ""
+
+
+def get_mandate(mandate_id: int) -> Mandate:
+    """The mandate, or NotFoundError."""
+    return fetch(Mandate, mandate_id)
+
+
+def get_batch(batch_id: int) -> DebitBatch:
+    """The batch, or NotFoundError."""
+    return fetch(DebitBatch, batch_id)
+
+
+def get_debit(debit_id: int) -> Debit:
+    """The debit, or NotFoundError."""
+    return fetch(Debit, debit_id)
+
+
+def live_mandate(on: date) -> Any:
+    """Condition: the mandate stands on ``on``."""
+    return and_(Mandate.signed_on <= on, or_(Mandate.ended_on.is_(None), Mandate.ended_on > on))
+
+
+def find_mandate(member_id: int, on: date) -> Mandate | None:
+    """The member's mandate that stands on ``on``, or None."""
+    return db.session.scalar(select(Mandate).where(Mandate.member_id == member_id, live_mandate(on)))
+
+
+def free_reference(member: Member) -> str:
+    """The next reference for a mandate of this member: the letters of its code that banks take, and a number."""
+    code = "".join(letter for letter in member.code if MANDATE.fullmatch(letter)) or f"M{member.id}"
+    taken = {one.lower() for one in db.session.scalars(select(Mandate.reference))}
+    return next(text for nth in itertools.count(1) if (text := f"{code[:LONGEST_CODE]}-{nth}").lower() not in taken)
+
+
+_LAST_USED = (
+    select(func.max(DebitBatch.collect_on))
+    .join(Debit, Debit.batch_id == DebitBatch.id)
+    .where(Debit.mandate_id == Mandate.id, Debit.payment_id.is_not(None))
+    .scalar_subquery()
+)
+_USED = exists().where(Debit.mandate_id == Mandate.id, Debit.ended_on.is_(None))
+
+
+def list_mandates(on: date) -> Sequence[Any]:
+    """Rows (Mandate, member code, member name, whether it is spent by ``on``), those that stand first, by code."""
+    statement = select(Mandate, member_card.c.code, member_card.c.name, _LAST_USED, _USED).join(
+        member_card, member_card.c.id == Mandate.member_id
+    )
+    order = (Mandate.ended_on.is_not(None), member_card.c.code, Mandate.id)
+    return [
+        (mandate, code, name, is_spent(mandate.signed_on, last_used, on, one_off=mandate.one_off, used=used))
+        for mandate, code, name, last_used, used in db.session.execute(statement.order_by(*order))
+    ]
+
+
+def list_batches() -> Sequence[Any]:
+    """Rows (DebitBatch, state, number of debits, total in minor units, how many came back), newest first."""
+    sums = (
+        select(
+            Debit.batch_id,
+            func.count().label("count"),
+            func.sum(Debit.amount_minor).label("total"),
+            func.count(Debit.ended_on).label("ended"),
+        )
+        .group_by(Debit.batch_id)
+        .subquery()
+    )
+    statement = select(DebitBatch, sums.c.count, sums.c.total, sums.c.ended)
+    rows = db.session.execute(statement.join(sums, sums.c.batch_id == DebitBatch.id).order_by(DebitBatch.id.desc()))
+    return [(batch, state_of_batch(batch), count, int(total), ended) for batch, count, total, ended in rows]
+
+
+def state_of_batch(batch: DebitBatch) -> Any:
+    """Where it stands."""
+    return batch_state(batch.sent_on, batch.booked_on, batch.withdrawn_on)
+
+
+def list_debits(batch: DebitBatch) -> Sequence[Any]:
+    """Rows (Debit, Mandate, member id, member name, invoice number) of a batch in order."""
+    statement = (
+        select(Debit, Mandate, member_card.c.id, member_card.c.name, Invoice.number)
+        .join(Mandate, Mandate.id == Debit.mandate_id)
+        .join(Invoice, Invoice.id == Debit.invoice_id)
+        .join(member_card, member_card.c.id == Mandate.member_id)
+        .where(Debit.batch_id == batch.id)
+    )
+    return db.session.execute(statement.order_by(Debit.position)).all()
+
+
+def list_collectable(scheme: Scheme, collect_on: date, today: date) -> list[Collectable]:
+    """What is open today, due by ``collect_on``, in no running batch, of members with a mandate of this scheme."""
+    part = asked_on(today)
+    running = exists().where(Debit.instalment_id == part.c.id, Debit.ended_on.is_(None))
+    to = member_address.c
+    statement = (
+        select(
+            part,
+            Invoice.number,
+            to.name,
+            to.address,
+            to.country,
+            Mandate,
+            _LAST_USED.label("last_used"),
+            _USED.label("used"),
+        )
+        .join(Invoice, Invoice.id == part.c.invoice_id)
+        .join(member_address, to.id == part.c.member_id)
+        .join(Mandate, and_(Mandate.member_id == part.c.member_id, live_mandate(collect_on), Mandate.scheme == scheme))
+        .where(part.c.due_on <= collect_on, ~running)
+        .order_by(to.code, part.c.due_on, part.c.id)
+    )
+    found: list[Collectable] = []
+    seen: set[int] = set()
+    for row in db.session.execute(statement):
+        mandate = row.Mandate
+        began = row.used or mandate.id in seen
+        if is_spent(mandate.signed_on, row.last_used, collect_on, one_off=mandate.one_off, used=began):
+            continue
+        seen.add(mandate.id)
+        found.append(
+            Collectable(
+                instalment_id=row.id,
+                invoice_id=row.invoice_id,
+                member_id=row.member_id,
+                member_name=row.name,
+                number=row.number,
+                due_on=row.due_on,
+                amount_minor=int(row.open_minor),
+                mandate=mandate,
+                sequence=sequence_of(one_off=mandate.one_off, used=began),
+                address=row.address,
+                country=row.country,
+            )
+        )
+    return found
+
+
+def invoice_of_debit(debit: Debit) -> Invoice:
+    """The invoice whose instalment was collected."""
+    return db.session.get_one(Invoice, debit.invoice_id)
+
+
+def find_debit_of(payment_id: int) -> Debit | None:
+    """The debit that booked this payment and has not come back, or None."""
+    return db.session.scalar(select(Debit).where(Debit.payment_id == payment_id, Debit.ended_on.is_(None)))
+
+
+def mandate_accounts() -> Select[str, int]:
+    """Select of (IBAN, member id) of every mandate ever given: accounts that are known to be a member's."""
+    return select(Mandate.iban, Mandate.member_id)
+
+
+def find_orders(invoices: Sequence[Invoice]) -> dict[int, DirectDebit]:
+    """By invoice, the mandate with which it is collected: the one that stood on the day of issue, and served."""
+    given: dict[int, dict[Mandate, list[tuple[int, date]]]] = defaultdict(dict)
+    statement = (
+        select(Mandate, Debit.invoice_id, DebitBatch.collect_on)
+        .outerjoin(Debit, and_(Debit.mandate_id == Mandate.id, Debit.ended_on.is_(None)))
+        .outerjoin(DebitBatch, DebitBatch.id == Debit.batch_id)
+        .where(Mandate.member_id.in_({invoice.member_id for invoice in invoices}))
+        .order_by(Mandate.id)
+    )
+    for mandate, invoice_id, day in db.session.execute(statement):
+        uses = given[mandate.member_id].setdefault(mandate, [])
+        if invoice_id is not None:
+            uses.append((invoice_id, day))
+    found: dict[int, DirectDebit] = {}
+    for invoice in invoices:
+        serving = (mandate for mandate, uses in given[invoice.member_id].items() if _serves(mandate, uses, invoice))
+        if (order := next(serving, None)) is not None:
+            found[invoice.id] = DirectDebit(order.reference, order.iban)
+    return found
+
+
+def _serves(mandate: Mandate, uses: Sequence[tuple[int, date]], invoice: Invoice) -> bool:
+    """``uses``: invoices that were collected with the mandate, or are being collected, and when."""
+    on = invoice.issued_on
+    stood = mandate.signed_on <= on and (mandate.ended_on is None or mandate.ended_on > on)
+    last_used = max((day for _of, day in uses if day <= on), default=None)
+    elsewhere = any(of != invoice.id for of, _day in uses)
+    return stood and not is_spent(mandate.signed_on, last_used, on, one_off=mandate.one_off, used=elsewhere)
+
+
+def _at_bank() -> ColumnElement[bool]:
+    """Condition: the debit went to the bank and did not come back."""
+    return and_(DebitBatch.sent_on.is_not(None), Debit.ended_on.is_(None))
+
+
+def list_collected() -> list[Collected]:
+    """Debits at the bank whose money no line of a statement is booked as."""
+    statement = (
+        select(
+            Debit.id,
+            DebitBatch.message,
+            Debit.position,
+            Debit.sequence,
+            DebitBatch.collect_on,
+            Invoice.member_id,
+            Invoice.number,
+            Debit.amount_minor,
+        )
+        .join(DebitBatch, DebitBatch.id == Debit.batch_id)
+        .join(Invoice, Invoice.id == Debit.invoice_id)
+        .where(_at_bank(), ~is_tied(Debit.payment_id))
+    )
+    return [Collected(*row) for row in db.session.execute(statement.order_by(Debit.id))]
+
+
+def select_running(on: date) -> Select[int]:
+    """Select of the instalments that are being collected on ``on``, or were so lately that the money may be missing."""
+    lately = DebitBatch.collect_on >= on - timedelta(days=DAYS)
+    statement = select(Debit.instalment_id).join(DebitBatch, DebitBatch.id == Debit.batch_id)
+    return statement.where(Debit.ended_on.is_(None), Debit.payment_id.is_(None), lately)
+
+
+def payment_named(text: str) -> Select[int | None] | None:
+    """Select of the payment of the one debit that a text of the bank names, or None when it names none."""
+    if (named := debit_named(text)) is None:
+        return None
+    message, position = named
+    statement = select(Debit.payment_id).join(DebitBatch, DebitBatch.id == Debit.batch_id)
+    return statement.where(_at_bank(), DebitBatch.message == message, Debit.position == position)

@@ -1,0 +1,221 @@
+"""Direct debit: mandates, batches for the bank, what came back."""
+
+from collections.abc import Callable
+from datetime import timedelta
+
+from flask import Blueprint, redirect, request, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.finance.direct_debits import actions, queries
+from govern.finance.direct_debits.forms import BatchForm, DayForm, MandateForm, ReturnForm
+from govern.finance.direct_debits.models import Debit, DebitBatch, Mandate
+from govern.finance.direct_debits.rules import MANDATE, NOTICE, Scheme, hand_in_days
+from govern.finance.dues.rules import may_keep_dues, may_read_ledger
+from govern.finance.invoices.queries.payers import get_payer
+from govern.finance.ledger.forms import ReasonForm
+from govern.people.members.queries.register import get_card, list_names
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.queries import get_file
+from govern.services.files.routes import send_file
+from govern.web.access import actor, allow
+from govern.web.amounts import minor_typed
+from govern.web.forms import PlainForm, accepted, attempt, date_value, flash_message, prefilled, submitted, text_value
+from govern.web.pages import page
+
+bp = Blueprint("direct_debits", __name__, url_prefix="/dues")
+
+
+def link() -> dict[str, str]:
+    """The way here from the dues ledger."""
+    return {"label": _("Direct debits"), "href": url_for("direct_debits.debits"), "icon": "stamp"}
+
+
+@bp.get("/mandates")
+@allow(may_read_ledger)
+def mandates() -> Response:
+    """Everybody's mandates."""
+    rows, keeps = queries.list_mandates(today_here()), may_keep_dues(actor())
+    return page("direct_debits/mandates.html", rows=rows, keeps=keeps, taken=MANDATE.fullmatch)
+
+
+@bp.route("/mandates/new", methods=["GET", "POST"])
+@allow(may_keep_dues)
+def new_mandate() -> Response:
+    """Record a signed mandate."""
+    form = prefilled(MandateForm, member=request.args.get("member", ""))
+
+    def act() -> Mandate:
+        return actions.add_mandate(
+            actor(),
+            get_payer(text_value(form.member)),
+            scheme=Scheme(form.scheme.data),
+            iban=text_value(form.iban),
+            bic=text_value(form.bic),
+            holder=text_value(form.holder),
+            signed_on=date_value(form.signed_on),
+            reference=text_value(form.reference),
+            one_off=bool(form.one_off.data),
+        )
+
+    if form.validate_on_submit() and (made := attempt(form, act)):
+        flash_message(_("Mandate %(reference)s is recorded.", reference=made.reference))
+        return redirect(url_for("direct_debits.mandates"), code=303)
+    return page("direct_debits/new_mandate.html", form=form, members=list_names())
+
+
+@bp.route("/mandates/<int:mandate_id>/end", methods=["GET", "POST"])
+@allow(may_keep_dues, mandate=queries.get_mandate)
+def end_mandate(mandate: Mandate) -> Response:
+    """End a mandate."""
+    form = prefilled(ReasonForm, on=today_here())
+    if submitted(
+        form,
+        lambda: actions.end_mandate(actor(), mandate, on=date_value(form.on), reason=text_value(form.reason)),
+        _("The mandate has ended."),
+    ):
+        return redirect(url_for("direct_debits.mandates"), code=303)
+    return page("direct_debits/end_mandate.html", form=form, mandate=mandate, card=get_card(mandate.member_id))
+
+
+@bp.post("/mandates/<int:mandate_id>/reference")
+@allow(may_keep_dues, mandate=queries.get_mandate)
+def renew_reference(mandate: Mandate) -> Response:
+    """Another reference for a mandate whose own banks refuse."""
+    form, key = PlainForm(), mandate.id
+    if form.validate_on_submit() and accepted(form, lambda: actions.renew_reference(actor(), mandate)):
+        flash_message(_("The new reference of the mandate is %(text)s.", text=queries.get_mandate(key).reference))
+    elif form.form_errors:
+        flash_message(str(form.form_errors[0]), kind="warn")
+    return redirect(url_for("direct_debits.mandates"), code=303)
+
+
+@bp.get("/debits")
+@allow(may_read_ledger)
+def debits() -> Response:
+    """Batches, newest first."""
+    return page("direct_debits/debits.html", rows=queries.list_batches(), keeps=may_keep_dues(actor()))
+
+
+@bp.get("/debits/new")
+@allow(may_keep_dues)
+def new_batch() -> Response:
+    """What would be collected by the chosen day."""
+    form = BatchForm(formdata=request.args, meta={"csrf": False})
+    form.scheme.data = form.scheme.data or Scheme.CORE.value
+    form.collect_on.data = form.collect_on.data or today_here() + NOTICE + timedelta(days=1)
+    form.version.data = form.version.data or form.version.default
+    return _batch_page(form)
+
+
+def _batch_page(form: BatchForm) -> Response:
+    known = form.scheme.data in {scheme.value for scheme in Scheme} and form.collect_on.data is not None
+    scheme, day = Scheme(form.scheme.data) if known else Scheme.CORE, form.collect_on.data or today_here()
+    due = queries.list_collectable(scheme, day, today_here())
+    return page(
+        "direct_debits/new_batch.html",
+        form=form,
+        found=[one for one in due if not one.refused],
+        # One line a member, however many of its instalments are due.
+        refused={one.member_id: one for one in due if one.refused}.values(),
+        currency=get_cluster().currency,
+    )
+
+
+@bp.post("/debits/new")
+@allow(may_keep_dues)
+def create_batch() -> Response:
+    """Make the file and tell the members."""
+    form = BatchForm()
+    if form.validate_on_submit() and (batch := attempt(form, lambda: _prepare(form))):
+        flash_message(_("Batch %(message)s is ready. Members get an e-mail.", message=batch.message))
+        return redirect(url_for("direct_debits.batch", batch_id=batch.id), code=303)
+    return _batch_page(form)
+
+
+def _prepare(form: BatchForm) -> DebitBatch:
+    scheme, day = Scheme(form.scheme.data), date_value(form.collect_on)
+    return actions.prepare_batch(actor(), scheme=scheme, collect_on=day, version=form.version.data)
+
+
+@bp.get("/debits/<int:batch_id>")
+@allow(may_read_ledger, batch=queries.get_batch)
+def batch(batch: DebitBatch) -> Response:
+    """What is in it and where it stands."""
+    form = DayForm(formdata=None)
+    form.on.data = today_here()
+    return _show(batch, form)
+
+
+def _show(batch: DebitBatch, form: DayForm) -> Response:
+    return page(
+        "direct_debits/batch.html",
+        form=form,
+        batch=batch,
+        state=queries.state_of_batch(batch),
+        hand_in=hand_in_days(batch.collect_on),
+        rows=queries.list_debits(batch),
+        keeps=may_keep_dues(actor()),
+    )
+
+
+@bp.get("/debits/<int:batch_id>/file")
+@allow(may_keep_dues, batch=queries.get_batch)
+def batch_file(batch: DebitBatch) -> Response:
+    """The file for the bank."""
+    return send_file(get_file(batch.file_id))
+
+
+def _moved(batch: DebitBatch, act: Callable[..., None], told: str) -> Response:
+    form = DayForm()
+    if form.validate_on_submit() and accepted(form, lambda: act(actor(), batch, on=date_value(form.on))):
+        flash_message(told)
+        return redirect(url_for("direct_debits.batch", batch_id=batch.id), code=303)
+    return _show(queries.get_batch(batch.id), form)
+
+
+@bp.post("/debits/<int:batch_id>/send")
+@allow(may_keep_dues, batch=queries.get_batch)
+def send_batch(batch: DebitBatch) -> Response:
+    """It went to the bank."""
+    return _moved(batch, actions.send_batch, _("Marked as sent."))
+
+
+@bp.post("/debits/<int:batch_id>/withdraw")
+@allow(may_keep_dues, batch=queries.get_batch)
+def withdraw_batch(batch: DebitBatch) -> Response:
+    """It does not go to the bank."""
+    return _moved(
+        batch, actions.withdraw_batch, _("The batch is withdrawn. You can collect its instalments with another one.")
+    )
+
+
+@bp.post("/debits/<int:batch_id>/book")
+@allow(may_keep_dues, batch=queries.get_batch)
+def book_batch(batch: DebitBatch) -> Response:
+    """The bank has credited it."""
+    return _moved(batch, actions.book_batch, _("Every debit is booked as a payment."))
+
+
+@bp.route("/debits/returned/<int:debit_id>", methods=["GET", "POST"])
+@allow(may_keep_dues, debit=queries.get_debit)
+def return_debit(debit: Debit) -> Response:
+    """Take back a payment that the bank returned."""
+    form = prefilled(ReturnForm, on=today_here())
+
+    def act() -> None:
+        charges = minor_typed(text_value(form.charges), get_cluster().currency) if text_value(form.charges) else 0
+        actions.return_debit(
+            actor(),
+            debit,
+            on=date_value(form.on),
+            reason=text_value(form.reason),
+            charges_minor=charges,
+            pass_on=bool(form.pass_on.data),
+        )
+
+    if submitted(form, act, _("The payment is reversed. What it paid is owed again.")):
+        return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
+    invoice = queries.invoice_of_debit(debit)
+    card = get_card(invoice.member_id)
+    return page("direct_debits/return_debit.html", form=form, debit=debit, invoice=invoice, card=card)

@@ -1,0 +1,17 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+
+from govern.finance.banking.signals import debit_collector
+from govern.finance.direct_debits.handlers import COLLECTOR
+from govern.finance.direct_debits.queries import find_orders
+from govern.finance.direct_debits.routes import bp, link
+from govern.finance.dues.signals import dues_links
+from govern.finance.invoices.signals import debit_orders
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    debit_orders.fill(app, find_orders)
+    debit_collector.fill(app, COLLECTOR)
+    dues_links.connect(app, link)

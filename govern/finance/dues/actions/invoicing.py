@@ -1,0 +1,183 @@
+"""Billing members: an assessment becomes an invoice, a joiner and a cost are charged, a wrong invoice is taken back."""
+
+from collections import Counter
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date
+
+from govern import tariffs as engine
+from govern.finance.dues.actions.beginning import begin_free, begin_members
+from govern.finance.dues.actions.payments import book_alone, review_discounts, settle
+from govern.finance.dues.actions.tariffs import assess, reassess
+from govern.finance.dues.models import Assessment, Tariff
+from govern.finance.dues.queries.payers import engine_of, find_payer, sharing_with
+from govern.finance.dues.queries.tariffs import find_assessment, list_assessments, tariff_of_year
+from govern.finance.dues.rules.running import lines_of_steps
+from govern.finance.dues.rules.standing import due_day
+from govern.finance.invoices.actions import issue_credit_note, issue_invoice
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries import find_live_invoice, get_invoice, list_billed
+from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.rules import CHARGE, DUES, JOINING, InvoiceDraft, Line, Parts, check_payable, lines_of
+from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.members.models import Member
+from govern.people.members.queries.register import get_member
+from govern.services.cluster.queries import get_cluster
+from govern.services.jobs.actions import find_made, note_made
+
+
+def issue_invoices(
+    actor: Actor, year: int, *, issued_on: date, instalments: Mapping[int, Parts] | None = None, most: int | None = None
+) -> list[Invoice]:
+    """An invoice for every assessment of ``year`` that has none and asks for something; returns the new ones.
+
+    ``most``: stop after so many; the next call goes on.
+
+    ``instalments``: member id -> parts, for members that pay in several; all others by the tariff's own
+    instalments, or the whole on its due day. Numbers are drawn for the year of ``issued_on``, without gaps. A second
+    run issues nothing, also where an invoice was cancelled: ``reissue_invoice`` computes the right amount first.
+    """
+    book_alone()
+    check_payable(sender_on(issued_on))
+    billed, plans = list_billed(year), instalments or {}
+    tariff = tariff_of_year(year)
+    waiting = [one for one in list_assessments(year) if one.member_id not in billed and one.amount_minor]
+    made = engine_of(tariff)
+    parts = {
+        one.member_id: plans.get(one.member_id) or _parts_of(tariff, made, one, issued_on) for one in waiting[:most]
+    }
+    return [_issue_dues(actor, made, one, issued_on, parts[one.member_id]) for one in waiting[:most]]
+
+
+def _issue_dues(actor: Actor, made: engine.Tariff, assessment: Assessment, issued_on: date, parts: Parts) -> Invoice:
+    """The invoice, with what the tariff offers for paying early."""
+    year = assessment.year
+    draft = InvoiceDraft(
+        member_id=assessment.member_id,
+        kind=DUES,
+        fiscal_year=year,
+        text=f"Dues {year}",
+        currency=made.currency,
+        amount_minor=assessment.amount_minor,
+        lines=lines_of(assessment.computation),
+        offers=engine.offers_of(made, assessment.amount_minor, year, issued_on),
+    )
+    invoice = _issue(actor, draft, parts, issued_on)
+    if draft.offers:
+        review_discounts(actor, invoice.member_id, on=issued_on)
+    return invoice
+
+
+def _parts_of(tariff: Tariff, made: engine.Tariff, assessment: Assessment, issued_on: date) -> Parts:
+    """The tariff's instalments; parts whose day comes too soon after the issue fall due together, 30 days after it."""
+    amount, year, found = assessment.amount_minor, assessment.year, Counter[date]()
+    for day, minor in engine.instalments_of(made, amount, year):
+        found[due_day(day.year, day.month, day.day, issued_on)] += minor
+    whole = due_day(year, tariff.due_month, tariff.due_day, issued_on)
+    return sorted(found.items()) or [(whole, amount)]
+
+
+def _issue(actor: Actor, draft: InvoiceDraft, parts: Parts, issued_on: date) -> Invoice:
+    """The invoice; credit of the member goes against it at once."""
+    invoice = issue_invoice(actor, draft, parts, issued_on=issued_on)
+    settle(actor, draft.member_id, on=issued_on, currency=draft.currency)
+    return invoice
+
+
+def cancel_invoice(actor: Actor, invoice: Invoice, *, reason: str, on: date, key: str = "") -> Invoice:
+    """Answer ``invoice`` with a credit note, which is returned; what was paid of it stays as credit.
+
+    ``key``: of the form that asks for it; sent again, it returns the credit note it made first.
+    """
+    book_alone()
+    if (made := find_made(key)) is not None:
+        return get_invoice(made)
+    note = issue_credit_note(actor, invoice, reason=reason, on=on)
+    note_made(key, note.id)
+    settle(actor, invoice.member_id, on=on, currency=invoice.currency)
+    review_discounts(actor, invoice.member_id, on=on)
+    return note
+
+
+def reissue_invoice(actor: Actor, invoice: Invoice, *, issued_on: date, key: str = "") -> Invoice:
+    """After ``cancel_invoice``: assess the member again from what is declared now, and issue the right invoice.
+
+    ``key``: of the form that asks for it; sent again, it returns the invoice it made first.
+    """
+    book_alone()
+    if (made := find_made(key)) is not None:
+        return get_invoice(made)
+    check_payable(sender_on(issued_on))
+    if find_live_invoice(invoice.member_id, invoice.fiscal_year) is not None:
+        raise RuleBrokenError(_("Invoice %(number)s is still valid. Cancel it first.", number=invoice.number))
+    reassess(actor, get_member(invoice.member_id), invoice.fiscal_year, reason=f"Replaces invoice {invoice.number}")
+    assessment = find_assessment(invoice.member_id, invoice.fiscal_year)
+    if assessment is None or not assessment.amount_minor:
+        raise RuleBrokenError(_("Nothing is owed for this year, so no invoice is issued."))
+    tariff = tariff_of_year(assessment.year)
+    scale = engine_of(tariff)
+    again = _issue_dues(actor, scale, assessment, issued_on, _parts_of(tariff, scale, assessment, issued_on))
+    note_made(key, again.id)
+    return again
+
+
+def charge_joiner(actor: Actor, member: Member, *, issued_on: date, key: str = "") -> list[Invoice]:
+    """Ask a new member for its first year's dues (half when it joins late) and the joining fee.
+
+    Both are due 30 days after ``issued_on``; a member without a day of joining joins on that day. What was invoiced
+    already, such as the dues with those of the whole year, is not asked again: RuleBrokenError when nothing is left,
+    InputError when its data do not allow an assessment. Who has paid in advance, or is asked for nothing, is a member
+    in full at once. ``key``: of the form that asks for it; sent again, it returns the invoices it made first.
+    """
+    book_alone()
+    year = issued_on.year
+    if find_made(key) is not None:
+        found = (find_live_invoice(member.id, year, kind) for kind in (DUES, JOINING))
+        return [invoice for invoice in found if invoice is not None]
+    check_payable(sender_on(issued_on))
+    tariff = tariff_of_year(year)
+    billed, asked_before = (find_live_invoice(member.id, year, kind) is not None for kind in (DUES, JOINING))
+    payer = find_payer(member.id, year)
+    payer = payer if payer.joined_on else replace(payer, joined_on=issued_on)
+    assessment = find_assessment(member.id, year) or assess(actor, tariff, payer, year)
+    made, invoices = engine_of(tariff), []
+    if assessment.amount_minor and not billed:
+        parts = _parts_of(tariff, made, assessment, issued_on)
+        invoices.append(_issue_dues(actor, made, assessment, issued_on, parts))
+    asked, steps = engine.joining_fee(made, payer, year, sharing_with(made, [payer], year))
+    if asked and not asked_before:
+        draft = InvoiceDraft(
+            member_id=member.id,
+            kind=JOINING,
+            fiscal_year=year,
+            text=f"Joining fee {year}",
+            currency=tariff.currency,
+            amount_minor=asked,
+            lines=lines_of_steps(steps),
+        )
+        invoices.append(_issue(actor, draft, [(due_day(year, 1, 1, issued_on), asked)], issued_on))
+    if not invoices and (billed or asked_before):
+        raise RuleBrokenError(_("%(name)s was charged for %(year)s already.", name=member.name, year=year))
+    if invoices:
+        begin_members(actor, {member.id: issued_on})
+    else:
+        begin_free(actor, member, issued_on)
+    note_made(key, member.id)
+    return invoices
+
+
+def charge_costs(actor: Actor, member: Member, *, amount_minor: int, text: str, issued_on: date) -> Invoice:
+    """Invoice a cost that a member caused, such as a bank's charge for a returned debit; due after 30 days."""
+    book_alone()
+    draft = InvoiceDraft(
+        member_id=member.id,
+        kind=CHARGE,
+        fiscal_year=issued_on.year,
+        text=text,
+        currency=get_cluster().currency,
+        amount_minor=amount_minor,
+        lines=[Line(text, amount_minor)],
+    )
+    return _issue(actor, draft, [(due_day(issued_on.year, 1, 1, issued_on), amount_minor)], issued_on)

@@ -1,0 +1,156 @@
+"""A member in arrears asks for instalments or relief; two persons of the secretariat answer."""
+
+from datetime import date
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.dues.actions.payments import book_alone
+from govern.finance.dues.models import DuesRequest, Relief
+from govern.finance.dues.queries.invoices import list_instalments, totals_on
+from govern.finance.dues.queries.requests import find_waiting, state_of_request
+from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.rules.declarations import ReliefKind, check_relief
+from govern.finance.dues.rules.requests import ASKED_FOR, WAITING, check_plan, months_from, spread
+from govern.finance.invoices.actions import agree_plan
+from govern.finance.invoices.models import Invoice
+from govern.kernel import clock
+from govern.kernel.actor import Actor, Capacity
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.rules import hat_key
+from govern.people.members.models import Member
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.words import link
+
+ANSWERS = {
+    (ReliefKind.PLAN, True): _("Your request to pay in instalments is granted"),
+    (ReliefKind.PLAN, False): _("Your request to pay in instalments is declined"),
+    (ReliefKind.WAIVER, True): _("Your request for relief is granted"),
+    (ReliefKind.WAIVER, False): _("Your request for relief is declined"),
+}
+
+
+def ask_relief(  # noqa: PLR0913 - the fields of a request
+    actor: Actor,
+    member: Member,
+    *,
+    kind: ReliefKind,
+    reason: str,
+    valid_from: date,
+    valid_to: date | None = None,
+    parts: int = 0,
+    percent: int = 0,
+    today: date,
+) -> DuesRequest:
+    """Ask to pay what is late in ``parts``, or not to be asked for ``percent`` of what is owed until ``valid_to``.
+
+    RuleBrokenError when nothing is late, a request waits already, or what is asked cannot be.
+    """
+    book_alone()
+    if not standing_of(member.id, today).overdue_minor:
+        raise RuleBrokenError(_("Nothing is late, so there is nothing to ask for."))
+    if find_waiting(member.id) is not None:
+        raise RuleBrokenError(_("You have a request that is not answered yet. Withdraw it to ask for something else."))
+    if kind not in ASKED_FOR or not reason.strip():
+        raise RuleBrokenError(_("Say why; those who decide read it."))
+    if kind is ReliefKind.PLAN:
+        check_plan(parts, valid_from, today)
+        last = months_from(valid_from, parts)[-1]
+    else:
+        last = valid_to or valid_from
+        check_relief(kind, percent, 0, valid_from, last)
+    made = DuesRequest(
+        member_id=member.id,
+        kind=kind,
+        parts=parts,
+        percent=percent,
+        valid_from=valid_from,
+        valid_to=last,
+        reason=reason.strip(),
+        asked_by_id=actor.user_id or 0,
+        asked_by=actor.name,
+        asked_at=clock.now(),
+    )
+    db.session.add(made)
+    db.session.flush()
+    after = {"member": member.code, "kind": kind.value, "parts": parts, "percent": percent, "to": last}
+    record(actor, "relief.asked", "dues_request", made.id, after=after | {"reason": made.reason})
+    return made
+
+
+def withdraw_request(actor: Actor, request: DuesRequest) -> None:
+    """The member takes it back before it is granted; a relief proposed for it is put away."""
+    _close(actor, request, "")
+
+
+def decline_request(actor: Actor, request: DuesRequest, *, remark: str) -> None:
+    """Say no, and why; the member reads it."""
+    if not remark.strip():
+        raise RuleBrokenError(_("Say why not; the member reads it."))
+    _close(actor, request, remark.strip())
+    tell(request, remark.strip())
+
+
+def _close(actor: Actor, request: DuesRequest, remark: str) -> None:
+    book_alone()
+    db.session.refresh(request)
+    relief = db.session.get(Relief, request.relief_id, populate_existing=True) if request.relief_id else None
+    if state_of_request(request, relief) not in WAITING:
+        raise RuleBrokenError(_("This request was answered already."))
+    if relief is not None:
+        relief.refused_at = clock.now()
+    request.closed_at, request.closed_by, request.remark = clock.now(), actor.name, remark
+    db.session.flush()
+    verb = "relief.declined" if remark else "relief.withdrawn"
+    record(actor, verb, "dues_request", request.id, after={"remark": remark})
+
+
+def answer_asked(relief: Relief, *, granted: bool) -> None:
+    """Tell who asked for ``relief`` what became of it; nobody when the secretariat proposed it by itself."""
+    request = db.session.scalar(select(DuesRequest).where(DuesRequest.relief_id == relief.id))
+    if request is None:
+        return
+    if granted:
+        tell(request, _("It counts until %(day)s.", day=relief.valid_to), granted=True)
+    else:
+        tell(request, _("It was not approved. Ask the secretariat for the reason."))
+
+
+def tell(request: DuesRequest, text: str, *, granted: bool = False) -> None:
+    """A mail to the person who asked, in their language."""
+    person = get_user(request.asked_by_id)
+    with translated_for(person):
+        subject = ANSWERS[request.kind, granted]
+        queue_mail(
+            key=f"dues-request:{request.id}:{'granted' if granted else 'declined'}",
+            to=person.email,
+            subject=subject,
+            text=f"{subject}. {text}",
+            button=(_("Open your dues"), link("/dues/restore", hat_key(Capacity.MEMBER, request.member_id))),
+            user_id=person.id,
+        )
+
+
+def reschedule(actor: Actor, relief: Relief, *, on: date) -> None:
+    """What is late falls due in the monthly parts of an approved plan, from ``on`` at the earliest."""
+    sums = totals_on(on)
+    late = (
+        select(Invoice, sums.c.overdue_minor)
+        .join(sums, sums.c.invoice_id == Invoice.id)
+        .where(Invoice.member_id == relief.member_id, sums.c.overdue_minor > 0)
+        .order_by(Invoice.id)
+    )
+    rows = db.session.execute(late).all()
+    if not rows:
+        raise RuleBrokenError(_("Nothing is late any more, so there is nothing to pay in parts. Refuse the plan."))
+    days = months_from(max(relief.valid_from, on), relief.parts)
+    document = f"plan {relief.id}, approved by {relief.approved_by}"
+    for invoice, _late in rows:
+        now = [(one.due_on, int(one.settled_minor), int(one.open_minor)) for one in list_instalments(invoice, on)]
+        agree_plan(actor, invoice, spread(now, days, on), on=on, document=document)
+    relief.amount_minor, relief.valid_to = sum(int(row.overdue_minor) for row in rows), days[-1]
+    db.session.flush()

@@ -1,0 +1,141 @@
+"""Shapes of what is typed on the pages of dues. Amounts are typed in major units with a dot."""
+
+from datetime import date
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from flask_wtf.file import FileField
+from wtforms import (
+    DateField,
+    Field,
+    HiddenField,
+    IntegerField,
+    SelectField,
+    StringField,
+    TextAreaField,
+)
+from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
+
+from govern.finance.invoices.forms import SenderForm
+from govern.finance.ledger.forms import OnceForm
+from govern.kernel.errors import InputError
+from govern.services.cluster.queries import today_here
+from govern.web.amounts import minor_typed
+from govern.web.forms import EditForm, text_value
+
+LONG = 300
+
+
+def until_today(_form: FlaskForm, field: Field) -> None:
+    """An invoice or a payment of a day to come would count for nothing until then, and be sent to nobody."""
+    if field.data and field.data > today_here():
+        raise ValidationError(_("This day has not come yet. Choose today or an earlier day."))
+
+
+class PaymentForm(OnceForm):
+    """Money that came in."""
+
+    member = StringField(_l("From"), [InputRequired(_l("Type the name or the code of the member."))])
+    amount = StringField(_l("Amount"), [InputRequired(_l("Type the amount."))])
+    received_on = DateField(_l("Received on"), [InputRequired(_l("Choose the day it came in.")), until_today])
+    reference = StringField(_l("Reference"), [Length(max=LONG)])
+
+
+class PlanForm(FlaskForm):
+    """The parts of an invoice, one a line, and the document that agrees them."""
+
+    parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment a line."))])
+    document = StringField(_l("Document"), [InputRequired(_l("Name the document that contains the agreement."))])
+
+    def read(self, currency: str) -> list[tuple[date, int]]:
+        """(due day, minor units) of each line "2027-01-31 225.00"; InputError naming the lines that are not so."""
+        parts, faults = [], []
+        for number, line in enumerate(text_value(self.parts).splitlines(), 1):
+            words = line.split()
+            try:
+                day, amount = words
+                parts.append((date.fromisoformat(day), minor_typed(amount, currency)))
+            except (ValueError, InputError):
+                faults.append(
+                    _("Line %(number)s is not a day and an amount, such as 2027-01-31 225.00.", number=number)
+                )
+        if faults:
+            raise InputError(faults)
+        return parts
+
+
+class IssueForm(OnceForm):
+    """The day on which invoices are issued."""
+
+    issued_on = DateField(_l("Day of issue"), [InputRequired(_l("Choose the day of issue.")), until_today])
+
+
+class FirstIssueForm(IssueForm, SenderForm):
+    """The same, and who bills, while nobody has said it."""
+
+
+OPENING_FIELDS = {
+    "member": _l("Member: code or name"),
+    "due_on": _l("Due day"),
+    "amount": _l("Amount"),
+    "reference": _l("Reference"),
+}
+
+
+class OpeningForm(FlaskForm):
+    """A file of open items and the day the books begin; ``text`` and ``mapping`` carry it on to the booking."""
+
+    file = FileField(_l("File"))
+    on = DateField(_l("Books begin on"), [InputRequired(_l("Choose the day the books begin here."))])
+    text = TextAreaField(validators=[Length(max=4_000_000)])
+    mapping = HiddenField(validators=[Length(max=20_000)])
+    step = HiddenField()
+
+
+class UnitsForm(FlaskForm):
+    """A figure a member declares for a year."""
+
+    year = IntegerField(_l("Year"), [InputRequired(_l("Type the year.")), NumberRange(1900, 2200)])
+    unit = SelectField(_l("What"))
+    value = StringField(_l("Figure"), [InputRequired(_l("Type the figure, such as 120.")), Length(max=LONG)])
+    evidence = StringField(_l("Evidence"), [Length(max=LONG)])
+
+
+class RecordUnitsForm(UnitsForm):
+    """The same typed by the secretariat for a member."""
+
+    member = StringField(_l("Member"), [InputRequired(_l("Type the name or the code of the member."))])
+
+
+class QueryForm(FlaskForm):
+    """What the secretariat asks about a declared figure."""
+
+    remark = TextAreaField(_l("Question"), [InputRequired(_l("Type your question.")), Length(max=LONG)])
+
+
+class ReliefForm(FlaskForm):
+    """A relief for one member."""
+
+    member = StringField(_l("Member"), [InputRequired(_l("Type the name or the code of the member."))])
+    kind = SelectField(_l("Kind"))
+    percent = IntegerField(_l("Percentage"), [Optional(), NumberRange(0, 100)])
+    amount = StringField(_l("Amount"))
+    valid_from = DateField(_l("From"), [InputRequired(_l("Choose the first day."))])
+    valid_to = DateField(_l("Until"), [InputRequired(_l("Choose the last day; a relief ends by itself."))])
+    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)])
+
+
+class DraftForm(EditForm):
+    """A tariff as a document."""
+
+    from_year = IntegerField(
+        _l("From year"), [InputRequired(_l("Type the first fiscal year.")), NumberRange(1900, 2200)]
+    )
+    document = TextAreaField(_l("Tariff"), [InputRequired(_l("Write the tariff."))])
+
+
+class DecisionForm(FlaskForm):
+    """The decision that puts a drafted tariff in force."""
+
+    adopted_by = StringField(_l("Adopted by"), [InputRequired(_l("Name the decision.")), Length(max=LONG)])

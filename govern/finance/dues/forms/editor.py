@@ -1,0 +1,222 @@
+"""The form of a tariff: as many fields as its document has values, each named by its place."""
+
+import json
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from flask_babel import lazy_gettext as _l
+from werkzeug.datastructures import MultiDict
+from wtforms import Field, IntegerField, SelectField, SelectMultipleField, StringField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import InputRequired, NumberRange
+from wtforms.widgets import CheckboxInput, ListWidget
+
+from govern.finance.dues.forms.sections import SECTIONS
+from govern.finance.dues.forms.shapes import COMPONENTS, KIND_NAMES, Rows, Shape, Spot
+from govern.kernel.errors import InputError
+from govern.kernel.messages import gettext as _
+from govern.tariffs import editing
+from govern.tariffs.places import load
+from govern.tariffs.reading import unit_called
+from govern.web.amounts import plain_number
+from govern.web.forms import EditForm
+
+YEARS = (1900, 2200)
+MOST_ROWS = 200
+FLAT = 5
+"""So many fields fit in one line."""
+
+
+@dataclass(slots=True)
+class Group:
+    """What a template shows of one object: names of fields and lists of groups; ``more``: some are not shown."""
+
+    name: str
+    title: Any = ""
+    note: str = ""
+    fields: list[str] = field(default_factory=list)
+    lists: list["Listing"] = field(default_factory=list)
+    more: bool = False
+
+    @property
+    def flat(self) -> bool:
+        """Whether it is one line of fields."""
+        return not self.lists and len(self.fields) <= FLAT
+
+
+@dataclass(slots=True)
+class Listing:
+    """A list in the form; ``kinds`` are the parts of a fee one may add."""
+
+    name: str
+    title: Any
+    add: Any
+    groups: list[Group]
+    kinds: dict[str, Any]
+
+
+class EditorForm(EditForm):
+    """``from_year`` and, beside it, a field for each value of ``node``; ``sections`` says where they stand."""
+
+    from_year = IntegerField(_l("From year"), [InputRequired(_l("Type the first fiscal year.")), NumberRange(*YEARS)])
+    node: editing.Node
+    sections: list[Group]
+
+    @property
+    def rules(self) -> Listing:
+        """Who pays what, for the table."""
+        return self.sections[0].lists[0]
+
+    def document(self) -> str:
+        """The tariff as typed, as JSON."""
+        return editing.document_text(self.node)
+
+    def refuse(self, faults: Sequence[str]) -> None:
+        """Put each fault at the field nearest to its place."""
+        names = [str(found.name) for found in self]
+        for name, message in editing.sorted_faults(faults, self.node, names):
+            if name:
+                self[name].errors = [*self[name].errors, message]
+            else:
+                self.form_errors: list[str] = [*self.form_errors, message]
+
+
+def node_of(text: str) -> editing.Node:
+    """The document ``text`` in the shape of the form; InputError when it is no JSON object."""
+    found = load(text)
+    if not isinstance(found, dict):
+        raise InputError(_("A tariff is an object in braces."))
+    return editing.opened(found)
+
+
+def editor(node: editing.Node, categories: Sequence[Any], sent: MultiDict[str, str] | None = None) -> EditorForm:
+    """The form of ``node``; ``sent``: what was typed replaces what stands there."""
+    walk = _Walk(node, categories, sent)
+    sections = [walk.group("", title, shape, name) for name, title, shape in SECTIONS]
+    made: EditorForm = type("TariffEditor", (EditorForm,), walk.fields)(formdata=sent)
+    made.node, made.sections = node, sections
+    return made
+
+
+def sent_node(sent: MultiDict[str, str]) -> editing.Node:
+    """What the form was shown with, as its hidden field carries it; InputError when it is no tariff any more."""
+    try:
+        node: editing.Node = json.loads(sent.get("base", ""))
+        editing.closed(node)
+    except (ValueError, KeyError, TypeError, AttributeError):
+        raise InputError(_("The form came back broken. Open the draft again.")) from None
+    return node
+
+
+class _Walk:
+    """Goes through a document along the shapes, takes in what was typed and makes the fields."""
+
+    def __init__(self, node: editing.Node, categories: Sequence[Any], sent: MultiDict[str, str] | None) -> None:
+        self.node, self.sent = node, sent
+        self.categories = [(category.code, f"{category.code} {category.name}") for category in categories]
+        self.fields: dict[str, Field] = {}
+
+    def group(self, path: str, title: Any, shape: Shape, name: str = "") -> Group:
+        """The object at ``path`` as ``shape`` shows it: what is usual, and what is filled in or was asked for."""
+        asked = "yes" if name and name in self.node.get(editing.OPENED, "").split() else ""
+        opened = (self.value(path) or {}).get(editing.OPENED, "") if path else asked
+        shown = opened == "yes"
+        made = Group(path or name, title)
+        more = [spot for spot in shape.more if shown or (opened and spot.quiet) or self.said(path, spot)]
+        more_rows = [
+            rows for rows in shape.more_rows if shown or (self.value(_joined(path, rows.key)) and not rows.quiet)
+        ]
+        made.fields = list(self.spots(path, (*shape.spots, *more)))
+        made.lists = [self.listing(path, rows) for rows in (*shape.rows, *more_rows)]
+        made.more = len(more) + len(more_rows) < len(shape.more) + len(shape.more_rows)
+        return made
+
+    def said(self, path: str, spot: Spot) -> bool:
+        """Whether a field that is seldom needed is filled in, or was shown already."""
+        name = _joined(path, spot.key)
+        return (bool(self.value(name)) and not spot.quiet) or (self.sent is not None and name in self.sent)
+
+    def spots(self, path: str, spots: Sequence[Spot]) -> Iterator[str]:
+        for spot in spots:
+            name = _joined(path, spot.key)
+            if isinstance(self.value(name), dict) or (isinstance(self.value(name), list) and spot.kind != "categories"):
+                continue
+            self.take(name, spot)
+            self.fields[name] = self.made(name, spot)
+            yield name
+
+    def value(self, name: str) -> Any:
+        return editing.at(self.node, name)
+
+    def take(self, name: str, spot: Spot) -> None:
+        """What was typed into the field goes to its place."""
+        parent, _dash, key = name.rpartition("-")
+        holder = editing.at(self.node, parent)
+        if not isinstance(holder, dict):
+            above, _dash, last = parent.rpartition("-")
+            holder = editing.at(self.node, above)[last] = {}
+        if self.sent is not None:
+            typed = self.sent.get(name, "").strip()
+            if spot.kind == "categories":
+                holder[key] = self.sent.getlist(name)
+            elif holder.get(key) != typed:  # what nobody touched is a number already
+                holder[key] = plain_number(typed)
+
+    def made(self, name: str, spot: Spot) -> Field:
+        value = self.value(name)
+        if spot.kind == "categories":
+            codes = {code.casefold(): code for code, _text in self.categories} | {
+                text.casefold().partition(" ")[2]: code for code, text in self.categories
+            }
+            chosen = [codes.get(one.casefold(), one) for one in value or []]
+            extra = [(one, one) for one in chosen if one not in dict(self.categories)]
+            return SelectMultipleField(
+                spot.label,
+                choices=[SelectChoice(*one) for one in [*self.categories, *extra]],
+                default=chosen,
+                option_widget=CheckboxInput(),
+                widget=ListWidget(prefix_label=False),
+                description=spot.hint,
+            )
+        if spot.kind == "choice":
+            known = dict(spot.choices)
+            other = [(value, value)] if value and value not in known else []
+            choices = [SelectChoice(*one) for one in [*spot.choices, *other]]
+            return SelectField(spot.label, choices=choices, default=value or "", description=spot.hint)
+        offers = {"list": "names"} if spot.kind == "names" else {}
+        return StringField(
+            spot.label, default=value or "", description=spot.hint, render_kw={"autocomplete": "off"} | offers
+        )
+
+    def listing(self, path: str, rows: Rows) -> Listing:
+        name = _joined(path, rows.key)
+        found = self.value(name)
+        listed = found if isinstance(found, list) else []
+        groups = [self.row(f"{name}-{number}", row, rows, number) for number, row in enumerate(listed[:MOST_ROWS], 1)]
+        return Listing(name, rows.title, rows.add, groups, KIND_NAMES if rows.shape is None else {})
+
+    def row(self, path: str, row: Any, rows: Rows, number: int) -> Group:
+        if rows.shape is None:
+            kind = editing.kind_of(row)
+            return self.group(path, KIND_NAMES.get(kind, kind), COMPONENTS.get(kind, COMPONENTS["fixed"]))
+        made = self.group(path, f"{rows.row} {number}", rows.shape)
+        if rows.key == "rules":
+            made.title, made.note = self.whom(row), self.unit(row.get("unit", ""))
+        return made
+
+    def whom(self, row: editing.Node) -> str:
+        """Who pays by a rule, as its row begins."""
+        names = {code: text.partition(" ")[2] for code, text in self.categories}
+        said = [names.get(code, code) for code in row["category"]]
+        said += [f"{one['name']}: {one['values']}" for one in row["others"] if one.get("name")]
+        return ", ".join([*said, *([row["when"]] if row.get("when") else [])]) or row.get("name") or _("Everybody else")
+
+    def unit(self, name: str) -> str:
+        """How the tariff calls a unit."""
+        known = next((one.get("label") for one in self.node["units"] if one["name"] == name), "")
+        return known or (unit_called(name).label if name.isidentifier() else name)
+
+
+def _joined(path: str, key: str) -> str:
+    return f"{path}-{key}" if path else key

@@ -1,0 +1,66 @@
+"""What a member in arrears asks for, and the answer."""
+
+from datetime import date, timedelta
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from wtforms import RadioField, TextAreaField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import InputRequired, Length
+
+from govern.services.cluster.forms import DayToCome
+from govern.web import formats
+
+LONG = 300
+OFFERED = (2, 3, 4, 6, 12)
+FIRST_IN = timedelta(days=14)
+RELIEF_LASTS = timedelta(days=182)
+
+
+class PlanRequestForm(FlaskForm):
+    """To pay what is late in monthly parts."""
+
+    parts = RadioField(_l("How many parts"), coerce=int, default=3, validators=[InputRequired(_l("Choose."))])
+    first_on = DayToCome(_l("First part on"), [InputRequired(_l("Choose the day of the first part."))])
+    why = TextAreaField(_l("Why"), [InputRequired(_l("Say why; those who decide read it.")), Length(max=LONG)])
+
+    def show(self, late_minor: int, currency: str, today: date) -> "PlanRequestForm":
+        """Name the monthly amounts, and begin in two weeks."""
+        shown = formats.current()
+        self.parts.choices = [
+            SelectChoice(
+                count,
+                _("%(count)s times about %(amount)s", count=count, amount=shown.money(late_minor // count, currency)),
+            )
+            for count in OFFERED
+        ]
+        self.first_on.data = self.first_on.data or today + FIRST_IN
+        return self
+
+
+class ReliefRequestForm(FlaskForm):
+    """Not to be asked for a share of what is owed, for a time."""
+
+    percent = RadioField(_l("How much"), coerce=int, default=50, validators=[InputRequired(_l("Choose."))])
+    valid_to = DayToCome(_l("Until"), [InputRequired(_l("Choose the last day; a relief ends by itself."))])
+    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why; those who decide read it.")), Length(max=LONG)])
+
+    def show(self, owed_minor: int, currency: str, today: date) -> "ReliefRequestForm":
+        """Name the amounts, and end in half a year."""
+        shown = formats.current()
+        self.percent.choices = [
+            SelectChoice(
+                share,
+                _("%(share)s %%, %(amount)s", share=share, amount=shown.money(owed_minor * share // 100, currency)),
+            )
+            for share in (25, 50, 100)
+        ]
+        self.valid_to.data = self.valid_to.data or today + RELIEF_LASTS
+        return self
+
+
+class DeclineForm(FlaskForm):
+    """Why not."""
+
+    remark = TextAreaField(_l("Why not"), [InputRequired(_l("Say why not; the member reads it.")), Length(max=LONG)])

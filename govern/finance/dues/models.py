@@ -1,0 +1,298 @@
+"""Tariffs, assessments, payments, reliefs. Amounts are minor units of the cluster's currency."""
+
+import json
+from datetime import date, datetime
+
+from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, false, text
+from sqlalchemy.orm import Mapped, mapped_column
+
+from govern.database import Instant, choice_type
+from govern.extensions import Model
+from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind
+from govern.services.audit.models import certified
+
+# --- Tariffs, assessments, payments. Amounts are minor units of the cluster's currency.
+
+
+@certified()
+class Tariff(Model):
+    """A version of the dues scale, adopted by a decision and valid from a fiscal year on.
+
+    ``half_after_month`` 0: who joins during the year pays it in full. ``category_cap`` is a fraction, "" for none.
+    """
+
+    __tablename__ = "tariff"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    name: Mapped[str]
+    from_year: Mapped[int] = mapped_column(unique=True)
+    currency: Mapped[str]
+    adopted_by: Mapped[str] = mapped_column(default="")
+    due_month: Mapped[int] = mapped_column(default=2)
+    due_day: Mapped[int] = mapped_column(default=28)
+    start_up_years: Mapped[int] = mapped_column(default=3)
+    reminder_days: Mapped[str] = mapped_column(default="15,45,75")
+    suspend_after_days: Mapped[int] = mapped_column(default=90)
+    exclude_after_days: Mapped[int] = mapped_column(default=180)
+    category_cap: Mapped[str] = mapped_column(default="1/3")
+    half_after_month: Mapped[int] = mapped_column(default=7)
+    half_after_day: Mapped[int] = mapped_column(default=1)
+    joining_fees: Mapped[int] = mapped_column(default=1)
+
+
+@certified()
+class TariffRule(Model):
+    """What members of one category pay: fixed + units x per unit, at most the cap (0 = no cap)."""
+
+    __tablename__ = "tariff_rule"
+    __table_args__ = (
+        UniqueConstraint("tariff_id", "category_id"),
+        CheckConstraint("fixed_minor >= 0 AND per_unit_minor >= 0 AND cap_minor >= 0", name="not_negative"),
+    )
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    tariff_id: Mapped[int] = mapped_column(ForeignKey("tariff.id"))
+    category_id: Mapped[int] = mapped_column(ForeignKey("category.id"))
+    unit: Mapped[str] = mapped_column(default="")
+    fixed_minor: Mapped[int] = mapped_column(BigInteger)
+    per_unit_minor: Mapped[int] = mapped_column(BigInteger)
+    cap_minor: Mapped[int] = mapped_column(BigInteger, default=0)
+
+
+@certified()
+class WeightBand(Model):
+    """Votes by yearly dues: a member whose dues are below the limit has ``votes``; an empty limit is the top band."""
+
+    __tablename__ = "weight_band"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    tariff_id: Mapped[int] = mapped_column(ForeignKey("tariff.id"), index=True)
+    below_minor: Mapped[int | None] = mapped_column(BigInteger)
+    votes: Mapped[int]
+
+
+@certified()
+class Assessment(Model):
+    """What a member owes for a year, with the computation as it was made (canonical JSON).
+
+    ``relieved_minor``: what it would owe more without its reliefs.
+    """
+
+    __tablename__ = "assessment"
+    __table_args__ = (UniqueConstraint("member_id", "year"), CheckConstraint("amount_minor >= 0", name="not_negative"))
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
+    year: Mapped[int] = mapped_column(index=True)
+    tariff_id: Mapped[int] = mapped_column(ForeignKey("tariff.id"))
+    amount_minor: Mapped[int] = mapped_column(BigInteger)
+    relieved_minor: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
+    computation: Mapped[str]
+    assessed_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@certified()
+class Payment(Model):
+    """Money received from or for a member. Which invoices it settles is derived, oldest due first.
+
+    One that was returned by the bank or recorded wrongly is taken back from ``reversed_on`` by a reversing entry.
+    """
+
+    __tablename__ = "payment"
+    __table_args__ = (Index("ix_payment_member", "member_id"), CheckConstraint("amount_minor > 0", name="positive"))
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
+    received_on: Mapped[date]
+    amount_minor: Mapped[int] = mapped_column(BigInteger)
+    currency: Mapped[str]
+    reference: Mapped[str] = mapped_column(default="")
+    entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"))
+    reversed_on: Mapped[date | None]
+    reversal_entry_id: Mapped[int | None] = mapped_column(ForeignKey("entry.id"))
+
+
+@certified()
+class EarlyDiscount(Model):
+    """The credit for paying early: kept as a payment that came from no bank, so that it settles like one."""
+
+    __tablename__ = "early_discount"
+
+    payment_id: Mapped[int] = mapped_column(ForeignKey("payment.id"), primary_key=True)
+    offer_id: Mapped[int] = mapped_column(ForeignKey("early_offer.id"), index=True)
+
+
+@certified()
+class Reminder(Model):
+    """A reminder sent for an instalment at a level (1, 2, 3)."""
+
+    __tablename__ = "reminder"
+    __table_args__ = (UniqueConstraint("instalment_id", "level"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    instalment_id: Mapped[int] = mapped_column(ForeignKey("instalment.id"))
+    level: Mapped[int]
+    sent_at: Mapped[datetime] = mapped_column(Instant)
+
+
+# --- Tariffs as documents, what members declare, reliefs, and the votes an assessment gives.
+
+
+@certified()
+class TariffDraft(Model):
+    """A tariff being written (govern-tariff/1): in force once ``tariff_id`` is set, by the decision it names there.
+
+    ``proposed_at``: when it was first put to a vote; it never changes after that.
+    """
+
+    __tablename__ = "tariff_draft"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    name: Mapped[str]
+    from_year: Mapped[int]
+    document: Mapped[str]
+    author_id: Mapped[int]
+    drafted_at: Mapped[datetime] = mapped_column(Instant)
+    discarded_at: Mapped[datetime | None] = mapped_column(Instant)
+    tariff_id: Mapped[int | None] = mapped_column(ForeignKey("tariff.id"), unique=True)
+    proposed_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+@certified()
+class TariffDocument(Model):
+    """The whole text of an adopted tariff; what it is computed from. It never changes."""
+
+    __tablename__ = "tariff_document"
+
+    tariff_id: Mapped[int] = mapped_column(ForeignKey("tariff.id"), primary_key=True)
+    document: Mapped[str]
+    valid_to: Mapped[date | None]
+
+
+@certified()
+class AssessmentVotes(Model):
+    """The votes an assessment gives, as computed with it."""
+
+    __tablename__ = "assessment_votes"
+    __table_args__ = (CheckConstraint("votes >= 0", name="not_negative"),)
+
+    assessment_id: Mapped[int] = mapped_column(ForeignKey("assessment.id"), primary_key=True)
+    votes: Mapped[int]
+
+
+@certified()
+class UnitDeclaration(Model):
+    """A figure or fact a member declares for a year (``unit``: its name in the tariff); only approved ones bill.
+
+    ``lasts``: a fact such as the country or the day of founding, which holds for later years too until it changes.
+    """
+
+    __tablename__ = "unit_declaration"
+    __table_args__ = (
+        Index("ix_unit_declaration_member", "member_id", "year"),
+        Index(
+            "uq_unit_declaration_approved",
+            "member_id",
+            "year",
+            "unit",
+            unique=True,
+            sqlite_where=text("state = 'approved'"),
+            postgresql_where=text("state = 'approved'"),
+        ),
+    )
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
+    year: Mapped[int]
+    unit: Mapped[str]
+    value: Mapped[str]
+    lasts: Mapped[bool] = mapped_column(default=False, server_default=false())
+    evidence: Mapped[str] = mapped_column(default="")
+    declared_on: Mapped[date]
+    declared_by_id: Mapped[int]
+    declared_by: Mapped[str]
+    state: Mapped[DeclarationState] = mapped_column(choice_type(DeclarationState))
+    decided_by_id: Mapped[int | None]
+    decided_by: Mapped[str] = mapped_column(default="")
+    decided_on: Mapped[date | None]
+    remark: Mapped[str] = mapped_column(default="")
+
+
+@certified()
+class Relief(Model):
+    """Less to pay, or more time, for one member until it ends by itself; in force once a second person approved it.
+
+    ``percent`` or ``amount_minor`` says how much where the kind has a size; the other is 0. A plan has so many monthly
+    ``parts`` from ``valid_from`` on, and the sum it spreads.
+    """
+
+    __tablename__ = "relief"
+    __table_args__ = (
+        Index("ix_relief_member", "member_id"),
+        CheckConstraint("percent BETWEEN 0 AND 100 AND amount_minor >= 0", name="size"),
+        CheckConstraint("valid_to >= valid_from", name="period"),
+        CheckConstraint("approved_by_id IS NULL OR approved_by_id <> proposed_by_id", name="two_persons"),
+    )
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
+    kind: Mapped[ReliefKind] = mapped_column(choice_type(ReliefKind))
+    percent: Mapped[int] = mapped_column(default=0)
+    amount_minor: Mapped[int] = mapped_column(BigInteger, default=0)
+    parts: Mapped[int] = mapped_column(default=0, server_default="0")
+    valid_from: Mapped[date]
+    valid_to: Mapped[date]
+    reason: Mapped[str]
+    proposed_by_id: Mapped[int]
+    proposed_by: Mapped[str]
+    proposed_at: Mapped[datetime] = mapped_column(Instant)
+    approved_by_id: Mapped[int | None]
+    approved_by: Mapped[str] = mapped_column(default="")
+    approved_at: Mapped[datetime | None] = mapped_column(Instant)
+    refused_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+@certified()
+class InvoicePlan(Model):
+    """The instalments of one invoice that a relief of kind plan proposes; once approved they are its own.
+
+    ``parts``: canonical JSON, a list of [due day, minor units].
+    """
+
+    __tablename__ = "invoice_plan"
+
+    relief_id: Mapped[int] = mapped_column(ForeignKey("relief.id"), primary_key=True)
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), index=True)
+    parts: Mapped[str]
+
+    @property
+    def instalments(self) -> list[tuple[date, int]]:
+        """(due day, minor units) of each part."""
+        return [(date.fromisoformat(day), minor) for day, minor in json.loads(self.parts)]
+
+
+@certified()
+class DuesRequest(Model):
+    """What a member in arrears asks for: to pay in monthly parts, or not all of it for a time.
+
+    The first person of two makes a relief of it (``relief_id``); ``closed_at``: declined with a remark, or withdrawn.
+    """
+
+    __tablename__ = "dues_request"
+    __table_args__ = (Index("ix_dues_request_member", "member_id"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
+    kind: Mapped[ReliefKind] = mapped_column(choice_type(ReliefKind))
+    parts: Mapped[int] = mapped_column(default=0)
+    percent: Mapped[int] = mapped_column(default=0)
+    valid_from: Mapped[date]
+    valid_to: Mapped[date]
+    reason: Mapped[str]
+    asked_by_id: Mapped[int]
+    asked_by: Mapped[str]
+    asked_at: Mapped[datetime] = mapped_column(Instant)
+    relief_id: Mapped[int | None] = mapped_column(ForeignKey("relief.id"), unique=True)
+    closed_at: Mapped[datetime | None] = mapped_column(Instant)
+    closed_by: Mapped[str] = mapped_column(default="")
+    remark: Mapped[str] = mapped_column(default="")

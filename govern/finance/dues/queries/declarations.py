@@ -1,0 +1,166 @@
+"""Declared figures, reliefs, drafts of tariffs."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from sqlalchemy import Row, Select, and_, case, exists, extract, func, or_, select
+from sqlalchemy.orm import aliased
+
+from govern import tariffs as engine
+from govern.database import fetch
+from govern.extensions import db
+from govern.finance.dues.models import (
+    Assessment,
+    InvoicePlan,
+    Relief,
+    Tariff,
+    TariffDocument,
+    TariffDraft,
+    UnitDeclaration,
+)
+from govern.finance.dues.queries.payers import engine_of, read_document
+from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries import find_live_invoice
+from govern.finance.invoices.rules import DUES
+from govern.kernel.actor import SYSTEM, Actor
+from govern.people.members.queries.register import get_card, list_categories, member_card
+from govern.services.audit.queries import find_doer
+
+SHOWN = 200
+
+
+def get_declaration(declaration_id: int) -> UnitDeclaration:
+    """The declaration, or NotFoundError."""
+    return fetch(UnitDeclaration, declaration_id)
+
+
+def list_declarations(actor: Actor, year: int | None = None) -> Sequence[Row[Any]]:
+    """(declaration, member code, member name) of ``year``, and all that wait for an answer, which come first.
+
+    A member sees its own only.
+    """
+    waits = case((UnitDeclaration.state == DeclarationState.DECLARED, 0), else_=1)
+    statement = select(UnitDeclaration, member_card.c.code, member_card.c.name).join(
+        member_card, member_card.c.id == UnitDeclaration.member_id
+    )
+    if actor.member_id is not None:
+        statement = statement.where(UnitDeclaration.member_id == actor.member_id)
+    if year is not None:
+        statement = statement.where(or_(UnitDeclaration.year == year, waits == 0))
+    return db.session.execute(statement.order_by(waits, UnitDeclaration.id.desc()).limit(SHOWN)).all()
+
+
+def list_declarable(member_id: int, year: int) -> list[tuple[str, str]]:
+    """(name, words) of what a member may declare for ``year``: what its dues count, then facts that last."""
+    tariff, category = find_tariff(year), get_card(member_id).category
+    if tariff is None:
+        return [(engine.slug(category.unit), category.unit)] if category.unit else []
+    made = engine_of(tariff)
+    counted = engine.figures_read(made, (category.code, category.name)) or engine.figures_read(made)
+    return [
+        *((key, made.units[key].plural if key in made.units else key.replace("_", " ")) for key in counted),
+        *((key, key.replace("_", " ")) for key in engine.facts_read(made)),
+    ]
+
+
+def list_asked(year: int) -> list[tuple[str, str]]:
+    """(name, words) of everything the tariff of ``year`` reads of any member."""
+    tariff = find_tariff(year)
+    made = engine_of(tariff) if tariff is not None else None
+    names = [*engine.figures_read(made), *engine.facts_read(made)] if made is not None else []
+    return [(name, name.replace("_", " ")) for name in names]
+
+
+FACTS = ("category", "class", "kind", "country", "start_up", "public_body", "age", "nth", "member_years", "founded")
+"""What every member has beside what it declares."""
+
+
+def list_names() -> list[str]:
+    """What formulas may count and ask: units of the categories, names of the newest tariff, facts of every member."""
+    written = select(TariffDocument.document).join(Tariff, Tariff.id == TariffDocument.tariff_id)
+    newest = db.session.scalar(written.order_by(Tariff.from_year.desc()).limit(1))
+    made = read_document(newest) if newest else None
+    units = {engine.slug(category.unit) for category in list_categories()}
+    known = {*made.units, *made.attributes} if made is not None else set()
+    return sorted((units | known | set(FACTS)) - {""})
+
+
+def get_relief(relief_id: int) -> Relief:
+    """The relief, or NotFoundError."""
+    return fetch(Relief, relief_id)
+
+
+def find_invoice_before(relief: Relief) -> Invoice | None:
+    """The invoice of dues that a relief of its year came too late for, or None."""
+    if relief.kind not in AT_ASSESSMENT:
+        return None
+    years = range(relief.valid_from.year, relief.valid_to.year + 1)
+    found = (find_live_invoice(relief.member_id, year) for year in years)
+    return next((invoice for invoice in found if invoice is not None), None)
+
+
+def waiting_plan() -> Select[InvoicePlan]:
+    """Other instalments of an invoice (of the statement around it) that wait for a second person."""
+    waits = (Relief.approved_at.is_(None), Relief.refused_at.is_(None))
+    statement = select(InvoicePlan).join(Relief, Relief.id == InvoicePlan.relief_id)
+    return statement.where(InvoicePlan.invoice_id == Invoice.id, *waits)
+
+
+def _late() -> Any:
+    asking, note = aliased(Invoice), aliased(Invoice)
+    first, last = extract("year", Relief.valid_from), extract("year", Relief.valid_to)
+    computed = and_(Assessment.member_id == asking.member_id, Assessment.year == asking.fiscal_year)
+    return (
+        select(func.min(asking.id))
+        .join(Assessment, computed)
+        .where(
+            asking.member_id == Relief.member_id,
+            asking.kind == DUES,
+            asking.fiscal_year.between(first, last),
+            ~exists().where(note.cancels_id == asking.id),
+            Assessment.assessed_at < Relief.approved_at,
+            Relief.kind.in_(AT_ASSESSMENT),
+        )
+        .correlate(Relief)
+        .scalar_subquery()
+    )
+
+
+def list_reliefs(year: int | None = None) -> Sequence[Row[Any]]:
+    """(relief, member code, member name, plan of an invoice or None, its number, late_id) that count in ``year``.
+
+    Those that wait for a second person come first, whatever their year.
+
+    ``late_id``: the invoice that asks for dues which were computed before the relief was approved, or None.
+    """
+    answered = case((Relief.approved_at.is_not(None), 1), (Relief.refused_at.is_not(None), 2), else_=0)
+    statement = (
+        select(Relief, member_card.c.code, member_card.c.name, InvoicePlan, Invoice.number, _late().label("late_id"))
+        .join(member_card, member_card.c.id == Relief.member_id)
+        .outerjoin(InvoicePlan, InvoicePlan.relief_id == Relief.id)
+        .outerjoin(Invoice, Invoice.id == InvoicePlan.invoice_id)
+    )
+    if year is not None:
+        within = and_(extract("year", Relief.valid_from) <= year, extract("year", Relief.valid_to) >= year)
+        statement = statement.where(or_(within, answered == 0))
+    return db.session.execute(statement.order_by(answered, Relief.id.desc()).limit(SHOWN)).all()
+
+
+def get_draft(draft_id: int) -> TariffDraft:
+    """The drafted tariff, or NotFoundError."""
+    return fetch(TariffDraft, draft_id)
+
+
+def list_drafts() -> Sequence[TariffDraft]:
+    """Drafts that are neither in force nor put away, newest first."""
+    open_ones = TariffDraft.tariff_id.is_(None), TariffDraft.discarded_at.is_(None)
+    return db.session.scalars(select(TariffDraft).where(*open_ones).order_by(TariffDraft.id.desc())).all()
+
+
+def find_voted_tariff(from_year: int) -> Tariff | None:
+    """Return the tariff that one with this first year would replace, where a vote adopted it."""
+    earlier = select(Tariff).where(Tariff.from_year <= from_year).order_by(Tariff.from_year.desc()).limit(1)
+    found = db.session.scalar(earlier)
+    return found if found and find_doer("tariff.adopted", "tariff", found.id) == SYSTEM.user_id else None

@@ -1,0 +1,119 @@
+"""Dues added up over all members, for those who may know the sums and not who owes them."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any
+
+from sqlalchemy import Select, and_, case, func, literal, select, true
+
+from govern.extensions import db
+from govern.finance.dues.queries.early import discounted_on
+from govern.finance.dues.queries.invoices import instalments_on
+from govern.finance.dues.queries.waivers import relieved_by_year
+from govern.finance.dues.rules import may_read_ledger
+from govern.finance.dues.rules.telling import FEWEST, Part, tellable
+from govern.finance.invoices.models import Invoice
+from govern.kernel.actor import Actor
+
+
+@dataclass(frozen=True, slots=True)
+class YearTotals:
+    """A fiscal year in minor units; None for a sum that too few members make up.
+
+    ``late_members``: how many owe something that is overdue. ``relieved_minor``: what hardship and other reliefs took
+    off, and what is not asked for now.
+    """
+
+    year: int
+    members: int
+    invoiced_minor: int
+    received_minor: int | None
+    open_minor: int | None
+    overdue_minor: int | None
+    late_members: int
+    relieved_minor: int | None
+
+
+def list_year_totals(on: date, fewest: int = FEWEST) -> Sequence[YearTotals]:
+    """Every fiscal year with at least ``fewest`` invoiced members as of ``on``, newest first."""
+    found: dict[int, list[Any]] = defaultdict(list)
+    for row in db.session.execute(_by_parts(on)):
+        found[row.fiscal_year].append(row)
+    relieved = relieved_by_year(on)
+    return [
+        _told(year, rows, relieved.get(year, {}), fewest)
+        for year, rows in found.items()
+        if sum(row.members for row in rows) >= fewest
+    ]
+
+
+def find_year_totals(actor: Actor, today: date) -> YearTotals | None:
+    """The running year as ``actor`` may read it, without reliefs; None before enough members are invoiced. One
+    statement."""
+    on, fewest = as_read_by(actor, today)
+    rows = db.session.execute(_by_parts(on, on.year)).all()
+    return _told(on.year, rows, {}, fewest) if sum(row.members for row in rows) >= fewest else None
+
+
+def as_read_by(actor: Actor, today: date) -> tuple[date, int]:
+    """(day, fewest members of a sum) of the totals that ``actor`` may read.
+
+    The board reads them as of the last month: who looks every day would see who has paid since the day before.
+    """
+    return (today, 1) if may_read_ledger(actor) else (today.replace(day=1) - timedelta(days=1), FEWEST)
+
+
+def _by_parts(on: date, year: int | None = None) -> Select[*tuple[Any, ...]]:
+    """For each year, or one, the members with something in the same ``Part``s: how many they are, and their sums."""
+    part, less = instalments_on(on), discounted_on(on, by_member=True).subquery("less")
+    overdue = case((part.c.due_on < on, part.c.open_minor), else_=0)
+    member = (
+        select(
+            Invoice.fiscal_year,
+            part.c.member_id,
+            func.sum(part.c.amount_minor).label("invoiced"),
+            func.sum(part.c.settled_minor).label("settled"),
+            func.sum(part.c.open_minor).label("open"),
+            func.sum(overdue).label("overdue"),
+        )
+        .join(Invoice, Invoice.id == part.c.invoice_id)
+        .where(true() if year is None else Invoice.fiscal_year == year)
+        .group_by(Invoice.fiscal_year, part.c.member_id)
+        .subquery("member_dues")
+    )
+    discounted = func.coalesce(less.c.minor, 0)
+    amounts = {
+        Part.RECEIVED: member.c.settled - discounted,
+        Part.DISCOUNTED: discounted,
+        Part.COMING: member.c.open - member.c.overdue,
+        Part.OVERDUE: member.c.overdue,
+    }
+    parts = sum((case((minor > 0, int(each)), else_=0) for each, minor in amounts.items()), start=literal(0))
+    same_year = and_(less.c.fiscal_year == member.c.fiscal_year, less.c.member_id == member.c.member_id)
+    each = select(member, discounted.label("discounted"), parts.label("parts")).outerjoin(less, same_year).subquery()
+    sums = [func.sum(each.c[name]).label(name) for name in ("invoiced", "settled", "discounted", "open", "overdue")]
+    return (
+        select(each.c.fiscal_year, each.c.parts, func.count().label("members"), *sums)
+        .group_by(each.c.fiscal_year, each.c.parts)
+        .order_by(each.c.fiscal_year.desc())
+    )
+
+
+def _told(year: int, rows: Sequence[Any], relieved: dict[int, int], fewest: int) -> YearTotals:
+    may_tell = tellable({row.parts: row.members for row in rows}, fewest)
+
+    def total(name: str) -> int:
+        return sum(int(getattr(row, name)) for row in rows)
+
+    return YearTotals(
+        year=year,
+        members=total("members"),
+        invoiced_minor=total("invoiced"),
+        received_minor=total("settled") - total("discounted") if "received" in may_tell else None,
+        open_minor=total("open") if "open" in may_tell else None,
+        overdue_minor=total("overdue") if "overdue" in may_tell else None,
+        late_members=sum(row.members for row in rows if row.parts & Part.OVERDUE),
+        relieved_minor=sum(relieved.values()) if not relieved or len(relieved) >= fewest else None,
+    )

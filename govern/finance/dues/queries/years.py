@@ -1,0 +1,191 @@
+"""A fiscal year as the secretariat sees it: assessed, to be assessed, invoiced."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from sqlalchemy import and_, case, exists, func, select
+from sqlalchemy.orm import aliased
+
+from govern import tariffs as engine
+from govern.extensions import db
+from govern.finance.dues.models import Assessment, Tariff
+from govern.finance.dues.queries.figures import Missing, list_missing
+from govern.finance.dues.queries.invoices import open_on
+from govern.finance.dues.queries.payers import engine_of, granted_of, list_assessable, list_reliefs_for
+from govern.finance.dues.queries.tariffs import find_running
+from govern.finance.dues.rules.assessment import Computation
+from govern.finance.dues.rules.running import assess_all
+from govern.finance.invoices.models import Invoice, InvoiceSending
+from govern.finance.invoices.rules import DUES
+from govern.people.members.queries.register import member_card
+from govern.services.cluster.queries import today_here
+
+JUMP = 4
+"""A change by more than this part of last year's dues is one to look at."""
+
+
+@dataclass(frozen=True, slots=True)
+class Projected:
+    """What a member would be assessed, its votes, and what it was assessed the year before (None: nothing)."""
+
+    member: engine.Payer
+    computation: Computation
+    votes: int
+    before_minor: int | None = None
+
+    @property
+    def change_minor(self) -> int | None:
+        """More (or less) than the year before; None for who paid nothing then."""
+        return None if self.before_minor is None else self.computation.amount_minor - self.before_minor
+
+    @property
+    def jumps(self) -> bool:
+        """Whether it changes by more than a quarter, which a wrong figure often does."""
+        return self.change_minor is not None and abs(self.change_minor) * JUMP > (self.before_minor or 0)
+
+
+@dataclass(frozen=True, slots=True)
+class FiscalYear:
+    """``done``: rows of Assessment, member code and name, invoice id and number (None while not billed).
+
+    Where it is billed also is_open, sent (somebody sent it) and reached (there was an address to send it to); where the
+    invoice was cancelled and none replaces it, cancelled_id.
+    ``missing``: figures to be declared first, ``faults``: what else keeps members from being assessed,
+    ``reliefs_waiting``: how many reliefs for it nobody has approved yet. ``skips``: the year before is not billed.
+    """
+
+    year: int
+    tariff: Tariff | None
+    done: Sequence[Any]
+    projected: Sequence[Projected]
+    faults: Sequence[str]
+    missing: Sequence[Missing] = ()
+    reliefs_waiting: int = 0
+    skips: bool = False
+
+    @property
+    def waiting(self) -> int:
+        """How many invoices are still to be issued or to be sent."""
+        owing = [one for one in self.projected if one.computation.amount_minor]
+        return len(owing) + len(self.unbilled) + len(self.unsent)
+
+    @property
+    def waiting_minor(self) -> int:
+        """What will be asked for that no invoice asks yet."""
+        unbilled: int = sum(row.Assessment.amount_minor for row in self.unbilled)
+        return self.projected_minor + unbilled
+
+    @property
+    def before_minor(self) -> int:
+        """What those to be assessed were asked for the year before."""
+        return sum(one.before_minor or 0 for one in self.projected)
+
+    @property
+    def notable(self) -> list[Projected]:
+        """Whom to look at before sending: who is new beside last year's members, and whose dues jump."""
+        settled = any(one.before_minor is not None for one in self.projected)
+        return [one for one in self.projected if one.jumps or (settled and one.before_minor is None)]
+
+    @property
+    def projected_minor(self) -> int:
+        """Sum of what would be assessed."""
+        return sum(found.computation.amount_minor for found in self.projected)
+
+    @property
+    def unbilled(self) -> list[Any]:
+        """Assessed members that owe something and never had an invoice."""
+        return [
+            row for row in self.done if (row.invoice_id or row.cancelled_id) is None and row.Assessment.amount_minor
+        ]
+
+    @property
+    def unsent(self) -> list[Any]:
+        """Those whose invoice is open and was never sent."""
+        return [row for row in self.done if row.is_open and not row.sent]
+
+    @property
+    def unreached(self) -> list[Any]:
+        """Those whose invoice is open and had nobody to go to."""
+        return [row for row in self.done if row.is_open and row.sent and not row.reached]
+
+    @property
+    def done_minor(self) -> int:
+        """Sum of what is assessed."""
+        return sum(row.Assessment.amount_minor for row in self.done)
+
+
+def get_year(year: int) -> FiscalYear:
+    """What is assessed for ``year`` and what opening it now would add."""
+    tariff, text = find_running(year)
+    rows = _done(year)
+    done = [row for row in rows if row.Assessment.year == year]
+    if tariff is None:
+        return FiscalYear(year, None, done, [], [])
+    assessed = {row.Assessment.member_id for row in done}
+    everybody = list_assessable(year)
+    members = [member for member in everybody if member.member_id not in assessed]
+    if not members:
+        return FiscalYear(year, tariff, done, [], [])
+    made = engine_of(tariff, text)
+    reliefs, earlier = list_reliefs_for(year), [row for row in rows if row.Assessment.year < year]
+    granted = granted_of(reliefs)
+    found, faults = assess_all(made, members, year, granted, among=everybody)
+    missing = list_missing(made, members, year, granted) if faults else []
+    told = {one.gap.fault for one in missing}
+    before = {row.Assessment.member_id: row.Assessment.amount_minor for row in earlier}
+    projected = [Projected(one.payer, one.computation, one.votes, before.get(one.payer.member_id)) for one in found]
+    return FiscalYear(
+        year,
+        tariff,
+        done,
+        projected,
+        [fault for fault in faults if fault not in told],
+        missing,
+        sum(1 for one in reliefs if one.approved_at is None),
+        skips=tariff.from_year < year > today_here().year and not any(map(_is_seen_to, earlier)),
+    )
+
+
+def _is_seen_to(row: Any) -> bool:
+    """Whether an invoice asked for these dues, or they are 0."""
+    return bool(row.invoice_id or row.cancelled_id or not row.Assessment.amount_minor)
+
+
+def _done(year: int) -> Sequence[Any]:
+    """What is assessed for the year, and for the one before."""
+    note, any_one = aliased(Invoice), aliased(Invoice)
+    standing = and_(
+        Invoice.member_id == Assessment.member_id,
+        Invoice.fiscal_year == Assessment.year,
+        Invoice.kind == DUES,
+        ~exists().where(note.cancels_id == Invoice.id),
+    )
+    part = open_on(today_here())
+    sent = exists().where(InvoiceSending.invoice_id == Invoice.id)
+    last = select(func.max(any_one.id)).where(
+        any_one.member_id == Assessment.member_id, any_one.fiscal_year == Assessment.year, any_one.kind == DUES
+    )
+    statement = (
+        select(
+            Assessment,
+            member_card.c.code,
+            member_card.c.name,
+            Invoice.id.label("invoice_id"),
+            Invoice.number.label("invoice_number"),
+            case((Invoice.id.is_(None), last.scalar_subquery())).label("cancelled_id"),
+            Invoice.id.in_(select(part.c.invoice_id)).label("is_open"),
+            sent.label("sent"),
+            sent.where(InvoiceSending.sent_to != "").label("reached"),
+        )
+        .join(member_card, member_card.c.id == Assessment.member_id)
+        .outerjoin(Invoice, standing)
+        .where(Assessment.year.in_([year - 1, year]))
+        .order_by(member_card.c.code)
+    )
+    return db.session.execute(statement).all()
+
+
+def list_fiscal_years() -> Sequence[int]:
+    """Years that have invoices, newest first."""
+    return db.session.scalars(select(Invoice.fiscal_year).distinct().order_by(Invoice.fiscal_year.desc())).all()

@@ -1,0 +1,160 @@
+"""One invoice: why this amount, its instalments, cancelling, reissuing, payment plans; charging a new member."""
+
+from flask import redirect, request, url_for
+from flask_babel import gettext as _
+from flask_babel import ngettext
+from werkzeug.wrappers import Response
+
+from govern.finance.dues import rules
+from govern.finance.dues.actions import declarations
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, reissue_invoice
+from govern.finance.dues.forms import IssueForm, PlanForm
+from govern.finance.dues.queries.early import terms_of
+from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices
+from govern.finance.dues.routes import bp
+from govern.finance.invoices.actions import send_invoice as send_one
+from govern.finance.invoices.actions import send_invoices
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries import find_related, get_invoice, list_live
+from govern.finance.invoices.rules import lines_of, may_read_invoice, reference_of
+from govern.finance.ledger.forms import ReasonForm
+from govern.finance.ledger.rules import may_read_books
+from govern.kernel.currency import major_text
+from govern.people.members.queries.register import Card, get_card
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.web.access import actor, allow
+from govern.web.forms import PlainForm, attempt, date_value, flash_message, prefilled, submitted, text_value
+from govern.web.pages import page
+
+
+def _to(invoice_id: int) -> Response:
+    return redirect(url_for("dues.invoice", invoice_id=invoice_id), code=303)
+
+
+@bp.get("/invoices/<int:invoice_id>")
+@allow(may_read_invoice, invoice=get_invoice)
+def invoice(invoice: Invoice) -> Response:
+    """The invoice with its computation and what is open of it."""
+    return _invoice_page(invoice, PlainForm(formdata=None))
+
+
+def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
+    today = today_here()
+    rows = list_invoices(actor(), InvoiceFilter(member_id=invoice.member_id), on=today)
+    related = find_related(invoice)
+    offers, proposed, sending = terms_of(invoice)
+    return page(
+        "dues/invoice.html",
+        form=form,
+        sending=sending,
+        invoice=invoice,
+        row=next(row for row in rows if row.id == invoice.id),
+        card=get_card(invoice.member_id),
+        lines=lines_of(invoice.computation),
+        parts=list_instalments(invoice, today),
+        offers=offers,
+        proposed=proposed,
+        related=related,
+        reference=reference_of((related if related and invoice.cancels_id else invoice).number),
+        cluster=get_cluster(),
+        today=today,
+        keeps=rules.may_keep_dues(actor()),
+        reads_books=may_read_books(actor()),
+    )
+
+
+@bp.post("/invoices/<int:invoice_id>/send")
+@allow(rules.may_keep_dues, invoice=get_invoice)
+def send_invoice(invoice: Invoice) -> Response:
+    """Mail the invoice to whom the member's bills go."""
+    form = PlainForm()
+    sent = attempt(form, lambda: send_one(actor(), invoice, on=today_here())) if form.validate_on_submit() else None
+    if sent is None:
+        return _invoice_page(get_invoice(invoice.id), form)
+    flash_message(_("The invoice goes to %(address)s.", address=sent.sent_to))
+    return _to(invoice.id)
+
+
+@bp.post("/invoices/send")
+@allow(rules.may_keep_dues)
+def send_chosen() -> Response:
+    """Mail the invoices that were selected in the ledger."""
+    chosen = set(request.form.getlist("invoice", type=int))
+    if PlainForm().validate_on_submit() and chosen:
+        sent = send_invoices(actor(), list_live(chosen), on=today_here())
+        reached = sum(bool(one.sent_to) for one in sent)
+        flash_message(ngettext("%(num)s invoice is on its way.", "%(num)s invoices are on their way.", reached))
+        if left := len(sent) - reached:
+            missing = ngettext("%(num)s member has no e-mail address.", "%(num)s members have no e-mail address.", left)
+            flash_message(missing, kind="warn")
+    else:
+        flash_message(_("Select the invoices first."), kind="warn")
+    return redirect(url_for("dues.index"), code=303)
+
+
+@bp.route("/invoices/<int:invoice_id>/cancel", methods=["GET", "POST"])
+@allow(rules.may_keep_dues, invoice=get_invoice)
+def cancel(invoice: Invoice) -> Response:
+    """Answer the invoice with a credit note."""
+    form = prefilled(ReasonForm, on=today_here())
+
+    def act() -> Invoice:
+        key = form.key("credit note", actor().user_id, invoice.id)
+        return cancel_invoice(actor(), invoice, reason=text_value(form.reason), on=date_value(form.on), key=key)
+
+    if form.validate_on_submit() and (note := attempt(form, act)):
+        flash_message(_("The invoice is cancelled by credit note %(number)s.", number=note.number))
+        return _to(invoice.id)
+    return page("dues/cancel.html", form=form, invoice=invoice)
+
+
+@bp.route("/invoices/<int:invoice_id>/reissue", methods=["GET", "POST"])
+@allow(rules.may_keep_dues, invoice=get_invoice)
+def reissue(invoice: Invoice) -> Response:
+    """Assess again from what is declared now, and issue the right invoice."""
+    form = prefilled(IssueForm, issued_on=today_here())
+
+    def act() -> Invoice:
+        key = form.key("reissue", actor().user_id, invoice.id)
+        return reissue_invoice(actor(), invoice, issued_on=date_value(form.issued_on), key=key)
+
+    if form.validate_on_submit() and (again := attempt(form, act)):
+        flash_message(_("Invoice %(number)s is issued.", number=again.number))
+        return _to(again.id)
+    return page("dues/reissue.html", form=form, invoice=invoice)
+
+
+@bp.route("/invoices/<int:invoice_id>/plan", methods=["GET", "POST"])
+@allow(rules.may_keep_dues, invoice=get_invoice)
+def plan(invoice: Invoice) -> Response:
+    """Propose other instalments; they let the member off what is late, so a second person approves them."""
+    form = PlanForm()
+    if not form.is_submitted():
+        parts = list_instalments(invoice, today_here())
+        form.parts.data = "\n".join(
+            f"{part.due_on.isoformat()} {major_text(part.amount_minor, invoice.currency)}" for part in parts
+        )
+
+    def act() -> None:
+        declarations.propose_plan(actor(), invoice, form.read(invoice.currency), document=text_value(form.document))
+
+    if submitted(form, act, _("A second person has to approve the payment plan. It counts from that day on.")):
+        return _to(invoice.id)
+    return page("dues/plan.html", form=form, invoice=invoice)
+
+
+@bp.route("/joiners/<int:member_id>", methods=["GET", "POST"])
+@allow(rules.may_keep_dues, member=get_card)
+def joiner(member: Card) -> Response:
+    """Charge first dues and joining fee."""
+    form = prefilled(IssueForm, issued_on=today_here())
+
+    def act() -> list[Invoice]:
+        key = form.key("joiner", actor().user_id, member.member.id)
+        return charge_joiner(actor(), member.member, issued_on=date_value(form.issued_on), key=key)
+
+    made = attempt(form, act) if form.validate_on_submit() else None
+    if made is not None:
+        flash_message(_("The first dues and the joining fee are invoiced.") if made else _("Nothing is to be paid."))
+        return redirect(url_for("members.show", member_id=member.member.id) + "#dues", code=303)
+    return page("dues/joiner.html", form=form, card=member)

@@ -1,0 +1,125 @@
+"""Opening balances in the browser: a file is checked, shown, and booked as a whole."""
+
+import json
+from collections.abc import Sequence
+
+from flask import redirect, url_for
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_babel import ngettext
+from werkzeug.wrappers import Response
+
+from govern.database import start_writing
+from govern.finance.dues import rules
+from govern.finance.dues.actions.opening import import_opening_balances
+from govern.finance.dues.forms import OPENING_FIELDS, OpeningForm
+from govern.finance.dues.routes import bp
+from govern.finance.dues.rules.opening import HEADINGS, OpeningPlan, plan_opening, understood
+from govern.finance.invoices.models import Invoice
+from govern.kernel.errors import InputError
+from govern.people.members.queries.register import list_members
+from govern.people.members.rules.naming import by_text
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.tables.headings import check_map, columns_by
+from govern.tables.sheet import Sheet, read_sheet, text_of
+from govern.web.access import actor, allow
+from govern.web.columns import columns_page, said_columns
+from govern.web.forms import accepted, attempt, flash_message
+from govern.web.pages import page
+from govern.web.transaction import reads_first
+
+COLUMNS, MAP, WRITE = "columns", "map", "write"
+"""What a press asks for beside a check: the page of columns, what was chosen there, or the booking."""
+TITLE = _l("Opening balances")
+
+
+@bp.get("/opening")
+@allow(rules.may_keep_dues)
+def opening() -> Response:
+    """A form for the file of open items."""
+    form = OpeningForm(formdata=None)
+    form.on.data = today_here()
+    return _page(form, None)
+
+
+def _page(form: OpeningForm, plan: OpeningPlan | None) -> Response:
+    names = {member.id: member.name for member, _category, _college in list_members()} if plan else {}
+    return page(
+        "dues/opening.html", form=form, plan=plan, names=names, currency=get_cluster().currency, title=str(TITLE)
+    )
+
+
+@bp.post("/opening")
+@allow(rules.may_keep_dues)
+@reads_first
+def opening_create() -> Response:
+    """Check the file; book it once it was shown without a fault."""
+    form = OpeningForm()
+    sheet = attempt(form, lambda: _sheet(form)) if form.validate_on_submit() else None
+    if sheet is None:
+        return _page(form, None)
+    if form.step.data == COLUMNS or (form.step.data == MAP and not accepted(form, lambda: _map(form))):
+        return _columns_page(form, sheet, [])
+    if form.step.data == WRITE:
+        start_writing()
+    try:
+        plan = _plan(form, sheet)
+    except InputError as unclear:
+        return _columns_page(form, sheet, unclear.faults)
+    if form.step.data != WRITE or plan.faults:
+        return _page(form, plan)
+    made = attempt(form, lambda: _write(form, plan))
+    if made is None:
+        return _page(form, None)
+    flash_message(ngettext("%(num)s open item is booked.", "%(num)s open items are booked.", len(made)))
+    return redirect(url_for("dues.index", year="all"), code=303)
+
+
+def _sheet(form: OpeningForm) -> Sheet:
+    """The table of the file: as it was shown, or as it comes."""
+    if sent := form.file.data:
+        form.text.data = text_of(sent.read(), understood)
+    return read_sheet(str(form.text.data or "").encode(), understood)
+
+
+def _map(form: OpeningForm) -> None:
+    given, _name = said_columns()
+    check_map(given, HEADINGS)
+    form.mapping.data = json.dumps(given, ensure_ascii=False)
+
+
+def _given(form: OpeningForm) -> dict[str, str]:
+    """The map that was chosen before."""
+    try:
+        found = json.loads(form.mapping.data or "{}")
+    except ValueError:
+        return {}
+    return {str(key): str(value) for key, value in found.items()} if isinstance(found, dict) else {}
+
+
+def _columns_page(form: OpeningForm, sheet: Sheet, unclear: Sequence[str]) -> Response:
+    given = _given(form)
+    day = form.on.data or today_here()
+    return columns_page(
+        form,
+        sheet,
+        columns_by(sheet.headers, HEADINGS, given),
+        given,
+        fields=OPENING_FIELDS,
+        file_name=str(TITLE),
+        crumbs=[(_("Dues"), url_for("dues.index"))],
+        action=url_for("dues.opening_create"),
+        back=url_for("dues.opening"),
+        unclear=unclear,
+        carried={"step": MAP, "on": day.isoformat(), "text": form.text.data},
+    )
+
+
+def _plan(form: OpeningForm, sheet: Sheet) -> OpeningPlan:
+    known = by_text([member for member, _category, _college in list_members()])
+    return plan_opening(sheet, known, get_cluster().currency, _given(form))
+
+
+def _write(form: OpeningForm, plan: OpeningPlan) -> list[Invoice]:
+    day = form.on.data or today_here()
+    return import_opening_balances(actor(), plan, on=day, content=str(form.text.data).encode())

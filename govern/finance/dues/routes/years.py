@@ -1,0 +1,234 @@
+"""Opening a fiscal year with a preview, issuing its invoices; tariffs."""
+
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from flask import redirect, request, url_for
+from flask_babel import gettext as _
+from flask_babel import ngettext
+from flask_wtf import FlaskForm
+from werkzeug.wrappers import Response
+from wtforms import StringField
+
+from govern.finance.dues import handlers, rules
+from govern.finance.dues.actions import tariffs as tariffs_actions
+from govern.finance.dues.actions.declarations import record_missing
+from govern.finance.dues.actions.tariffs import renew_unbilled
+from govern.finance.dues.forms import FirstIssueForm, IssueForm
+from govern.finance.dues.models import Assessment
+from govern.finance.dues.queries.declarations import list_drafts
+from govern.finance.dues.queries.invoices import list_unsent
+from govern.finance.dues.queries.needs import first_unbilled
+from govern.finance.dues.queries.tariffs import list_tariffs
+from govern.finance.dues.queries.words import words_of
+from govern.finance.dues.queries.years import FiscalYear, get_year
+from govern.finance.dues.routes import bp
+from govern.finance.invoices.actions import set_billing
+from govern.finance.invoices.handlers import INVOICES_ZIP
+from govern.finance.invoices.queries import count_issued
+from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.contacts import contacts_of
+from govern.finance.invoices.rules import check_payable, may_be_paid
+from govern.finance.ledger.queries.closing import closed_through
+from govern.finance.ledger.rules import check_open
+from govern.kernel import messages
+from govern.kernel.countries import country_of_zone
+from govern.kernel.errors import InputError
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.actions import start_making
+from govern.services.files.models import ExportJob
+from govern.web.access import actor, allow
+from govern.web.forms import PlainForm, attempt, date_value, flash_message, text_value
+from govern.web.pages import page
+
+FIRST_YEAR, LAST_YEAR = 1900, 2200
+FAULTS_SHOWN = 20
+
+
+def get_fiscal_year(year: int) -> FiscalYear:
+    """What the year's page shows; years that the books cannot hold are shown as the next possible one."""
+    return get_year(min(max(year, FIRST_YEAR), LAST_YEAR))
+
+
+@bp.get("/years")
+@allow(rules.may_read_ledger)
+def go_to_year() -> Response:
+    """The page of the year that was chosen, or of the first that is not billed."""
+    year = request.args.get("year", type=int) or first_unbilled(today_here())
+    return redirect(url_for("dues.year", year_id=year), code=303)
+
+
+@bp.get("/years/<int:year_id>")
+@allow(rules.may_read_ledger, year=get_fiscal_year)
+def year(year: FiscalYear) -> Response:
+    """What the invoices of the year will say before anything is written, what is still missing, and what was sent."""
+    return _year_page(year, PlainForm(formdata=None))
+
+
+def _year_page(found: FiscalYear, form: FlaskForm, figures: FlaskForm | None = None) -> Response:
+    """``figures``: those that were typed, where one of them was refused."""
+    proposed = {one.field: one.last for one in found.missing}
+    return page(
+        "dues/year.html",
+        form=form,
+        issue=form if isinstance(form, IssueForm) or found.missing else _issue_form(formdata=None),
+        figures=figures or _figures_form(found, formdata=None, data=proposed),
+        found=found,
+        currency=get_cluster().currency,
+        keeps=rules.may_keep_dues(actor()),
+    )
+
+
+def _issue_form(**given: Any) -> IssueForm:
+    """The day of issue; also who bills, while invoices could not say it."""
+    sender = sender_on(today_here())
+    form = IssueForm(**given) if may_be_paid(sender) else FirstIssueForm(**given)
+    form.issued_on.data = form.issued_on.data or today_here()
+    if isinstance(form, FirstIssueForm) and not form.is_submitted():
+        form.fill(replace(sender, country=sender.country or country_of_zone(get_cluster().zone)))
+    return form
+
+
+def _figures_form(found: FiscalYear, **given: Any) -> FlaskForm:
+    fields = {one.field: StringField(one.gap.payer.name) for one in found.missing}
+    return type("FiguresForm", (FlaskForm,), fields)(**given)
+
+
+@bp.post("/years/<int:year_id>/figures")
+@allow(rules.may_keep_dues, year=get_fiscal_year)
+def record_figures(year: FiscalYear) -> Response:
+    """Keep the figures that were missing; those left empty stay missing."""
+    form = _figures_form(year)
+    filled = [(one, value) for one in year.missing if (value := text_value(form[one.field]))]
+    keep = partial(record_missing, actor(), filled, year=year.year, on=today_here())
+    made = attempt(form, keep) if form.validate_on_submit() else None
+    if made is None:
+        return _year_page(year, form, form)
+    return redirect(url_for("dues.year", year_id=year.year), code=303)
+
+
+@bp.post("/years/<int:year_id>/bill")
+@allow(rules.may_keep_dues, year=get_fiscal_year)
+def bill(year: FiscalYear) -> Response:
+    """Assess everybody, issue every invoice and send it: the deed of the year, in the background."""
+    form = _issue_form()
+    making = attempt(form, lambda: _bill(year, form)) if form.validate_on_submit() else None
+    if making is None:
+        return _year_page(get_year(year.year), form)
+    return redirect(url_for("files.show", making_id=making.id), code=303)
+
+
+def _bill(year: FiscalYear, form: IssueForm) -> ExportJob:
+    members = [one.member.member_id for one in year.projected]
+    by_post = not all(contacts_of(members, today_here()).get(key) for key in members)
+    # The year's page names those that have no address: there is something left to do.
+    back = url_for("dues.year", year_id=year.year) if by_post else url_for("dues.index", year=year.year)
+    making = _start(year, form, handlers.YEARS_BILLS, total=year.waiting, back=back)
+    _open(year)
+    return making
+
+
+def _start(year: FiscalYear, form: IssueForm, kind: str, *, total: int, back: str) -> ExportJob:
+    """Have the worker issue the invoices, once they can say who bills."""
+    if isinstance(form, FirstIssueForm):
+        set_billing(actor(), form.read(sender_on(today_here())), from_day=today_here())
+    check_payable(sender_on(date_value(form.issued_on)))
+    check_open(date_value(form.issued_on), closed_through())
+    renew_unbilled(actor(), year.year)
+    arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat()}
+    title = messages.gettext("Invoices of %(year)s", year=str(year.year))
+    return start_making(actor(), kind, title, arguments=arguments, total=total, back=back, for_staff=True)
+
+
+@bp.post("/years/<int:year_id>/open")
+@allow(rules.may_keep_dues, year=get_fiscal_year)
+def open_year(year: FiscalYear) -> Response:
+    """Assess everybody who is not assessed yet, or nobody and say whose data are missing."""
+    form = PlainForm()
+    made = attempt(form, lambda: _open(year)) if form.validate_on_submit() else None
+    if made is None:
+        return _year_page(get_year(year.year), form)
+    flash_message(
+        ngettext("Dues of %(num)s member are calculated.", "Dues of %(num)s members are calculated.", len(made))
+    )
+    return redirect(url_for("dues.year", year_id=year.year), code=303)
+
+
+def _open(year: FiscalYear) -> list[Assessment]:
+    try:
+        return tariffs_actions.open_year(actor(), year.year)
+    except InputError as refused:
+        raise InputError(few(refused.faults)) from None
+
+
+def few(faults: list[str]) -> list[str]:
+    """The first faults and how many more there are: nobody reads hundreds of them above a page."""
+    more = len(faults) - FAULTS_SHOWN
+    return faults if more <= 0 else [*faults[:FAULTS_SHOWN], _("and %(count)s more", count=more)]
+
+
+@bp.post("/years/<int:year_id>/invoices")
+@allow(rules.may_keep_dues, year=get_fiscal_year)
+def issue(year: FiscalYear) -> Response:
+    """Issue an invoice for every assessment that has none, in the background, and send nothing."""
+    form, back = _issue_form(), url_for("dues.year", year_id=year.year)
+    start = partial(_start, year, form, handlers.YEARS_RUN, total=len(year.unbilled), back=back)
+    making = attempt(form, start) if form.validate_on_submit() else None
+    if making is None:
+        return _year_page(get_year(year.year), form)
+    return redirect(url_for("files.show", making_id=making.id), code=303)
+
+
+@bp.post("/years/<int:year_id>/send")
+@allow(rules.may_keep_dues, year=get_fiscal_year)
+def send_year(year: FiscalYear) -> Response:
+    """Mail the open invoices that nobody has sent, in the background, and issue none."""
+    form = PlainForm()
+    making = attempt(form, lambda: _mail(year)) if form.validate_on_submit() else None
+    if making is None:
+        return _year_page(get_year(year.year), form)
+    return redirect(url_for("files.show", making_id=making.id), code=303)
+
+
+def _mail(year: FiscalYear) -> ExportJob:
+    title = messages.gettext("Invoices of %(year)s", year=str(year.year))
+    back, total = url_for("dues.year", year_id=year.year), len(list_unsent(year.year, today_here()))
+    return start_making(
+        actor(), handlers.YEARS_MAIL, title, arguments={"year": year.year}, total=total, back=back, for_staff=True
+    )
+
+
+@bp.post("/years/<int:year_id>/zip")
+@allow(rules.may_read_ledger, year=get_fiscal_year)
+def zip_invoices(year: FiscalYear) -> Response:
+    """Every invoice and credit note of the year as PDF, in the background."""
+    form = PlainForm()
+    making = attempt(form, lambda: _zip(year)) if form.validate_on_submit() else None
+    if making is None:
+        return _year_page(get_year(year.year), form)
+    return redirect(url_for("files.show", making_id=making.id), code=303)
+
+
+def _zip(year: FiscalYear) -> ExportJob:
+    title = messages.gettext("Invoices %(year)s as PDF", year=str(year.year))
+    back = url_for("dues.year", year_id=year.year)
+    total = count_issued(year.year)
+    return start_making(actor(), INVOICES_ZIP, title, arguments={"year": year.year}, total=total, back=back)
+
+
+@bp.get("/tariffs")
+@allow(rules.may_read_tariffs)
+def tariffs() -> Response:
+    """The tariff in force with its scales and bands, and the ones before."""
+    every = list_tariffs()
+    shown = next((tariff for tariff in every if str(tariff.id) == request.args.get("tariff")), None)
+    shown = shown or (every[0] if every else None)
+    return page(
+        "dues/tariffs.html",
+        tariffs=every,
+        shown=shown,
+        words=words_of(shown) if shown else None,
+        keeps=rules.may_keep_dues(actor()),
+        drafts=list_drafts() if rules.may_read_ledger(actor()) else [],
+    )

@@ -1,0 +1,51 @@
+"""What dues are, what standing follows from them, and who may see which. Pure."""
+
+from govern.finance.dues.rules.declarations import may_declare_units
+from govern.kernel.actor import Actor, Capacity, Role
+
+
+def may_keep_dues(actor: Actor, *_objects: object) -> bool:
+    """The secretariat may draft tariffs, issue and cancel invoices, collect debits and record payments."""
+    return actor.is_staff
+
+
+def may_read_ledger(actor: Actor, *_objects: object) -> bool:
+    """The secretariat, the treasurer and auditors may read what every member owes and pays."""
+    return actor.is_staff or actor.has(Role.TREASURER, Role.AUDITOR)
+
+
+def may_read_totals(actor: Actor) -> bool:
+    """Holders of seats, the secretariat, the treasurer and auditors may read sums over all members."""
+    return actor.hat is Capacity.SEAT or may_read_ledger(actor)
+
+
+def may_read_only_totals(actor: Actor) -> bool:
+    """Whose way to the dues are the totals alone."""
+    return may_read_totals(actor) and not may_read_ledger(actor)
+
+
+def may_read_units(actor: Actor) -> bool:
+    """Delegates, dues contacts, the secretariat, the treasurer and auditors may read the figures that dues rest on."""
+    return may_declare_units(actor) or may_read_ledger(actor)
+
+
+def may_read_tariffs(actor: Actor) -> bool:
+    """Everybody may read the tariff."""
+    return actor.hat is not Capacity.NONE
+
+
+def may_read_own_dues(actor: Actor) -> bool:
+    """Representatives of a member may read what it owes and why, also after it has left."""
+    return actor.pays_for is not None
+
+
+def may_restore_vote(actor: Actor) -> bool:
+    """Representatives of a member may read how it gets a suspended vote back."""
+    return actor.hat is Capacity.MEMBER
+
+
+def may_read_dues_of(actor: Actor, card: object) -> bool:
+    """Representatives of a member, the secretariat, the treasurer and auditors may read the statement of its
+    account."""
+    member_id = getattr(getattr(card, "member", None), "id", None)
+    return (may_read_own_dues(actor) and actor.pays_for == member_id) or may_read_ledger(actor)

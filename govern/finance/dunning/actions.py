@@ -1,0 +1,298 @@
+"""Reminding: terms, texts, exceptions, and sending, which happens in the worker."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any
+
+from flask_babel import force_locale
+from sqlalchemy import delete, select
+from sqlalchemy.orm import aliased
+
+from govern.extensions import db
+from govern.finance.dues.actions.invoicing import charge_costs
+from govern.finance.dues.actions.payments import book_alone
+from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dunning import signals
+from govern.finance.dunning.models import (
+    DunningHold,
+    DunningItem,
+    DunningLetter,
+    DunningNotice,
+    DunningOverride,
+    DunningRun,
+    DunningTerms,
+    DunningText,
+    ExclusionProposal,
+)
+from govern.finance.dunning.queries import find_text, is_late_no_more, oldest_late, preview, why_stopped
+from govern.finance.dunning.rules import (
+    Answer,
+    Terms,
+    check_language,
+    check_terms,
+    check_text,
+    find_language,
+    levels_text,
+    text_of,
+)
+from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.contacts import Contact, contacts_of
+from govern.finance.invoices.queries.papers import party_of
+from govern.finance.invoices.rules import reference_of, title_of
+from govern.kernel import clock
+from govern.kernel.actor import SYSTEM, Actor, Capacity
+from govern.kernel.currency import Money
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.kernel.messages import shown
+from govern.kernel.texts import in_fours
+from govern.people.accounts.rules import hat_key
+from govern.people.members.models import Member
+from govern.people.members.queries.register import get_member
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import find_cluster, get_cluster, in_cluster_language
+from govern.services.jobs.actions import enqueue
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.words import link
+
+SEND_JOB = "dunning.send"
+LONGEST = 200
+
+
+@dataclass(frozen=True, slots=True)
+class Exclusion:
+    """A member late enough for its exclusion to be proposed; ``instalment_id`` is what is late longest."""
+
+    member_id: int
+    name: str
+    instalment_id: int
+    days_late: int
+
+
+def set_terms(actor: Actor, terms: Terms) -> None:
+    """New terms from now on; earlier ones stay on record."""
+    check_terms(terms)
+    levels = levels_text(terms.levels)
+    values = {"tolerance_minor": terms.tolerance_minor, "bank_days": terms.bank_days, "gap_days": terms.gap_days}
+    row = DunningTerms(levels=levels, **values, user_id=actor.user_id or 0, recorded_at=clock.now())
+    db.session.add(row)
+    db.session.flush()
+    record(actor, "dunning.terms_set", "dunning_terms", row.id, after=values | {"levels": levels})
+
+
+def set_text(actor: Actor, *, level: int, language: str, subject: str, body: str) -> None:
+    """The cluster's own text of a level in a language, instead of the one before."""
+    check_text(subject, body)
+    language = check_language(language)
+    texts = db.session.scalars(select(DunningText).where(DunningText.level == level))
+    text = next((one for one in texts if find_language(one.language) == language), None) or DunningText(level=level)
+    text.language, text.subject, text.body = language, subject.strip(), body.replace("\r\n", "\n").strip() + "\n"
+    db.session.add(text)
+    db.session.flush()
+    after = {"level": level, "language": language, "subject": text.subject, "body": text.body}
+    record(actor, "dunning.text_set", "dunning_text", text.id, after=after)
+
+
+def set_override(actor: Actor, member: Member, *, extra_days: int, language: str, no_fee: bool) -> None:
+    """More days, another language or no fee for one member."""
+    if extra_days < 0:
+        raise InputError(_("Extra days cannot be below 0."))
+    language = check_language(language) if language else ""
+    row = db.session.get(DunningOverride, member.id) or DunningOverride(member_id=member.id)
+    row.extra_days, row.language, row.no_fee = extra_days, language, no_fee
+    db.session.add(row)
+    db.session.flush()
+    after = {"extra_days": extra_days, "language": language, "no_fee": no_fee}
+    record(actor, "dunning.override_set", "member", member.id, after=after)
+
+
+def hold(actor: Actor, member: Member, *, until_on: date, reason: str, today: date) -> DunningHold:
+    """No notice to ``member`` up to ``until_on``. The vote is not touched: that needs a relief of two persons."""
+    if not reason.strip():
+        raise InputError(_("Say why reminders are paused."))
+    if until_on < today:
+        raise InputError(_("Choose a day after today."))
+    values = {"member_id": member.id, "until_on": until_on, "reason": reason.strip()[:LONGEST]}
+    row = DunningHold(**values, set_at=clock.now(), set_by_id=actor.user_id or 0, set_by=actor.name)
+    db.session.add(row)
+    db.session.flush()
+    record(actor, "dunning.held", "member", member.id, after=values)
+    return row
+
+
+def lift(actor: Actor, held: DunningHold) -> None:
+    """End a hold before its day."""
+    if held.lifted_at is not None:
+        raise RuleBrokenError(_("This pause has already ended."))
+    held.lifted_at = clock.now()
+    db.session.flush()
+    record(actor, "dunning.lifted", "member", held.member_id, after={"hold": held.id})
+
+
+def ask_sending(actor: Actor) -> DunningRun:
+    """Have the worker send what is due. RuleBrokenError while the bank is not known well enough, or nothing is due."""
+    book_alone()
+    cluster = get_cluster()
+    found = preview(clock.today(cluster.zone), cluster.currency)
+    if found.stopped:
+        raise RuleBrokenError(found.stopped)
+    if not found.due:
+        raise RuleBrokenError(_("Nobody gets a reminder today."))
+    if db.session.scalar(select(DunningRun.id).where(DunningRun.ended_at.is_(None))) is not None:
+        raise RuleBrokenError(_("Reminders are already being sent."))
+    run = DunningRun(asked_at=clock.now(), asked_by_id=actor.user_id or 0, asked_by=actor.name, bank_day=found.bank_day)
+    db.session.add(run)
+    db.session.flush()
+    record(actor, "dunning.asked", "dunning_run", run.id, after={"due": len(found.due), "bank_day": found.bank_day})
+    enqueue(f"dunning:{run.id}", SEND_JOB, {"run": run.id})
+    return run
+
+
+def send_in_worker(arguments: Mapping[str, Any]) -> None:
+    """The job: send what is due now, all or nothing; a second time it finds the run ended and does nothing."""
+    book_alone()
+    run = db.session.get_one(DunningRun, arguments["run"], with_for_update=True)
+    if run.ended_at is not None:
+        return
+    actor = Actor(run.asked_by_id, run.asked_by, Capacity.STAFF)
+    cluster = get_cluster()
+    on = clock.today(cluster.zone)
+    found = preview(on, cluster.currency)
+    if not found.stopped:
+        contacts = contacts_of([one.case.member_id for one in found.due], on)
+        for one in found.due:
+            _send(actor, run, one, contacts.get(one.case.member_id, []), on)
+        run.notices = len(found.due)
+    run.ended_at, run.outcome = clock.now(), in_cluster_language(found.stopped)
+    db.session.flush()
+    record(actor, "dunning.sent", "dunning_run", run.id, after={"notices": run.notices, "stopped": run.outcome})
+
+
+def _send(actor: Actor, run: DunningRun, one: Answer, people: list[Contact], on: date) -> None:
+    cluster, case = get_cluster(), one.case
+    language = find_language(case.language) or cluster.locale
+    fee = None
+    if one.fee_minor:
+        text = f"Fee for reminder {one.level}"
+        fee = charge_costs(actor, get_member(case.member_id), amount_minor=one.fee_minor, text=text, issued_on=on)
+    party = party_of(case.member_id)
+    with force_locale(language):
+        subject, body = find_text(one.level, language)
+        subject, body = text_of(str(subject), values := _values(one, on)), text_of(str(body), values)
+        way = (_("Pay, or ask for instalments"), link("/dues/mine", hat_key(Capacity.MEMBER, case.member_id)))
+    notice = DunningNotice(
+        run_id=run.id,
+        member_id=case.member_id,
+        level=one.level,
+        language=language,
+        sent_to=", ".join(person.email for person in people),
+        address="\n".join(line for line in (party.name, *party.address.splitlines(), party.country) if line),
+        subject=subject,
+        body=body,
+        total_minor=case.total,
+        currency=cluster.currency,
+        sent_on=on,
+        sent_at=clock.now(),
+        fee_invoice_id=fee.id if fee is not None else None,
+    )
+    db.session.add(notice)
+    db.session.flush()
+    items = [
+        DunningItem(notice_id=notice.id, instalment_id=part.instalment_id, level=level, open_minor=part.open_minor)
+        for part, level in one.parts
+    ]
+    db.session.add_all(items)
+    db.session.flush()
+    with force_locale(language):
+        for person in people:
+            queue_mail(
+                key=f"dunning:{notice.id}:{person.id or person.email}",
+                to=person.email,
+                subject=notice.subject,
+                text=notice.body,
+                button=way if person.id else None,  # others have no way to sign in
+                user_id=person.id,
+            )
+    after = {"member": case.code, "level": one.level, "total_minor": case.total}
+    after["people"] = [person.id for person in people if person.id is not None]
+    record(actor, "dunning.notice_sent", "dunning_notice", notice.id, after=after)
+
+
+def note_posted(actor: Actor, notice: DunningNotice, *, on: date) -> DunningLetter:
+    """The notice went out as a letter."""
+    if db.session.get(DunningLetter, notice.id) is not None:
+        raise RuleBrokenError(_("This letter was already posted."))
+    made = DunningLetter(notice_id=notice.id, posted_on=on, posted_by_id=actor.user_id or 0, posted_by=actor.name)
+    db.session.add(made)
+    db.session.flush()
+    record(actor, "dunning.letter_posted", "dunning_notice", notice.id, after={"on": on})
+    return made
+
+
+def _values(one: Answer, on: date) -> dict[str, str]:
+    """What the placeholders of a text stand for."""
+    cluster, case = get_cluster(), one.case
+    currency = cluster.currency
+    tariff = find_tariff(on.year)
+    oldest = min(part.due_on for part in case.parts)
+    lines = [
+        _(
+            "- %(what)s, invoice %(number)s, due on %(day)s: %(amount)s",
+            what=title_of(part.what),
+            number=part.number,
+            day=part.due_on,
+            amount=Money(part.open_minor, currency),
+        )
+        for part in case.parts
+    ]
+    numbers = dict.fromkeys(part.number for part in case.parts)
+    suspended = oldest + timedelta(days=tariff.suspend_after_days if tariff is not None else 90)
+    return {
+        "member": case.name,
+        "amount": shown(Money(case.total, currency)),
+        "days": str((on - oldest).days),
+        "items": "\n".join(map(str, lines)),
+        "references": ", ".join(in_fours(reference_of(number)) for number in numbers),
+        "iban": in_fours(sender_on(on).iban) or str(_("our account")),
+        "fee": shown(Money(one.fee_minor, currency)),
+        "suspended_on": shown(suspended),
+        "cluster": cluster.name,
+    }
+
+
+def propose_exclusions(_arguments: Mapping[str, Any] | None = None) -> None:
+    """Once a day: bring members later than the tariff allows to those who decide, once for the same instalment.
+
+    Nobody while the bank is not up to date: it may have been paid.
+    """
+    cluster = find_cluster()
+    today = clock.today(cluster.zone) if cluster else None
+    tariff = find_tariff(today.year) if today else None
+    if today is None or tariff is None or why_stopped(today):  # the first two: not founded yet, or without a tariff
+        return
+    known, now = set(db.session.scalars(select(ExclusionProposal.instalment_id))), clock.now()
+    found = [row for row in oldest_late(today, tariff.exclude_after_days) if row.instalment_id not in known]
+    late = [Exclusion(row.member_id, row.name, row.instalment_id, (today - row.due_on).days) for row in found]
+    for one in late:
+        values = {"instalment_id": one.instalment_id, "member_id": one.member_id, "days_late": one.days_late}
+        db.session.add(ExclusionProposal(**values, proposed_at=now))
+        record(SYSTEM, "exclusion.proposed", "member", one.member_id, after=values)
+    db.session.flush()
+    if late:
+        signals.exclusions_proposed.send(SYSTEM, late)
+
+
+def withdraw_exclusions() -> list[int]:
+    """Take back the rounds of proposals whose ground has gone; returns their instalments, to be proposed again."""
+    cluster = find_cluster()
+    if cluster is None:
+        return []
+    other = aliased(ExclusionProposal)
+    late = select(other.proposed_at).where(~is_late_no_more(other.instalment_id, clock.today(cluster.zone)))
+    told = ExclusionProposal.instalment_id, ExclusionProposal.member_id
+    over = delete(ExclusionProposal).where(ExclusionProposal.proposed_at.not_in(late))
+    rows = db.session.execute(over.returning(*told)).all()
+    for instalment_id, member_id in rows:
+        record(SYSTEM, "exclusion.withdrawn", "member", member_id, after={"instalment_id": instalment_id})
+    return [instalment_id for instalment_id, _member_id in rows]

@@ -1,0 +1,77 @@
+"""Shapes of what is typed on the pages of reminders."""
+
+import re
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from wtforms import BooleanField, IntegerField, StringField, TextAreaField
+from wtforms.validators import InputRequired, Length, NumberRange, Optional
+
+from govern.finance.dunning.rules import Level, Terms
+from govern.kernel.currency import major_text
+from govern.kernel.errors import InputError
+from govern.services.cluster.forms import DayToCome
+from govern.web.amounts import minor_typed
+from govern.web.forms import EditForm, text_value
+
+LINE = re.compile(r"(\d{1,4})(?:\s+(\S+))?")
+
+
+class TermsForm(EditForm):
+    """When members are reminded, and what stops it."""
+
+    levels = TextAreaField(_l("Levels"), [InputRequired(_l("Write each level on its own line."))])
+    tolerance = StringField(_l("No reminder for this amount or less"))
+    bank_days = IntegerField(_l("Newest bank statement at most this many days old"), [Optional(), NumberRange(0, 90)])
+    gap_days = IntegerField(
+        _l("Days between two reminders"), [InputRequired(_l("Type a number of days.")), NumberRange(0, 365)]
+    )
+
+    def show(self, terms: Terms, currency: str) -> "TermsForm":
+        """Fill in the terms in force."""
+        self.levels.data = "\n".join(
+            f"{level.days} {major_text(level.fee_minor, currency)}" if level.fee_minor else str(level.days)
+            for level in terms.levels
+        )
+        self.tolerance.data = major_text(terms.tolerance_minor, currency)
+        self.bank_days.data, self.gap_days.data = terms.bank_days, terms.gap_days
+        return self
+
+    def read(self, currency: str) -> Terms:
+        """The terms as typed; InputError naming the lines that are no level."""
+        levels, faults = [], []
+        for number, line in enumerate(text_value(self.levels).splitlines(), 1):
+            found = LINE.fullmatch(line.strip())
+            if found is None:
+                faults.append(_("Line %(number)s must be days and a fee, such as 45 or 75 10.00.", number=number))
+                continue
+            levels.append(Level(int(found[1]), minor_typed(found[2], currency) if found[2] else 0))
+        if faults:
+            raise InputError(faults)
+        tolerance = minor_typed(text_value(self.tolerance) or "0", currency)
+        return Terms(tuple(levels), tolerance, self.bank_days.data, self.gap_days.data or 0)
+
+
+class TextForm(FlaskForm):
+    """The text of a level in a language."""
+
+    level = IntegerField(_l("Level"), [InputRequired(_l("Type the level, such as 1.")), NumberRange(1, 5)])
+    language = StringField(_l("Language"), [InputRequired(_l("Type its code, such as en.")), Length(min=2, max=8)])
+    subject = StringField(_l("Subject"), [InputRequired(_l("Type a subject.")), Length(max=200)])
+    body = TextAreaField(_l("Text"), [InputRequired(_l("Write the text.")), Length(max=8000)])
+
+
+class OverrideForm(EditForm):
+    """What holds for one member instead."""
+
+    extra_days = IntegerField(_l("Extra days"), [Optional(), NumberRange(0, 365)])
+    language = StringField(_l("Language"), [Length(max=8)])
+    no_fee = BooleanField(_l("No fee"))
+
+
+class HoldForm(FlaskForm):
+    """No reminders until a day."""
+
+    until_on = DayToCome(_l("Until"), [InputRequired(_l("Choose the last day of the pause."))])
+    reason = StringField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=200)])

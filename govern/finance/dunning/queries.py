@@ -1,0 +1,292 @@
+"""Reads of reminders: terms, who is due for what, what was sent."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from itertools import groupby
+from operator import attrgetter
+from typing import Any
+
+from sqlalchemy import ColumnElement, and_, func, or_, select
+from sqlalchemy.orm import InstrumentedAttribute
+
+from govern.database import fetch
+from govern.extensions import db
+from govern.finance.banking.queries.accounts import list_bank_days
+from govern.finance.banking.queries.collecting import collector
+from govern.finance.banking.queries.lines import count_received
+from govern.finance.dues.queries.invoices import asked_on, open_on
+from govern.finance.dues.queries.standing import granted_on
+from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dunning.models import (
+    DunningHold,
+    DunningItem,
+    DunningLetter,
+    DunningNotice,
+    DunningOverride,
+    DunningRun,
+    DunningTerms,
+    DunningText,
+)
+from govern.finance.dunning.rules import (
+    Answer,
+    Case,
+    Level,
+    Part,
+    Terms,
+    answer,
+    default_text,
+    find_language,
+    known_until,
+    levels_of,
+    stale,
+)
+from govern.finance.invoices.models import Invoice
+from govern.kernel.findings import Finding
+from govern.kernel.messages import gettext as _
+from govern.people.members.queries.register import member_card
+
+SOME = 100
+"""Notices shown at once."""
+
+
+@dataclass(frozen=True, slots=True)
+class Preview:
+    """What sending would do on a day: ``stopped`` says why nothing is sent at all; ``due`` and ``others`` by member."""
+
+    on: date
+    stopped: str
+    bank_day: date | None
+    due: tuple[Answer, ...]
+    others: tuple[Answer, ...]
+
+
+def get_terms(on: date) -> Terms:
+    """The terms in force; where none were set, the levels of the tariff of the year and no fee."""
+    row = db.session.scalars(select(DunningTerms).order_by(DunningTerms.id.desc()).limit(1)).first()
+    if row is not None:
+        return Terms(levels_of(row.levels), row.tolerance_minor, row.bank_days, row.gap_days)
+    tariff = find_tariff(on.year)
+    days = tariff.reminder_days if tariff is not None else "15,45,75"
+    return Terms(tuple(Level(int(one)) for one in days.split(",") if one.strip()))
+
+
+def _late(on: date) -> Any:
+    part = asked_on(on)
+    sent = (
+        select(
+            DunningItem.instalment_id,
+            func.max(DunningItem.level).label("level"),
+            func.max(DunningNotice.sent_on).label("sent_on"),
+        )
+        .join(DunningNotice, DunningNotice.id == DunningItem.notice_id)
+        .group_by(DunningItem.instalment_id)
+        .subquery("sent")
+    )
+    hold = (
+        select(DunningHold.member_id, func.max(DunningHold.until_on).label("until_on"))
+        .where(DunningHold.lifted_at.is_(None), DunningHold.until_on >= on)
+        .group_by(DunningHold.member_id)
+        .subquery("hold")
+    )
+    granted = granted_on(on)
+    return (
+        select(
+            part.c.id,
+            part.c.member_id,
+            part.c.due_on,
+            part.c.open_minor,
+            Invoice.number,
+            Invoice.text,
+            member_card.c.code,
+            member_card.c.name,
+            func.coalesce(sent.c.level, 0).label("level"),
+            sent.c.sent_on,
+            hold.c.until_on,
+            func.coalesce(granted.c.hold, 0).label("granted"),
+            DunningOverride.extra_days,
+            DunningOverride.no_fee,
+            DunningOverride.language,
+            part.c.id.in_(collector().running(on)).label("collected"),
+        )
+        .join(Invoice, Invoice.id == part.c.invoice_id)
+        .join(member_card, member_card.c.id == part.c.member_id)
+        .outerjoin(sent, sent.c.instalment_id == part.c.id)
+        .outerjoin(hold, hold.c.member_id == part.c.member_id)
+        .outerjoin(granted, granted.c.member_id == part.c.member_id)
+        .outerjoin(DunningOverride, DunningOverride.member_id == part.c.member_id)
+        .where(part.c.due_on < on)
+        .order_by(member_card.c.code, part.c.member_id, part.c.due_on, part.c.id)
+    )
+
+
+def list_cases(on: date) -> list[Case]:
+    """Every member with something late on ``on``, with what was sent and what stops a notice."""
+    cases = []
+    for member_id, group in groupby(db.session.execute(_late(on)), key=attrgetter("member_id")):
+        rows = list(group)
+        rows = [row for row in rows if not row.collected] or rows
+        first = rows[0]
+        parts = tuple(
+            Part(row.id, row.number, row.text, row.due_on, int(row.open_minor), row.level, row.sent_on) for row in rows
+        )
+        cases.append(
+            Case(
+                member_id,
+                first.code,
+                first.name,
+                parts,
+                held=_held(first),
+                extra_days=first.extra_days or 0,
+                no_fee=bool(first.no_fee),
+                language=first.language or "",
+            )
+        )
+    return cases
+
+
+def _held(row: Any) -> str:
+    if row.collected:
+        return _("It is being collected by direct debit.")
+    if row.granted:
+        return _("The member has more time: a pause was approved.")
+    return _("Paused until %(day)s.", day=row.until_on) if row.until_on is not None else ""
+
+
+def preview(on: date, currency: str) -> Preview:
+    """Who would get what on ``on``, who not and why; five statements, however many members."""
+    terms, accounts = get_terms(on), list_bank_days()
+    answers = [answer(case, terms, on, currency) for case in list_cases(on)]
+    return Preview(
+        on,
+        stale(accounts, count_received(), terms, on),
+        known_until(accounts),
+        tuple(one for one in answers if one.level),
+        tuple(one for one in answers if not one.level),
+    )
+
+
+def bank_known_until() -> date | None:
+    """The day up to which the statements of every account are in; None while one has none."""
+    return known_until(list_bank_days())
+
+
+def why_stopped(on: date) -> str:
+    """Why nobody is reminded or proposed for exclusion on ``on``; "" when the bank is known well enough."""
+    return stale(list_bank_days(), count_received(), get_terms(on), on)
+
+
+def find_text(level: int, language: str) -> tuple[str, str]:
+    """Subject and text of a level: the cluster's own in the language, else in any way it wrote it, else ours."""
+    rows = db.session.scalars(select(DunningText).where(DunningText.level == level).order_by(DunningText.id)).all()
+    own = next((row for row in rows if find_language(row.language) == language), rows[0] if rows else None)
+    return (own.subject, own.body) if own is not None else default_text(level)
+
+
+def list_texts() -> Sequence[DunningText]:
+    """The cluster's own texts by level and language."""
+    return db.session.scalars(select(DunningText).order_by(DunningText.level, DunningText.language)).all()
+
+
+def list_notices(member_id: int | None = None) -> Sequence[Any]:
+    """Rows (DunningNotice, member code, member name) of what was sent, newest first, of one member or the last ones."""
+    statement = (
+        select(DunningNotice, member_card.c.code, member_card.c.name)
+        .join(member_card, member_card.c.id == DunningNotice.member_id)
+        .order_by(DunningNotice.id.desc())
+        .limit(SOME)
+    )
+    if member_id is not None:
+        statement = statement.where(DunningNotice.member_id == member_id)
+    return db.session.execute(statement).all()
+
+
+def list_letters() -> Sequence[Any]:
+    """Rows as ``list_notices`` has them of those that reached nobody by e-mail and were not posted, oldest first."""
+    return db.session.execute(
+        select(DunningNotice, member_card.c.code, member_card.c.name)
+        .join(member_card, member_card.c.id == DunningNotice.member_id)
+        .outerjoin(DunningLetter, DunningLetter.notice_id == DunningNotice.id)
+        .where(DunningNotice.sent_to == "", DunningLetter.notice_id.is_(None))
+        .order_by(DunningNotice.id)
+        .limit(SOME)
+    ).all()
+
+
+def find_letter(notice_id: int) -> DunningLetter | None:
+    """When the notice was posted as a letter, and by whom; None when it was not."""
+    return db.session.get(DunningLetter, notice_id)
+
+
+def list_runs() -> Sequence[DunningRun]:
+    """The last sendings, newest first."""
+    return db.session.scalars(select(DunningRun).order_by(DunningRun.id.desc()).limit(5)).all()
+
+
+def get_notice(notice_id: int) -> DunningNotice:
+    """The notice, or NotFoundError."""
+    return fetch(DunningNotice, notice_id)
+
+
+def get_hold(hold_id: int) -> DunningHold:
+    """The hold, or NotFoundError."""
+    return fetch(DunningHold, hold_id)
+
+
+def find_override(member_id: int) -> DunningOverride | None:
+    """What holds for the member instead, or None."""
+    return db.session.get(DunningOverride, member_id)
+
+
+def list_holds(member_id: int) -> Sequence[DunningHold]:
+    """Holds of a member, newest first, ended ones too."""
+    of_member = select(DunningHold).where(DunningHold.member_id == member_id)
+    return db.session.scalars(of_member.order_by(DunningHold.id.desc())).all()
+
+
+def oldest_late(on: date, days: int) -> Sequence[Any]:
+    """(member_id, name, instalment_id, due_on) of members whose oldest open instalment is more than ``days`` late."""
+    part = asked_on(on)
+    ranked = (
+        select(
+            part.c.member_id,
+            part.c.id,
+            part.c.due_on,
+            func.row_number().over(partition_by=part.c.member_id, order_by=(part.c.due_on, part.c.id)).label("nth"),
+        )
+        .where(part.c.due_on < on, part.c.id.not_in(collector().running(on)))
+        .subquery("ranked")
+    )
+    granted = granted_on(on)
+    statement = (
+        select(ranked.c.member_id, member_card.c.name, ranked.c.id.label("instalment_id"), ranked.c.due_on)
+        .join(member_card, member_card.c.id == ranked.c.member_id)
+        .outerjoin(granted, granted.c.member_id == ranked.c.member_id)
+        .where(and_(ranked.c.nth == 1, or_(granted.c.hold.is_(None), granted.c.hold == 0)))
+        .order_by(member_card.c.code)
+    )
+    return [row for row in db.session.execute(statement) if (on - row.due_on).days > days]
+
+
+def is_late_no_more(instalment_id: InstrumentedAttribute[int], on: date) -> ColumnElement[bool]:
+    """Condition: nothing is open of the instalment of this column; paid, credited, or agreed anew."""
+    part = open_on(on)
+    return ~instalment_id.in_(select(part.c.id))
+
+
+def check_reminders() -> Finding:
+    """Every sending that ended sent what it says, and no notice is without what it reminds of."""
+    sent = (
+        select(DunningNotice.run_id, func.count().label("count")).group_by(DunningNotice.run_id).subquery("sent_by_run")
+    )
+    wrong = select(DunningRun.id).outerjoin(sent, sent.c.run_id == DunningRun.id)
+    wrong = wrong.where(DunningRun.ended_at.is_not(None), DunningRun.notices != func.coalesce(sent.c.count, 0))
+    faults = [f"Sending {key} of reminders did not send what it says." for key in db.session.scalars(wrong)]
+    bare = select(DunningNotice.id).where(DunningNotice.id.not_in(select(DunningItem.notice_id)))
+    faults += [f"Reminder {key} reminds of nothing." for key in db.session.scalars(bare.order_by(DunningNotice.id))]
+    count = db.session.scalars(select(func.count()).select_from(DunningNotice)).one()
+    return Finding("reminders: sent once, each for what was late", count, tuple(faults))
+
+
+CHECKS = (check_reminders,)
+"""What ``govern check`` verifies of reminders."""

@@ -1,0 +1,16 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+
+from govern.finance.dunning.actions import SEND_JOB, propose_exclusions, send_in_worker
+from govern.finance.dunning.queries import CHECKS
+from govern.finance.dunning.routes import bp
+from govern.services.audit.signals import checks
+from govern.services.jobs.signals import daily_jobs, jobs
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    jobs.fill(app, {SEND_JOB: send_in_worker})
+    daily_jobs.fill(app, {"dunning.propose_exclusions": propose_exclusions})
+    checks.connect(app, *CHECKS)

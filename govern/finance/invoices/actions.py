@@ -1,0 +1,339 @@
+"""What is done to invoices. Each action checks, changes, books, records; it flushes and never commits."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict, replace
+from datetime import date
+
+from sqlalchemy import func, insert, literal, select, update
+
+from govern.extensions import db
+from govern.finance.invoices.models import Billing, EarlyOffer, Instalment, Invoice, InvoiceParty, InvoiceSending
+from govern.finance.invoices.queries import agreed_on, find_order, is_cancelled
+from govern.finance.invoices.queries.contacts import Contact, contacts_of
+from govern.finance.invoices.queries.papers import InvoiceDocument, papers_of
+from govern.finance.invoices.rules import (
+    CHARGE,
+    CREDIT_NOTE,
+    DUES,
+    JOINING,
+    OPENING,
+    InvoiceDraft,
+    Parts,
+    Sender,
+    check_instalments,
+    check_sender,
+    checked_bic,
+    checked_iban,
+    compact,
+    lines_text,
+    title_of,
+)
+from govern.finance.ledger.actions import post_dues, reverse_entry, take_from_year
+from govern.finance.ledger.queries.balances import get_entry
+from govern.finance.ledger.rules import (
+    CHARGES_PASSED_ON,
+    DUES_INCOME,
+    JOINING_FEES,
+    OPENING_BALANCES,
+    RECEIVABLES,
+    EntryDraft,
+    LegDraft,
+)
+from govern.kernel import clock
+from govern.kernel.actor import Actor, Capacity
+from govern.kernel.countries import country_code
+from govern.kernel.currency import Money
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.kernel.texts import in_fours
+from govern.people.accounts.rules import hat_key
+from govern.people.members.queries.addresses import member_address
+from govern.services.audit.actions import record
+from govern.services.cluster.actions import draw_number
+from govern.services.cluster.queries import translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.words import link
+
+# --- Who bills: what stands on invoices about the cluster.
+
+
+def set_billing(actor: Actor, sender: Sender, *, from_day: date) -> Billing:
+    """What invoices say about the cluster from ``from_day`` on; older invoices keep what stood there.
+
+    InputError for account numbers with a wrong digit and for what an invoice lacks.
+    """
+    clean = replace(
+        sender,
+        country=country_code(sender.country) or sender.country,
+        vat_id=compact(sender.vat_id),
+        iban=checked_iban(sender.iban) if sender.iban else "",
+        bic=checked_bic(sender.bic),
+        creditor_id=compact(sender.creditor_id),
+    )
+    check_sender(clean)
+    row = db.session.scalar(select(Billing).where(Billing.valid_from == from_day)) or Billing(valid_from=from_day)
+    for name, value in asdict(clean).items():
+        setattr(row, name, value)
+    row.recorded_at = clock.now()
+    db.session.add(row)
+    db.session.flush()
+    record(actor, "billing.set", "billing", row.id, after={**asdict(clean), "from": from_day})
+    return row
+
+
+# --- Invoices: issued with gapless numbers, answered by credit notes, paid by agreed instalments.
+#
+# Each books its claim. Who may be billed, and what a member's credit settles, is the matter of govern.finance.dues.
+
+BOOKED_AGAINST = {DUES: DUES_INCOME, JOINING: JOINING_FEES, CHARGE: CHARGES_PASSED_ON, OPENING: OPENING_BALANCES}
+"""Kind of an invoice -> the other account of its entry. Dues are income of their own year (see ``post_dues``)."""
+
+
+def issue_invoice(actor: Actor, draft: InvoiceDraft, parts: Parts, *, issued_on: date) -> Invoice:
+    """Ask for the amount of ``draft`` in these parts; RuleBrokenError when they do not fit it."""
+    check_instalments(parts, draft.amount_minor, draft.currency, issued_on)
+    invoice = _claim(actor, draft, parts, issued_on=issued_on, booked_on=issued_on)
+    _keep_party(invoice)
+    db.session.add_all(EarlyOffer(invoice_id=invoice.id, until_on=day, minor=minor) for day, minor in draft.offers)
+    db.session.flush()
+    after = {"number": invoice.number, "member": draft.member_id, "amount_minor": draft.amount_minor}
+    record(actor, "invoice.issued", "invoice", invoice.id, after=after | {"due": list(parts)})
+    return invoice
+
+
+def take_over(actor: Actor, draft: InvoiceDraft, *, due_on: date, booked_on: date) -> Invoice:
+    """An open item of earlier books, numbered and booked on the day these books begin."""
+    parts = [(due_on, draft.amount_minor)]
+    return _claim(actor, draft, parts, issued_on=min(booked_on, due_on), booked_on=booked_on)
+
+
+def _claim(actor: Actor, draft: InvoiceDraft, parts: Parts, *, issued_on: date, booked_on: date) -> Invoice:
+    sequence, number = _draw(booked_on)
+    legs = (
+        LegDraft(RECEIVABLES, draft.amount_minor, draft.member_id),
+        LegDraft(BOOKED_AGAINST[draft.kind], -draft.amount_minor, draft.member_id),
+    )
+    text = f"{draft.text}, {number}" if draft.kind == OPENING else f"{draft.text}, invoice {number}"
+    year = booked_on.year if draft.kind == OPENING else draft.fiscal_year
+    entry = post_dues(actor, EntryDraft(booked_on, text, number, legs), year=year, currency=draft.currency)
+    invoice = Invoice(
+        number=number,
+        year=booked_on.year,
+        sequence=sequence,
+        member_id=draft.member_id,
+        fiscal_year=draft.fiscal_year,
+        kind=draft.kind,
+        text=draft.text,
+        issued_on=issued_on,
+        amount_minor=draft.amount_minor,
+        currency=draft.currency,
+        computation=lines_text(draft.lines),
+        entry_id=entry.id,
+    )
+    db.session.add(invoice)
+    db.session.flush()
+    _add_parts(invoice, parts, plan=1, agreed=issued_on)
+    return invoice
+
+
+def _draw(day: date) -> tuple[int, str]:
+    sequence = draw_number("invoice", day.year)
+    return sequence, f"{day.year}-{sequence:04}"
+
+
+def _add_parts(invoice: Invoice, parts: Parts, *, plan: int, agreed: date) -> None:
+    db.session.execute(
+        insert(Instalment),
+        [
+            {
+                "invoice_id": invoice.id,
+                "plan": plan,
+                "position": position,
+                "due_on": due_on,
+                "amount_minor": minor,
+                "agreed_on": agreed,
+            }
+            for position, (due_on, minor) in enumerate(parts, 1)
+        ],
+    )
+
+
+def _keep_party(invoice: Invoice, purchase_order: str = "") -> None:
+    """Keep name and address of the member as they stand at the issue."""
+    columns = ["name", "address", "country", "buyer_reference"]
+    now = select(literal(invoice.id), literal(purchase_order), *(member_address.c[column] for column in columns))
+    found = now.where(member_address.c.id == invoice.member_id)
+    db.session.execute(insert(InvoiceParty).from_select(["invoice_id", "purchase_order", *columns], found))
+
+
+def name_order(actor: Actor, invoice: Invoice, purchase_order: str) -> None:
+    """The payer's purchase order stands on the invoice from now on; "" for none."""
+    before, party = find_order(invoice), db.session.get(InvoiceParty, invoice.id)
+    if party is None:  # an open item of earlier books
+        _keep_party(invoice, purchase_order)
+    else:
+        party.purchase_order = purchase_order
+        db.session.flush()
+    told = {"purchase_order": purchase_order}
+    record(actor, "invoice.order_named", "invoice", invoice.id, before={"purchase_order": before}, after=told)
+
+
+def issue_credit_note(actor: Actor, invoice: Invoice, *, reason: str, on: date) -> Invoice:
+    """Answer ``invoice`` with a credit note of the opposite amount. Nothing is edited or deleted.
+
+    RuleBrokenError without a reason, for a credit note, or when it is cancelled already.
+    """
+    if invoice.kind == CREDIT_NOTE:
+        raise RuleBrokenError(_("A credit note is not cancelled. Issue a new invoice instead."))
+    if is_cancelled(invoice):
+        raise RuleBrokenError(_("Invoice %(number)s is cancelled already.", number=invoice.number))
+    if not reason.strip():
+        raise RuleBrokenError(_("Say why the invoice is cancelled; the reason is printed on the credit note."))
+    if on < invoice.issued_on:
+        raise RuleBrokenError(_("An invoice cannot be cancelled before it was issued."))
+    sequence, number = _draw(on)
+    claim = get_entry(invoice.entry_id)
+    entry = reverse_entry(
+        actor,
+        claim,
+        booked_on=take_from_year(actor, claim, on=on, currency=invoice.currency),
+        text=f"Credit note {number} for {invoice.number}: {reason}",
+        currency=invoice.currency,
+    )
+    note = Invoice(
+        number=number,
+        year=on.year,
+        sequence=sequence,
+        member_id=invoice.member_id,
+        fiscal_year=invoice.fiscal_year,
+        kind=CREDIT_NOTE,
+        text=reason,
+        issued_on=on,
+        amount_minor=-invoice.amount_minor,
+        currency=invoice.currency,
+        cancels_id=invoice.id,
+        entry_id=entry.id,
+    )
+    db.session.add(note)
+    db.session.flush()
+    _keep_party(note, find_order(invoice))
+    _add_parts(note, [(on, note.amount_minor)], plan=1, agreed=on)
+    record(actor, "invoice.cancelled", "invoice", invoice.id, after={"credit_note": number, "reason": reason})
+    return note
+
+
+def check_plan(invoice: Invoice, parts: Parts, document: str) -> None:
+    """Whether the invoice can be paid in these parts; RuleBrokenError says why not."""
+    if invoice.kind == CREDIT_NOTE or is_cancelled(invoice):
+        raise RuleBrokenError(_("Invoice %(number)s asks for nothing any more.", number=invoice.number))
+    if not document.strip():
+        raise RuleBrokenError(_("Name the document that contains the agreement."))
+    check_instalments(parts, invoice.amount_minor, invoice.currency, invoice.issued_on)
+
+
+def agree_plan(actor: Actor, invoice: Invoice, parts: Parts, *, on: date, document: str) -> None:
+    """Replace the instalments of a live invoice from ``on`` by ``parts``, agreed in ``document`` by two persons.
+
+    What was paid stays paid: the parts sum to the whole invoice, so name what is settled as the first of them.
+    """
+    check_plan(invoice, parts, document)
+    current = Instalment.invoice_id == invoice.id, agreed_on(on)
+    before = db.session.execute(
+        select(Instalment.due_on, Instalment.amount_minor).where(*current).order_by(Instalment.position)
+    ).all()
+    plans = db.session.scalars(select(func.max(Instalment.plan)).where(Instalment.invoice_id == invoice.id)).one()
+    db.session.execute(update(Instalment).where(*current).values(replaced_on=on))
+    _add_parts(invoice, parts, plan=plans + 1, agreed=on)
+    record(
+        actor,
+        "invoice.rescheduled",
+        "invoice",
+        invoice.id,
+        before={"due": [tuple(row) for row in before]},
+        after={"due": list(parts), "on": on, "document": document},
+    )
+
+
+# --- Sending invoices to those who pay them.
+
+ENCLOSURE = "invoice"
+
+
+def send_invoice(actor: Actor, invoice: Invoice, *, on: date) -> InvoiceSending:
+    """Mail the invoice to whom the member's bills go; again, when it is asked for again.
+
+    RuleBrokenError where nobody has an address, and for a cancelled invoice: it would ask for money nobody owes.
+    """
+    if is_cancelled(invoice):
+        raise RuleBrokenError(
+            _("Invoice %(number)s is cancelled. Send the credit note instead.", number=invoice.number)
+        )
+    sent = send_invoices(actor, [invoice], on=on)
+    if not sent[0].sent_to:
+        raise RuleBrokenError(
+            _("This member has no dues contact, no delegate and no e-mail address. Print the invoice.")
+        )
+    return sent[0]
+
+
+def send_invoices(actor: Actor, invoices: Sequence[Invoice], *, on: date) -> list[InvoiceSending]:
+    """Mail each invoice to whom its member's bills go.
+
+    Members without any address are noted as such, so that their invoices can be printed.
+    """
+    contacts = contacts_of({invoice.member_id for invoice in invoices}, on)
+    now, made = clock.now(), []
+    for invoice in invoices:
+        to = ", ".join(person.email for person in contacts.get(invoice.member_id, []))
+        made.append(InvoiceSending(invoice_id=invoice.id, sent_to=to, sent_at=now, sent_by=actor.name))
+    db.session.add_all(made)
+    db.session.flush()
+    for paper, sending in zip(papers_of(invoices), made, strict=True):
+        for person in contacts.get(paper.invoice.member_id, []):
+            _mail(paper, sending, person)
+        # Keys, not addresses: nothing is ever taken out of the log, and a person's address must be (docs: privacy).
+        people = [person.id for person in contacts.get(paper.invoice.member_id, []) if person.id is not None]
+        record(actor, "invoice.sent", "invoice", paper.invoice.id, after={"sending": sending.id, "people": people})
+    return made
+
+
+def _mail(paper: InvoiceDocument, sending: InvoiceSending, person: Contact) -> None:
+    """In the language of the person; the PDF is in that of the cluster."""
+    invoice = paper.invoice
+    with translated_for(person):
+        values = {"number": invoice.number, "amount": Money(abs(invoice.amount_minor), invoice.currency)}
+        if paper.original:
+            subject = _("Credit note %(number)s: %(amount)s", **values)
+        else:
+            subject = _("Invoice %(number)s: %(amount)s", **values)
+        queue_mail(
+            key=f"invoice-sending:{sending.id}:{person.id or person.email}",
+            to=person.email,
+            subject=subject,
+            text="\n".join(map(str, _asked(paper))),
+            button=(
+                _("See the invoice"),
+                link(f"/dues/invoices/{invoice.id}", hat_key(Capacity.MEMBER, invoice.member_id)),
+            ),
+            user_id=person.id,
+            enclosure=f"{ENCLOSURE}:{invoice.id}",
+        )
+
+
+def _asked(paper: InvoiceDocument) -> Iterator[str]:
+    """What the invoice is for, and how and when it is paid."""
+    invoice, currency = paper.invoice, paper.invoice.currency
+    yield _("%(member)s: %(text)s", member=paper.party.name, text=title_of(invoice.text))
+    if paper.original:
+        return
+    yield ""
+    if paper.debit is not None:
+        yield _("We collect the amount from your account. You need not pay.")
+        return
+    for day, minor in paper.early:
+        yield _("If you pay by %(day)s, %(amount)s is enough.", day=day, amount=Money(minor, currency))
+    for day, minor in paper.parts:
+        yield _("%(amount)s is due on %(day)s.", amount=Money(minor, currency), day=day)
+    if paper.sender.iban:
+        account = in_fours(paper.sender.iban)
+        yield _("Pay to %(iban)s and name the reference %(reference)s.", iban=account, reference=paper.reference)

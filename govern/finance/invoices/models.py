@@ -1,0 +1,126 @@
+"""Invoices and credit notes, their instalments, and who billed whom. Amounts are minor units."""
+
+from datetime import date, datetime
+
+from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from govern.database import Instant
+from govern.extensions import Model
+from govern.services.audit.models import certified
+
+
+@certified()
+class Invoice(Model):
+    """A numbered claim on a member. A cancelled one is answered by a credit note of the opposite amount, never edited.
+
+    ``computation`` keeps the lines as they stood when it was issued.
+    """
+
+    __tablename__ = "invoice"
+    __table_args__ = (UniqueConstraint("year", "sequence"), Index("ix_invoice_member", "member_id"))
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    number: Mapped[str] = mapped_column(unique=True)
+    year: Mapped[int]
+    sequence: Mapped[int]
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
+    fiscal_year: Mapped[int]
+    kind: Mapped[str]
+    text: Mapped[str]
+    issued_on: Mapped[date]
+    amount_minor: Mapped[int] = mapped_column(BigInteger)
+    currency: Mapped[str]
+    computation: Mapped[str] = mapped_column(default="[]")
+    cancels_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), unique=True)
+    entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"))
+
+
+@certified()
+class Instalment(Model):
+    """A part of an invoice with its own due day; every invoice has at least one.
+
+    A payment plan agreed later replaces the whole set: the old parts hold before ``replaced_on``, the new ones (of the
+    next ``plan``) from ``agreed_on`` on, so that standing on an earlier day stays what it was.
+    """
+
+    __tablename__ = "instalment"
+    __table_args__ = (UniqueConstraint("invoice_id", "plan", "position"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"))
+    plan: Mapped[int] = mapped_column(default=1)
+    position: Mapped[int]
+    agreed_on: Mapped[date]
+    replaced_on: Mapped[date | None]
+    due_on: Mapped[date]
+    amount_minor: Mapped[int] = mapped_column(BigInteger)
+
+
+@certified()
+class EarlyOffer(Model):
+    """``minor`` less for an invoice when everything is paid by ``until_on``; as it was issued. It lapses by itself."""
+
+    __tablename__ = "early_offer"
+    __table_args__ = (UniqueConstraint("invoice_id", "until_on"), CheckConstraint("minor > 0", name="positive"))
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"))
+    until_on: Mapped[date]
+    minor: Mapped[int] = mapped_column(BigInteger)
+
+
+@certified()
+class Billing(Model):
+    """What stands on invoices about the cluster itself, from a day on; a change adds a row.
+
+    ``tax_category``: O (dues are outside the scope of VAT) or E (exempt), with the reason in words.
+    """
+
+    __tablename__ = "billing"
+    __table_args__ = (CheckConstraint("tax_category IN ('O', 'E')", name="tax_category"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    valid_from: Mapped[date] = mapped_column(unique=True)
+    seller: Mapped[str]
+    address: Mapped[str]
+    country: Mapped[str]
+    registration: Mapped[str] = mapped_column(default="")
+    vat_id: Mapped[str] = mapped_column(default="")
+    tax_category: Mapped[str] = mapped_column(default="O")
+    exemption: Mapped[str]
+    iban: Mapped[str] = mapped_column(default="")
+    bic: Mapped[str] = mapped_column(default="")
+    creditor_id: Mapped[str] = mapped_column(default="")
+    terms: Mapped[str] = mapped_column(default="")
+    recorded_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@certified()
+class InvoiceParty(Model):
+    """To whom an invoice went, as it stood on the day of issue: a member that moves later changes no old invoice.
+
+    Only the payer's ``purchase_order`` may be told later.
+    """
+
+    __tablename__ = "invoice_party"
+
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), primary_key=True)
+    name: Mapped[str]
+    address: Mapped[str] = mapped_column(default="")
+    country: Mapped[str] = mapped_column(default="")
+    buyer_reference: Mapped[str] = mapped_column(default="")
+    purchase_order: Mapped[str] = mapped_column(default="")
+
+
+@certified(without=("sent_to",))
+class InvoiceSending(Model):
+    """An invoice was mailed to these addresses; each time is a row."""
+
+    __tablename__ = "invoice_sending"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"), index=True)
+    sent_to: Mapped[str]
+    sent_at: Mapped[datetime] = mapped_column(Instant)
+    sent_by: Mapped[str]

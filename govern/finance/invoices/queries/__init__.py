@@ -1,0 +1,96 @@
+"""Reads of invoices and credit notes as documents; what is paid of them govern.finance.dues knows."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from datetime import date
+
+from sqlalchemy import ColumnElement, and_, exists, func, or_, select
+from sqlalchemy.orm import aliased
+
+from govern.database import fetch
+from govern.extensions import db
+from govern.finance.invoices.models import EarlyOffer, Instalment, Invoice, InvoiceParty
+from govern.finance.invoices.rules import DUES
+
+
+def live_on(day: date) -> ColumnElement[bool]:
+    """Condition: the invoice is a claim on ``day`` - issued, no credit note, and not answered by one until then."""
+    note = aliased(Invoice)
+    return and_(
+        Invoice.issued_on <= day,
+        Invoice.cancels_id.is_(None),
+        ~exists().where(note.cancels_id == Invoice.id, note.issued_on <= day),
+    )
+
+
+def agreed_on(day: date) -> ColumnElement[bool]:
+    """Condition: the instalment belongs to the plan that holds on ``day``."""
+    return and_(Instalment.agreed_on <= day, or_(Instalment.replaced_on.is_(None), Instalment.replaced_on > day))
+
+
+def get_invoice(invoice_id: int) -> Invoice:
+    """The invoice, or NotFoundError."""
+    return fetch(Invoice, invoice_id)
+
+
+def list_live(invoice_ids: Collection[int]) -> Sequence[Invoice]:
+    """Those of the invoices that were not cancelled, in the order of their numbers."""
+    statement = select(Invoice).where(Invoice.id.in_(invoice_ids), _never_cancelled(), Invoice.cancels_id.is_(None))
+    return db.session.scalars(statement.order_by(Invoice.year, Invoice.sequence)).all()
+
+
+def _never_cancelled() -> ColumnElement[bool]:
+    note = aliased(Invoice)
+    return ~exists().where(note.cancels_id == Invoice.id)
+
+
+def find_live_invoice(member_id: int, fiscal_year: int, kind: str = DUES) -> Invoice | None:
+    """The invoice of this kind for the year that no credit note answers, or None."""
+    asked = Invoice.member_id == member_id, Invoice.fiscal_year == fiscal_year, Invoice.kind == kind
+    return db.session.scalar(select(Invoice).where(*asked, _never_cancelled()))
+
+
+def list_billed(fiscal_year: int) -> set[int]:
+    """Members that were asked for the dues of the year, also by an invoice that was cancelled since."""
+    return set(
+        db.session.scalars(select(Invoice.member_id).where(Invoice.fiscal_year == fiscal_year, Invoice.kind == DUES))
+    )
+
+
+def find_related(invoice: Invoice) -> Invoice | None:
+    """The credit note that answers the invoice, or the invoice that a credit note answers, or None."""
+    return db.session.scalar(
+        select(Invoice).where(
+            Invoice.id == invoice.cancels_id if invoice.cancels_id else Invoice.cancels_id == invoice.id
+        )
+    )
+
+
+def find_order(invoice: Invoice) -> str:
+    """The payer's purchase order, "" for none."""
+    return db.session.scalar(select(InvoiceParty.purchase_order).where(InvoiceParty.invoice_id == invoice.id)) or ""
+
+
+def is_cancelled(invoice: Invoice) -> bool:
+    """Whether a credit note answers the invoice."""
+    return db.session.scalar(select(Invoice.id).where(Invoice.cancels_id == invoice.id)) is not None
+
+
+def list_offers(invoice_ids: Collection[int]) -> Mapping[int, Sequence[tuple[date, int]]]:
+    """(last day, minor units less) of each offer of these invoices, by invoice; the first day first."""
+    found: dict[int, list[tuple[date, int]]] = defaultdict(list)
+    statement = select(EarlyOffer).where(EarlyOffer.invoice_id.in_(invoice_ids)).order_by(EarlyOffer.until_on)
+    for one in db.session.scalars(statement):
+        found[one.invoice_id].append((one.until_on, one.minor))
+    return found
+
+
+def list_issued(fiscal_year: int, *, after: int = 0, limit: int | None = None) -> Sequence[Invoice]:
+    """Invoices and credit notes of a fiscal year in the order of their numbers, without the first ``after``."""
+    statement = select(Invoice).where(Invoice.fiscal_year == fiscal_year).order_by(Invoice.year, Invoice.sequence)
+    return db.session.scalars(statement.offset(after).limit(limit)).all()
+
+
+def count_issued(fiscal_year: int) -> int:
+    """How many there are."""
+    return db.session.scalars(select(func.count()).where(Invoice.fiscal_year == fiscal_year)).one()

@@ -1,0 +1,63 @@
+"""Whom to write to about money."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+
+from sqlalchemy import and_, func, select
+from sqlalchemy.orm import aliased
+
+from govern.extensions import db
+from govern.kernel.actor import Role
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.signed_in import agreed_on
+from govern.people.members.queries.addresses import member_address
+
+
+@dataclass(frozen=True, slots=True)
+class Contact:
+    """An address for bills and reminders; ``id``: the person's, None for the organisation's own address.
+
+    ``locale``: the language that the person chose, if any.
+    """
+
+    id: int | None
+    name: str
+    email: str
+    locale: str = ""
+
+
+def contacts_of(members: Iterable[int], on: date) -> dict[int, list[Contact]]:
+    """For each member its dues contacts, or else its delegates, or else an address of the organisation.
+
+    That is the one named for its invoices, though nobody there has accepted yet, before the one for everything.
+    The people of a member that has left stay: what it owes stays owed.
+    """
+    person = aliased(User)
+    post = and_(
+        Appointment.member_id == member_address.c.id,
+        agreed_on(on),
+        Appointment.role.in_([Role.DUES_CONTACT, Role.DELEGATE]),
+    )
+    written = func.coalesce(member_address.c.billing, member_address.c.email)
+    statement = (
+        select(member_address.c.id, member_address.c.name, written, Appointment.role, person)
+        .outerjoin(Appointment, post)
+        .outerjoin(person, person.id == Appointment.user_id)
+        .where(member_address.c.id.in_(list(members)))
+        .order_by(Appointment.id)
+    )
+    people: dict[int, dict[Role | None, list[Contact]]] = defaultdict(lambda: defaultdict(list))
+    for member_id, name, addresses, role, user in db.session.execute(statement):
+        if user is not None:
+            people[member_id][Role(role)].append(Contact(user.id, user.name, user.email, user.locale or ""))
+        else:
+            people[member_id][None] = [Contact(None, name, email) for email in _addresses(addresses)]
+    return {key: of[Role.DUES_CONTACT] or of[Role.DELEGATE] or of[None] for key, of in people.items()}
+
+
+def _addresses(written: str) -> list[str]:
+    """Lists of members often have several addresses in the one field."""
+    return [one for one in re.split(r"[\s,;]+", written) if re.fullmatch(r"[^@]+@[^@]+\.[^@]+", one)]

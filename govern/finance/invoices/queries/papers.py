@@ -1,0 +1,158 @@
+"""What stands on the paper of an invoice or a credit note."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.invoices import signals
+from govern.finance.invoices.models import Instalment, Invoice, InvoiceParty
+from govern.finance.invoices.queries import list_offers
+from govern.finance.invoices.queries.billing import list_billings, sender_of
+from govern.finance.invoices.rules import (
+    DirectDebit,
+    EInvoice,
+    Item,
+    Line,
+    Parts,
+    Party,
+    Sender,
+    lines_of,
+    reference_of,
+    title_of,
+)
+from govern.people.members.queries.addresses import member_address
+
+
+@dataclass(frozen=True, slots=True)
+class InvoiceDocument:
+    """An invoice or a credit note as it was issued; nothing that happened later changes it."""
+
+    invoice: Invoice
+    sender: Sender
+    party: Party
+    lines: Sequence[Line]
+    parts: Parts
+    original: Invoice | None
+    debit: DirectDebit | None
+    offers: Sequence[tuple[date, int]] = ()
+
+    @property
+    def early(self) -> list[tuple[date, int]]:
+        """(last day, minor units that settle the whole invoice until then)."""
+        return [(day, self.invoice.amount_minor - minor) for day, minor in self.offers]
+
+    @property
+    def reference(self) -> str:
+        """The payment reference; a credit note names that of the invoice it answers."""
+        return reference_of((self.original or self.invoice).number)
+
+    @property
+    def items(self) -> list[Item]:
+        """The lines that contribute something; one line with the whole where there are none."""
+        total = abs(self.invoice.amount_minor)
+        items = [Item(line.text, line.minor) for line in self.lines if line.minor]
+        if sum(item.minor for item in items) == total:
+            return items
+        return [Item(title_of((self.original or self.invoice).text), total)]
+
+    @property
+    def e_invoice(self) -> EInvoice:
+        """The same as other programs read it."""
+        invoice, original = self.invoice, self.original
+        return EInvoice(
+            number=invoice.number,
+            issued_on=invoice.issued_on,
+            currency=invoice.currency,
+            sender=self.sender,
+            party=self.party,
+            items=self.items,
+            notes=[title_of(invoice.text), *(line.text for line in self.lines if not line.minor)],
+            reference=self.reference,
+            parts=[] if original else self.parts,
+            period=(date(invoice.fiscal_year, 1, 1), date(invoice.fiscal_year, 12, 31)),
+            answers=(original.number, original.issued_on) if original else None,
+            debit=self.debit,
+            early=self.early,
+        )
+
+
+def get_paper(invoice: Invoice) -> InvoiceDocument:
+    """One invoice as a document."""
+    return papers_of([invoice])[0]
+
+
+def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
+    """Invoices as documents, in the same order. A fixed number of statements."""
+    ids = [invoice.id for invoice in invoices]
+    cancelled = [one.cancels_id for one in invoices if one.cancels_id]
+    found = db.session.scalars(select(Invoice).where(Invoice.id.in_(cancelled))) if cancelled else ()
+    originals = {one.id: one for one in found}
+    parts: dict[int, list[tuple[date, int]]] = defaultdict(list)
+    first_plan = select(Instalment.invoice_id, Instalment.due_on, Instalment.amount_minor).where(
+        Instalment.invoice_id.in_(ids), Instalment.plan == 1
+    )
+    for invoice_id, due_on, minor in db.session.execute(first_plan.order_by(Instalment.position)):
+        parts[invoice_id].append((due_on, minor))
+    senders, parties, offers = list_billings(), _parties(invoices), list_offers(ids)
+    find_orders = signals.debit_orders.find()
+    orders = find_orders(invoices) if find_orders else {}
+    papers = []
+    for invoice in invoices:
+        original = originals.get(invoice.cancels_id or 0)
+        sender = sender_of(senders, invoice.issued_on)
+        debit = None if original is not None or not sender.creditor_id else orders.get(invoice.id)
+        papers.append(
+            InvoiceDocument(
+                invoice=invoice,
+                sender=sender,
+                party=parties[invoice.id],
+                lines=lines_of((original or invoice).computation),
+                parts=parts[invoice.id],
+                original=original,
+                debit=debit,
+                offers=offers.get(invoice.id, ()),
+            )
+        )
+    return papers
+
+
+def _parties(invoices: Sequence[Invoice]) -> dict[int, Party]:
+    """To whom each went; what was not kept at its issue is read from the member."""
+    statement = (
+        select(
+            Invoice.id,
+            member_address.c.code,
+            member_address.c.name,
+            member_address.c.address,
+            member_address.c.country,
+            member_address.c.buyer_reference,
+            InvoiceParty.name.label("kept_name"),
+            InvoiceParty.address.label("kept_address"),
+            InvoiceParty.country.label("kept_country"),
+            InvoiceParty.buyer_reference.label("kept_reference"),
+            InvoiceParty.purchase_order,
+        )
+        .join(member_address, member_address.c.id == Invoice.member_id)
+        .outerjoin(InvoiceParty, InvoiceParty.invoice_id == Invoice.id)
+        .where(Invoice.id.in_([invoice.id for invoice in invoices]))
+    )
+    return {row.id: _party(row) for row in db.session.execute(statement)}
+
+
+def _party(row: Any) -> Party:
+    if row.kept_name is None:
+        return Party(row.code, row.name, row.address, row.country, reference=row.buyer_reference)
+    return Party(
+        row.code, row.kept_name, row.kept_address, row.kept_country, row.country, row.kept_reference, row.purchase_order
+    )
+
+
+def party_of(member_id: int) -> Party:
+    """Name and address of a member as they are now."""
+    row = db.session.execute(select(member_address).where(member_address.c.id == member_id)).one()
+    return Party(row.code, row.name, row.address, row.country)

@@ -1,0 +1,75 @@
+"""Invoices and credit notes as page to print, PDF and e-invoice; who bills. Their addresses are those of dues."""
+
+from flask import Blueprint, make_response, redirect, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.finance.invoices import queries, rules
+from govern.finance.invoices.actions import name_order, set_billing
+from govern.finance.invoices.forms import BillingForm, OrderForm
+from govern.finance.invoices.handlers import e_invoice_file, invoice_document, invoice_name, invoice_print
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.billing import list_billings, sender_on
+from govern.finance.invoices.queries.papers import get_paper
+from govern.finance.invoices.rules import title_of
+from govern.services.cluster.queries import today_here
+from govern.services.files.routes import send, send_pdf, why_no_pdf
+from govern.services.files.rules import XML
+from govern.web.access import actor, allow
+from govern.web.forms import editing, flash_message, submitted, text_value
+from govern.web.pages import page
+
+bp = Blueprint("invoices", __name__, url_prefix="/dues")
+bp.add_app_template_filter(title_of, "invoice_title")
+
+
+@bp.get("/invoices/<int:invoice_id>/print")
+@allow(rules.may_read_invoice, invoice=queries.get_invoice)
+def print_invoice(invoice: Invoice) -> Response:
+    """The invoice as it was issued, to be printed from the browser."""
+    return make_response(invoice_print(get_paper(invoice), why_no_pdf()))
+
+
+@bp.get("/invoices/<int:invoice_id>/pdf")
+@allow(rules.may_read_invoice, invoice=queries.get_invoice)
+def pdf(invoice: Invoice) -> Response:
+    """The same as PDF with the e-invoice inside."""
+    paper = get_paper(invoice)
+    instead = url_for("invoices.print_invoice", invoice_id=invoice.id)
+    return send_pdf(invoice_document(paper), invoice_name(paper), instead)
+
+
+@bp.get("/invoices/<int:invoice_id>/e-invoice")
+@allow(rules.may_read_invoice, invoice=queries.get_invoice)
+def e_invoice(invoice: Invoice) -> Response:
+    """The e-invoice alone."""
+    paper = get_paper(invoice)
+    return send(f"{invoice_name(paper)}.xml", XML, e_invoice_file(paper))
+
+
+@bp.route("/invoices/<int:invoice_id>/order", methods=["GET", "POST"])
+@allow(rules.may_name_order, invoice=queries.get_invoice)
+def order(invoice: Invoice) -> Response:
+    """Put the payer's purchase order on the invoice."""
+    form = editing(OrderForm, purchase_order=queries.find_order(invoice))
+    if form.validate_on_submit():
+        name_order(actor(), invoice, text_value(form.purchase_order))
+        flash_message(_("The purchase order is on the invoice."))
+        return redirect(url_for("dues.invoice", invoice_id=invoice.id), code=303)
+    return page("invoices/order.html", form=form, invoice=invoice)
+
+
+@bp.route("/billing", methods=["GET", "POST"])
+@allow(rules.may_keep_billing)
+def billing() -> Response:
+    """Set what stands on invoices from today on; older ones stay as they are."""
+    stored, today = BillingForm(formdata=None), today_here()
+    stored.fill(sender_on(today))
+    form = (BillingForm() if stored.is_submitted() else stored).guard(stored)
+    if submitted(
+        form,
+        lambda: set_billing(actor(), form.read(sender_on(today)), from_day=today),
+        _("Saved. New invoices use it."),
+    ):
+        return redirect(url_for("invoices.billing"), code=303)
+    return page("invoices/billing.html", form=form, known=list_billings())

@@ -1,0 +1,214 @@
+"""Shapes of what is typed on the pages of the books. Amounts are typed in major units with a dot."""
+
+from collections.abc import Iterable
+from datetime import date
+from secrets import token_hex
+from typing import Any
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from flask_wtf.file import FileField
+from wtforms import (
+    BooleanField,
+    DateField,
+    FieldList,
+    Form,
+    FormField,
+    HiddenField,
+    SelectField,
+    StringField,
+    TextAreaField,
+)
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import InputRequired, Length
+
+from govern.finance.ledger.rules import AccountKind, ClosingPoint, FundKind, LegDraft, Use
+from govern.kernel.canonical import digest
+from govern.kernel.errors import InputError
+from govern.services.jobs.rules import submission_key
+from govern.web.amounts import minor_typed
+from govern.web.forms import EditForm, text_value
+
+LONG = 300
+KEY_BYTES = 16
+LINES, MORE, MOST = 4, 4, 60
+
+
+def offer_use(uses: Iterable[tuple[str, str]]) -> list[SelectChoice]:
+    """What a cost can be for, with nothing in front; no choice at all where there is none."""
+    found = [SelectChoice(value=key, label=name) for key, name in uses]
+    return [SelectChoice(value="", label=_("No budget line")), *found] if found else []
+
+
+class OnceForm(FlaskForm):
+    """A form that makes something once, however often it is sent: ``once`` is drawn when it is shown."""
+
+    once = HiddenField(default=lambda: token_hex(KEY_BYTES))
+
+    def key(self, kind: str, user_id: int, object_id: int = 0) -> str:
+        """What ``jobs.actions.find_made`` is asked with; whoever changes a field asks for something else."""
+        apart = {"once", "csrf_token", "file"}
+        content = {field.name: str(field.data) for field in self if field.name not in apart}
+        return submission_key(text_value(self.once), kind, user_id, object_id, content)
+
+
+class LineForm(Form):
+    """One leg: an account, a fund, what it was for, and an amount on one side."""
+
+    account = SelectField(_l("Account"), validate_choice=False)
+    use = SelectField(_l("Budget line"), validate_choice=False)
+    fund = SelectField(_l("Fund"), validate_choice=False)
+    debit = StringField(_l("Debit"))
+    credit = StringField(_l("Credit"))
+
+
+class EntryForm(OnceForm):
+    """An entry written by hand; empty lines are left out."""
+
+    booked_on = DateField(_l("Booked on"), [InputRequired(_l("Choose the day it belongs to."))])
+    text = StringField(_l("What is booked"), [Length(max=LONG)])
+    document = StringField(_l("Document"), [Length(max=LONG)])
+    supplier = StringField(_l("Supplier"), [Length(max=LONG)])
+    invoice = StringField(_l("Number of the invoice"), [Length(max=LONG)])
+    file = FileField(_l("File of the document"))
+    lines = FieldList(FormField(LineForm), min_entries=LINES, max_entries=MOST)
+
+    def offer(self, accounts: Iterable[Any], funds: Iterable[Any], uses: Iterable[tuple[str, str]]) -> "EntryForm":
+        """Fill in the accounts and funds to choose from, and what a cost can be for."""
+        chart = [SelectChoice(value="", label=_("Choose an account"))]
+        chart += [SelectChoice(value=a.code, label=f"{a.code} {a.name}") for a in accounts]
+        purses = [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
+        ends = offer_use(uses)
+        for line in self.lines:
+            form: Any = line
+            form.account.choices, form.fund.choices, form.use.choices = chart, purses, ends
+        return self
+
+    def more(self) -> None:
+        """Room for some more legs."""
+        for _nth in range(min(MORE, MOST - len(self.lines))):
+            self.lines.append_entry()
+
+    def read_legs(self, currency: str) -> list[LegDraft]:
+        """The lines that are filled in; InputError naming those that are not a leg."""
+        legs, faults = [], []
+        for number, line in enumerate(self.lines, 1):
+            account, debit, credit = text_value(line.account), text_value(line.debit), text_value(line.credit)
+            if not debit and not credit:
+                if account:
+                    faults.append(_("Line %(number)s: type an amount.", number=number))
+                continue
+            if not account or (debit and credit):
+                faults.append(_("Line %(number)s: choose an account and type one amount.", number=number))
+                continue
+            try:
+                minor = minor_typed(debit or credit, currency)
+            except InputError as wrong:
+                faults.append(_("Line %(number)s: %(why)s", number=number, why=wrong.faults[0]))
+                continue
+            use = (
+                Use(text_value(line.use), text_value(self.supplier), text_value(self.invoice))
+                if text_value(line.use)
+                else None
+            )
+            legs.append(LegDraft(account, minor if debit else -minor, fund=text_value(line.fund), use=use))
+        if faults:
+            raise InputError(faults)
+        return legs
+
+
+class ReasonForm(OnceForm):
+    """From which day, and why."""
+
+    on = DateField(_l("Day"), [InputRequired(_l("Choose the day."))])
+    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)])
+
+
+class AskForm(FlaskForm):
+    """Why a period has to be reopened."""
+
+    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)])
+
+
+class AccountForm(FlaskForm):
+    """An account of the cluster's own."""
+
+    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as 6210."))])
+    name = StringField(_l("Name"), [InputRequired(_l("Type a name."))])
+    kind = SelectField(_l("Kind"))
+    cash = BooleanField(_l("It is a bank account or cash"))
+
+    def offer(self, kinds: dict[AccountKind, Any]) -> "AccountForm":
+        """Fill in the kinds to choose from."""
+        self.kind.choices = [SelectChoice(value=kind.value, label=str(label)) for kind, label in kinds.items()]
+        return self
+
+
+class NameForm(EditForm):
+    """Another name."""
+
+    name = StringField(_l("Name"), [InputRequired(_l("Type a name."))])
+
+
+class FundForm(FlaskForm):
+    """A fund."""
+
+    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as G-TOURISM."))])
+    name = StringField(_l("Name"), [InputRequired(_l("Type a name."))])
+    kind = SelectField(_l("Kind"))
+    department = SelectField(_l("Department"), coerce=int, default=0)
+
+    def offer(self, kinds: dict[FundKind, Any], departments: Iterable[Any]) -> "FundForm":
+        """Fill in kinds and departments to choose from."""
+        self.kind.choices = [SelectChoice(value=kind.value, label=str(label)) for kind, label in kinds.items()]
+        self.department.choices = [SelectChoice(value=0, label=_("None"))]
+        self.department.choices += [SelectChoice(value=d.id, label=d.name) for d in departments]
+        return self
+
+
+class PromiseForm(FlaskForm):
+    """What a department promised, one instalment a line."""
+
+    department = SelectField(_l("Department"), [InputRequired(_l("Choose the department."))], validate_choice=False)
+    fund = SelectField(_l("Fund"), validate_choice=False)
+    what = StringField(_l("What"), [InputRequired(_l("Say what is promised.")), Length(max=LONG)])
+    document = StringField(_l("Document"), [InputRequired(_l("Name the document.")), Length(max=LONG)])
+    parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment a line."))])
+
+    def offer(self, departments: Iterable[Any], funds: Iterable[Any]) -> "PromiseForm":
+        """Fill in departments and funds to choose from."""
+        self.department.choices = [SelectChoice(value=str(d.id), label=d.name) for d in departments]
+        self.fund.choices = [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
+        return self
+
+    def read_parts(self, currency: str) -> list[tuple[date, int]]:
+        """(day, minor units) of each line "2027-03-01 16800.00"; InputError naming the lines that are not so."""
+        parts, faults = [], []
+        for number, line in enumerate(text_value(self.parts).splitlines(), 1):
+            day, _blank, amount = line.strip().partition(" ")
+            try:
+                parts.append((date.fromisoformat(day), minor_typed(amount.strip(), currency) if amount.strip() else 0))
+            except (ValueError, InputError):
+                faults.append(
+                    _("Line %(number)s must be a day and an amount, such as 2027-03-01 16800.00.", number=number)
+                )
+        if faults:
+            raise InputError(faults)
+        return parts
+
+
+class CloseForm(FlaskForm):
+    """A period to be closed. ``seen``: what did not agree when it was shown (see ``ask_once``)."""
+
+    seen = HiddenField()
+    last_on = DateField(_l("Last day"), [InputRequired(_l("Choose the last day of the period."))])
+    remarks = TextAreaField(_l("Remarks"), [Length(max=LONG)])
+
+    def ask_once(self, points: Iterable[ClosingPoint]) -> None:
+        """InputError when something does not agree on the day typed, and this has not been shown yet."""
+        day = text_value(self.last_on)
+        mark = digest([day, *(point.text for point in points if not point.holds)])
+        if mark != digest([day]) and mark != self.seen.data:
+            self.seen.data = mark
+            raise InputError(_("Some checks failed. Look at them, or close anyway."))

@@ -1,0 +1,180 @@
+"""Balances, derived from posted legs."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from sqlalchemy import ColumnElement, Row, Select, and_, case, func, select
+
+from govern.database import fetch
+from govern.extensions import db
+from govern.finance.ledger.models import Account, Entry, Fund, Leg, Voucher
+from govern.finance.ledger.rules import LATER_DUES, AccountKind, LegDraft, source_of
+from govern.people.members.queries.register import member_card
+
+
+@dataclass(frozen=True, slots=True)
+class Balance:
+    """Sums of an account in one currency, minor units.
+
+    ``brought``: what it held before the time of ``debit`` and ``credit``. ``before``: the balance of income and expense
+    at the end of the year before. ``cash``: it holds money.
+    """
+
+    code: str
+    name: str
+    kind: AccountKind
+    currency: str
+    debit: int
+    credit: int
+    brought: int = 0
+    before: int = 0
+    cash: bool = False
+
+    @property
+    def balance(self) -> int:
+        """Positive when debits prevail."""
+        return self.brought + self.debit - self.credit
+
+
+def get_entry(entry_id: int) -> Entry:
+    """The entry, or NotFoundError."""
+    return fetch(Entry, entry_id)
+
+
+def get_account(code: str) -> Account:
+    """The account, or NotFoundError."""
+    return fetch(Account, code)
+
+
+def _posted(until: date | None) -> ColumnElement[bool]:
+    joined = and_(Entry.id == Leg.entry_id, Entry.posted.is_(True))
+    return joined if until is None else and_(joined, Entry.booked_on <= until)
+
+
+def balance_of(account: str, *, member_id: int | None = None, until: date | None = None) -> int:
+    """Debits minus credits of an account in minor units, of one member if given, up to and including ``until``."""
+    statement = select(func.coalesce(func.sum(Leg.minor), 0)).join(Entry, _posted(until))
+    statement = statement.where(Leg.account_code == account)
+    if member_id is not None:
+        statement = statement.where(Leg.member_id == member_id)
+    return int(db.session.scalars(statement).one())
+
+
+def select_balance(accounts: Iterable[str], until: date) -> Select[int]:
+    """What ``balance_of`` says of several accounts together, to be part of another statement."""
+    statement = select(func.coalesce(func.sum(Leg.minor), 0)).join(Entry, _posted(until))
+    return statement.where(Leg.account_code.in_(list(accounts)))
+
+
+def balances_by_member(account: str) -> dict[int, int]:
+    """Debits minus credits of an account for each member that has legs there."""
+    statement = (
+        select(Leg.member_id, func.sum(Leg.minor))
+        .join(Entry, _posted(None))
+        .where(Leg.account_code == account, Leg.member_id.is_not(None))
+        .group_by(Leg.member_id)
+    )
+    return {member_id: int(total) for member_id, total in db.session.execute(statement) if member_id is not None}
+
+
+def trial_balance(until: date | None = None, fund: str = "") -> Sequence[Balance]:
+    """Every account that was booked on, by code; the balances of a currency sum to 0, also those of one ``fund``."""
+    statement = (
+        select(
+            Account.code,
+            Account.name,
+            Account.kind,
+            Leg.currency,
+            func.sum(case((Leg.minor > 0, Leg.minor), else_=0)),
+            func.sum(case((Leg.minor < 0, -Leg.minor), else_=0)),
+        )
+        .join(Leg, Leg.account_code == Account.code)
+        .join(Entry, _posted(until))
+        .group_by(Account.code, Account.name, Account.kind, Leg.currency)
+        .order_by(Account.code, Leg.currency)
+    )
+    if fund:
+        statement = statement.where(Leg.fund_code == fund)
+    return [
+        Balance(code, name, AccountKind(kind), currency, int(debit), int(credit))
+        for code, name, kind, currency, debit, credit in db.session.execute(statement)
+    ]
+
+
+def legs_of(entry: Entry) -> list[LegDraft]:
+    """The sides of an entry, debits first as they were written."""
+    rows = db.session.scalars(select(Leg).where(Leg.entry_id == entry.id).order_by(Leg.id))
+    return [LegDraft(leg.account_code, leg.minor, leg.member_id, leg.fund_code) for leg in rows]
+
+
+def select_legs(account: Account) -> Select[Any]:
+    """Posted legs of an account with their entries and members, to be ordered and cut by the caller."""
+    return (
+        select(
+            Leg.id,
+            Leg.entry_id,
+            Leg.minor,
+            Leg.currency,
+            Entry.booked_on,
+            Entry.text,
+            member_card.c.name.label("member_name"),
+            Fund.name.label("fund_name"),
+        )
+        .join(Entry, _posted(None))
+        .join(Fund, Fund.code == Leg.fund_code)
+        .outerjoin(member_card, member_card.c.id == Leg.member_id)
+        .where(Leg.account_code == account.code)
+    )
+
+
+def run(statement: Select[Any]) -> Sequence[Row[Any]]:
+    """Rows of a statement made here and cut to a page by the caller."""
+    return db.session.execute(statement).all()
+
+
+def list_legs(entry: Entry) -> Sequence[Row[Any]]:
+    """Both sides of an entry with the names of account and member, as they were written."""
+    statement = (
+        select(
+            Leg.account_code,
+            Account.name.label("account_name"),
+            Account.kind.label("account_kind"),
+            Leg.member_id,
+            member_card.c.name.label("member_name"),
+            Leg.minor,
+            Leg.currency,
+            Fund.name.label("fund_name"),
+        )
+        .join(Account, Account.code == Leg.account_code)
+        .join(Fund, Fund.code == Leg.fund_code)
+        .outerjoin(member_card, member_card.c.id == Leg.member_id)
+        .where(Leg.entry_id == entry.id)
+        .order_by(Leg.id)
+    )
+    return db.session.execute(statement).all()
+
+
+def find_moved(entry: Entry) -> Entry | None:
+    """The entry that moved the income of dues billed by ``entry`` into their year, or None where none had to."""
+    whose = select(Leg.member_id).where(Leg.entry_id == entry.id)
+    waited = select(Leg.entry_id).where(Leg.account_code == LATER_DUES, Leg.member_id.in_(whose))
+    follows = (Entry.source == source_of(entry.id), Entry.reverses_id.is_(None))
+    return db.session.scalar(select(Entry).where(Entry.id.in_(waited), *follows))
+
+
+def year_of_income(entry_id: int) -> int:
+    """The year in which what was billed by the entry counts as income."""
+    entry = get_entry(entry_id)
+    return (find_moved(entry) or entry).booked_on.year
+
+
+def find_reversal(entry: Entry) -> int | None:
+    """The number of the entry that reverses this one, or None."""
+    return db.session.scalar(select(Entry.id).where(Entry.reverses_id == entry.id))
+
+
+def find_voucher(entry: Entry) -> Voucher | None:
+    """The document behind an entry written by hand; None for what another part of Govern booked."""
+    return db.session.get(Voucher, entry.id)

@@ -1,0 +1,181 @@
+"""Reports over the books: journal, an account over a time, income and expense by fund, money by fund."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from sqlalchemy import Select, case, extract, func, select
+
+from govern.extensions import db
+from govern.finance.ledger import signals
+from govern.finance.ledger.models import Account, Entry, Fund, Leg
+from govern.finance.ledger.rules import RESULT, AccountKind
+from govern.people.members.queries.register import member_card
+
+
+@dataclass(frozen=True, slots=True)
+class Span:
+    """A time of the books, both days included, and one fund or "" for all."""
+
+    first: date
+    last: date
+    fund: str = ""
+
+
+def _inside(statement: Any, span: Span) -> Any:
+    statement = statement.where(Entry.posted.is_(True), Entry.booked_on >= span.first, Entry.booked_on <= span.last)
+    return statement.where(Leg.fund_code == span.fund) if span.fund else statement
+
+
+def select_journal(span: Span) -> Select[Any]:
+    """Entries of the time, to be ordered and cut by the caller: id, booked_on, text, source."""
+    statement: Any = select(Entry.id, Entry.booked_on, Entry.text, Entry.source).where(
+        Entry.posted.is_(True), Entry.booked_on >= span.first, Entry.booked_on <= span.last
+    )
+    if span.fund:
+        statement = statement.where(Entry.id.in_(select(Leg.entry_id).where(Leg.fund_code == span.fund)))
+    found: Select[Any] = statement
+    return found
+
+
+def legs_of_entries(ids: Sequence[int]) -> dict[int, list[Any]]:
+    """Legs with the names of account and fund, by entry, as they were written."""
+    found: dict[int, list[Any]] = {key: [] for key in ids}
+    statement: Any = (
+        select(
+            Leg.entry_id,
+            Leg.account_code,
+            Account.name.label("account_name"),
+            Fund.name.label("fund_name"),
+            Leg.minor,
+            Leg.currency,
+        )
+        .join(Account, Account.code == Leg.account_code)
+        .join(Fund, Fund.code == Leg.fund_code)
+        .where(Leg.entry_id.in_(ids))
+        .order_by(Leg.id)
+    )
+    for row in db.session.execute(statement) if ids else ():
+        found[row.entry_id].append(row)
+    return found
+
+
+def list_lines(span: Span, account: str = "") -> Sequence[Any]:
+    """Every leg of the time in the order of days and entries, of one account if given; for files.
+
+    Rows: entry_id, booked_on, text, source, account_code, account_name, fund_name, member_name, minor, currency.
+    """
+    statement: Any = (
+        select(
+            Leg.entry_id,
+            Entry.booked_on,
+            Entry.text,
+            Entry.source,
+            Leg.account_code,
+            Account.name.label("account_name"),
+            Fund.name.label("fund_name"),
+            member_card.c.name.label("member_name"),
+            Leg.minor,
+            Leg.currency,
+        )
+        .join(Entry, Entry.id == Leg.entry_id)
+        .join(Account, Account.code == Leg.account_code)
+        .join(Fund, Fund.code == Leg.fund_code)
+        .outerjoin(member_card, member_card.c.id == Leg.member_id)
+        .order_by(Entry.booked_on, Entry.id, Leg.id)
+    )
+    if account:
+        statement = statement.where(Leg.account_code == account)
+    return db.session.execute(_inside(statement, span)).all()
+
+
+def sums_of_account(account: Account, span: Span) -> tuple[int, int, int]:
+    """(balance before the time, debits in it, credits in it) of an account, minor units.
+
+    Income and expense begin every year with 0.
+    """
+    before = case((Entry.booked_on < span.first, Leg.minor), else_=0)
+    inside = Entry.booked_on >= span.first
+    statement: Any = (
+        select(
+            func.coalesce(func.sum(before), 0),
+            func.coalesce(func.sum(case((inside & (Leg.minor > 0), Leg.minor), else_=0)), 0),
+            func.coalesce(func.sum(case((inside & (Leg.minor < 0), -Leg.minor), else_=0)), 0),
+        )
+        .join(Entry, Entry.id == Leg.entry_id)
+        .where(Entry.posted.is_(True), Entry.booked_on <= span.last, Leg.account_code == account.code)
+    )
+    if span.fund:
+        statement = statement.where(Leg.fund_code == span.fund)
+    if account.kind in RESULT:
+        statement = statement.where(Entry.booked_on >= date(span.first.year, 1, 1))
+    opening, debits, credits_ = db.session.execute(statement).one()
+    return int(opening), int(debits), int(credits_)
+
+
+def income_by_fund(span: Span) -> Sequence[Any]:
+    """Income and expense of the time, by fund and account.
+
+    Rows: fund_code, fund_name, code, name, kind, currency, result (income positive, expense negative).
+    """
+    statement: Any = (
+        select(
+            Fund.code.label("fund_code"),
+            Fund.name.label("fund_name"),
+            Account.code,
+            Account.name,
+            Account.kind,
+            Leg.currency,
+            (-func.sum(Leg.minor)).label("result"),
+        )
+        .join(Leg, Leg.account_code == Account.code)
+        .join(Entry, Entry.id == Leg.entry_id)
+        .join(Fund, Fund.code == Leg.fund_code)
+        .where(Account.kind.in_([kind.value for kind in RESULT]))
+        .group_by(Fund.code, Fund.name, Account.code, Account.name, Account.kind, Leg.currency)
+        .order_by(Fund.name, Account.code, Leg.currency)
+    )
+    return db.session.execute(_inside(statement, span)).all()
+
+
+def income_elsewhere(span: Span) -> Sequence[Any]:
+    """Income booked in the time that belongs to another year, and income of these years booked in another one.
+
+    Such are dues billed before they counted in their own year, or after its books were closed.
+    Rows: booked (year), year (it belongs to), currency, result (income positive).
+    """
+    belongs, booked = signals.income_years.get()().subquery(), extract("year", Entry.booked_on)
+    inside = Entry.booked_on.between(span.first, span.last) | belongs.c.year.between(span.first.year, span.last.year)
+    statement: Any = (
+        select(booked.label("booked"), belongs.c.year, Leg.currency, (-func.sum(Leg.minor)).label("result"))
+        .join(Entry, Entry.id == belongs.c.entry_id)
+        .join(Leg, Leg.entry_id == Entry.id)
+        .join(Account, Account.code == Leg.account_code)
+        .where(Account.kind == AccountKind.INCOME, Entry.posted.is_(True), booked != belongs.c.year, inside)
+        .group_by(booked, belongs.c.year, Leg.currency)
+        .having(func.sum(Leg.minor) != 0)
+        .order_by(booked, belongs.c.year, Leg.currency)
+    )
+    return db.session.execute(statement.where(Leg.fund_code == span.fund) if span.fund else statement).all()
+
+
+def cash_by_fund(on: date) -> Sequence[Any]:
+    """Money in bank and cash on a day, by fund and account: fund_code, fund_name, code, name, currency, minor."""
+    statement: Any = (
+        select(
+            Fund.code.label("fund_code"),
+            Fund.name.label("fund_name"),
+            Account.code,
+            Account.name,
+            Leg.currency,
+            func.sum(Leg.minor).label("minor"),
+        )
+        .join(Leg, Leg.account_code == Account.code)
+        .join(Entry, Entry.id == Leg.entry_id)
+        .join(Fund, Fund.code == Leg.fund_code)
+        .where(Account.cash.is_(True), Entry.posted.is_(True), Entry.booked_on <= on)
+        .group_by(Fund.code, Fund.name, Account.code, Account.name, Leg.currency)
+        .order_by(Fund.name, Account.code, Leg.currency)
+    )
+    return db.session.execute(statement).all()

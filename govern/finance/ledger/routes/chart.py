@@ -1,0 +1,124 @@
+"""The chart of accounts and the funds."""
+
+from flask import redirect, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.finance.ledger import actions, rules
+from govern.finance.ledger.forms import AccountForm, FundForm, NameForm
+from govern.finance.ledger.models import Account, Fund
+from govern.finance.ledger.queries.balances import get_account
+from govern.finance.ledger.queries.chart import get_fund, list_accounts, list_funds, used_accounts
+from govern.finance.ledger.routes import bp
+from govern.finance.ledger.routes.reports import FUND_KINDS, KINDS
+from govern.finance.ledger.rules import AccountKind, FundKind
+from govern.services.cluster.queries import list_departments, today_here
+from govern.web.access import actor, allow
+from govern.web.forms import accepted, attempt, editing, flash_message, run_and_flash, text_value
+from govern.web.pages import page
+
+
+def _chart(form: AccountForm) -> Response:
+    return page(
+        "ledger/chart.html",
+        form=form.offer(KINDS),
+        accounts=list_accounts(),
+        used=used_accounts(),
+        kinds=KINDS,
+        keeps=rules.may_keep_books(actor()),
+    )
+
+
+@bp.get("/accounts")
+@allow(rules.may_read_books)
+def chart() -> Response:
+    """Every account, and an own one to be added."""
+    return _chart(AccountForm(formdata=None))
+
+
+@bp.post("/accounts")
+@allow(rules.may_keep_books)
+def create_account() -> Response:
+    """Add an account."""
+    form = AccountForm().offer(KINDS)
+    if form.validate_on_submit() and (made := attempt(form, lambda: _add_account(form))):
+        flash_message(_("Account %(code)s is added.", code=made.code))
+        return redirect(url_for("ledger.chart"), code=303)
+    return _chart(form)
+
+
+def _add_account(form: AccountForm) -> Account:
+    kind = AccountKind(form.kind.data)
+    return actions.add_account(
+        actor(), code=text_value(form.code), name=text_value(form.name), kind=kind, cash=bool(form.cash.data)
+    )
+
+
+@bp.route("/accounts/<string:account_id>/edit", methods=["GET", "POST"])
+@allow(rules.may_keep_books, account=get_account)
+def edit_account(account: Account) -> Response:
+    """Rename an account."""
+    form, code = editing(NameForm, name=account.name), account.code
+    if form.validate_on_submit() and accepted(
+        form, lambda: actions.rename_account(actor(), account, name=text_value(form.name))
+    ):
+        flash_message(_("Account %(code)s is renamed.", code=code))
+        return redirect(url_for("ledger.account", account_id=code), code=303)
+    return page("ledger/edit_account.html", form=form, account=account)
+
+
+@bp.post("/accounts/<string:account_id>/close")
+@allow(rules.may_keep_books, account=get_account)
+def close_account(account: Account) -> Response:
+    """Take no more entries on it."""
+    code = account.code
+    run_and_flash(
+        lambda: actions.close_account(actor(), account, on=today_here()), _("Account %(code)s is closed.", code=code)
+    )
+    return redirect(url_for("ledger.account", account_id=code), code=303)
+
+
+def _funds(form: FundForm) -> Response:
+    return page(
+        "ledger/funds.html",
+        form=form,
+        funds=list_funds(),
+        departments={one.id: one.name for one in list_departments()},
+        kinds=FUND_KINDS,
+        keeps=rules.may_keep_books(actor()),
+    )
+
+
+@bp.get("/funds")
+@allow(rules.may_read_books)
+def funds() -> Response:
+    """Every fund, and one to be added."""
+    return _funds(FundForm(formdata=None).offer(FUND_KINDS, list_departments()))
+
+
+@bp.post("/funds")
+@allow(rules.may_keep_books)
+def create_fund() -> Response:
+    """Add a fund."""
+    form = FundForm().offer(FUND_KINDS, list_departments())
+    if form.validate_on_submit() and (made := attempt(form, lambda: _add_fund(form))):
+        flash_message(_("Fund %(code)s is added.", code=made.code))
+        return redirect(url_for("ledger.funds"), code=303)
+    return _funds(form)
+
+
+def _add_fund(form: FundForm) -> Fund:
+    kind, department = FundKind(form.kind.data), form.department.data or None
+    return actions.add_fund(
+        actor(), code=text_value(form.code), name=text_value(form.name), kind=kind, department_id=department
+    )
+
+
+@bp.post("/funds/<string:fund_id>/close")
+@allow(rules.may_keep_books, fund=get_fund)
+def close_fund(fund: Fund) -> Response:
+    """Take no more entries in it."""
+    run_and_flash(
+        lambda: actions.close_fund(actor(), fund, on=today_here()), _("Fund %(code)s is closed.", code=fund.code)
+    )
+    return redirect(url_for("ledger.funds"), code=303)

@@ -1,0 +1,198 @@
+"""Reading the books: trial balance, journal, an account, income and expense, money by fund."""
+
+from datetime import date
+from typing import TypeVar
+
+from flask import request, url_for
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from werkzeug.wrappers import Response
+
+from govern.finance.ledger import rules, signals
+from govern.finance.ledger.models import Account, Entry, Leg
+from govern.finance.ledger.queries import reports
+from govern.finance.ledger.queries.balances import (
+    find_moved,
+    find_reversal,
+    find_voucher,
+    get_account,
+    get_entry,
+    list_legs,
+    run,
+    select_legs,
+)
+from govern.finance.ledger.queries.chart import list_funds
+from govern.finance.ledger.queries.closing import closed_through
+from govern.finance.ledger.queries.reports import Span
+from govern.finance.ledger.queries.uses import links_of
+from govern.finance.ledger.queries.years import balance_sheets, year_balance
+from govern.finance.ledger.routes import bp
+from govern.finance.ledger.routes.words import name_of
+from govern.finance.ledger.rules import AccountKind, FundKind, source_of
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.web.access import actor, allow
+from govern.web.pages import page
+from govern.web.paging import cut, keyset
+
+KINDS = {
+    AccountKind.ASSET: _l("Asset"),
+    AccountKind.LIABILITY: _l("Liability"),
+    AccountKind.INCOME: _l("Income"),
+    AccountKind.EXPENSE: _l("Expense"),
+    AccountKind.EQUITY: _l("Equity"),
+}
+SIDES = {
+    AccountKind.ASSET: _l("What the cluster owns"),
+    AccountKind.LIABILITY: _l("What the cluster owes"),
+    AccountKind.EQUITY: _l("Equity"),
+}
+FUND_KINDS = {
+    FundKind.GENERAL: _l("General"),
+    FundKind.GRANT: _l("Grant of a department"),
+    FundKind.JOINT: _l("Joint campaign"),
+}
+
+
+Day = TypeVar("Day")
+
+
+def day_of(name: str, otherwise: Day) -> date | Day:
+    """The day the address names; ``otherwise`` without one."""
+    try:
+        return date.fromisoformat(request.args.get(name, ""))
+    except ValueError:
+        return otherwise
+
+
+def span_of() -> Span:
+    """The time and fund the address asks for; without them until today, from the 1 January before, and all funds."""
+    last = day_of("last", today_here())
+    first = day_of("first", date(last.year, 1, 1))
+    return Span(min(first, last), max(first, last), request.args.get("fund", ""))
+
+
+@bp.get("/")
+@allow(rules.may_read_books)
+def index() -> Response:
+    """The trial balance on a day, of all funds or one."""
+    on, fund = day_of("on", today_here()), request.args.get("fund", "")
+    balances = year_balance(on, fund)
+    ended = on == today_here() and any(row.brought for row in balances)  # most wanted is the last year that is over
+    return page(
+        "ledger/index.html",
+        balances=balances,
+        currency=get_cluster().currency,
+        year=on.year - 1 if ended else on.year,
+        kinds=KINDS,
+        on=on,
+        fund=fund,
+        funds=list_funds(),
+        closed=closed_through(),
+        keeps=rules.may_keep_books(actor()),
+    )
+
+
+@bp.get("/balance-sheet")
+@allow(rules.may_read_books)
+def balance_sheet() -> Response:
+    """What the cluster owns and owes on a day, beside 1 January; of all funds or one."""
+    on, fund = day_of("on", today_here()), request.args.get("fund", "")
+    return page(
+        "ledger/balance_sheet.html",
+        sheets=balance_sheets(year_balance(on, fund), str(_("Result of %(year)s", year=on.year))),
+        kinds=SIDES,
+        on=on,
+        fund=fund,
+        funds=list_funds(),
+    )
+
+
+@bp.get("/journal")
+@allow(rules.may_read_books)
+def journal() -> Response:
+    """Every entry of a time with its legs, newest first."""
+    span = span_of()
+    statement, backwards = keyset(reports.select_journal(span), Entry.id)
+    found = cut(run(statement), backwards=backwards)
+    return page(
+        "ledger/journal.html",
+        fragment="list",
+        found=found,
+        legs=reports.legs_of_entries([row.id for row in found.rows]),
+        span=span,
+        time=name_of(span.first, span.last),
+        funds=list_funds(),
+    )
+
+
+@bp.get("/accounts/<string:account_id>")
+@allow(rules.may_read_books, account=get_account)
+def account(account: Account) -> Response:
+    """What was booked on an account in a time, with the balance before and after it."""
+    span = span_of()
+    chosen = select_legs(account).where(Entry.booked_on >= span.first, Entry.booked_on <= span.last)
+    if span.fund:
+        chosen = chosen.where(Leg.fund_code == span.fund)
+    statement, backwards = keyset(chosen, Leg.id)
+    found = cut(run(statement), backwards=backwards)
+    return page(
+        "ledger/account.html",
+        fragment="list",
+        account=account,
+        found=found,
+        span=span,
+        time=name_of(span.first, span.last),
+        sums=reports.sums_of_account(account, span),
+        funds=list_funds(),
+        kinds=KINDS,
+        currency=get_cluster().currency,
+        keeps=rules.may_keep_books(actor()),
+    )
+
+
+@bp.get("/income")
+@allow(rules.may_read_books)
+def income() -> Response:
+    """Income and expense of a time, by fund."""
+    span = span_of()
+    return page(
+        "ledger/income.html",
+        rows=reports.income_by_fund(span),
+        elsewhere=reports.income_elsewhere(span),
+        span=span,
+        time=name_of(span.first, span.last),
+        funds=list_funds(),
+    )
+
+
+@bp.get("/cash")
+@allow(rules.may_read_books)
+def cash() -> Response:
+    """Money in bank and cash on a day, by fund."""
+    on = day_of("on", today_here())
+    return page("ledger/cash.html", rows=reports.cash_by_fund(on), on=on)
+
+
+def _behind(entry: Entry) -> str | None:
+    """The entry that this one follows from."""
+    number = entry.source.removeprefix(source_of(""))
+    return url_for("ledger.show", entry_id=int(number)) if number.isdecimal() and entry.source != number else None
+
+
+@bp.get("/entries/<int:entry_id>")
+@allow(rules.may_read_books, entry=get_entry)
+def show(entry: Entry) -> Response:
+    """Both sides of an entry, its document, and what reverses it."""
+    legs = list_legs(entry)
+    is_cost = any(leg.account_kind == AccountKind.EXPENSE for leg in legs)  # dues, whose income can move, have none
+    return page(
+        "ledger/show.html",
+        entry=entry,
+        legs=legs,
+        moved=None if is_cost else find_moved(entry),
+        reversed_by=find_reversal(entry),
+        voucher=find_voucher(entry),
+        proof=signals.entry_proof.get()(entry.id) or _behind(entry),
+        keeps=rules.may_keep_books(actor()),
+        uses=links_of(entry) if is_cost else [],
+    )

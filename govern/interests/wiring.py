@@ -1,9 +1,0 @@
-"""What this package adds to the application."""
-
-from flask import Flask
-
-from govern.interests.routes import bp
-
-
-def register(app: Flask) -> None:
-    app.register_blueprint(bp)

@@ -1,0 +1,92 @@
+"""How a person signs in: password, authenticator, recovery codes."""
+
+from sqlalchemy import delete, update
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.accounts import keys, rules
+from govern.people.accounts.actions import mails
+from govern.people.accounts.actions.identity import rename
+from govern.people.accounts.actions.sessions import end_links, end_sessions
+from govern.people.accounts.models import RecoveryCode, Rescue, User
+from govern.services.audit.actions import record
+
+
+def change_password(actor: Actor, user: User, hashed: str, *, keep: int) -> int:
+    """Store a password's hash; every session but ``keep`` and every open link ends, and the owner gets a mail.
+
+    Returns how many sessions ended.
+    """
+    user.password_hash = hashed
+    db.session.flush()
+    end_links(user.id)
+    record(actor, "password.changed", "user", user.id)
+    ended = end_sessions(actor, user.id, keep=keep)
+    mails.account_changed(user, _("Your password was changed. All other devices were signed out."))
+    return ended
+
+
+def start_second_step(actor: Actor, user: User, *, secret: str, code: str) -> list[str]:
+    """Ask for a code of this authenticator from now on; returns the recovery codes, which are shown once.
+
+    RuleBrokenError when ``code`` is not what the authenticator shows.
+    """
+    step = keys.totp_step(secret, keys.plain_code(code), clock.now())
+    if step is None:
+        raise RuleBrokenError(
+            _("This is not the code your authenticator shows now. Check its clock and type the next one.")
+        )
+    user.totp_secret = secret
+    user.totp_last_step = step
+    db.session.flush()
+    record(actor, "second_step.started", "user", user.id)
+    mails.account_changed(user, _("Signing in now asks for a code of your authenticator."))
+    return _new_codes(user)
+
+
+def stop_second_step(actor: Actor, user: User, *, request: int | None = None) -> None:
+    """Sign in without a code again. The caller has checked one last code, or the ``request`` that others agreed to."""
+    user.totp_secret = None
+    db.session.flush()
+    db.session.execute(delete(RecoveryCode).where(RecoveryCode.user_id == user.id))
+    # What was asked for the old authenticator must not touch a new one.
+    waiting = (Rescue.user_id == user.id, Rescue.done_at.is_(None), Rescue.refused_at.is_(None))
+    db.session.execute(update(Rescue).where(*waiting).values(refused_at=clock.now()))
+    record(actor, "second_step.stopped", "user", user.id, after={"request": request} if request else None)
+    mails.account_changed(user, _("Signing in no longer asks for a code of your authenticator."))
+
+
+def renew_recovery_codes(actor: Actor, user: User) -> list[str]:
+    """New codes instead of all old ones; shown once. The caller has checked a code."""
+    record(actor, "recovery_codes.renewed", "user", user.id)
+    return _new_codes(user)
+
+
+def _new_codes(user: User) -> list[str]:
+    db.session.execute(delete(RecoveryCode).where(RecoveryCode.user_id == user.id))
+    codes = [keys.new_recovery_code() for _number in range(rules.RECOVERY_CODES)]
+    db.session.add_all(
+        RecoveryCode(user_id=user.id, code_hash=keys.token_hash(keys.plain_code(code))) for code in codes
+    )
+    db.session.flush()
+    return codes
+
+
+def save_profile(  # noqa: PLR0913 - what a person says about itself
+    actor: Actor, user: User, *, name: str, phone: str, theme: str, locale: str
+) -> None:
+    """The person's own name, phone number, theme (auto, light, dark) and language ("" = the cluster's).
+
+    A name that another person could have waits for the secretariat, whose own people are believed.
+    """
+    fields = ("name", "asked_name", "theme", "locale")  # a phone number could never be erased from the log
+    before = {field: getattr(user, field) for field in fields}
+    rename(user, name, confirmed=actor.is_staff)
+    user.phone, user.theme, user.locale = phone.strip(), theme, locale
+    after = {field: getattr(user, field) for field in fields}
+    db.session.flush()
+    if before != after:
+        record(actor, "user.changed", "user", user.id, before=before, after=after)

@@ -1,0 +1,53 @@
+"""A person leaves, or has lost a device."""
+
+from sqlalchemy import delete
+
+from govern.extensions import db
+from govern.kernel.actor import Actor
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions import mails
+from govern.people.accounts.actions.changes import tell_duties, tell_ended, tell_others
+from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.actions.sessions import end_links, end_sessions
+from govern.people.accounts.models import RecoveryCode, User
+from govern.people.accounts.queries.closing import Person
+from govern.services.audit.actions import record
+
+
+def see_off(actor: Actor, person: Person, *, document: str) -> bool:
+    """End all that ``actor`` may end of the person's appointments; returns whether its account closed with them.
+
+    RuleBrokenError as ``end_appointment``.
+    """
+    ended, closes = [post for post, _label in person.ended_by(actor)], person.is_closed_by(actor)
+    for post in ended:
+        db.session.refresh(post)
+        if post.ended_at is None:  # whoever stands in for a delegate has gone with it
+            end_appointment(actor, post, document=document)
+    if ended:
+        tell_others(actor, ended=ended)
+    tell_duties(person.user)
+    if not closes:
+        if ended:
+            tell_ended(actor, ended)
+        return False
+    _close(actor, person.user, document=document)
+    return True
+
+
+def _close(actor: Actor, user: User, *, document: str) -> None:
+    """Nothing signs this person in any more; a new invitation opens the account again, without its old ways in."""
+    mails.account_changed(user, _("Your account is closed and signed out everywhere. You act for nobody any more."))
+    end_links(user.id)
+    end_sessions(actor, user.id)
+    db.session.execute(delete(RecoveryCode).where(RecoveryCode.user_id == user.id))
+    user.password_hash, user.totp_secret, user.active = None, None, False
+    db.session.flush()
+    record(actor, "account.closed", "user", user.id, after={"document": document})
+
+
+def sign_out_everywhere(actor: Actor, user: User) -> int:
+    """For a lost device: end every session and tell the person; returns how many ended."""
+    ended = end_sessions(actor, user.id)
+    mails.account_changed(user, _("You were signed out everywhere by %(actor)s.", actor=actor.signature))
+    return ended

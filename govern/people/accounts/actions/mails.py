@@ -1,0 +1,172 @@
+"""The mails about accounts, in the reader's language."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as lazy
+
+from govern import config
+from govern.kernel import clock
+from govern.kernel.actor import Actor, Role
+from govern.people.accounts import signals
+from govern.people.accounts.keys import token_hash
+from govern.people.accounts.models import Appointment, SignInLink, User
+from govern.people.accounts.queries.people import get_appointment_label
+from govern.services.cluster.models import Cluster
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.words import day_text
+
+ROLE_NAMES = {
+    Role.DELEGATE: lazy("delegate"),
+    Role.ALTERNATE: lazy("deputy"),
+    Role.DUES_CONTACT: lazy("dues contact"),
+    Role.MEMBER_ADMIN: lazy("administrator of a member"),
+    Role.SEAT: lazy("holder of a seat"),
+    Role.CHAIR: lazy("chair"),
+    Role.SECRETARIAT: lazy("secretariat"),
+    Role.ADMIN: lazy("administrator of the system"),
+    Role.TREASURER: lazy("treasurer"),
+    Role.AUDITOR: lazy("auditor"),
+    Role.OBSERVER: lazy("observer"),
+    Role.LIAISON: lazy("liaison of a department"),
+}
+
+
+def post_text(held: Appointment) -> str:
+    """For whom and as what: "Sorriso Dental Centre (delegate)"."""
+    return f"{get_appointment_label(held)} ({ROLE_NAMES[held.role]})"
+
+
+def span(held: Appointment) -> str:
+    """On which days an appointment holds; "" for one from now on without an end."""
+    if held.valid_to:
+        return str(_("from %(first)s to %(last)s", first=day_text(held.valid_from), last=day_text(held.valid_to)))
+    coming = held.valid_from > today_here()
+    return str(_("from %(first)s on", first=day_text(held.valid_from))) if coming else ""
+
+
+def list_ballots(user: User, appointment: Appointment) -> str:
+    """The votes that wait for the person by this appointment, each with its link; "" for none."""
+    return signals.waiting_ballots.get()(user, appointment)
+
+
+@contextmanager
+def written_for(user: User) -> Iterator[Cluster]:
+    """Write in the language of this reader."""
+    cluster = get_cluster()
+    with translated_for(user):
+        yield cluster
+
+
+def sign_in_link(people: Sequence[User], link: SignInLink, address: str) -> None:
+    """The link that signs in once; ``people``: everybody with this mailbox."""
+    user, *others = people
+    with written_for(user) as cluster:
+        queue_mail(
+            key=f"sign-in-link:{link.token_hash}",
+            to=user.email,
+            subject=_("Your link to sign in to %(cluster)s", cluster=cluster.name),
+            text=_("This link signs you in: %(name)s", name=", ".join(person.name for person in people)),
+            button=(_("Sign in"), address),
+            small=_("It works once and for 15 minutes. If you did not ask for it, do nothing."),
+            user_id=None if others else user.id,
+            secret=True,
+            urgent=True,
+        )
+
+
+def invitation(actor: Actor, user: User, held: Appointment, label: str, token: str) -> None:
+    """The link to accept an invitation with, for somebody who never signed in; ``label``: for whom in words."""
+    with written_for(user) as cluster:
+        queue_mail(
+            key=f"invitation:{token_hash(token)}",
+            to=user.email,
+            subject=_("You are invited to %(cluster)s", cluster=cluster.name),
+            text=_(
+                "%(inviter)s invites you to take part in %(cluster)s as %(role)s (%(target)s).",
+                inviter=actor.name,
+                cluster=cluster.name,
+                role=ROLE_NAMES[held.role],
+                target=", ".join(filter(None, [label, span(held)])),
+            ),
+            button=(_("Accept the invitation"), config.address(f"/invitations/{token}")),
+            small=_("The link works once and for 14 days. Is this not meant for you? Then do nothing."),
+            user_id=user.id,
+            secret=True,
+            urgent=True,
+        )
+
+
+def new_hat(actor: Actor, user: User, held: Appointment, label: str) -> None:
+    """Ask somebody who already signs in to accept one more thing to act for."""
+    with written_for(user):
+        queue_mail(
+            key=f"accept:{held.id}",
+            to=user.email,
+            subject=_("Do you act for %(target)s as %(role)s?", role=ROLE_NAMES[held.role], target=label),
+            text=_(
+                "%(inviter)s appointed you as %(role)s (%(target)s). It counts once you have accepted.",
+                inviter=actor.name,
+                role=ROLE_NAMES[held.role],
+                target=", ".join(filter(None, [label, span(held)])),
+            ),
+            button=(_("Accept or refuse"), config.address(f"/appointments/{held.id}")),
+            user_id=user.id,
+        )
+
+
+def appointed(user: User, appointment: Appointment, label: str) -> None:
+    """Tell somebody for whom it acts, from which day on, and which votes wait for it already."""
+    with written_for(user) as cluster:
+        label = f"{label} ({ROLE_NAMES[appointment.role]})"
+        if appointment.valid_from > clock.today(cluster.zone):
+            day = day_text(appointment.valid_from)
+            subject = _("From %(day)s on you act for %(label)s", day=day, label=label)
+        else:
+            subject = _("You now act for %(label)s", label=label)
+        last = _("The last day is %(day)s.", day=day_text(appointment.valid_to)) if appointment.valid_to else ""
+        queue_mail(
+            key=f"appointed:{appointment.id}",
+            to=user.email,
+            subject=subject,
+            text=f"{subject}. {last}" if last else f"{subject}.",
+            button=(_("Sign in"), config.address("/sign-in")),
+            more=list_ballots(user, appointment),
+            user_id=user.id,
+            secret=True,
+        )
+
+
+def account_changed(user: User, what: str) -> None:
+    """Tell the owner that a way in has changed, in case it was somebody else. ``what``: one message."""
+    with written_for(user) as cluster:
+        queue_mail(
+            key=f"account:{user.id}:{clock.now().isoformat()}",
+            to=user.email,
+            subject=_("Your account at %(cluster)s was changed", cluster=cluster.name),
+            text=what,
+            more=_("If this was not you, write to %(help)s at once.", help=cluster.help_email or cluster.name),
+            user_id=user.id,
+        )
+
+
+def data_fetched(actor: Actor, user: User) -> None:
+    """Tell somebody who has fetched the file with what is held about it."""
+    with written_for(user) as cluster:
+        queue_mail(
+            key=f"data:{user.id}:{clock.now().isoformat()}",
+            to=user.email,
+            subject=_(
+                "%(name)s has fetched the data that %(cluster)s holds about you", name=actor.name, cluster=cluster.name
+            ),
+            text=_(
+                "%(who)s has downloaded the file with what %(cluster)s holds about you.",
+                who=actor.signature,
+                cluster=cluster.name,
+            ),
+            more=_("Did you not ask for it? Write to %(help)s.", help=cluster.help_email or cluster.name),
+            small=_("Ballots are in it only of votes that have closed."),
+            user_id=user.id,
+        )

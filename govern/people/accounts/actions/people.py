@@ -1,0 +1,291 @@
+"""People, what they may act as, and inviting them."""
+
+from datetime import date
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.accounts import rules, signals
+from govern.people.accounts.actions import mails
+from govern.people.accounts.actions.asking import ask_member, ask_secretariat, awaited
+from govern.people.accounts.actions.changes import tell_ended, tell_others
+from govern.people.accounts.actions.days import note_change, plan_days
+from govern.people.accounts.actions.mailboxes import tell_apart
+from govern.people.accounts.actions.sessions import INVITATION, end_invitations, make_link
+from govern.people.accounts.actions.terms import relieve
+from govern.people.accounts.models import Appointment, SignInLink, SignInSession, User
+from govern.people.accounts.queries.mailboxes import find_person
+from govern.people.accounts.queries.people import get_appointment_label, get_user, list_holders, list_mandates
+from govern.people.accounts.queries.posts import list_deputies, list_members_of
+from govern.people.accounts.queries.signed_in import MEMBER, SEAT, stands_on
+from govern.people.accounts.rules import AGREED_FIRST, Awaits
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here
+
+
+def add_user(actor: Actor, *, email: str, name: str) -> User:
+    """A person without password; IntegrityError when somebody has this address and name.
+
+    Others with the same mailbox are asked to choose a password.
+    """
+    user = User(email=email.strip().lower(), name=name, created_at=clock.now())
+    db.session.add(user)
+    db.session.flush()
+    record(actor, "user.added", "user", user.id, after={"email": user.email, "name": name})
+    tell_apart(actor, user)
+    return user
+
+
+Days = tuple[date | None, date | None]
+"""The last day of an appointment, and of a term after which its holder stays until somebody follows."""
+
+
+def appoint(  # noqa: PLR0913 - the fields of an appointment
+    actor: Actor,
+    user: User,
+    kind: Capacity,
+    role: Role,
+    *,
+    valid_from: date,
+    valid_to: date | None = None,
+    member_id: int | None = None,
+    seat_id: int | None = None,
+    department_id: int | None = None,
+    rank: int = 0,
+    title: str = "",
+    document: str = "",
+    awaits: Awaits | None = None,
+) -> Appointment:
+    """Let ``user`` act as ``role`` from ``valid_from`` (day of the cluster) on, by ``document``.
+
+    ``awaits``: who has to agree before it gives any right. Without ``valid_to`` a seat is held for the term of its
+    body. RuleBrokenError where a body does not let the person sit.
+    """
+    term_to = None
+    if seat_id is not None:
+        ends = signals.seat_term.get()(user.id, seat_id, valid_from)
+        valid_to, term_to = (valid_to, None) if valid_to else ends
+    appointment = Appointment(
+        user_id=user.id,
+        kind=kind,
+        role=role,
+        member_id=member_id,
+        seat_id=seat_id,
+        department_id=department_id,
+        rank=rank,
+        title=title,
+        valid_from=valid_from,
+        valid_to=valid_to,
+        term_to=term_to,
+        document=document,
+        awaits=awaits,
+        recorded_at=clock.now(),
+    )
+    db.session.add(appointment)
+    if not user.active:  # whoever had left comes back
+        user.active = True
+        record(actor, "account.opened", "user", user.id)
+    db.session.flush()
+    target = member_id or seat_id or department_id
+    after = {"user": user.id, "kind": kind, "role": role, "target": target, "from": valid_from, "document": document}
+    if awaits:
+        after["awaits"] = awaits
+    record(actor, "appointment.made", "appointment", appointment.id, after=after)
+    if awaits is None:
+        relieve(actor, appointment)
+    plan_days(appointment)
+    note_change()
+    return appointment
+
+
+def end_appointment(actor: Actor, appointment: Appointment, *, document: str = "") -> None:
+    """End it at this instant: the person loses its rights at once; votes already cast stay valid.
+
+    Whoever stood in for a delegate goes with it.
+
+    RuleBrokenError when it has ended already (the instant it ended at is part of the record), and for the last one in a
+    role that the cluster cannot do without.
+    """
+    db.session.refresh(appointment, with_for_update=True)
+    if appointment.ended_at is not None:
+        raise RuleBrokenError(_("This appointment has ended already."))
+    if refusal := rules.LAST_ONES.get(appointment.role):
+        holders = list_holders({appointment.role}, today_here())
+        if [user.id for user in holders] == [appointment.user_id]:
+            raise RuleBrokenError(refusal)
+    appointment.ended_at = clock.now()
+    db.session.flush()
+    end_invitations(appointment.user_id, appointment.id)
+    note_change()
+    record(actor, "appointment.ended", "appointment", appointment.id, after={"document": document})
+    if appointment.role is Role.DELEGATE and appointment.member_id is not None:
+        for deputy, _user in list_deputies(appointment.member_id, today_here()):
+            dismiss(actor, deputy, document=document)
+
+
+def dismiss(actor: Actor, appointment: Appointment, *, document: str = "") -> None:
+    """``end_appointment``, and tell the person, the member's people and the secretariat."""
+    end_appointment(actor, appointment, document=document)
+    tell_ended(actor, [appointment])
+    tell_others(actor, ended=[appointment])
+
+
+def invite(  # noqa: PLR0913 - what an invitation says
+    actor: Actor,
+    *,
+    email: str,
+    name: str,
+    role: Role,
+    target: int | None,
+    target_name: str,
+    day: date,
+    document: str,
+    last_day: date | None = None,
+    phone: str = "",
+    alone: bool = True,
+) -> Appointment:
+    """Appoint the person with this address (added when new) from ``day`` on, and write to whoever has to agree.
+
+    ``alone``: tell the member's people and the secretariat; whoever invites many does it once, by ``tell_others``.
+
+    ``target``: key of the member, seat or department the role is for, None for staff and offices. Inviting again sends
+    a new link to whoever never signed in. NotAllowedError when the actor may not give this role; RuleBrokenError when
+    the member has a delegate already, or the person casts the vote of another member, or invites itself to a vote.
+    """
+    kind = rules.KIND_OF[role]
+    _check_invitation(actor, role, kind, target, document)
+    if last_day is not None and last_day < day:
+        raise RuleBrokenError(_("The last day has passed. Choose a later one."))
+    user = find_person(email, name) or add_user(actor, email=email, name=name.strip())
+    user.phone = user.phone or phone
+    held = _held(user, kind, role, target, (day, last_day))
+    if held is None:
+        rules.check_other(role, actor, user.id)
+        if target is not None and kind is Capacity.SEAT:
+            _check_seat(user, target, day)
+        if target is not None and kind is Capacity.MEMBER:
+            check_mandate(user, role, target, (day, last_day))
+        held = appoint(
+            actor,
+            user,
+            kind,
+            role,
+            valid_from=day,
+            valid_to=last_day,
+            member_id=target if kind is Capacity.MEMBER else None,
+            seat_id=target if kind is Capacity.SEAT else None,
+            department_id=target if kind is Capacity.LIAISON else None,
+            rank=1 if role is Role.ALTERNATE and last_day is None else 0,
+            title="" if target else target_name,
+            document=document,
+            awaits=awaited(actor, user, role, target or 0),
+        )
+        if alone and held.awaits not in AGREED_FIRST:
+            tell_others(actor, began=[held])
+    ask_or_tell(actor, user, held)
+    return held
+
+
+def ask_or_tell(actor: Actor, user: User, held: Appointment) -> None:
+    """Ask whoever has to agree to a new appointment, or tell the person where nobody has."""
+    label = get_appointment_label(held)
+    if held.awaits is Awaits.MEMBER:
+        ask_member(actor, held)
+    elif held.awaits is Awaits.SECRETARIAT:
+        ask_secretariat(actor, held)
+    elif held.awaits is None:
+        mails.appointed(user, held, label)
+    elif _has_signed_in(user):
+        mails.new_hat(actor, user, held, label)
+    else:
+        _link, token = renew_invitation(user, held.id)
+        mails.invitation(actor, user, held, label, token)
+        record(actor, "invitation.sent", "user", user.id, after={"appointment": held.id})
+
+
+def renew_invitation(user: User, appointment_id: int | None = None) -> tuple[SignInLink, str]:
+    """A link to accept an appointment with, and its token; earlier invitations to the same one stop working.
+
+    None: an invitation to sign in, for whoever holds its appointments already.
+    """
+    end_invitations(user.id, appointment_id)
+    return make_link(user, INVITATION, appointment_id=appointment_id)
+
+
+def _check_invitation(actor: Actor, role: Role, kind: Capacity, target: int | None, document: str) -> None:
+    if role not in rules.roles_to_give(actor):
+        raise NotAllowedError(_("You cannot invite somebody to this role."))
+    if not actor.is_staff and target != actor.member_id:
+        raise NotAllowedError(_("You can invite people of your own organisation only."))
+    if (target is not None) is not (kind in rules.KINDS_WITH_TARGET):
+        raise RuleBrokenError(
+            _("Choose for whom this role is: a member, a seat or a department, or nothing for an office.")
+        )
+    if rules.needs_document(role) and not document.strip():
+        raise RuleBrokenError(_("Name the document that appoints this person."))
+
+
+def _held(
+    user: User, kind: Capacity, role: Role, target: int | None, days: tuple[date, date | None]
+) -> Appointment | None:
+    column = {
+        Capacity.MEMBER: Appointment.member_id,
+        Capacity.SEAT: Appointment.seat_id,
+        Capacity.LIAISON: Appointment.department_id,
+    }.get(kind)
+    statement = select(Appointment).where(
+        Appointment.user_id == user.id,
+        Appointment.role == role,
+        stands_on(days[0]),
+    )
+    if days[1] or kind is not Capacity.SEAT:  # without a last day a seat is held for the term of its body
+        statement = statement.where(Appointment.valid_to.is_not_distinct_from(days[1]))
+    return db.session.scalar(statement if column is None else statement.where(column == target))
+
+
+def check_mandate(user: User, role: Role, member_id: int, days: tuple[date, date | None]) -> None:
+    """RuleBrokenError where the person casts another member's vote on one of these days, or this one has a delegate."""
+    if role not in rules.CASTS_VOTES:
+        return
+    first, last = days
+    held = [
+        (appointment, name)
+        for appointment, name in list_mandates(user.id, member_id, first)
+        if (appointment.valid_to is None or appointment.valid_to >= first)
+        and (last is None or appointment.valid_from <= last)
+    ]
+    theirs = (one for one, _name in held if one.member_id == member_id and one.role is Role.DELEGATE)
+    delegate = next(theirs, None)
+    rules.check_mandate(
+        role,
+        votes_for={name for one, name in held if one.user_id == user.id and one.member_id != member_id},
+        delegate=get_user(delegate.user_id).name if delegate else "",
+    )
+
+
+def _check_seat(user: User, seat_id: int, day: date) -> None:
+    """RuleBrokenError where the seat belongs to one member and the person acts for others alone."""
+    owner = db.session.execute(
+        select(SEAT.c.member_id, MEMBER.c.name)
+        .join(MEMBER, MEMBER.c.id == SEAT.c.member_id)
+        .where(SEAT.c.id == seat_id)
+    ).one_or_none()
+    acts_for = {member_id for _user, member_id in list_members_of([user.id], day)}
+    if owner is not None and acts_for and owner.member_id not in acts_for:
+        raise RuleBrokenError(
+            _(
+                "This seat belongs to %(owner)s, and %(name)s acts for another member. Choose somebody of %(owner)s, "
+                "or change under Bodies whom the seat belongs to.",
+                owner=owner.name,
+                name=user.name,
+            )
+        )
+
+
+def _has_signed_in(user: User) -> bool:
+    statement = select(SignInSession.id).where(SignInSession.user_id == user.id).limit(1)
+    return user.password_hash is not None or db.session.scalar(statement) is not None

@@ -1,0 +1,195 @@
+"""Shapes of what is typed on the account pages."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from wtforms import Field, HiddenField, PasswordField, RadioField, SelectField, StringField
+from wtforms.validators import InputRequired, Length, Optional, Regexp, ValidationError
+
+from govern.kernel.actor import Actor
+from govern.people.accounts import rules
+from govern.people.accounts.models import User
+from govern.people.accounts.queries.asked import acts_for
+from govern.people.accounts.queries.mailboxes import find_person, list_people_at
+from govern.people.accounts.queries.people import list_held
+from govern.services.cluster.forms import DayToCome
+from govern.services.cluster.queries import today_here
+from govern.web.forms import text_value
+
+NEW = "new"
+LONGEST_NAME = 120
+LONGEST_CODE = 40
+
+THEMES = {"auto": _l("As the device"), "light": _l("Light"), "dark": _l("Dark")}
+
+
+def secret(field: Field) -> str:
+    """A password as it was typed, spaces included."""
+    return str(field.data or "")
+
+
+def filled(message: str) -> list[object]:
+    """The field must hold something; otherwise ``message`` says what to do."""
+    return [InputRequired(message)]
+
+
+def an_email(_form: FlaskForm, field: Field) -> None:
+    """Refuse what cannot be an e-mail address."""
+    if not rules.looks_like_email(field.data or ""):
+        raise ValidationError(_l("Type an e-mail address like name@example.org."))
+
+
+class SignInForm(FlaskForm):
+    """Address and password."""
+
+    email = StringField(_l("E-mail address"), [*filled(_l("Type your e-mail address.")), an_email])
+    password = PasswordField(_l("Password"), [InputRequired(_l("Type your password, or ask for a link instead."))])
+    next = HiddenField()
+
+
+class LinkForm(FlaskForm):
+    """Where to send a link; the password field of the same page is not read."""
+
+    email = StringField(_l("E-mail address"), [*filled(_l("Type your e-mail address.")), an_email])
+    next = HiddenField()
+
+
+class OwnForm(FlaskForm):
+    """Something that only this one of the people with a mailbox knows or has."""
+
+    proof = PasswordField(_l("Your password"), [InputRequired(_l("Type your password."))])
+
+
+class ProofForm(OwnForm):
+    """Which of the people with one mailbox it is, with a proof."""
+
+    person = RadioField(_l("Who are you?"), [InputRequired(_l("Choose your name."))], coerce=int)
+
+    def offer(self, people: Sequence[User]) -> "ProofForm":
+        """Offer these people."""
+        self.person.choices = [(user.id, user.name) for user in people]
+        return self
+
+
+class CodeForm(FlaskForm):
+    """A code of an authenticator, or a recovery code."""
+
+    code = StringField(_l("Code"), [*filled(_l("Type the code.")), Length(max=LONGEST_CODE)])
+
+
+class EndSessionForm(FlaskForm):
+    """Which session to end: its number, or ``others`` for all but this one."""
+
+    session = StringField(validators=[Regexp(r"^(others|\d{1,18})$", message=_l("Choose a device of the list."))])
+
+
+class ProfileForm(FlaskForm):
+    """What a person says about itself."""
+
+    name = StringField(_l("Your name"), [*filled(_l("Type your name.")), Length(max=LONGEST_NAME)])
+    phone = StringField(_l("Phone"), [Length(max=LONGEST_CODE)])
+    theme = SelectField(_l("Colours"))
+    locale = SelectField(_l("Language"))
+
+    def offer(self, languages: Mapping[str, str]) -> "ProfileForm":
+        """Offer these languages (code -> name); "" is the cluster's."""
+        self.theme.choices = {value: str(label) for value, label in THEMES.items()}
+        self.locale.choices = dict(languages)
+        return self
+
+
+class PasswordForm(FlaskForm):
+    """A new password, and the present one where there is one."""
+
+    current = PasswordField(_l("Current password"))
+    password = PasswordField(_l("New password"), filled(_l("Type a new password.")))
+
+
+class AddressForm(FlaskForm):
+    """Where somebody wants to be reached from now on."""
+
+    email = StringField(_l("New e-mail address"), [*filled(_l("Type your new address.")), an_email])
+
+
+class AcceptForm(FlaskForm):
+    """Accept an invitation, with a password or without."""
+
+    name = StringField(_l("Your name"), [*filled(_l("Type your name.")), Length(max=LONGEST_NAME)])
+    password = PasswordField(_l("Password"))
+
+
+class WhoseForm(FlaskForm):
+    """Somebody by address and name. ``whose`` is asked only where others have the address: its person's key, or new."""
+
+    whose = RadioField(_l("Who is it?"), choices=[], validate_choice=False)
+
+
+class InvitationForm(WhoseForm):
+    """Whom to invite, as what, for whom."""
+
+    email = StringField(_l("E-mail address"), [*filled(_l("Type the person's e-mail address.")), an_email])
+    name = StringField(_l("Full name"), [*filled(_l("Type the person's name.")), Length(max=LONGEST_NAME)])
+    role = SelectField(_l("Role"), filled(_l("Choose a role.")))
+    target = SelectField(_l("Acts for"))
+    last_day = DayToCome(_l("Last day"), [Optional()])
+    document = StringField(_l("Appointment document"), [Length(max=300)])
+
+
+class EndForm(FlaskForm):
+    """Why an appointment ends."""
+
+    document = StringField(_l("Document"), [Length(max=300)])
+
+
+class RefusalForm(FlaskForm):
+    """Why the secretariat does not accept whom a member named."""
+
+    reason = StringField(
+        _l("Reason for the refusal"), [*filled(_l("Give a reason. The member reads it.")), Length(max=300)]
+    )
+
+
+class ErasureForm(FlaskForm):
+    """Why somebody's data is erased."""
+
+    reason = StringField(_l("Reason"), [InputRequired(_l("Give the reason and who asks for it.")), Length(max=300)])
+
+
+class RescueForm(FlaskForm):
+    """How the secretariat knows that somebody has lost phone and recovery codes."""
+
+    reason = StringField(
+        _l("How did you check this?"), [InputRequired(_l("Explain how you checked this.")), Length(max=300)]
+    )
+
+
+def knows_whose(form: Any, actor: Actor, member_id: int) -> bool:
+    """False, with the question on the form, when its address is known and not under the name that was typed.
+
+    The secretariat says whether one of those people is meant, or somebody else with the same mailbox; so does whoever
+    speaks for a member that all of them act for. Nobody else learns whose address it is.
+    """
+    email, name = text_value(form.email), text_value(form.name)
+    people = {str(user.id): user for user in list_people_at(email)}
+    if not people or find_person(email, name):
+        return True
+    if not actor.is_staff and not all(acts_for(user.id, member_id) for user in people.values()):
+        form.email.errors = [_("This address is known under another name. Ask the secretariat.")]
+        return False
+    form.whose.choices = [(key, _known_as(user)) for key, user in people.items()]
+    if name:
+        form.whose.choices.append((NEW, _("%(name)s, who uses the same mailbox", name=name)))
+    if form.whose.data in people:
+        form.name.data = people[form.whose.data].name
+    elif form.whose.data != NEW or not name:
+        form.whose.errors = [_("Somebody else has this address. Choose the person you mean.")]
+        return False
+    return True
+
+
+def _known_as(user: User) -> str:
+    posts = [label for _held, label in list_held(user.id, today_here()) if label]
+    return f"{user.name} ({', '.join(dict.fromkeys(posts))})" if posts else user.name

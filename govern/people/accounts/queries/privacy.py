@@ -1,0 +1,135 @@
+"""Everything this installation holds about one person, in whatever area it is kept."""
+
+from collections.abc import Sequence
+from datetime import date, datetime
+from typing import Any
+
+from sqlalchemy import (
+    Column,
+    ColumnElement,
+    Integer,
+    LargeBinary,
+    Row,
+    Table,
+    and_,
+    exists,
+    func,
+    literal,
+    or_,
+    select,
+)
+
+from govern.database import fetch
+from govern.extensions import Model, db
+from govern.kernel.errors import NotFoundError
+from govern.people.accounts import signals
+from govern.people.accounts.models import Appointment, Erasure, User
+from govern.people.accounts.queries.signed_in import agreed_on
+from govern.services.notifications.rules import WIPED
+
+SECRETS = frozenset(
+    {"password_hash", "totp_secret", "totp_last_step", "token_hash", "code_hash", "mac", "payload", "share", "given"}
+)
+"""Columns that are no data about the person but a lock of the house; they are never given out."""
+POINTS = ("user_id", "recorded_by", "asked_by", "confirmed_by", "answered_by", "owner_id")
+"""Columns without a foreign key that hold the key of a person."""
+IN_OFFICE = frozenset({"given_by"})
+"""Columns that say who did something for the house: what the row tells is about somebody else."""
+
+SENT_TO = "sent_to"
+"""Columns of any area that hold the addresses something went to, joined by a comma and a space."""
+CAST = "cast_at"
+"""Whatever is cast is a ballot, in any area; its ``vote_id`` says in which vote."""
+
+
+def collect(user_id: int, *, for_others: bool = False) -> dict[str, list[dict[str, Any]]]:
+    """Table -> rows that name this person by key or by e-mail address, without secrets and without empty tables.
+
+    Every table is asked, so that a new area is part of the answer without anybody remembering it. ``for_others``:
+    somebody else fetches it and finds no ballot of a vote that has not closed or was withdrawn.
+    """
+    user = db.session.get(User, user_id)
+    if user is None:
+        raise NotFoundError
+    found: dict[str, list[dict[str, Any]]] = {}
+    for table in Model.metadata.sorted_tables:
+        places = _places(table, user)
+        if places:
+            told = and_(or_(*places), _closed(table)) if for_others and CAST in table.c else or_(*places)
+            rows = db.session.execute(select(*_open(table)).where(told)).mappings()
+            kept = [{name: _plain(value) for name, value in _without_links(dict(row)).items()} for row in rows]
+            if kept:
+                found[table.name] = kept
+    return found
+
+
+def _closed(table: Table) -> ColumnElement[bool]:
+    return table.c.vote_id.in_(signals.readable_votes.get()())
+
+
+def _without_links(row: dict[str, Any]) -> dict[str, Any]:
+    """A mail that waits to be sent may hold a way to sign in."""
+    return {**row, "text": WIPED} if row.get("secret") else row
+
+
+def _places(table: Table, user: User) -> list[Any]:
+    if table.name == User.__tablename__:
+        return [table.c.id == user.id]
+    places: list[Any] = [column == user.id for column in table.c if _points(column)]
+    if "to" in table.c:
+        places.append(and_(table.c.to == user.email, table.c.user_id.is_(None)))  # others may share the mailbox
+    if SENT_TO in table.c:
+        places.append(went_to(table.c[SENT_TO], user.email))
+    return places
+
+
+def went_to(column: Column[Any], address: str) -> ColumnElement[bool]:
+    """Whether the address is one of those in a column ``SENT_TO``, not only a part of another one."""
+    return _listed(column).contains(f", {address}, ", autoescape=True)
+
+
+def exchanged(column: Column[Any], address: str, other: str) -> ColumnElement[str]:
+    """What the column holds with one address replaced."""
+    listed = func.replace(_listed(column), f", {address}, ", f", {other}, ")
+    return func.substr(listed, 3, func.length(listed) - 4)
+
+
+def _listed(column: Column[Any]) -> ColumnElement[str]:
+    return literal(", ") + column + ", "
+
+
+def _points(column: Column[Any]) -> bool:
+    by_key = any(key.target_fullname == "user.id" for key in column.foreign_keys) and column.name not in IN_OFFICE
+    return by_key or (not column.foreign_keys and column.name in POINTS and isinstance(column.type, Integer))
+
+
+def _open(table: Table) -> list[Column[Any]]:
+    return [c for c in table.c if c.name not in SECRETS and not isinstance(c.type, LargeBinary)]
+
+
+def _plain(value: Any) -> Any:
+    return value.isoformat() if isinstance(value, date | datetime) else value
+
+
+def still_acts(user_id: int, day: date) -> bool:
+    """Whether the person acts for anybody on ``day`` or later."""
+    later = Appointment.valid_from > day
+    statement = select(
+        exists().where(Appointment.user_id == user_id, Appointment.ended_at.is_(None), or_(agreed_on(day), later))
+    )
+    return bool(db.session.scalar(statement))
+
+
+def get_erasure(erasure_id: int) -> Erasure:
+    """The request, or NotFoundError."""
+    return fetch(Erasure, erasure_id)
+
+
+def list_erasures() -> Sequence[Row[Erasure, User]]:
+    """Requests that wait for a second person, the oldest first."""
+    return db.session.execute(
+        select(Erasure, User)
+        .join(User, User.id == Erasure.user_id)
+        .where(Erasure.done_at.is_(None), Erasure.refused_at.is_(None))
+        .order_by(Erasure.id)
+    ).all()

@@ -1,0 +1,299 @@
+"""Who is behind a session, and what the person may act as."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from functools import lru_cache
+from typing import Any, ClassVar
+
+from sqlalchemy import ColumnElement, Date, Row, Select, and_, bindparam, column, exists, or_, select, table
+from sqlalchemy.orm import aliased
+
+from govern.compiled import Compiled
+from govern.kernel import clock
+from govern.kernel.actor import Actor, Capacity, Role
+from govern.people.accounts.keys import token_hash
+from govern.people.accounts.models import Appointment, SignInSession, User
+from govern.people.accounts.queries.belonging import has_left
+from govern.people.accounts.rules import hat_key
+from govern.services.cluster.models import Cluster, Department
+from govern.services.cluster.queries import CLUSTER_COLUMNS, ClusterProfile, cluster_of
+
+# Names of things that live in areas above this one: read by column, so that no import runs upwards.
+MEMBER = table("member", column("id"), column("name"), column("left_on", Date))
+SEAT = table("seat", column("id"), column("label"), column("body_id"), column("member_id"))
+
+
+@dataclass(frozen=True, slots=True)
+class Hat:
+    """One thing a person may act as: all roles held for the same member, seat, department or post.
+
+    ``left_id``: as in Actor; such a hat has no role.
+    """
+
+    key: str
+    kind: Capacity
+    label: str
+    roles: frozenset[Role]
+    current: bool
+    member_id: int | None = None
+    seat_id: int | None = None
+    body_id: int | None = None
+    department_id: int | None = None
+    rank: int = 0
+    left_id: int | None = None
+
+    @property
+    def id(self) -> str:
+        """What the form that switches hats sends back."""
+        return self.key
+
+
+@dataclass(frozen=True, slots=True)
+class SignedIn:
+    """The person behind a valid session, as Flask-Login wants it (its four attributes are written out).
+
+    ``chosen``: the hat that the session wears where a page names no other.
+    """
+
+    token: str
+    session_id: int
+    actor: Actor
+    hats: Sequence[Hat]
+    cluster: ClusterProfile
+    locale: str
+    theme: str
+    signed_in_at: datetime
+    has_second_step: bool
+    chosen: str
+    method: str
+    is_authenticated: ClassVar[bool] = True
+    is_active: ClassVar[bool] = True
+    is_anonymous: ClassVar[bool] = False
+
+    def actor_as(self, hat: Hat) -> Actor:
+        """The person under another of its hats."""
+        return replace(self.actor, **_worn(hat))
+
+    def get_id(self) -> str:
+        """What the signed cookie holds: the session's token, never the person's key."""
+        return self.token
+
+
+def stands_on(day: Any, post: Any = Appointment) -> ColumnElement[bool]:
+    """Condition: the appointment has not ended by ``day`` (the cluster's calendar), begun or not, agreed to or not."""
+    return and_(or_(post.valid_to.is_(None), post.valid_to >= day), post.ended_at.is_(None))
+
+
+def agreed_on(day: Any, post: Any = Appointment) -> ColumnElement[bool]:
+    """The same, begun and agreed to; also for a member that has left, whose dues it still answers for."""
+    return and_(stands_on(day, post), post.valid_from <= day, post.awaits.is_(None))
+
+
+@lru_cache(maxsize=32)  # composing it takes longer than the database does with it
+def lost_by(day: date, post: Any = Appointment) -> ColumnElement[bool]:
+    """Condition: the appointment gives nothing on ``day`` because a member has left, though nobody ended it."""
+    return or_(has_left(post.member_id, day), and_(post.seat_id.is_not(None), _fell_vacant(day, post)))
+
+
+def valid_on(day: date, post: Any = Appointment) -> ColumnElement[bool]:
+    """Condition: the appointment gives its rights on ``day``. Those of a member, and its seats, end when it leaves."""
+    return and_(agreed_on(day, post), ~lost_by(day, post))
+
+
+def _fell_vacant(day: Any, post: Any) -> ColumnElement[bool]:
+    """Condition: since this seat was taken, a member left that it belongs to or that its holder acted for.
+
+    Whoever acted for another member too keeps the seat; whoever comes to one later gets nothing back.
+    """
+    gone, acted, other, stayed = MEMBER.alias(), aliased(Appointment), aliased(Appointment), MEMBER.alias()
+    of_seat = exists().where(SEAT.c.id == post.seat_id, SEAT.c.member_id == gone.c.id).correlate_except(SEAT)
+    of_holder = exists().where(
+        acted.user_id == post.user_id,
+        acted.member_id == gone.c.id,
+        acted.valid_from < gone.c.left_on,
+        acted.awaits.is_(None),
+        stands_on(gone.c.left_on, acted),
+    )
+    acts_still = exists().where(
+        other.user_id == post.user_id,
+        other.valid_from < gone.c.left_on,
+        agreed_on(day, other),
+        stayed.c.id == other.member_id,
+        or_(stayed.c.left_on.is_(None), stayed.c.left_on > day),
+    )
+    vacated = exists().where(
+        gone.c.left_on > post.valid_from,
+        gone.c.left_on <= day,
+        or_(of_seat, of_holder.correlate_except(acted)),
+        ~acts_still.correlate_except(other, stayed),
+    )
+    return vacated.correlate_except(gone)
+
+
+def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
+    """The person whose session token this is, or None when it is unknown, expired or revoked.
+
+    ``wanted``: the hat to wear now, where the person has it; else the one that the session wears.
+    """
+    found = _read(token)
+    if not found:
+        return None
+    first = found[0]
+    cluster = cluster_of(first)
+    today = clock.today(cluster.zone)
+    posts = [row for row in found if row.kind is not None and _holds(row, today)]
+    hats = _hats(posts, wanted, first.hat_key)
+    worn = next((hat for hat in hats if hat.current), None)
+    actor = Actor(user_id=first.user_id, name=first.user_name)
+    if worn is not None:
+        actor = Actor(
+            user_id=first.user_id,
+            name=first.user_name,
+            **_worn(worn),
+            members=_members(posts),
+            seats=frozenset(row.seat_id for row in posts if row.seat_id),
+        )
+    return SignedIn(
+        token=token,
+        session_id=first.session_id,
+        actor=actor,
+        hats=hats,
+        cluster=cluster,
+        locale=first.user_locale or cluster.locale,
+        theme=first.theme,
+        signed_in_at=first.created_at,
+        method=first.method,
+        has_second_step=first.has_second_step,
+        chosen=_worn_key(_hats(posts, first.hat_key)) if wanted else actor.hat_key,
+    )
+
+
+_zones = ["UTC"]
+"""The cluster's zone as it was last read: which day it is there has to be known before it is read again."""
+
+
+def _read(token: str) -> Sequence[Row[*tuple[Any, ...]]]:
+    """The rows of a session, one for each appointment; read twice only when the cluster's day is another one."""
+    values = {"token_hash": token_hash(token), "now": clock.now()}
+    while True:
+        day = clock.today(_zones[0])
+        found = _SIGNED_IN.all_at_once(values | {"day": day})
+        zone = cluster_of(found[0]).zone if found else _zones[0]
+        if clock.today(zone) == day:
+            return found
+        _zones[0] = zone
+
+
+def _statement() -> Select[*tuple[Any, ...]]:
+    day = bindparam("day", type_=Date)
+    # Tables instead of classes: every request pays for this read, and rows cost less than objects.
+    session, user, post = SignInSession.__table__.c, User.__table__.c, Appointment.__table__.c
+    return (
+        select(
+            session.id.label("session_id"),
+            session.hat_key,
+            session.created_at,
+            session.method,
+            user.id.label("user_id"),
+            user.name.label("user_name"),
+            user.locale.label("user_locale"),
+            user.theme,
+            user.totp_secret.is_not(None).label("has_second_step"),
+            post.kind,
+            post.role,
+            post.title,
+            post.member_id,
+            post.seat_id,
+            post.department_id,
+            post.rank,
+            post.valid_from,
+            post.valid_to,
+            MEMBER.c.name.label("member_name"),
+            SEAT.c.label.label("seat_label"),
+            SEAT.c.body_id,
+            SEAT.c.member_id.label("seat_member_id"),
+            has_left(post.member_id, day).label("member_left"),
+            and_(post.seat_id.is_not(None), _fell_vacant(day, post)).label("vacated"),
+            Department.name.label("department_name"),
+            *CLUSTER_COLUMNS,
+        )
+        .join(User.__table__, user.id == session.user_id)
+        .join(Cluster, Cluster.id == 1)
+        .outerjoin(Appointment.__table__, and_(post.user_id == user.id, post.ended_at.is_(None), post.awaits.is_(None)))
+        .outerjoin(MEMBER, MEMBER.c.id == post.member_id)
+        .outerjoin(SEAT, SEAT.c.id == post.seat_id)
+        .outerjoin(Department, Department.id == post.department_id)
+        .where(
+            session.token_hash == bindparam("token_hash"),
+            session.revoked_at.is_(None),
+            session.expires_at > bindparam("now"),
+            user.active.is_(True),
+        )
+        .order_by(post.kind, post.id)
+    )
+
+
+_SIGNED_IN = Compiled(_statement())
+
+
+def _members(posts: Sequence[Row[*tuple[Any, ...]]]) -> frozenset[int]:
+    """Whom the person acts for; who acts for no member sits for the one its seat belongs to."""
+    acts_for = frozenset(row.member_id for row in posts if row.member_id and not row.member_left)
+    return acts_for or frozenset(row.seat_member_id for row in posts if row.seat_member_id)
+
+
+def _holds(row: Row[*tuple[Any, ...]], day: date) -> bool:
+    return bool(row.valid_from <= day and (row.valid_to is None or row.valid_to >= day) and not row.vacated)
+
+
+def hat_of(appointment: Appointment | Row[*tuple[Any, ...]]) -> str:
+    """Key of the hat an appointment, or a row with its columns, belongs to."""
+    return hat_key(appointment.kind, appointment.member_id or appointment.seat_id or appointment.department_id)
+
+
+def _hats(rows: Sequence[Row[*tuple[Any, ...]]], *wanted: str) -> list[Hat]:
+    """Appointments to the same thing are one hat; current is the first of ``wanted`` that is held."""
+    groups: dict[str, list[Row[*tuple[Any, ...]]]] = {}
+    for row in rows:
+        groups.setdefault(hat_of(row), []).append(row)
+    by_itself = sorted(groups, key=lambda key: _place(groups[key][0]))
+    current = next((key for key in (*wanted, *by_itself) if key in groups), "")
+    return [_hat(key, group, current=key == current) for key, group in groups.items()]
+
+
+def _place(row: Row[*tuple[Any, ...]]) -> int:
+    """An office that reads everything is never taken by itself where the person also acts for somebody."""
+    return 2 if row.member_left else int(row.kind in {Capacity.STAFF, Capacity.OFFICE})
+
+
+def _hat(key: str, group: Sequence[Row[*tuple[Any, ...]]], *, current: bool) -> Hat:
+    first = group[0]
+    if first.member_left:
+        return Hat(key, Capacity.NONE, _label(first), frozenset(), current, left_id=first.member_id)
+    return Hat(
+        key=key,
+        kind=first.kind,
+        label=_label(first),
+        roles=frozenset(row.role for row in group),
+        current=current,
+        member_id=first.member_id,
+        seat_id=first.seat_id,
+        body_id=first.body_id,
+        department_id=first.department_id,
+        rank=min((row.rank for row in group if row.role is Role.ALTERNATE), default=0),
+    )
+
+
+def _worn(hat: Hat) -> dict[str, Any]:
+    """What an actor takes from its hat."""
+    same = ("label", "roles", "member_id", "seat_id", "body_id", "department_id", "rank", "left_id")
+    return {"hat": hat.kind, "hat_key": hat.key} | {name: getattr(hat, name) for name in same}
+
+
+def _worn_key(hats: Sequence[Hat]) -> str:
+    return next((hat.key for hat in hats if hat.current), "")
+
+
+def _label(row: Row[*tuple[Any, ...]]) -> str:
+    return str(row.member_name or row.seat_label or row.department_name or row.title or row.role)

@@ -1,0 +1,169 @@
+"""Signing in and out."""
+
+from flask import current_app, redirect, request, session, url_for
+from flask_babel import gettext as _
+from flask_login import current_user, logout_user
+from werkzeug.wrappers import Response
+
+from govern.kernel import clock
+from govern.kernel.errors import NotFoundError, TooManyError
+from govern.people.accounts import rules
+from govern.people.accounts.actions.guards import check_code, check_password, count_link
+from govern.people.accounts.actions.mails import ROLE_NAMES
+from govern.people.accounts.actions.sessions import ask_for_link, end_session
+from govern.people.accounts.forms import CodeForm, LinkForm, SignInForm, secret
+from govern.people.accounts.queries.auth_methods import get_session
+from govern.people.accounts.queries.people import get_appointment, get_user, list_demo_appointments, list_demo_people
+from govern.people.accounts.queries.signed_in import hat_of
+from govern.people.accounts.routes import bp
+from govern.people.accounts.routes.device import visitor
+from govern.people.accounts.routes.login import (
+    first_step_done,
+    half_way,
+    home,
+    let_in,
+    onward,
+    remote_address,
+    still_sealed,
+)
+from govern.services.cluster.queries import find_cluster
+from govern.web.access import public
+from govern.web.forms import PlainForm, flash_message, text_value
+from govern.web.pages import page
+from govern.web.transaction import release
+
+
+def _demo_here() -> bool:
+    here = rules.is_this_machine(remote_address(), request.host)
+    return bool(current_app.config["GOVERN"].is_demo and here)
+
+
+def _door(form: SignInForm, *, status: int = 200) -> Response:
+    people, others = [], []
+    if _demo_here() and (cluster := find_cluster()):
+        people = list_demo_people(clock.today(cluster.zone))
+        shown = {person.appointment_id for person in people}
+        everybody = list_demo_appointments(clock.today(cluster.zone))
+        others = [person for person in everybody if person.appointment_id not in shown]
+    return page("accounts/sign_in.html", status=status, form=form, people=people, others=others, role_names=ROLE_NAMES)
+
+
+@bp.get("/sign-in")
+@public("Anybody may sign in")
+def sign_in() -> Response:
+    """Ask who it is."""
+    next_url = rules.local_path(request.args.get("next"))
+    if current_user.is_authenticated:
+        return onward(next_url)
+    return _door(SignInForm(formdata=None, next=next_url))
+
+
+@bp.post("/sign-in")
+@public("Anybody may sign in")
+def sign_in_create() -> Response:
+    """Check address and password."""
+    form = SignInForm()
+    if not form.validate_on_submit():
+        return _door(form)
+    release()
+    try:
+        found = check_password(text_value(form.email), secret(form.password), visitor=visitor())
+    except TooManyError as locked:  # on the page with the other way in
+        form.form_errors.append(str(locked))
+        answer = _door(form, status=429)
+        answer.headers["Retry-After"] = str(locked.seconds)
+        return answer
+    if len(found) > 1:
+        form.form_errors.append(_("Several people with this mailbox have this password. Ask for a link by e-mail."))
+    elif not found:
+        form.form_errors.append(_("The address or the password is not right. Try again, or ask for a link by e-mail."))
+    else:
+        return first_step_done(found[0], method="password", next_url=form.next.data)
+    return _door(form)
+
+
+@bp.post("/sign-in/link")
+@public("Anybody may sign in")
+def link_create() -> Response:
+    """Send a link. Known and unknown addresses get the same answer after the same work."""
+    form = LinkForm()
+    if not form.validate_on_submit():
+        filled = SignInForm(formdata=None, email=text_value(form.email), next=text_value(form.next))
+        filled.email.errors = form.email.errors
+        return _door(filled)
+    release()
+    count_link(text_value(form.email), visitor=visitor())
+    base = current_app.config["GOVERN"].origin + url_for("accounts.link", token="")
+    ask_for_link(text_value(form.email), address_of_links=base, next_url=rules.local_path(form.next.data))
+    return redirect(url_for("accounts.link_sent"), code=303)
+
+
+@bp.get("/sign-in/link-sent")
+@public("Anybody may sign in")
+def link_sent() -> Response:
+    """What to do now."""
+    return page("accounts/link_sent.html", minutes=int(rules.LINK_LIFETIME.total_seconds() // 60))
+
+
+@bp.get("/sign-in/second-step")
+@public("Anybody may sign in")
+def second_step() -> Response:
+    """Ask for the code."""
+    if half_way() is None:
+        return redirect(url_for("accounts.sign_in"), code=303)
+    return page("accounts/second_step.html", form=CodeForm(formdata=None))
+
+
+@bp.post("/sign-in/second-step")
+@public("Anybody may sign in")
+def second_step_create() -> Response:
+    """Check the code."""
+    form, state = CodeForm(), half_way()
+    if state is None:
+        flash_message(_("Signing in took too long. Start again."), kind="warn")
+        return redirect(url_for("accounts.sign_in"), code=303)
+    if form.validate_on_submit():
+        release()
+        if check_code(state["user"], text_value(form.code), visitor=visitor()):
+            user = get_user(state["user"])
+            if still_sealed(user, state):
+                method = f"{state['method']}+code"
+                return let_in(user, method=method, next_url=state["next"], hat_key=state.get("hat", ""))
+        form.code.errors = [_("This code is not right, or was used before. Type the one your authenticator shows now.")]
+    return page("accounts/second_step.html", form=form)
+
+
+@bp.post("/sign-out")
+@public("Anybody may sign out")
+def sign_out() -> Response:
+    """End this session."""
+    if PlainForm().validate_on_submit() and current_user.is_authenticated:
+        me = current_user.actor
+        end_session(me, get_session(me, current_user.session_id))
+        logout_user()
+        session.clear()
+        flash_message(_("You are signed out."))
+    return redirect(url_for("accounts.sign_in"), code=303)
+
+
+def _demo_let_in(appointment_id: int) -> Response:
+    if not _demo_here():
+        raise NotFoundError
+    appointment = get_appointment(appointment_id)
+    user = get_user(appointment.user_id)
+    next_url = request.form.get("next")
+    return let_in(user, method="demo", next_url=next_url or home(), hat_key=hat_of(appointment))
+
+
+@bp.post("/demo-sign-in/<int:appointment_id>")
+@public("Anybody may try the demonstration, on its own machine alone")
+def demo_sign_in(appointment_id: int) -> Response:
+    """Sign in as somebody of the story."""
+    return _demo_let_in(appointment_id)
+
+
+@bp.post("/demo-sign-in")
+@public("Anybody may try the demonstration, on its own machine alone")
+def demo_sign_in_other() -> Response:
+    """Sign in as the person chosen in the list."""
+    return _demo_let_in(request.form.get("appointment", 0, type=int))

@@ -1,0 +1,25 @@
+"""What packages above this one hear of it, and answer for it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from datetime import date
+from typing import TYPE_CHECKING
+
+from sqlalchemy import Select
+
+from govern.hooks import Signal, Slot
+from govern.people.accounts.models import Appointment, User
+
+if TYPE_CHECKING:
+    from govern.people.accounts.actions.people import Days
+    from govern.people.accounts.queries.closing import Duty
+
+waiting_ballots: Slot[Callable[[User, Appointment], str]] = Slot()
+"""Names the votes that wait for a person by an appointment, for a mail about it."""
+seat_term: Slot[Callable[[int, int, date], Days]] = Slot()
+"""Checks that a person may take a seat (both by key) on a day, and returns when the term ends."""
+duties: Signal[[int], Sequence[Duty]] = Signal()
+"""Asks what a person (by key) would leave undone."""
+readable_votes: Slot[Callable[[], Select[int]]] = Slot()
+"""Selects the votes whose ballots others may read."""

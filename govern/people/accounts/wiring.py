@@ -1,0 +1,15 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+
+from govern.people.accounts.actions.days import AFTER_JOB, FIRST_DAY_JOB, tell_after_deputy, tell_first_day
+from govern.people.accounts.actions.sessions import LINK_JOB, forget_expired, mail_sign_in_link
+from govern.people.accounts.routes import bp, people_bp
+from govern.services.jobs.signals import daily_jobs, jobs
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    app.register_blueprint(people_bp)
+    jobs.fill(app, {LINK_JOB: mail_sign_in_link, FIRST_DAY_JOB: tell_first_day, AFTER_JOB: tell_after_deputy})
+    daily_jobs.fill(app, {"accounts.forget_expired": forget_expired})

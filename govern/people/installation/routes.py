@@ -1,0 +1,175 @@
+"""The pages of the mail server and of alarms, and two addresses for monitoring."""
+
+from dataclasses import replace
+
+from flask import Blueprint, Response, current_app, redirect, url_for
+from flask_babel import get_locale
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response as Redirect
+
+from govern import config
+from govern.config import Settings
+from govern.kernel.errors import RuleBrokenError
+from govern.people.accounts.queries.people import get_user
+from govern.people.installation import actions, queries, rules
+from govern.people.installation.forms import MailForm, MicrosoftForm
+from govern.services.notifications.actions import signing_in
+from govern.services.notifications.actions.sending import server_url
+from govern.services.notifications.queries import find_pause
+from govern.services.notifications.rules import Server
+from govern.web.access import actor, allow, public
+from govern.web.forms import PlainForm, accepted, flash_message, text_value
+from govern.web.pages import page
+from govern.web.transaction import release
+
+bp = Blueprint("installation", __name__)
+UNAVAILABLE = 503
+
+
+@bp.get("/health")
+@public("Anybody may ask whether the server and its worker run")
+def health() -> Response:
+    """For monitoring: 200 when all is well, else 503 with the reason."""
+    faults = ["The worker is not running."] if queries.is_idle() else []
+    if queries.free_megabytes(_settings().instance) < rules.FREE_MEGABYTES:
+        faults.append("The disk is almost full.")
+    return _answer(faults)
+
+
+@bp.get("/health/all")
+@public("Anybody may ask whether backups, checks and mail are in order too")
+def health_all() -> Response:
+    """For monitoring: 503 with one word for each thing that is not well; why, only the administrator reads."""
+    signs = queries.list_watched_signs(_settings())
+    return _answer(sorted({f"Not in order: {sign.about}" for sign in signs if rules.wakes_monitor(sign)}))
+
+
+def _answer(faults: list[str]) -> Response:
+    return Response("\n".join(faults or ["ok"]) + "\n", UNAVAILABLE if faults else 200, mimetype="text/plain")
+
+
+@bp.get("/settings/alarms")
+@allow(rules.may_answer_alarms)
+def alarms() -> Response:
+    """What failed on the server, and what to do."""
+    return _alarms(PlainForm(formdata=None))
+
+
+def _alarms(form: PlainForm) -> Response:
+    return page("installation/alarms.html", form=form, alarms=queries.list_alarms(), words=rules.ALARMS)
+
+
+@bp.post("/settings/alarms/restore")
+@allow(rules.may_answer_alarms)
+def confirm_restore() -> Response | Redirect:
+    """The restored copy replaces the original."""
+    form = PlainForm()
+    if form.validate_on_submit() and accepted(form, lambda: actions.confirm_restore(actor())):
+        flash_message(_("Confirmed. Mails go out again."))
+        return redirect(url_for("cluster.index"), code=303)
+    return _alarms(form)
+
+
+def _email() -> str:
+    """The address of whoever asks."""
+    return get_user(actor().user_id).email
+
+
+def _settings() -> Settings:
+    settings: Settings = current_app.config["GOVERN"]
+    return settings
+
+
+@bp.get("/settings/mail")
+@allow(rules.may_set_mail)
+def mail() -> Response:
+    """Through which server mails go out."""
+    server, form = queries.find_server(), MailForm(formdata=None)
+    if server is not None and not server.tenant:
+        form.host.data, form.port.data, form.user.data = server.host, server.port, server.user
+        form.sender.data = config.sender()
+    return _mail(form)
+
+
+def _mail(form: MailForm) -> Response:
+    return page(
+        "installation/mail.html",
+        form=form,
+        server=queries.find_server(),
+        sender=config.sender(),
+        fixed=_fixed(),
+        pause=find_pause(),
+    )
+
+
+def _fixed() -> str:
+    settings = _settings()
+    return rules.why_fixed(settings.mail_url, demo=settings.is_demo)
+
+
+@bp.post("/settings/mail")
+@allow(rules.may_set_mail)
+def set_mail() -> Response | Redirect:
+    """Try it with a mail to whoever sets it, and keep it if the server takes that."""
+    if fixed := _fixed():
+        raise RuleBrokenError(fixed)
+    form = MailForm()
+    if form.validate_on_submit() and accepted(form, lambda: _set(form)):
+        return _sent()
+    return _mail(form)
+
+
+def _set(form: MailForm) -> None:
+    place = f"{text_value(form.host)}:{form.port.data}"
+    _use(actions.choose_server(place, text_value(form.user), form.password.data or ""), text_value(form.sender))
+
+
+@bp.route("/settings/mail/microsoft", methods=["GET", "POST"])
+@allow(rules.may_set_mail)
+def microsoft() -> Response | Redirect:
+    """Send through Microsoft 365, which takes no passwords; kept if it takes a mail to whoever sets it."""
+    if fixed := _fixed():
+        raise RuleBrokenError(fixed)
+    server = queries.find_server()
+    kept = (
+        {"tenant": server.tenant, "client": server.client, "mailbox": server.user} if server and server.tenant else {}
+    )
+    form = MicrosoftForm(data=kept)
+    if form.validate_on_submit() and accepted(form, lambda: _set_microsoft(form)):
+        return _sent()
+    return page("installation/microsoft.html", form=form, has_secret=bool(kept))
+
+
+def _set_microsoft(form: MicrosoftForm) -> None:
+    mailbox, tenant, client = text_value(form.mailbox), text_value(form.tenant), text_value(form.client)
+    place = signing_in.MICROSOFT_SERVER
+    _use(actions.choose_server(place, mailbox, text_value(form.secret), tenant=tenant, client=client), mailbox)
+
+
+def _use(server: Server, sender: str) -> None:
+    settings = replace(config.current(), mail_url=server_url(server), mail_from=sender)
+    _try(settings)
+    actions.set_mail(actor(), settings)
+
+
+def _try(settings: Settings) -> None:
+    to, subject = _email(), _("Test mail")
+    text = _("Mails from Govern reach you. There is nothing to do.")
+    language = str(get_locale())
+    release()  # the server may take its time, and others want to write
+    actions.try_server(settings, to, subject, text, language=language)
+
+
+def _sent() -> Redirect:
+    flash_message(_("The mail server took a test mail to %(email)s. Look into your inbox.", email=_email()))
+    return redirect(url_for("installation.mail"), code=303)
+
+
+@bp.post("/settings/mail/test")
+@allow(rules.may_set_mail)
+def try_mail() -> Response | Redirect:
+    """Send a mail to oneself through the server that is set."""
+    form = MailForm(formdata=None)
+    if accepted(form, lambda: _try(config.current())):
+        return _sent()
+    return _mail(form)

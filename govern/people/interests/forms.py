@@ -1,0 +1,107 @@
+"""Shape of what is sent about interests."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from wtforms import DateField, HiddenField, SelectField, StringField, TextAreaField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import InputRequired, Length, Optional
+
+from govern.people.interests.rules import LONGEST_NAME, LONGEST_NOTE, Counterparty, InterestDraft, InterestKind
+
+KINDS = {
+    InterestKind.SUPPLIER: _l("Supplier"),
+    InterestKind.COMPETITOR: _l("Competitor"),
+    InterestKind.PARTNER: _l("Partner"),
+    InterestKind.CONTRACTOR: _l("Contractor"),
+    InterestKind.FUNDER: _l("Funder"),
+    InterestKind.OFFICE: _l("Holds an office"),
+    InterestKind.FAMILY: _l("Family"),
+    InterestKind.OTHER: _l("Other"),
+}
+COUNTERPARTIES = {
+    Counterparty.SUBJECT: _l("A budget line or other subject"),
+    Counterparty.MEMBER: _l("A member"),
+    Counterparty.DEPARTMENT: _l("A department"),
+    Counterparty.OTHER: _l("Somebody or something else"),
+}
+
+
+class InterestForm(FlaskForm):
+    """One interest. Made by ``offer``."""
+
+    whose = SelectField(_l("Whose interest"), validators=[InputRequired(_l("Say whose interest it is."))])
+    kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
+    counterparty = SelectField(
+        _l("Connected to"), choices=[SelectChoice(kind.value, text) for kind, text in COUNTERPARTIES.items()]
+    )
+    code = StringField(_l("Code of the line or subject"), validators=[Length(max=LONGEST_NAME)])
+    member = SelectField(_l("Member"), coerce=int)
+    department = SelectField(_l("Department"), coerce=int)
+    name = StringField(_l("Name"), validators=[Length(max=LONGEST_NAME)])
+    since = DateField(_l("Since"), validators=[InputRequired(_l("Give the first day."))])
+    until = DateField(_l("Until"), validators=[Optional()])
+    note = TextAreaField(_l("Note"), validators=[Length(max=LONGEST_NOTE)])
+
+    def offer(
+        self,
+        whose: Sequence[tuple[str, str]],
+        members: Sequence[tuple[int, str]],
+        departments: Sequence[tuple[int, str]],
+    ) -> "InterestForm":
+        """Fill the lists; 0 stands for none."""
+        self.whose.choices = [SelectChoice(key, name) for key, name in whose]
+        self.member.choices = [SelectChoice(0, _l("None")), *(SelectChoice(key, name) for key, name in members)]
+        self.department.choices = [SelectChoice(0, _l("None")), *(SelectChoice(key, n) for key, n in departments)]
+        return self
+
+    def draft(self) -> InterestDraft:
+        """What was declared; fields of other counterparties are left aside."""
+        counterparty = Counterparty(self.counterparty.data)
+        by_member, by_department = counterparty is Counterparty.MEMBER, counterparty is Counterparty.DEPARTMENT
+        return InterestDraft(
+            kind=InterestKind(self.kind.data),
+            counterparty=counterparty,
+            name=self.name.data or "",
+            since=self.since.data or date.max,
+            until=self.until.data,
+            member_id=self.member.data or None if by_member else None,
+            department_id=self.department.data or None if by_department else None,
+            code=(self.code.data or "").strip() if counterparty is Counterparty.SUBJECT else "",
+            note=self.note.data or "",
+        )
+
+    @property
+    def holder(self) -> tuple[int | None, int | None]:
+        """(member key, user key), one of them."""
+        kind, _colon, key = str(self.whose.data).partition(":")
+        return (int(key), None) if kind == "member" else (None, int(key))
+
+
+class ConfirmForm(FlaskForm):
+    """One click; ``next``: where the person came from."""
+
+    next = HiddenField()
+
+
+class DutyForm(FlaskForm):
+    """From which day confirmations are asked for; empty: they are not."""
+
+    since = DateField(_l("Ask for yearly confirmations from"), validators=[Optional()])
+
+
+@dataclass(frozen=True, slots=True)
+class RegisterFilter:
+    """What the register is cut down to."""
+
+    words: str = ""
+    kind: str = ""
+    past: bool = False
+
+
+def register_filter(given: Mapping[str, str]) -> RegisterFilter:
+    """Out of the address."""
+    return RegisterFilter(given.get("q", "").strip()[:LONGEST_NAME], given.get("kind", ""), given.get("past") == "yes")

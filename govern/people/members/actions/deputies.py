@@ -1,0 +1,42 @@
+"""Who has the delegate's place while it is away: named by the delegate itself, for some weeks at most."""
+
+from datetime import date
+
+from govern.kernel.actor import Actor, Role
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions.people import dismiss
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.posts import list_deputies
+from govern.people.accounts.rules import check_absence
+from govern.people.members.actions.people import appoint_representative
+from govern.people.members.models import Member
+from govern.services.cluster.queries import in_cluster_language, today_here
+
+
+def name_deputy(actor: Actor, member: Member, user: User, *, first: date, last: date) -> Appointment:
+    """Let ``user`` vote for ``member`` from the ``first`` to the ``last`` day, before every other deputy.
+
+    RuleBrokenError for days that make no sense, when somebody else is the deputy on one of them, and as
+    ``appoint_representative``.
+    """
+    check_absence(first, last, today_here())
+    for post, person in list_deputies(member.id, first):
+        if post.valid_from <= last:
+            raise RuleBrokenError(
+                _(
+                    "%(name)s is your deputy from %(first)s to %(last)s. Choose other days, or end that first.",
+                    name=person.name,
+                    first=post.valid_from,
+                    last=post.valid_to,
+                )
+            )
+    document = in_cluster_language(_("Named by the delegate, %(name)s", name=actor.name))
+    return appoint_representative(
+        actor, member, user, role=Role.ALTERNATE, valid_from=first, valid_to=last, document=document
+    )
+
+
+def end_deputy(actor: Actor, appointment: Appointment) -> None:
+    """The delegate is back earlier, or somebody else shall stand in."""
+    dismiss(actor, appointment, document=in_cluster_language(_("Ended by the delegate, %(name)s", name=actor.name)))

@@ -1,0 +1,91 @@
+"""Applications, criteria, and what they mean for the composition."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from sqlalchemy import Row, Select, func, or_, select
+
+from govern.database import fetch
+from govern.extensions import db
+from govern.kernel.errors import NotFoundError
+from govern.people.members.models import Application, ApplicationAnswer, Category, Criterion, Member
+from govern.people.members.queries.register import on_the_roll
+
+
+def find_application(number: str) -> Application | None:
+    """The application with this number, or None."""
+    return db.session.scalar(select(Application).where(Application.number == number))
+
+
+def get_application(application_id: int) -> Application:
+    """The application, or NotFoundError."""
+    return fetch(Application, application_id)
+
+
+def get_application_by_number(number: str) -> Application:
+    """The application with this number, or NotFoundError."""
+    found = find_application(number)
+    if found is None:
+        raise NotFoundError
+    return found
+
+
+def list_applications(*, open_only: bool) -> Sequence[Row[Application, str]]:
+    """Applications with the name of their category: the open ones by the day they came in, or all, newest first."""
+    statement = select(Application, Category.name).join(Category, Category.id == Application.category_id)
+    if not open_only:
+        return db.session.execute(statement.order_by(Application.id.desc()).limit(200)).all()
+    undecided = or_(
+        Application.outcome == "",
+        (Application.appealed_on.is_not(None)) & (Application.appeal_outcome == ""),
+        (Application.told_on.is_(None)) & (Application.outcome != ""),
+    )
+    waiting = statement.where(Application.withdrawn_on.is_(None), undecided)
+    return db.session.execute(waiting.order_by(Application.received_on, Application.id)).all()
+
+
+def list_criteria(category_id: int | None = None, *, retired: bool = False) -> Sequence[Criterion]:
+    """Questions asked today, in order: of one category with those of all, or every one."""
+    statement = select(Criterion).order_by(Criterion.position, Criterion.id)
+    if not retired:
+        statement = statement.where(Criterion.retired_on.is_(None))
+    if category_id is not None:
+        statement = statement.where(or_(Criterion.category_id.is_(None), Criterion.category_id == category_id))
+    return db.session.scalars(statement).all()
+
+
+def get_criterion(criterion_id: int) -> Criterion:
+    """The criterion, or NotFoundError."""
+    return fetch(Criterion, criterion_id)
+
+
+def list_answers(application_id: int) -> Sequence[Row[ApplicationAnswer, Criterion]]:
+    """What the applicant said to each criterion and what was found, in the order of the questions."""
+    return db.session.execute(
+        select(ApplicationAnswer, Criterion)
+        .join(Criterion, Criterion.id == ApplicationAnswer.criterion_id)
+        .where(ApplicationAnswer.application_id == application_id)
+        .order_by(Criterion.position, Criterion.id)
+    ).all()
+
+
+def competitors(day: date) -> Select[str, int, str, str]:
+    """For joins: (number, member_id, code, name) of an applicant's number with the members of its category on ``day``.
+
+    They compete with it and stay out of the decision. Where most members are of one category, it
+    says nothing of who competes, and there are none.
+    """
+    alike, everybody = func.count().over(partition_by=Member.category_id), func.count().over()
+    columns = (Member.id.label("member_id"), Member.code, Member.name, Member.category_id)
+    roll = select(*columns, (alike * 2 <= everybody).label("telling")).where(on_the_roll(day)).subquery()
+    return (
+        select(Application.number, roll.c.member_id, roll.c.code, roll.c.name)
+        .join(roll, roll.c.category_id == Application.category_id)
+        .where(roll.c.telling)
+    )
+
+
+def list_rivals(application: Application, day: date) -> Sequence[Row[str, int, str, str]]:
+    """The competitors of one applicant by code, as ``competitors`` names them."""
+    found = competitors(day).subquery()
+    return db.session.execute(select(found).where(found.c.number == application.number).order_by(found.c.code)).all()

@@ -1,0 +1,179 @@
+"""What membership gives on a day: status, class, restrictions; who succeeded whom; the by-laws' figures."""
+
+from collections.abc import Sequence
+from dataclasses import fields
+from datetime import date
+from typing import Any
+
+from sqlalchemy import ColumnElement, Row, Select, and_, func, or_, select, type_coerce
+from sqlalchemy.orm import aliased
+
+from govern.database import fetch
+from govern.extensions import db
+from govern.people.accounts.queries import belonging
+from govern.people.members.models import (
+    ClassAssignment,
+    Member,
+    MembershipClass,
+    MembershipRules,
+    Restriction,
+    StatusChange,
+    Succession,
+)
+from govern.people.members.rules import MemberStatus
+from govern.people.members.rules.rights import ByLaws
+
+
+def recorded_status(day: date) -> ColumnElement[MemberStatus | None]:
+    """The member's status on ``day`` as its recorded changes say; NULL for a member whose status never changed."""
+    return type_coerce(belonging.recorded_status(Member.id, day), StatusChange.status.type)
+
+
+def status_on(day: date) -> ColumnElement[MemberStatus]:
+    """The member's status on ``day``."""
+    return func.coalesce(recorded_status(day), Member.status, type_=Member.status.type)
+
+
+def class_on(day: date) -> ColumnElement[int | None]:
+    """Key of the member's class on ``day``, NULL without one."""
+    return (
+        select(ClassAssignment.class_id)
+        .where(ClassAssignment.member_id == Member.id, ClassAssignment.valid_from <= day)
+        .order_by(ClassAssignment.valid_from.desc(), ClassAssignment.id.desc())
+        .limit(1)
+        .correlate(Member)
+        .scalar_subquery()
+    )
+
+
+def _holds(day: date) -> ColumnElement[bool]:
+    return and_(
+        Restriction.valid_from <= day,
+        or_(Restriction.valid_to.is_(None), Restriction.valid_to >= day),
+        or_(Restriction.lifted_on.is_(None), Restriction.lifted_on > day),
+    )
+
+
+def restricted_on(day: date) -> ColumnElement[str | None]:
+    """Why the member's vote is restricted on ``day``, NULL when it is not."""
+    return (
+        select(Restriction.reason)
+        .where(Restriction.member_id == Member.id, _holds(day))
+        .order_by(Restriction.id)
+        .limit(1)
+        .correlate(Member)
+        .scalar_subquery()
+    )
+
+
+def list_changes(member_id: int) -> Sequence[StatusChange]:
+    """Every change of a member's status, the newest first."""
+    return db.session.scalars(
+        select(StatusChange)
+        .where(StatusChange.member_id == member_id)
+        .order_by(StatusChange.valid_from.desc(), StatusChange.id.desc())
+    ).all()
+
+
+def list_due_changes(day: date) -> Sequence[tuple[Member, MemberStatus]]:
+    """Members whose recorded status has begun by ``day`` but is not the one they carry yet, by code."""
+    status = status_on(day)
+    rows = db.session.execute(select(Member, status).where(status != Member.status).order_by(Member.code))
+    return [(row[0], row[1]) for row in rows]
+
+
+def list_statuses(ids: Sequence[int], day: date) -> dict[int, MemberStatus]:
+    """The status of these members on ``day``."""
+    rows = db.session.execute(select(Member.id, status_on(day)).where(Member.id.in_(ids)))
+    return {row[0]: row[1] for row in rows}
+
+
+def list_classes() -> Sequence[Row[MembershipClass, int]]:
+    """Every class with how many members were ever given it, by name."""
+    given = (
+        select(func.count())
+        .where(ClassAssignment.class_id == MembershipClass.id)
+        .correlate(MembershipClass)
+        .scalar_subquery()
+    )
+    return db.session.execute(select(MembershipClass, given).order_by(MembershipClass.name, MembershipClass.id)).all()
+
+
+def get_class(class_id: int) -> MembershipClass:
+    """The class, or NotFoundError."""
+    return fetch(MembershipClass, class_id)
+
+
+def list_assignments(member_id: int) -> Sequence[Row[ClassAssignment, MembershipClass]]:
+    """The classes of a member, the newest first."""
+    return db.session.execute(
+        select(ClassAssignment, MembershipClass)
+        .join(MembershipClass, MembershipClass.id == ClassAssignment.class_id)
+        .where(ClassAssignment.member_id == member_id)
+        .order_by(ClassAssignment.valid_from.desc(), ClassAssignment.id.desc())
+    ).all()
+
+
+def list_restrictions(member_id: int) -> Sequence[Restriction]:
+    """The restrictions of a member, the newest first."""
+    return db.session.scalars(
+        select(Restriction).where(Restriction.member_id == member_id).order_by(Restriction.valid_from.desc())
+    ).all()
+
+
+def get_restriction(restriction_id: int) -> Restriction:
+    """The restriction, or NotFoundError."""
+    return fetch(Restriction, restriction_id)
+
+
+def list_successions(member_id: int) -> Sequence[Row[Any]]:
+    """Mergers this member was part of: columns on, reason, document, from_id, from_name, to_id, to_name."""
+    old, new = aliased(Member), aliased(Member)
+    old_and_new: Any = (
+        select(
+            Succession.on,
+            Succession.reason,
+            Succession.document,
+            Succession.from_id,
+            old.name.label("from_name"),
+            Succession.to_id,
+            new.name.label("to_name"),
+        )
+        .join(old, old.id == Succession.from_id)
+        .join(new, new.id == Succession.to_id)
+        .where(or_(Succession.from_id == member_id, Succession.to_id == member_id))
+        .order_by(Succession.on, Succession.id)
+    )
+    found: Sequence[Row[Any]] = db.session.execute(old_and_new).all()
+    return found
+
+
+def list_heirs(day: date) -> dict[int, int]:
+    """Member absorbed by ``day`` -> the one its open dues stay with (the last one of a chain)."""
+    done = select(Succession.from_id, Succession.to_id).where(Succession.on <= day)
+    steps = {row[0]: row[1] for row in db.session.execute(done)}
+    heirs = {}
+    for start, next_one in steps.items():
+        seen, at = {start}, next_one
+        while at in steps and at not in seen:
+            seen.add(at)
+            at = steps[at]
+        heirs[start] = at
+    return heirs
+
+
+def absorbed_by(member_id: int, day: date) -> Select[Any]:
+    """Ids of the members whose open dues stay with ``member_id`` on ``day``, also through a chain of mergers."""
+    done = select(Succession.from_id).where(Succession.on <= day)
+    first = done.where(Succession.to_id == member_id).cte("absorbed", recursive=True)
+    further = done.join(first, Succession.to_id == first.c.from_id)
+    return select(first.union(further).c.from_id)
+
+
+def get_by_laws() -> ByLaws:
+    """The by-laws' figures about membership; the defaults until somebody sets them."""
+    found = db.session.get(MembershipRules, 1)
+    if found is None:
+        return ByLaws()
+    stored = {field.name: getattr(found, field.name) for field in fields(ByLaws)}
+    return ByLaws(**{name: value for name, value in stored.items() if value is not None})

@@ -1,0 +1,235 @@
+"""Applications in the secretariat: the list, one application from examination to the answer, the criteria."""
+
+from typing import Any
+
+from flask import redirect, request, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.people.members import rules
+from govern.people.members.actions import applications as deeds
+from govern.people.members.forms import (
+    FINDING_NAMES,
+    STATE_NAMES,
+    AnswerForm,
+    AppealForm,
+    CriterionForm,
+    ask,
+    examination,
+)
+from govern.people.members.models import Application, Criterion
+from govern.people.members.queries.applications import get_application as load
+from govern.people.members.queries.applications import (
+    get_criterion,
+    list_answers,
+    list_applications,
+    list_criteria,
+    list_rivals,
+)
+from govern.people.members.queries.composition import share_inside
+from govern.people.members.queries.membership import get_by_laws
+from govern.people.members.queries.register import get_category, get_category_by_id, list_categories
+from govern.people.members.routes import bp
+from govern.people.members.routes.links import status_address
+from govern.people.members.rules.admission import appeal_by, state_of
+from govern.services.cluster.queries import today_here
+from govern.web.access import actor, allow
+from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted, text_value
+from govern.web.pages import page
+
+
+@bp.get("/applications")
+@allow(rules.may_keep)
+def applications() -> Response:
+    """What waits for a step, or everything that ever came in."""
+    everything = request.args.get("show") == "all"
+    rows = list_applications(open_only=not everything)
+    return page(
+        "members/applications.html",
+        rows=[(row, category, state_of(row), row.answer_on) for row, category in rows],
+        everything=everything,
+        states=STATE_NAMES,
+        today=today_here(),
+    )
+
+
+@bp.get("/applications/<int:application_id>")
+@allow(rules.may_keep, application=load)
+def application(application: Application) -> Response:
+    """One application: what is asked, what was found, whom it touches, what comes next."""
+    return _page(application)
+
+
+def _page(found: Application, form: Any = None) -> Response:
+    today, laws, answers = today_here(), get_by_laws(), list_answers(found.id)
+    shown = examination(answers, blank=True)
+    if form is not None and hasattr(form, "findings"):
+        shown = form
+    elif form is not None:
+        shown.form_errors = form.form_errors
+    share = share_inside(today)
+    return page(
+        "members/application.html",
+        form=shown,
+        application=found,
+        state=state_of(found),
+        states=STATE_NAMES,
+        findings=FINDING_NAMES,
+        answers=answers,
+        category=get_category_by_id(found.category_id),
+        rivals=list_rivals(found, today),
+        share=share,
+        after=share.with_applicant(inside=found.inside_territory),
+        laws=laws,
+        today=today,
+        answer_on=found.answer_on,
+        appeal_on=appeal_by(found.told_on, laws.appeal_days) if found.told_on else None,
+        link=status_address(found.number),
+    )
+
+
+@bp.get("/applications/new")
+@allow(rules.may_keep)
+def new_application() -> Response:
+    """Choose the category, then enter the application that came on paper."""
+    code = request.args.get("category", "")
+    if not code:
+        return page("members/apply_category.html", categories=list_categories(), office=True, closed=False)
+    category = get_category(code)
+    criteria = list_criteria(category.id)
+    return page("members/new_application.html", form=ask(criteria, blank=True), category=category, criteria=criteria)
+
+
+@bp.post("/applications/new")
+@allow(rules.may_keep)
+def create_application() -> Response:
+    """Receive it."""
+    category = get_category(request.args.get("category", ""))
+    criteria = list_criteria(category.id)
+    form = ask(criteria, blank=False)
+    if form.validate_on_submit() and (made := attempt(form, lambda: receive(form, category, criteria))):
+        flash_message(_("The application %(number)s is received.", number=made.number))
+        return _at(made.id)
+    return page("members/new_application.html", form=form, category=category, criteria=criteria)
+
+
+def receive(form: Any, category: Any, criteria: Any) -> Application:
+    """The application that was typed, received by whoever is at the page."""
+    values, answers = form.values(), form.answers(criteria)
+    return deeds.submit_application(actor(), category=category, answers=answers, link=status_address, **values)
+
+
+def _at(application_id: int) -> Response:
+    return redirect(url_for("members.application", application_id=application_id), code=303)
+
+
+@bp.post("/applications/<int:application_id>/examine")
+@allow(rules.may_keep, application=load)
+def examine(application: Application) -> Response:
+    """Keep what was found."""
+    answers = list_answers(application.id)
+    form = examination(answers, blank=False)
+    key = application.id
+    if form.validate_on_submit() and accepted(form, lambda: deeds.examine(actor(), load(key), form.findings(answers))):
+        flash_message(_("The findings are saved."))
+        return _at(key)
+    return _page(load(key), form)
+
+
+def _step(application: Application, deed: Any, said: str) -> Response:
+    form, key = PlainForm(), application.id
+    if form.validate_on_submit() and accepted(form, lambda: deed(actor(), load(key))):
+        flash_message(said)
+        return _at(key)
+    return _page(load(key), form)
+
+
+@bp.post("/applications/<int:application_id>/complete")
+@allow(rules.may_keep, application=load)
+def complete_application(application: Application) -> Response:
+    """Everything asked for is there."""
+    return _step(application, deeds.complete, _("The application is complete."))
+
+
+@bp.post("/applications/<int:application_id>/propose")
+@allow(rules.may_keep, application=load)
+def propose_application(application: Application) -> Response:
+    """Make motion and vote."""
+    return _step(application, deeds.propose, _("The motion is drafted and its vote prepared."))
+
+
+@bp.post("/applications/<int:application_id>/propose-appeal")
+@allow(rules.may_keep, application=load)
+def propose_appeal(application: Application) -> Response:
+    """Put the appeal to the assembly."""
+    return _step(application, deeds.propose_appeal, _("The appeal is put to the assembly."))
+
+
+@bp.post("/applications/<int:application_id>/withdraw")
+@allow(rules.may_keep, application=load)
+def withdraw_application(application: Application) -> Response:
+    """The applicant took it back."""
+    return _step(application, deeds.withdraw, _("The application is withdrawn."))
+
+
+@bp.route("/applications/<int:application_id>/answer", methods=["GET", "POST"])
+@allow(rules.may_keep, application=load)
+def answer_application(application: Application) -> Response:
+    """Write the answer that the applicant gets, and send it."""
+    form = AnswerForm()
+    if not form.is_submitted():
+        form.reasons.data = "\n".join(
+            f"{criterion.question}: {answer.reason}"
+            for answer, criterion in list_answers(application.id)
+            if answer.finding.value == "not_met"
+        )
+
+    def act() -> None:
+        deeds.tell_applicant(
+            actor(), application, reasons=text_value(form.reasons), link=status_address(application.number)
+        )
+
+    if submitted(form, act, _("The answer is sent.")):
+        return _at(application.id)
+    return page("members/answer_application.html", form=form, application=application)
+
+
+@bp.route("/applications/<int:application_id>/appeal", methods=["GET", "POST"])
+@allow(rules.may_keep, application=load)
+def appeal_application(application: Application) -> Response:
+    """Enter an appeal that came on paper."""
+    form = AppealForm()
+    if submitted(
+        form, lambda: deeds.appeal(actor(), application, grounds=text_value(form.grounds)), _("The appeal is received.")
+    ):
+        return _at(application.id)
+    return page("members/appeal_application.html", form=form, application=application)
+
+
+@bp.route("/criteria", methods=["GET", "POST"])
+@allow(rules.may_keep)
+def criteria() -> Response:
+    """List the published questions, and add one."""
+    categories = list_categories()
+    form = CriterionForm().offer(categories)
+    names = {category.id: category.name for category in categories}
+
+    def act() -> None:
+        category = get_category(text_value(form.category)) if text_value(form.category) else None
+        deeds.add_criterion(
+            actor(), question=text_value(form.question), evidence=text_value(form.evidence), category=category
+        )
+
+    if submitted(form, act, _("The criterion is added.")):
+        return redirect(url_for("members.criteria"), code=303)
+    return page("members/criteria.html", form=form, criteria=list_criteria(), names=names)
+
+
+@bp.post("/criteria/<int:criterion_id>/retire")
+@allow(rules.may_keep, criterion=get_criterion)
+def retire_criterion(criterion: Criterion) -> Response:
+    """Ask it no longer."""
+    form = PlainForm()
+    if form.validate_on_submit() and accepted(form, lambda: deeds.retire_criterion(actor(), criterion)):
+        flash_message(_("The criterion is removed."))
+    return redirect(url_for("members.criteria"), code=303)

@@ -1,0 +1,160 @@
+"""What becomes of a membership: classes, restrictions, and the by-laws' figures about it."""
+
+from typing import Any
+
+from flask import redirect, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.people.members import rules
+from govern.people.members.actions import status
+from govern.people.members.actions.status import lift_restriction, restrict_vote, save_class, set_by_laws
+from govern.people.members.forms import AssignForm, ByLawsForm, ClassForm, LiftForm, RestrictForm
+from govern.people.members.models import Member, MembershipClass, Restriction
+from govern.people.members.queries import membership
+from govern.people.members.queries.register import get_member
+from govern.people.members.routes import bp
+from govern.services.cluster.queries import today_here
+from govern.web.access import actor, allow
+from govern.web.forms import date_value, editing, prefilled, submitted, text_value
+from govern.web.pages import page
+
+
+def _member_page(member: Member, form: Any, **words: Any) -> Response:
+    """A form about one member; ``words``: title, lead, submit."""
+    back = url_for("members.show", member_id=member.id)
+    crumbs = [(_("Members"), url_for("members.index")), (member.name, back)]
+    return page("members/deed.html", form=form, crumbs=crumbs, back=back, **words)
+
+
+def _back(member_id: int) -> Response:
+    return redirect(url_for("members.history", member_id=member_id), code=303)
+
+
+@bp.route("/<int:member_id>/class", methods=["GET", "POST"])
+@allow(rules.may_keep, member=get_member)
+def assign_class(member: Member) -> Response:
+    """Give the member another class."""
+    form = prefilled(AssignForm, valid_from=today_here()).offer(row[0] for row in membership.list_classes())
+
+    def act() -> None:
+        chosen = membership.get_class(int(text_value(form.chosen)))
+        status.assign_class(
+            actor(),
+            member,
+            chosen,
+            valid_from=date_value(form.valid_from),
+            reason=text_value(form.reason),
+            document=text_value(form.document),
+        )
+
+    if submitted(form, act, _("The class is recorded.")):
+        return _back(member.id)
+    return _member_page(
+        member,
+        form,
+        title=_("Class of %(name)s", name=member.name),
+        lead=_("A class says whether a member votes and pays. Votes that are already open do not change."),
+        submit=_("Give this class"),
+    )
+
+
+@bp.route("/<int:member_id>/restrict", methods=["GET", "POST"])
+@allow(rules.may_keep, member=get_member)
+def restrict(member: Member) -> Response:
+    """Take the vote for a while, by a decision."""
+    form = prefilled(RestrictForm, valid_from=today_here())
+
+    def act() -> None:
+        first, last = date_value(form.valid_from), form.valid_to.data
+        reason, document = text_value(form.reason), text_value(form.document)
+        restrict_vote(actor(), member, valid_from=first, valid_to=last, reason=reason, document=document)
+
+    if submitted(form, act, _("The restriction is recorded.")):
+        return _back(member.id)
+    return _member_page(
+        member,
+        form,
+        title=_("Restrict the vote of %(name)s", name=member.name),
+        lead=_("The member stays active and pays dues, but cannot vote."),
+        submit=_("Restrict the vote"),
+    )
+
+
+@bp.route("/restrictions/<int:restriction_id>/lift", methods=["GET", "POST"])
+@allow(rules.may_keep, restriction=membership.get_restriction)
+def lift(restriction: Restriction) -> Response:
+    """Give the vote back early."""
+    form, member = prefilled(LiftForm, on=today_here()), get_member(restriction.member_id)
+    if submitted(
+        form,
+        lambda: lift_restriction(actor(), restriction, on=date_value(form.on), reason=text_value(form.reason)),
+        _("The vote is back."),
+    ):
+        return _back(restriction.member_id)
+    title = _("Give the vote back to %(name)s", name=member.name)
+    return _member_page(member, form, title=title, lead=restriction.reason, submit=_("Lift the restriction"))
+
+
+@bp.get("/<int:member_id>/merge")
+@allow(rules.may_keep, member=get_member)
+def merge(member: Member) -> Response:
+    """Joining another member is one of the ways to leave."""
+    return redirect(url_for("desk.leaving", member_id=member.id, how="merged"), code=303)
+
+
+@bp.get("/classes")
+@allow(rules.may_keep)
+def classes() -> Response:
+    """Every class with its rights."""
+    return page("members/classes.html", rows=membership.list_classes())
+
+
+def _class_form_page(form: ClassForm, found: MembershipClass | None) -> Response:
+    return page(
+        "members/deed.html",
+        form=form,
+        crumbs=[(_("Members"), url_for("members.index")), (_("Classes"), url_for("members.classes"))],
+        back=url_for("members.classes"),
+        title=_("Class %(name)s", name=found.name) if found else _("New class"),
+        lead=_("0 months for no end."),
+        submit=_("Save"),
+    )
+
+
+@bp.route("/classes/new", methods=["GET", "POST"])
+@allow(rules.may_keep)
+def new_class() -> Response:
+    """Add a class."""
+    form = prefilled(ClassForm, guest_months=0)
+    if submitted(form, lambda: save_class(actor(), None, **form.values()), _("The class is recorded.")):
+        return redirect(url_for("members.classes"), code=303)
+    return _class_form_page(form, None)
+
+
+@bp.route("/classes/<int:found_id>", methods=["GET", "POST"])
+@allow(rules.may_keep, found=membership.get_class)
+def edit_class(found: MembershipClass) -> Response:
+    """Change a class."""
+    form = editing(ClassForm, obj=found)
+    if submitted(form, lambda: save_class(actor(), found, **form.values()), _("The class is changed.")):
+        return redirect(url_for("members.classes"), code=303)
+    return _class_form_page(form, found)
+
+
+@bp.route("/rules", methods=["GET", "POST"])
+@allow(rules.may_keep)
+def by_laws() -> Response:
+    """Set the by-laws' figures about membership from now on."""
+    form = editing(ByLawsForm, obj=membership.get_by_laws())
+    if submitted(form, lambda: set_by_laws(actor(), form.figures()), _("The figures are recorded.")):
+        return redirect(url_for("members.by_laws"), code=303)
+    return page(
+        "members/deed.html",
+        form=form,
+        crumbs=[(_("Members"), url_for("members.index"))],
+        back=url_for("members.index"),
+        title=_("Rules of membership"),
+        lead=_("What the by-laws say about applications, resignations and representatives."),
+        submit=_("Save"),
+    )

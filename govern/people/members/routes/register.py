@@ -1,0 +1,224 @@
+"""The list of members, a member's page, and the member's own fields."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+
+from flask import request
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from werkzeug.wrappers import Response
+
+from govern.people.accounts.actions.asking import AWAITED
+from govern.people.accounts.queries.people import list_representatives
+from govern.people.accounts.queries.terms import list_terms
+from govern.people.accounts.routes.terms import day_asked, terms_shown
+from govern.people.accounts.rules import MEMBER_ROLES, may_name_deputy
+from govern.people.members import rules, signals
+from govern.people.members.actions.register import add_member, change_member
+from govern.people.members.forms import ROLE_NAMES, STATUS_NAMES, MemberForm, NewMemberForm
+from govern.people.members.models import Member
+from govern.people.members.queries import membership
+from govern.people.members.queries.membership import list_statuses
+from govern.people.members.queries.register import (
+    NO_COLLEGE,
+    Card,
+    MemberFilter,
+    count_views,
+    get_card,
+    get_category,
+    list_categories,
+    list_colleges,
+    list_members,
+)
+from govern.people.members.routes import bp
+from govern.people.members.routes.details import to_member
+from govern.people.members.rules import MemberStatus
+from govern.people.members.rules.rights import warning_due
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.web.access import actor, allow
+from govern.web.forms import attempt, editing, flash_message, submitted, text_value
+from govern.web.pages import page
+
+PAGE_SIZE = 50
+FILTERS = ("show", "q", "category", "college", "status", "on", "sort")
+SORT_LABELS = {"name": _l("Member"), "category": _l("Category"), "joined": _l("Joined"), "status": _l("Status")}
+
+
+@bp.get("/")
+@allow(rules.may_read)
+def index() -> Response:
+    """Members by name, narrowed by words, category, college, status and standing."""
+    late = find_late()
+    view, chosen = chosen_members(late or {})
+    number, sort = max(1, request.args.get("page", 1, type=int)), request.args.get("sort", "name")
+    rows = list_members(chosen, sort=sort, limit=PAGE_SIZE + 1, offset=(number - 1) * PAGE_SIZE)
+    then = list_statuses([row[0].id for row in rows], chosen.on) if chosen.on else {}
+    return page(
+        "members/index.html",
+        fragment="list",
+        rows=rows[:PAGE_SIZE],
+        more=len(rows) > PAGE_SIZE,
+        late=late or {},
+        then=then,
+        on=chosen.on,
+        sees_state=late is not None and chosen.on is None,
+        shows_vote=shows_vote(late, chosen),
+        sees_days=rules.may_see_money(actor(), 0),
+        view=view,
+        counts=count_views(),
+        number=number,
+        sort=sort,
+        sort_labels=SORT_LABELS,
+        categories=list_categories(),
+        colleges=list_colleges(),
+        status_names=STATUS_NAMES,
+        keeps=rules.may_keep(actor()),
+        query={name: request.args.get(name, "") for name in FILTERS},
+    )
+
+
+def find_late() -> Mapping[int, Any] | None:
+    """Whose dues are late today, by the key of the member; None for who may not know."""
+    dues = signals.dues_reader.get() if rules.may_see_state(actor()) else None
+    return dues.list_late(today_here()) if dues else None
+
+
+def shows_vote(late: Mapping[int, Any] | None, chosen: MemberFilter) -> bool:
+    """Whether the list says who may vote: that of today alone, and not of those who left or are joining."""
+    return late is not None and not (chosen.on or chosen.gone or chosen.joining)
+
+
+def chosen_members(late: Mapping[int, Any]) -> tuple[str, MemberFilter]:
+    """The saved view and what it and the filter fields leave."""
+    view = request.args.get("show", "")
+    suspended = frozenset(key for key, found in late.items() if found.suspended)
+    return view, MemberFilter(
+        text=request.args.get("q", "").strip(),
+        category=request.args.get("category", ""),
+        status=request.args.get("status", ""),
+        college=NO_COLLEGE if view == "no-college" else request.args.get("college", ""),
+        gone=view == "former",
+        joining=view == "joining",
+        on=day_asked(),
+        ids=suspended if view == "suspended" else None,
+    )
+
+
+@bp.get("/<int:member_id>/history")
+@allow(rules.may_read, member=get_card)
+def history(member: Card) -> Response:
+    """Every change of status, class and vote, and the mergers, each with its day; with the reason for whom it is."""
+    key, who = member.member.id, actor()
+    sees_reasons = rules.may_see_reasons(who, key)
+    return page(
+        "members/history.html",
+        card=member,
+        changes=membership.list_changes(key),
+        classes=membership.list_assignments(key),
+        restrictions=membership.list_restrictions(key) if sees_reasons or rules.may_see_state(who) else [],
+        successions=membership.list_successions(key),
+        status_names=STATUS_NAMES,
+        sees_reasons=sees_reasons,
+        keeps=rules.may_keep(who),
+        today=today_here(),
+        **terms_shown(list_terms(member_id=key)) | {"role_names": ROLE_NAMES},
+    )
+
+
+@bp.get("/<int:member_id>")
+@allow(rules.may_read, member=get_card)
+def show(member: Card) -> Response:
+    """Everything about one member that this hat may see."""
+    today, who, key = today_here(), actor(), member.member.id
+    own = who.member_id == key
+    dues = signals.dues_reader.get() if rules.may_see_state(who) or own else None
+    sees_money = dues is not None and rules.may_see_money(who, key)
+    invoices = dues.list_invoices(who, key) if dues and sees_money else []
+    return page(
+        "members/show.html",
+        card=member,
+        own=own,
+        today=today,
+        standing=dues.standing_of(key, today) if dues else None,
+        invoices=invoices,
+        asks_first_dues=_is_new(member.member, today) and all(row.kind != "joining" for row in invoices),
+        payments=dues.list_payments(who, key) if dues and sees_money else [],
+        sees_money=sees_money,
+        sees_reasons=rules.may_see_reasons(who, key),
+        currency=get_cluster().currency,
+        people=sorted(list_representatives(key, today, awaited=own or rules.may_keep(who)), key=_place),
+        role_names=ROLE_NAMES,
+        status_names=STATUS_NAMES,
+        keeps=rules.may_keep(who),
+        awaited=AWAITED,
+        names_deputy=may_name_deputy(who, member.member),
+        no_vote=rules.why_no_vote(_on_roll(member)),
+        warning_due=warning_due,
+    )
+
+
+def _is_new(member: Member, today: date) -> bool:
+    """Whether its first dues may still have to be asked: admitted, or entered as a member that joined this year."""
+    joined = member.joined_on
+    return member.status is MemberStatus.ADMITTED or (
+        member.status is MemberStatus.ACTIVE and joined is not None and joined.year == today.year
+    )
+
+
+def _on_roll(card: Card) -> rules.RollMember:
+    """The member as today's roll would see it."""
+    member, college = card.member, card.college
+    return rules.RollMember(
+        member.id,
+        member.code,
+        member.name,
+        card.category.code,
+        card.category.name,
+        college.code if college else None,
+        college.name if college else None,
+        member.status,
+        member.needs_mandate,
+        member.public_body,
+        card.rights,
+    )
+
+
+def _place(row: Any) -> tuple[int, int]:
+    """Where a representative stands in the list: the delegate first, the deputies in their order."""
+    return MEMBER_ROLES.index(row.Appointment.role), row.Appointment.rank
+
+
+@bp.route("/new", methods=["GET", "POST"])
+@allow(rules.may_keep)
+def new() -> Response:
+    """Add a member."""
+    form = NewMemberForm()
+    form.offer(list_categories())
+    begins = (MemberStatus.ACTIVE, MemberStatus.APPLICANT, MemberStatus.ADMITTED)
+    form.status.choices = {status.value: str(STATUS_NAMES[status]) for status in begins}
+
+    def act() -> Member:
+        category = get_category(text_value(form.category))
+        return add_member(actor(), category=category, status=MemberStatus(form.status.data), **form.values())
+
+    if form.validate_on_submit() and (member := attempt(form, act)):
+        flash_message(_("%(name)s is in the register.", name=member.name))
+        return to_member(member.id)
+    return page("members/new.html", form=form)
+
+
+@bp.route("/<int:member_id>/edit", methods=["GET", "POST"])
+@allow(rules.may_keep, member=get_card)
+def edit(member: Card) -> Response:
+    """Change the member's fields."""
+    form = editing(MemberForm, obj=member.member, category=member.category.code)
+    form.offer(list_categories(), member.member.country)
+
+    def act() -> None:
+        category = get_category(text_value(form.category))
+        change_member(actor(), member.member, category_id=category.id, **form.values())
+
+    if submitted(form, act, _("The change is recorded.")):
+        return to_member(member.member.id)
+    return page("members/edit.html", form=form, card=member)

@@ -1,0 +1,21 @@
+"""What packages above this one hear of it, and answer for it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from govern.hooks import Signal, Slot
+from govern.kernel.actor import Actor
+
+if TYPE_CHECKING:
+    from govern.people.members.actions.applications import Proposal
+    from govern.people.members.actions.composition import Alert
+    from govern.people.members.handlers import DuesReader
+
+admission_proposer: Slot[Callable[[Actor, Proposal], int]] = Slot()
+"""Makes motion and vote out of a proposal, and returns the key of the vote."""
+shortfall: Signal[[Actor, Alert], object] = Signal()
+"""The composition has fallen below a minimum."""
+dues_reader: Slot[DuesReader] = Slot()
+"""Reads dues for the pages of members."""

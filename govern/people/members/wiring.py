@@ -1,0 +1,25 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+
+from govern.people.members.actions.importing import JOB, apply_in_worker
+from govern.people.members.actions.retention import forget_contacts
+from govern.people.members.actions.staff_votes import tell_of_staff_votes
+from govern.people.members.actions.status import apply_due_changes
+from govern.people.members.actions.warnings import warn_of_licences
+from govern.people.members.routes import bp
+from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    jobs.fill(app, {"members.tell_of_staff_votes": tell_of_staff_votes})
+    slow_jobs.fill(app, {JOB: apply_in_worker})
+    daily_jobs.fill(
+        app,
+        {
+            "members.apply_due_changes": apply_due_changes,
+            "members.warn_of_licences": warn_of_licences,
+            "members.forget_contacts": forget_contacts,
+        },
+    )

@@ -1,0 +1,156 @@
+"""Shapes of what is typed on the settings pages."""
+
+from calendar import monthrange
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from flask_wtf.file import FileField
+from wtforms import BooleanField, DateField, Field, RadioField, SelectField, StringField, TextAreaField
+from wtforms.validators import DataRequired, Length, Optional, Regexp, StopValidation, ValidationError
+
+from govern.kernel.clock import is_zone
+from govern.services.cluster.queries import today_here
+from govern.web.forms import EditForm, text_value
+
+LONG, SHORT = 300, 20
+LONGEST_LIST = 20_000
+LONGEST_STATEMENT = 1000
+
+
+class DayToCome(DateField):
+    """A day for something that is to come; one that has passed is asked about, and answered by one press.
+
+    The usual slip is the year. ``may_pass``: a day that has passed can be meant as well.
+    """
+
+    def __init__(self, *args: Any, may_pass: bool = False, **kwargs: Any) -> None:
+        """As of a DateField."""
+        super().__init__(*args, **kwargs)
+        self.may_pass, self.meant = may_pass, False
+        self.choices: list[date] = []
+
+    def process(self, formdata: Any, *args: Any, **kwargs: Any) -> None:
+        """Take the day that was pressed, as an answer to the day that still stands in the field."""
+        super().process(formdata, *args, **kwargs)
+        asked, _to, answer = (formdata.get(f"{self.name}-meant", "") if formdata else "").partition("/")
+        if self.data and answer and asked == self.data.isoformat():
+            self.process_formdata([answer])
+            self.meant = True
+
+    def pre_validate(self, _form: Any) -> None:
+        """Ask about a day that has passed."""
+        today = today_here()
+        if self.data is None or self.data >= today or (self.meant and self.may_pass):
+            return
+        proposed = in_year_to_come(self.data, today)
+        self.choices = [proposed, self.data] if self.may_pass else [proposed]
+        raise StopValidation(_("This day has passed. Did you mean %(year)s?", year=proposed.year))
+
+
+def in_year_to_come(day: date, today: date) -> date:
+    """The next time that this day of the year comes; 28 February where there is no 29th."""
+    year = today.year if (day.month, day.day) >= (today.month, today.day) else today.year + 1
+    return date(year, day.month, min(day.day, monthrange(year, day.month)[1]))
+
+
+def _a_zone(_form: FlaskForm, field: Field) -> None:
+    if not is_zone(text_value(field)):
+        raise ValidationError(_l("Type a time zone such as Europe/Lisbon."))
+
+
+def _a_currency(_form: FlaskForm, field: Field) -> None:
+    from babel.numbers import list_currencies  # noqa: PLC0415 - a table no other page needs
+
+    field.data = text_value(field).upper()
+    if field.data not in list_currencies():
+        raise ValidationError(_l("Type the three letters of the currency, such as EUR."))
+
+
+class ProfileForm(EditForm):
+    """Who the cluster is, where it is and how it counts."""
+
+    name = StringField(_l("Name"), [DataRequired(_l("Type the name of the cluster.")), Length(max=LONG)])
+    legal_form = StringField(_l("Legal form"), [Length(max=LONG)])
+    territory = StringField(_l("Territory"), [Length(max=LONG)])
+    founded_on = DateField(_l("Founded on"), [Optional()])
+    zone = StringField(_l("Time zone"), [DataRequired(_l("Type a time zone, such as Europe/Lisbon.")), _a_zone])
+    currency = StringField(_l("Currency"), [DataRequired(_l("Type a currency, such as EUR.")), _a_currency])
+    locale = SelectField(_l("Language"))
+    help_email = StringField(
+        _l("Help address"),
+        [Optional(), Regexp(r"^[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+$", message=_l("Type an address like a@b.org."))],
+    )
+
+    competition_statement = TextAreaField(_l("Competition statement"), [Length(max=LONGEST_STATEMENT)])
+
+    def offer(self, languages: Mapping[str, str]) -> "ProfileForm":
+        """Offer these languages (code -> name)."""
+        self.locale.choices = dict(languages)
+        return self
+
+
+class LogoForm(FlaskForm):
+    """A picture."""
+
+    file = FileField(_l("PNG picture"))
+
+
+class HolidayForm(FlaskForm):
+    """One public holiday."""
+
+    on = DateField(_l("Day"), [DataRequired(_l("Choose the day."))])
+    name = StringField(_l("Name"), [Length(max=LONG)])
+    yearly = BooleanField(_l("On this day every year"))
+
+
+class HolidayListForm(FlaskForm):
+    """A pasted list of holidays."""
+
+    days = TextAreaField(_l("Days, one on each line"), [DataRequired(_l("Paste the days.")), Length(max=LONGEST_LIST)])
+
+
+class DepartmentForm(FlaskForm):
+    """A new department."""
+
+    name = StringField(_l("Name"), [DataRequired(_l("Type the name of the department.")), Length(max=LONG)])
+    code = StringField(
+        _l("Code"),
+        [
+            DataRequired(_l("Type a code, such as health.")),
+            Length(max=SHORT),
+            Regexp(r"^[A-Za-z0-9-]+$", message=_l("Use letters, digits and hyphens only.")),
+        ],
+    )
+
+
+class RenameForm(EditForm):
+    """Another name."""
+
+    name = StringField(_l("Name"), [DataRequired(_l("Type the name of the department.")), Length(max=LONG)])
+
+
+class EndForm(FlaskForm):
+    """Why a department no longer reviews."""
+
+    reason = TextAreaField(_l("Reason"), [DataRequired(_l("Give a reason.")), Length(max=LONG)])
+
+
+class StageForm(FlaskForm):
+    """Another stage, and what it demands."""
+
+    stage = RadioField(_l("Stage"), [DataRequired(_l("Choose the stage."))], choices=[], default=None)
+    valid_from = DateField(_l("From"), [DataRequired(_l("Choose the day it begins."))])
+    document = StringField(_l("Document"), [Length(max=LONG)])
+    reason = TextAreaField(_l("Why"), [Length(max=LONGEST_LIST)])
+    obstacle = TextAreaField(_l("Obstacle"), [Length(max=LONGEST_LIST)])
+    owner = StringField(_l("Responsible"), [Length(max=LONG)])
+    decide_by = DayToCome(_l("Decided by"), [Optional()])
+
+    def offer(self, stages: Mapping[str, str]) -> "StageForm":
+        """Offer these stages (value -> word)."""
+        self.stage.choices = list(stages.items())
+        return self

@@ -1,0 +1,118 @@
+"""Tables of the cluster's own profile."""
+
+from datetime import date, datetime
+
+from sqlalchemy import CheckConstraint, UniqueConstraint, select
+from sqlalchemy.orm import Mapped, column_property, mapped_column
+
+from govern.database import Instant, choice_type
+from govern.extensions import Model
+from govern.services.audit.models import certified
+from govern.services.cluster.rules import Stage
+
+
+class Logo(Model):
+    """The cluster's logo (row 1); no row without one."""
+
+    __tablename__ = "cluster_logo"
+    __table_args__ = (CheckConstraint("id = 1", name="one_row"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    png: Mapped[bytes]
+
+
+@certified()
+class Cluster(Model):
+    """The one cluster this installation serves (row 1).
+
+    ``competition_statement``: what is read out in meetings of competitors, "" for the usual words.
+    """
+
+    __tablename__ = "cluster"
+    __table_args__ = (CheckConstraint("id = 1", name="one_row"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    name: Mapped[str]
+    legal_form: Mapped[str] = mapped_column(default="")
+    territory: Mapped[str] = mapped_column(default="")
+    founded_on: Mapped[date | None]
+    zone: Mapped[str]
+    currency: Mapped[str]
+    locale: Mapped[str] = mapped_column(default="en")
+    help_email: Mapped[str] = mapped_column(default="")
+    competition_statement: Mapped[str] = mapped_column(default="", server_default="")
+    has_logo: Mapped[bool] = column_property(select(Logo.id).exists())
+
+
+@certified()
+class Holiday(Model):
+    """A public holiday: every year when ``year`` is empty."""
+
+    __tablename__ = "holiday"
+    __table_args__ = (UniqueConstraint("month", "day", "year"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    month: Mapped[int]
+    day: Mapped[int]
+    year: Mapped[int | None]
+    name: Mapped[str] = mapped_column(default="")
+
+    @property
+    def in_a_leap_year(self) -> date:
+        """A date with its day and month, for pages that leave out the year."""
+        return date(2000, self.month, self.day)
+
+
+@certified()
+class Department(Model):
+    """A public body with a liaison: it reviews what touches its money or its licences; no new ones once it ended."""
+
+    __tablename__ = "department"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    code: Mapped[str] = mapped_column(unique=True)
+    name: Mapped[str]
+    ended_on: Mapped[date | None]
+
+
+class SetupSkip(Model):
+    """A step of the set-up list that this cluster does not need."""
+
+    __tablename__ = "setup_skip"
+
+    step: Mapped[str] = mapped_column(primary_key=True)
+    at: Mapped[datetime] = mapped_column(Instant)
+
+
+@certified()
+class StageChange(Model):
+    """The stage of the cluster from a day on. Never edited or deleted; the newest that has begun holds."""
+
+    __tablename__ = "stage_change"
+    __table_args__ = (
+        CheckConstraint(
+            "stage NOT IN ('blocked', 'relaunching') OR (obstacle <> '' AND owner <> '' AND decide_by IS NOT NULL)",
+            name="obstacle",
+        ),
+    )
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    stage: Mapped[Stage] = mapped_column(choice_type(Stage))
+    valid_from: Mapped[date]
+    document: Mapped[str] = mapped_column(default="")
+    reason: Mapped[str] = mapped_column(default="")
+    obstacle: Mapped[str] = mapped_column(default="")
+    owner: Mapped[str] = mapped_column(default="")
+    decide_by: Mapped[date | None]
+    recorded_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@certified()
+class NumberSeries(Model):
+    """The last number drawn of a series in a year; the row is locked while one is drawn."""
+
+    __tablename__ = "number_series"
+
+    name: Mapped[str] = mapped_column(primary_key=True)
+    year: Mapped[int] = mapped_column(primary_key=True)
+    last: Mapped[int] = mapped_column(default=0)

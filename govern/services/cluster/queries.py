@@ -1,0 +1,199 @@
+"""Reads of the cluster's profile."""
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from datetime import date
+from typing import Any, NamedTuple, Protocol
+
+from flask_babel import force_locale
+from sqlalchemy import Date, Row, column, nulls_first, or_, select, table, union_all
+from sqlalchemy.orm import make_transient_to_detached
+
+from govern import database
+from govern.database import fetch
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.errors import GovernError, NotFoundError
+from govern.kernel.messages import Message
+from govern.services.cluster.models import Cluster, Department, Holiday, Logo, StageChange
+
+# Names of things that live in areas above this one: read by column, so that no import runs upwards.
+_ENTRIES, _TARIFFS = table("entry", column("id")), table("tariff", column("id"))
+_USERS = table("user", column("id"), column("name"))
+_POSTS = table(
+    "appointment",
+    *(column(name) for name in ("id", "user_id", "department_id", "ended_at")),
+    *(column(name, Date) for name in ("valid_from", "valid_to")),
+)
+_PREFIX = "cluster_"
+CLUSTER_COLUMNS = (
+    *(column.label(_PREFIX + column.name) for column in Cluster.__table__.c),
+    select(Logo.id).exists().label(f"{_PREFIX}has_logo"),
+)
+"""What ``cluster_of`` needs of a joined row."""
+
+
+class ClusterProfile(NamedTuple):
+    """The cluster's profile as read together with something else; the fields are those of ``Cluster``."""
+
+    id: int
+    name: str
+    legal_form: str
+    territory: str
+    founded_on: date | None
+    zone: str
+    currency: str
+    locale: str
+    help_email: str
+    competition_statement: str
+    has_logo: bool
+
+
+class Reader(Protocol):
+    """Whoever something is written for."""
+
+    @property
+    def locale(self) -> str:
+        """The language this one chose; "" for the cluster's."""
+
+
+class Post(NamedTuple):
+    """Somebody who answers for a department now."""
+
+    appointment_id: int
+    department_id: int
+    name: str
+    valid_from: date
+
+
+def in_cluster_language(text: str | GovernError) -> str:
+    """What is written into the record, such as the title of a task: a message in the cluster's language.
+
+    Of an error what it says.
+    """
+    if not isinstance(text, Message | GovernError):
+        return text
+    with translated_for():
+        return str(text)
+
+
+@contextmanager
+def translated_for(reader: Reader | None = None) -> Iterator[None]:
+    """What is said inside is in the language this reader chose; without reader or choice, in the cluster's."""
+    with force_locale((reader and reader.locale) or get_cluster().locale):
+        yield
+
+
+def get_cluster() -> Cluster:
+    """The cluster's profile; NotFoundError before ``govern setup``."""
+    found = db.session.info["cluster"] = fetch(Cluster, 1)  # the identity map alone would let it go
+    return found
+
+
+def today_here() -> date:
+    """The day it is in the cluster's time zone."""
+    return clock.today(get_cluster().zone)
+
+
+def find_cluster() -> Cluster | None:
+    """The cluster's profile, or None before ``govern setup``."""
+    return db.session.get(Cluster, 1)
+
+
+def find_logo() -> bytes | None:
+    """The cluster's logo, a PNG file."""
+    return db.session.scalar(select(Logo.png))
+
+
+def cluster_of(row: Row[*tuple[Any, ...]]) -> ClusterProfile:
+    """The profile out of a row holding ``CLUSTER_COLUMNS``; a reading request's ``get_cluster`` then costs nothing."""
+    profile = ClusterProfile(*(getattr(row, _PREFIX + name) for name in ClusterProfile._fields))
+    if database.is_reading():
+        known = Cluster(**profile._asdict())
+        make_transient_to_detached(known)
+        db.session.info["cluster"] = db.session.merge(known, load=False)  # kept as by get_cluster
+    return profile
+
+
+def list_holidays(first_year: int, last_year: int) -> frozenset[date]:
+    """Public holidays from ``first_year`` to ``last_year`` inclusive; 29 February only in leap years."""
+    days = set[date]()
+    years = range(first_year, last_year + 1)
+    for holiday in db.session.scalars(select(Holiday).order_by(Holiday.id)):
+        for year in years if holiday.year is None else {holiday.year}.intersection(years):
+            try:
+                days.add(date(year, holiday.month, holiday.day))
+            except ValueError:
+                continue
+    return frozenset(days)
+
+
+def list_holiday_rows() -> Sequence[Holiday]:
+    """The holidays as listed: yearly ones first, then those of one year, each in the order of the calendar."""
+    return db.session.scalars(
+        select(Holiday).order_by(nulls_first(Holiday.year), Holiday.month, Holiday.day, Holiday.id)
+    ).all()
+
+
+def holiday_keys() -> set[tuple[int | None, int, int]]:
+    """(year or None, month, day) of every listed holiday."""
+    return {(holiday.year, holiday.month, holiday.day) for holiday in list_holiday_rows()}
+
+
+def get_holiday(holiday_id: int) -> Holiday:
+    """The holiday, or NotFoundError."""
+    return fetch(Holiday, holiday_id)
+
+
+def has_amounts() -> bool:
+    """Whether a tariff or the books hold amounts, so that the currency is fixed."""
+    first = (select(part.c.id).limit(1).subquery() for part in (_ENTRIES, _TARIFFS))
+    return db.session.execute(union_all(*(select(part.c.id) for part in first)).limit(1)).first() is not None
+
+
+def list_departments(*, ended: bool = False) -> Sequence[Department]:
+    """Departments by name: those that can be named in new decisions, or with ``ended`` all there ever were."""
+    statement = select(Department).order_by(Department.name, Department.id)
+    return db.session.scalars(statement if ended else statement.where(Department.ended_on.is_(None))).all()
+
+
+def list_posts(day: date) -> Sequence[Post]:
+    """Who holds a liaison post on ``day``, by name."""
+    post = _POSTS.c
+    statement = (
+        select(post.id, post.department_id, _USERS.c.name, post.valid_from)
+        .join(_USERS, _USERS.c.id == post.user_id)
+        .where(
+            post.department_id.is_not(None),
+            post.valid_from <= day,
+            or_(post.valid_to.is_(None), post.valid_to >= day),
+            post.ended_at.is_(None),
+        )
+        .order_by(_USERS.c.name, post.id)
+    )
+    return [Post(*row) for row in db.session.execute(statement)]
+
+
+def find_stage(day: date) -> StageChange | None:
+    """The stage on ``day`` with what was recorded; None when none ever was (nothing is restricted then)."""
+    begun = select(StageChange).where(StageChange.valid_from <= day)
+    return db.session.scalar(begun.order_by(StageChange.valid_from.desc(), StageChange.id.desc()).limit(1))
+
+
+def list_stages() -> Sequence[StageChange]:
+    """Every stage recorded, the newest first."""
+    newest = (StageChange.valid_from.desc(), StageChange.id.desc())
+    return db.session.scalars(select(StageChange).order_by(*newest)).all()
+
+
+def get_department_by_id(department_id: int) -> Department:
+    """The department, ended or not, or NotFoundError."""
+    return fetch(Department, department_id)
+
+
+def get_department(code: str) -> Department:
+    """The department with this code, or NotFoundError."""
+    found = db.session.scalar(select(Department).where(Department.code == code))
+    if found is None:
+        raise NotFoundError
+    return found

@@ -1,0 +1,297 @@
+"""Settings: the cluster's profile, its stage, its public holidays, the departments that review its decisions."""
+
+from base64 import b64encode
+from dataclasses import dataclass
+from typing import Any
+
+from flask import Blueprint, Response, current_app, redirect, request, url_for
+from flask.blueprints import BlueprintSetupState
+from flask_babel import gettext as _
+from flask_babel import ngettext
+from flask_login import current_user
+from werkzeug.wrappers import Response as Redirect
+
+from govern.kernel import clock
+from govern.kernel.actor import Role
+from govern.kernel.catalogues import languages
+from govern.kernel.errors import NotFoundError
+from govern.services.cluster import actions, queries, rules, signals
+from govern.services.cluster.forms import (
+    DepartmentForm,
+    EndForm,
+    HolidayForm,
+    HolidayListForm,
+    LogoForm,
+    ProfileForm,
+    RenameForm,
+    StageForm,
+)
+from govern.services.cluster.models import Department, Holiday
+from govern.services.cluster.queries import Post
+from govern.web.access import actor, allow, public
+from govern.web.forms import accepted, attempt, date_value, editing, flash_message, prefilled, submitted, text_value
+from govern.web.pages import page
+from govern.web.transaction import reads_first
+
+bp = Blueprint("cluster", __name__, url_prefix="/settings")
+
+
+@dataclass(frozen=True, slots=True)
+class DepartmentLine:
+    """A department with who answers for it now."""
+
+    department: Department
+    posts: list[Post]
+
+
+def _to(endpoint: str) -> Redirect:
+    return redirect(url_for(endpoint), code=303)
+
+
+@bp.get("/")
+@allow(rules.may_administer)
+def index() -> Response:
+    """What can be set, and where."""
+    return page(
+        "cluster/index.html",
+        cluster=queries.get_cluster(),
+        holidays=len(queries.list_holiday_rows()),
+        departments=queries.list_departments(),
+        stage=queries.find_stage(clock.today(current_user.cluster.zone)),
+        words=words(),
+        signs=signals.server_signs.get()(current_app.config["GOVERN"]),
+        sets_mail=actor().has(Role.ADMIN),
+    )
+
+
+# -- Profile
+
+
+@bp.route("/profile", methods=["GET", "POST"])
+@allow(rules.may_administer)
+def edit() -> Response | Redirect:
+    """Change the cluster's profile."""
+    form = editing(ProfileForm, obj=queries.get_cluster()).offer(languages())
+    if form.validate_on_submit() and accepted(form, lambda: _change(form)):
+        flash_message(_("The profile is saved."))
+        return _to("cluster.index")
+    return page("cluster/edit.html", form=form, fixed=queries.has_amounts(), cluster=queries.get_cluster())
+
+
+def _change(form: ProfileForm) -> None:
+    actions.change_profile(
+        actor(),
+        queries.get_cluster(),
+        name=text_value(form.name),
+        legal_form=text_value(form.legal_form),
+        territory=text_value(form.territory),
+        founded_on=form.founded_on.data,
+        zone=text_value(form.zone),
+        currency=text_value(form.currency),
+        locale=text_value(form.locale),
+        help_email=text_value(form.help_email),
+        competition_statement=text_value(form.competition_statement),
+    )
+
+
+# -- Logo
+
+
+@bp.get("/logo")
+@allow(rules.may_administer)
+def logo() -> Response:
+    """The cluster's logo."""
+    return _logo(LogoForm(formdata=None))
+
+
+def _logo(form: LogoForm) -> Response:
+    return page("cluster/logo.html", form=form, cluster=queries.get_cluster(), shown=queries.find_logo() is not None)
+
+
+@bp.post("/logo")
+@allow(rules.may_administer)
+@reads_first
+def set_logo() -> Response | Redirect:
+    """A new one, or none."""
+    form, removed = LogoForm(), "remove" in request.form
+    chosen = None if removed else form.file.data.read() if form.file.data else b""
+    if form.validate_on_submit() and accepted(form, lambda: actions.set_logo(actor(), chosen)):
+        flash_message(_("The logo is removed.") if removed else _("The logo is saved."))
+        return _to("cluster.logo")
+    return _logo(form)
+
+
+@bp.get("/logo.png")
+@public("Anybody may see the cluster's logo")
+def logo_file() -> Response:
+    """The picture."""
+    found = queries.find_logo()
+    if found is None:
+        raise NotFoundError
+    return Response(found, mimetype="image/png", headers={"X-Content-Type-Options": "nosniff"})
+
+
+def logo_source(stylesheet: str) -> str:
+    """What a document shows as the logo: in a PDF, which loads nothing, the picture itself; "" for none."""
+    if not queries.get_cluster().has_logo:
+        return ""
+    if stylesheet:
+        return url_for("cluster.logo_file")
+    return f"data:image/png;base64,{b64encode(queries.find_logo() or b'').decode()}"
+
+
+@bp.record_once
+def _offer_logo(state: BlueprintSetupState) -> None:
+    asked: Any = state.app.jinja_env.globals["areas"]
+    asked.logo = logo_source
+
+
+# -- Stage
+
+
+def words() -> dict[str, str]:
+    """What each stage is called."""
+    return {
+        rules.Stage.EXPLORING: _("Exploring"),
+        rules.Stage.FORMING: _("Forming"),
+        rules.Stage.OPERATING: _("Operating"),
+        rules.Stage.BLOCKED: _("Blocked"),
+        rules.Stage.RELAUNCHING: _("Relaunching"),
+    }
+
+
+@bp.route("/stage", methods=["GET", "POST"])
+@allow(rules.may_administer)
+def stage() -> Response | Redirect:
+    """Show how far the cluster has come, and record the stage that follows."""
+    listed = queries.list_stages()
+    following = rules.NEXT_STAGES[listed[0].stage] if listed else frozenset(rules.Stage)
+    form = prefilled(StageForm, valid_from=clock.today(current_user.cluster.zone))
+    form.offer({name: word for name, word in words().items() if name in following})
+    if submitted(form, lambda: actions.record_stage(actor(), _draft(form)), _("The stage is recorded.")):
+        return _to("cluster.stage")
+    return page("cluster/stage.html", form=form, stages=queries.list_stages(), words=words())
+
+
+def _draft(form: StageForm) -> rules.StageDraft:
+    return rules.StageDraft(
+        rules.Stage(form.stage.data),
+        date_value(form.valid_from),
+        text_value(form.document),
+        text_value(form.reason),
+        text_value(form.obstacle),
+        text_value(form.owner),
+        form.decide_by.data,
+    )
+
+
+# -- Public holidays
+
+
+@bp.route("/holidays", methods=["GET", "POST"])
+@allow(rules.may_administer)
+def holidays() -> Response | Redirect:
+    """List the holidays, and add one day."""
+    form = HolidayForm(prefix="one")
+
+    def act() -> None:
+        day = date_value(form.on)
+        year = None if form.yearly.data else day.year
+        actions.add_holiday(actor(), month=day.month, day=day.day, year=year, name=text_value(form.name))
+
+    if submitted(form, act, _("The day is added.")):
+        return _to("cluster.holidays")
+    return _holidays(form, HolidayListForm(formdata=None))
+
+
+def _holidays(one: HolidayForm, many: HolidayListForm) -> Response:
+    tried = next((form for form in (one, many) if form.errors), None)
+    year = clock.today(current_user.cluster.zone).year
+    listed = queries.list_holiday_rows()
+    return page("cluster/holidays.html", form=tried, one=one, many=many, holidays=listed, year=year)
+
+
+@bp.post("/holidays/import")
+@allow(rules.may_administer)
+def import_holidays() -> Response | Redirect:
+    """Add every day of a pasted list."""
+    form = HolidayListForm()
+    if form.validate_on_submit() and (
+        found := attempt(form, lambda: actions.import_holidays(actor(), text_value(form.days)))
+    ):
+        added, known = found
+        flash_message(
+            ngettext("%(num)s day is added.", "%(num)s days are added.", added)
+            if added or not known
+            else _("These days are in the list already.")
+        )
+        return _to("cluster.holidays")
+    return _holidays(HolidayForm(formdata=None, prefix="one"), form)
+
+
+@bp.post("/holidays/<int:holiday_id>/remove")
+@allow(rules.may_administer, holiday=queries.get_holiday)
+def remove_holiday(holiday: Holiday) -> Redirect:
+    """Take a day off the list."""
+    actions.remove_holiday(actor(), holiday)
+    flash_message(_("The day is removed. Existing deadlines do not change."))
+    return _to("cluster.holidays")
+
+
+# -- Departments and their liaison posts
+
+
+@bp.get("/departments")
+@allow(rules.may_administer)
+def departments() -> Response:
+    """Which public bodies review decisions, and who answers for them."""
+    posts = queries.list_posts(clock.today(current_user.cluster.zone))
+    lines = [
+        DepartmentLine(department, [post for post in posts if post.department_id == department.id])
+        for department in queries.list_departments(ended=True)
+    ]
+    return page(
+        "cluster/departments.html",
+        lines=[line for line in lines if line.department.ended_on is None],
+        ended=[line.department for line in lines if line.department.ended_on is not None],
+    )
+
+
+@bp.route("/departments/new", methods=["GET", "POST"])
+@allow(rules.may_administer)
+def new_department() -> Response | Redirect:
+    """Add a department."""
+    form = DepartmentForm()
+    if submitted(
+        form,
+        lambda: actions.add_department(actor(), code=text_value(form.code), name=text_value(form.name)),
+        _("The department is added. Appoint its liaison next."),
+    ):
+        return _to("cluster.departments")
+    return page("cluster/department.html", form=form, department=None)
+
+
+@bp.route("/departments/<int:department_id>/edit", methods=["GET", "POST"])
+@allow(rules.may_administer, department=queries.get_department_by_id)
+def edit_department(department: Department) -> Response | Redirect:
+    """Rename a department; its code stays."""
+    form = editing(RenameForm, obj=department)
+    if form.validate_on_submit():
+        actions.rename_department(actor(), department, name=text_value(form.name))
+        flash_message(_("The department is renamed."))
+        return _to("cluster.departments")
+    return page("cluster/department.html", form=form, department=department)
+
+
+@bp.route("/departments/<int:department_id>/end", methods=["GET", "POST"])
+@allow(rules.may_administer, department=queries.get_department_by_id)
+def end_department(department: Department) -> Response | Redirect:
+    """End a department: no new decision is put before it."""
+    form, today = EndForm(), clock.today(current_user.cluster.zone)
+    if submitted(
+        form,
+        lambda: actions.end_department(actor(), department, on=today, reason=text_value(form.reason)),
+        _("The department has ended. Its open reviews remain."),
+    ):
+        return _to("cluster.departments")
+    return page("cluster/end_department.html", form=form, department=department)

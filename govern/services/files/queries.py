@@ -1,0 +1,77 @@
+"""Reads of files and of what is being made, and what ``govern check`` verifies of them."""
+
+import json
+from collections.abc import Mapping, Sequence
+from datetime import timedelta
+from typing import Any
+
+from sqlalchemy import and_, or_, select
+
+from govern.database import fetch
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.canonical import sha256_hex
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.findings import Finding
+from govern.kernel.messages import gettext as _
+from govern.services.files.models import ExportJob, FileContent, StoredFile
+
+SHOWN = 20
+LONGEST = timedelta(days=1)
+"""What has not ended by then never will: a worker tries a job for some hours."""
+
+
+def get_file(file_id: int) -> StoredFile:
+    """The file without its bytes, or NotFoundError."""
+    return fetch(StoredFile, file_id)
+
+
+def content_of(file: StoredFile) -> bytes:
+    """Return the bytes of a file; RuleBrokenError where they are no longer those that were stored."""
+    content = db.session.scalars(select(FileContent.content).where(FileContent.sha256 == file.sha256)).one()
+    if sha256_hex(content) != file.sha256:
+        raise RuleBrokenError(
+            _(
+                "This file was altered after it was saved, so it is not shown. Tell the secretariat: it can bring it "
+                "back from a backup."
+            )
+        )
+    return content
+
+
+def get_making(making_id: int) -> ExportJob:
+    """The making, or NotFoundError."""
+    return fetch(ExportJob, making_id)
+
+
+def find_making(kind: str, arguments: Mapping[str, Any]) -> ExportJob | None:
+    """The newest making of this kind with exactly these arguments that was not cancelled and can still be fetched."""
+    asked = (ExportJob.kind == kind, ExportJob.arguments == json.dumps(dict(arguments)), ExportJob.cancelled.is_(False))
+    runs = and_(ExportJob.ended_at.is_(None), ExportJob.asked_at > clock.now() - LONGEST)
+    kept = or_(runs, ExportJob.file_id.is_not(None), ExportJob.fault != "")
+    return db.session.scalar(select(ExportJob).where(*asked, kept).order_by(ExportJob.id.desc()).limit(1))
+
+
+def list_makings(actor: Actor, kind: str) -> Sequence[ExportJob]:
+    """What ``actor`` asked for of this kind, and what concerns the secretariat, newest first."""
+    mine = (ExportJob.user_id == actor.user_id) & (ExportJob.hat_key == actor.hat_key)
+    visible = mine | ExportJob.for_staff.is_(True) if actor.is_staff else mine
+    statement = select(ExportJob).where(ExportJob.kind == kind, visible).order_by(ExportJob.id.desc()).limit(SHOWN)
+    return db.session.scalars(statement).all()
+
+
+def check_contents() -> Finding:
+    """The bytes of every file are those its hash was made of."""
+    keys = db.session.scalars(select(FileContent.sha256).order_by(FileContent.sha256)).all()
+    faults = []
+    for key in keys:  # one at a time: all of them may be more than there is memory
+        content = db.session.scalars(select(FileContent.content).where(FileContent.sha256 == key)).one()
+        if sha256_hex(content) != key:
+            names = ", ".join(db.session.scalars(select(StoredFile.name).where(StoredFile.sha256 == key).distinct()))
+            faults.append(f"The content of file {key} was altered: its SHA-256 is {sha256_hex(content)}. Name: {names}")
+    return Finding("files: contents as their hashes say", len(keys), tuple(faults))
+
+
+CHECKS = (check_contents,)
+"""What ``govern check`` verifies of files."""

@@ -1,0 +1,220 @@
+"""The queue: one row per mail."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+
+from flask_babel import get_locale
+from flask_babel import gettext as _
+from sqlalchemy import and_, column, exists, func, or_, select, table, update
+from sqlalchemy.orm import aliased
+
+from govern import database
+from govern.extensions import db
+from govern.kernel import clock
+from govern.services.cluster.queries import find_cluster
+from govern.services.jobs.rules import wait_before_next
+from govern.services.notifications.actions import preferences
+from govern.services.notifications.models import Mail
+from govern.services.notifications.queries import refused
+from govern.services.notifications.rules import LEASE, MOST_TRIES, PAUSES, WIPED, Cause, MailKind, as_text, one_line
+
+# People live in an area above this one: read by column, so that no import runs upwards.
+USERS = table("user", column("id"), column("name"), column("email"), column("active"))
+
+
+@dataclass(frozen=True, slots=True)
+class Due:
+    """A mail this worker has claimed until ``lease``; ``tries`` counts this attempt."""
+
+    id: int
+    key: str
+    to: str
+    subject: str
+    text: str
+    button: str
+    language: str
+    secret: bool
+    created_at: datetime
+    tries: int
+    unsubscribe: str
+    enclosure: str
+    lease: datetime
+
+
+def queue_mail(  # noqa: PLR0913 - the parts of a mail
+    *,
+    key: str,
+    to: str,
+    subject: str,
+    text: str,
+    button: tuple[str, str] | None = None,
+    more: str = "",
+    small: str = "",
+    user_id: int | None = None,
+    kind: MailKind | None = None,
+    secret: bool = False,
+    enclosure: str = "",
+    urgent: bool = False,
+) -> None:
+    """Queue one mail in the caller's transaction and in the language now in force; nothing when ``key`` was queued.
+
+    ``text``: one sentence, without a greeting; what else must be known before one goes on follows after an empty line.
+    ``button``: what one does now and where, such as ``(_("Open your ballot"), link(...))``. ``more``: what stands below
+    it, such as an agenda. ``small``: what few need to read. The cluster's name, how to answer and how to end mails of
+    this kind are added to each mail.
+
+    ``kind``: of a mail that somebody may do without; whoever does gets none. ``secret``: the text holds a way to sign
+    in and is wiped once sent. ``enclosure``: "kind:key" of a file that is made when the mail goes out, see
+    ``sending.enclose``. ``urgent``: somebody waits for it, so it goes first.
+    """
+    if kind and user_id and kind in preferences.list_unwanted(user_id):
+        return
+    now = clock.now()
+    off = preferences.unsubscribe_address(user_id, kind) if kind and user_id else ""
+    subject, text, more, small = map(str, (subject, text, more, small))  # of a message: the reader's words
+    shown = f"{one_line(str(button[0]))}:\n{button[1]}" if button else ""
+    statement = database.upsert_into(Mail).values(
+        key=key,
+        user_id=user_id,
+        to=to.strip(),
+        subject=one_line(subject),
+        text=as_text(text, shown, more, _small_print(small, off)),
+        button=shown,
+        language=str(get_locale() or "en"),
+        secret=secret,
+        unsubscribe=off,
+        enclosure=enclosure,
+        created_at=now,
+        not_before=now,
+        tries=0,
+        last_error="",
+        urgent=urgent,
+    )
+    db.session.execute(statement.on_conflict_do_nothing(index_elements=["key"]))
+
+
+def _small_print(small: str, off: str) -> str:
+    cluster = find_cluster()
+    answer = _("Questions? Reply to this e-mail.") if cluster and cluster.help_email else ""
+    end = _("No more e-mails of this kind: %(link)s", link=off) if off else ""
+    return "\n".join(str(line) for line in (one_line(small), answer, end) if line)
+
+
+def has_due() -> bool:
+    """Whether a mail waits to be sent now. An idle worker asks often, and must not take the write lock each time."""
+    with database.short_read() as connection:
+        return connection.execute(select(Mail.id).where(*_due(clock.now())).limit(1)).first() is not None
+
+
+def claim() -> Due | None:
+    """Take the next mail that is due for this worker: the urgent ones first, then the oldest; None when all are out.
+
+    One at a time: while a server is slow the others stay free, and what is urgent still comes next.
+    """
+    if not has_due():
+        return None
+    now = clock.now()
+    with database.short_write() as connection:
+        told = (Mail.id, Mail.key, Mail.to, Mail.subject, Mail.text, Mail.button, Mail.language)
+        columns = (
+            *told,
+            Mail.secret,
+            Mail.created_at,
+            Mail.tries,
+            Mail.unsubscribe,
+            Mail.enclosure,
+            _reader().label("reader"),
+        )
+        wanted = select(*columns).where(*_due(now)).order_by(Mail.urgent.desc(), Mail.not_before, Mail.id).limit(1)
+        row = connection.execute(wanted.with_for_update(skip_locked=True)).first()
+        if row is None:
+            return None
+        taken = update(Mail).where(Mail.id == row.id)
+        connection.execute(taken.values(leased_until=now + LEASE, tries=Mail.tries + 1, paused_by=None))
+    found = dict(row._mapping) | {"tries": row.tries + 1, "lease": now + LEASE}
+    reader = found.pop("reader")
+    return Due(**found | {"subject": f"{reader}: {row.subject}" if reader else row.subject})
+
+
+def _reader() -> Any:
+    """The name of the person the mail is for, where others have the same mailbox."""
+    person, others = USERS.alias("reader"), USERS.alias("others")
+    same = (others.c.email == person.c.email, others.c.id != person.c.id, others.c.active.is_(True))
+    mine = select(person.c.name).where(person.c.id == Mail.user_id, person.c.email == func.lower(Mail.to))
+    return mine.where(exists().where(*same)).scalar_subquery()
+
+
+def _waiting(now: datetime) -> Any:
+    free = or_(Mail.leased_until.is_(None), Mail.leased_until < now)
+    return (Mail.sent_at.is_(None), Mail.not_before <= now, Mail.given_up_at.is_(None), free)
+
+
+def _due(now: datetime) -> Any:
+    """During a pause only what somebody sits and waits for is tried."""
+    other = aliased(Mail)
+    paused = exists().where(other.sent_at.is_(None), other.not_before > now, other.paused_by.is_not(None))
+    return (*_waiting(now), or_(Mail.urgent, ~paused))
+
+
+def mark_sent(mail: Due) -> None:
+    """The server has taken it."""
+    text = {"text": WIPED, "button": ""} if mail.secret else {}
+    _change(mail, sent_at=clock.now(), leased_until=None, last_error="", **text)
+
+
+def mark_failed(mail: Due, why: str, *, final: bool = False) -> None:
+    """Try again later; a ``final`` refusal is not asked again, nor is a mail after its last try. Both stay, unsent."""
+    now = clock.now()
+    if final or mail.tries >= MOST_TRIES:
+        _change(mail, leased_until=None, given_up_at=now, last_error=why)
+    else:
+        _change(mail, leased_until=None, not_before=now + wait_before_next(mail.tries), last_error=why)
+
+
+def _change(mail: Due, **values: Any) -> None:
+    with database.short_write() as connection:
+        connection.execute(update(Mail).where(Mail.id == mail.id, Mail.leased_until == mail.lease).values(**values))
+
+
+def pause(cause: Cause, why: str, offered: Due | None = None) -> None:
+    """Server or account take no mail at present: all that is due waits, and none loses a try.
+
+    ``offered``: the mail that met the refusal. It goes behind the others, in case the refusal was about it after all.
+    """
+    now = clock.now()
+    paused = {"paused_by": cause, "last_error": why, "not_before": now + PAUSES[cause]}
+    with database.short_write() as connection:
+        connection.execute(update(Mail).where(*_waiting(now)).values(**paused))
+    if offered is not None:
+        behind = {"not_before": now + PAUSES[cause] + timedelta(microseconds=1)}
+        _change(offered, leased_until=None, tries=offered.tries - 1, **paused | behind)
+
+
+def end_pause() -> None:
+    """The account works again: what waited for that goes out now."""
+    paused = update(Mail).where(Mail.sent_at.is_(None), Mail.paused_by.is_not(None))
+    db.session.execute(paused.values(paused_by=None, last_error="", not_before=clock.now()))
+
+
+def forget_mails(user_id: int, address: str) -> None:
+    """Empty every mail to this person and send none that waits; that one was sent, and when, stays.
+
+    ``address``: what went there to nobody by name is the person's too; "" where others share the mailbox.
+    """
+    mine = or_(Mail.user_id == user_id, and_(Mail.to == address, Mail.user_id.is_(None)))
+    db.session.execute(
+        update(Mail).where(mine, Mail.sent_at.is_(None)).values(sent_at=clock.now(), last_error="erased")
+    )
+    db.session.execute(update(Mail).where(mine).values(to="", subject="", text="", button="", secret=False))
+
+
+def send_again(address: str) -> None:
+    """Try the mails to this address anew that were given up."""
+    anew = {"given_up_at": None, "tries": 0, "not_before": clock.now(), "last_error": ""}
+    db.session.execute(update(Mail).where(refused(), Mail.to == address).values(**anew))
+
+
+def settle(address: str) -> None:
+    """Somebody has told the person in another way: the mails to this address that were given up stay unsent."""
+    db.session.execute(update(Mail).where(refused(), Mail.to == address).values(last_error=""))

@@ -1,0 +1,283 @@
+"""Delivery: over SMTP with verified TLS, or into files in the demo."""
+
+import os
+import smtplib
+import ssl
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from datetime import timedelta
+from email.errors import MessageError
+from email.message import EmailMessage
+from functools import partial
+from pathlib import Path
+from secrets import token_hex
+from urllib.parse import parse_qsl, quote, unquote, urlencode, urlsplit
+
+import structlog
+
+from govern import database
+from govern.config import Settings, SettingsError
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.errors import GovernError
+from govern.services.notifications import signals
+from govern.services.notifications.actions.composing import (
+    Enclosure,
+    SenderError,
+    compose,
+    read_letterhead,
+    read_sender,
+)
+from govern.services.notifications.actions.queue import Due, claim, has_due, mark_failed, mark_sent, pause
+from govern.services.notifications.actions.signing_in import sign_in
+from govern.services.notifications.rules import (
+    BATCH,
+    FINAL,
+    LONGEST_ANSWER,
+    Cause,
+    Server,
+    TokenRefusedError,
+    as_text,
+    cause_in,
+    one_line,
+)
+
+log = structlog.get_logger()
+Deliver = Callable[[EmailMessage], object]
+STARTTLS = "smtp+starttls"
+TLS = "smtps"
+PLAIN = "smtp"
+PORTS = {STARTTLS: 587, TLS: 465, PLAIN: 25}
+LOCAL = frozenset({"localhost", "127.0.0.1", "::1"})
+CONNECT_SECONDS = 20
+HANGS_UP = 421
+TOO_LARGE = 552
+LONGEST_ERROR = 500
+# Refused recipient, sender or text, an address this server has no letters for, a header that cannot be written.
+# Everything else is about the connection.
+ABOUT_ONE_MAIL = (
+    smtplib.SMTPRecipientsRefused,
+    smtplib.SMTPSenderRefused,
+    smtplib.SMTPDataError,
+    smtplib.SMTPNotSupportedError,
+    MessageError,
+    ValueError,
+)
+
+
+def _enclosed(mail: Due) -> Enclosure | None:
+    kind, _, key = mail.enclosure.partition(":")
+    make = signals.enclosures.find(kind)
+    if make is None:
+        return None
+    database.set_mode(database.READ)  # a file takes its time, and must not hold up those who write
+    try:
+        return make(int(key), mail.to)
+    except GovernError as error:
+        log.warning("mail goes without its file", error=told(error), enclosure=mail.enclosure)
+        return None
+    finally:
+        db.session.rollback()
+        database.set_mode(database.WRITE)
+
+
+def read_server(url: str) -> Server:
+    """``smtp+starttls://host:587`` or ``smtps://host``, name and password before the host; SettingsError otherwise.
+
+    Unencrypted ``smtp://`` is for a relay on this machine only. Microsoft 365 has ``?tenant=...&client=...`` behind it.
+    """
+    try:
+        parts = urlsplit(url)
+        (parts.hostname or "").encode("idna")
+    except ValueError:  # which may repeat the password
+        raise SettingsError("GOVERN_MAIL_URL: check the host. In the password write [ as %5B and ] as %5D.") from None
+    if parts.scheme not in PORTS or not parts.hostname:
+        raise SettingsError("GOVERN_MAIL_URL must be smtp+starttls://HOST:PORT or smtps://HOST:PORT.")
+    if parts.scheme == PLAIN and parts.hostname not in LOCAL:
+        raise SettingsError("GOVERN_MAIL_URL: smtp:// sends unencrypted; use smtp+starttls:// or smtps://.")
+    try:
+        port = parts.port or PORTS[parts.scheme]
+    except ValueError:  # which would repeat what stands there: the beginning of a password with a "/" in it
+        raise SettingsError(
+            "GOVERN_MAIL_URL: the port is a number up to 65535. In the password write / as %2F, # as %23, ? as %3F."
+        ) from None
+    user, password, asked = unquote(parts.username or ""), unquote(parts.password or ""), dict(parse_qsl(parts.query))
+    tenant, client = asked.get("tenant", ""), asked.get("client", "")
+    if (tenant or client) and not (tenant and client and user and user.isascii() and password):
+        raise SettingsError("GOVERN_MAIL_URL: Microsoft 365 needs MAILBOX:SECRET@HOST:PORT?tenant=ID&client=ID.")
+    return Server(parts.scheme, parts.hostname, port, user, password, tenant, client)
+
+
+def guess_server(place: str) -> Server:
+    """The server at HOST or HOST:PORT, spoken to as is usual there; SettingsError when that is no place."""
+    found = read_server(f"{STARTTLS}://{place.strip()}")
+    if found.host in LOCAL:
+        return read_server(f"{PLAIN}://{place.strip()}")
+    return replace(found, scheme=TLS) if found.port == PORTS[TLS] else found
+
+
+def server_url(server: Server) -> str:
+    """What ``read_server`` reads."""
+    account = f"{quote(server.user, safe='')}:{quote(server.password, safe='')}@" if server.user else ""
+    host = f"[{server.host}]" if ":" in server.host else server.host
+    application = f"?{urlencode({'tenant': server.tenant, 'client': server.client})}" if server.tenant else ""
+    return f"{server.scheme}://{account}{host}:{server.port}{application}"
+
+
+def send_due(
+    settings: Settings, *, go_on: Callable[[], bool] = lambda: True, answer: timedelta = LONGEST_ANSWER
+) -> int:
+    """Send all mails that are due, while ``go_on`` says so; returns how many a server has taken.
+
+    For the worker: commits by itself and must not be called inside a transaction. The network is spoken to while no
+    transaction is open. ``answer``: how long the server may take over one mail. Without a mail server the queue waits;
+    in the demo it goes to ``instance/mail``.
+    """
+    sent = 0
+    while (settings.mail_url or settings.is_demo) and go_on() and has_due():
+        try:
+            with _deliverer(settings, answer.total_seconds()) as (deliver, is_open):
+                for turn in range(BATCH):
+                    if not go_on() or (turn and not is_open()) or (mail := claim()) is None:
+                        break
+                    sent += _sent(mail, settings, deliver)
+        except (OSError, SettingsError) as error:  # no connection, it broke, or nobody could sign in
+            log.warning("mail server not reached", error=told(error))
+            pause(_cause_of(error) or Cause.AWAY, told(error))
+    return sent
+
+
+def _sent(mail: Due, settings: Settings, deliver: Deliver) -> bool:
+    """Whether the server took it. What is wrong with this mail alone does not stop the others; all else does."""
+    try:
+        deliver(compose(mail, settings.mail_from, read_letterhead(), _enclosed(mail)))
+    except ABOUT_ONE_MAIL as error:
+        if cause := _cause_of(error):
+            log.warning("mail account refused", error=told(error))
+            pause(cause, told(error), mail)
+            return False
+        codes = _codes(error)
+        mark_failed(mail, told(error), final=all(code in FINAL for code in codes))
+        if HANGS_UP in codes:
+            raise
+        return False
+    except OSError as error:
+        mark_failed(mail, told(error))
+        raise
+    mark_sent(mail)
+    return True
+
+
+def _codes(error: BaseException) -> list[int]:
+    """What the server answered, as numbers."""
+    if isinstance(error, smtplib.SMTPRecipientsRefused):
+        return [code for code, _words in error.recipients.values()]
+    return [error.smtp_code] if isinstance(error, smtplib.SMTPResponseException) else []
+
+
+def _cause_of(error: BaseException) -> Cause | None:
+    """What is wrong with the account, so that no mail would fare better; None for any other failure."""
+    codes = _codes(error)
+    if codes and (said := cause_in(told(error))):
+        return said
+    if isinstance(error, TokenRefusedError):
+        return Cause.SIGN_IN
+    if isinstance(error, SenderError):
+        return Cause.SENDER
+    if isinstance(error, smtplib.SMTPSenderRefused) and codes != [TOO_LARGE]:
+        return Cause.SENDER if error.smtp_code in FINAL else Cause.AWAY
+    return Cause.SIGN_IN if isinstance(error, smtplib.SMTPAuthenticationError) and error.smtp_code in FINAL else None
+
+
+def told(error: BaseException) -> str:
+    """One line about a failure, short enough to store: the server's own words if it said any, never our password."""
+    answers: list[tuple[int, bytes | str]] = []
+    if isinstance(error, smtplib.SMTPRecipientsRefused):
+        answers = list(error.recipients.values())
+    elif isinstance(error, smtplib.SMTPResponseException):
+        answers = [(error.smtp_code, error.smtp_error)]
+    said = [
+        f"{code} {words.decode(errors='replace') if isinstance(words, bytes) else words}" for code, words in answers
+    ]
+    return one_line("; ".join(said) or f"{type(error).__name__}: {error}")[:LONGEST_ERROR]
+
+
+def check_server(settings: Settings) -> None:
+    """Connect, check the certificate, sign in and leave; OSError or SettingsError says why that did not work."""
+    read_sender(settings.mail_from)
+    with _connect(settings):
+        return
+
+
+def send_now(settings: Settings, to: str, subject: str, text: str, *, language: str) -> None:
+    """Send one mail, built like all others, while somebody waits; errors say why it was not taken."""
+    now = clock.now()
+    mail = Due(
+        id=0,
+        key=token_hex(16),
+        to=to,
+        subject=subject,
+        text=as_text(text, "", "", ""),
+        button="",
+        language=language,
+        secret=False,
+        created_at=now,
+        tries=1,
+        unsubscribe="",
+        enclosure="",
+        lease=now,
+    )
+    message = compose(mail, settings.mail_from, read_letterhead())
+    with _deliverer(settings, CONNECT_SECONDS) as (deliver, _is_open):
+        deliver(message)
+
+
+@contextmanager
+def _deliverer(settings: Settings, answer_seconds: float) -> Iterator[tuple[Deliver, Callable[[], bool]]]:
+    """What delivers a mail, and whether the connection is still open: many servers end it after some mails."""
+    read_sender(settings.mail_from)
+    if not settings.mail_url:
+        yield _to_files(settings.instance / "mail"), lambda: True
+        return
+    with _connect(settings) as connection:
+        if connection.sock is not None:
+            connection.sock.settimeout(answer_seconds)
+        yield connection.send_message, partial(_is_open, connection)
+
+
+def _is_open(connection: smtplib.SMTP) -> bool:
+    try:
+        return connection.noop()[0] != HANGS_UP
+    except smtplib.SMTPServerDisconnected:
+        return False
+
+
+def _connect(settings: Settings) -> smtplib.SMTP:
+    """An open connection, signed in; the server's certificate and name are checked before anything is said."""
+    server = read_server(settings.mail_url)
+    context = ssl.create_default_context(cafile=settings.mail_ca_file or None)
+    if server.scheme == TLS:
+        connection: smtplib.SMTP = smtplib.SMTP_SSL(server.host, server.port, timeout=CONNECT_SECONDS, context=context)
+    else:
+        connection = smtplib.SMTP(server.host, server.port, timeout=CONNECT_SECONDS)
+    try:
+        if server.scheme == STARTTLS:
+            connection.starttls(context=context)
+        if server.user:
+            sign_in(connection, server)
+    except BaseException:
+        connection.close()
+        raise
+    return connection
+
+
+def _to_files(folder: Path) -> Deliver:
+    def write(message: EmailMessage) -> None:
+        folder.mkdir(parents=True, exist_ok=True, mode=0o700)
+        name = str(message["Message-ID"]).strip("<>").partition("@")[0]
+        handle = os.open(folder / f"{name}.eml", os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
+        with os.fdopen(handle, "wb") as file:
+            file.write(bytes(message))
+
+    return write

@@ -1,0 +1,20 @@
+"""Which mails somebody wants."""
+
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+
+from govern.services.notifications.rules import MailKind
+from govern.web.forms import CheckboxList
+
+NAMES = {MailKind.VOTES: _l("Reminders to vote"), MailKind.TASKS: _l("Reminders of tasks")}
+MEANINGS = {
+    MailKind.VOTES: _l("Three days and one day before a vote closes, while you have not voted."),
+    MailKind.TASKS: _l("Before a task is due, and once a week while it is late."),
+}
+
+
+class MailsForm(FlaskForm):
+    """The kinds that a person can do without."""
+
+    kinds = CheckboxList(_l("You also get"), choices=[SelectChoice(*one) for one in NAMES.items()])

@@ -1,0 +1,20 @@
+"""What packages above this one hear of it, and answer for it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from govern.hooks import KeyedSlot, Slot
+
+if TYPE_CHECKING:
+    from govern.services.notifications.actions.composing import Enclosure, Letterhead
+    from govern.services.notifications.actions.queue import Due
+
+html_writer: Slot[Callable[[Due, Letterhead], str]] = Slot()
+"""Writes the HTML of every mail."""
+enclosures: KeyedSlot[str, Callable[[int, str], Enclosure]] = KeyedSlot()
+"""``make(key, to)`` writes the file of a mail whose enclosure is "kind:key", by that kind.
+
+It is made when the mail goes out, so nothing is kept twice. A GovernError from it: the mail goes without the file.
+"""

@@ -1,0 +1,27 @@
+"""Ask the index."""
+
+from collections.abc import Sequence
+
+from sqlalchemy import Float, Integer, Subquery, column, text
+
+from govern.extensions import db
+from govern.services.search.models import SearchDocument
+
+DOCUMENT = SearchDocument.__table__.c
+"""For the conditions of areas above: kind, source_id, vote_id, meeting_id, title, body."""
+# One statement for each engine; both give (document_id, worse), where a smaller number is the better hit.
+_SQLITE = (
+    "SELECT rowid AS document_id, bm25(search_index, 4.0, 1.0) AS worse FROM search_index WHERE search_index MATCH :q"
+)
+_POSTGRESQL = (
+    "SELECT document_id, -ts_rank(words, to_tsquery('simple', :q)) AS worse FROM search_index "
+    "WHERE words @@ to_tsquery('simple', :q)"
+)
+
+
+def hits(words: Sequence[str]) -> Subquery:
+    """(document_id, worse) of the texts that hold a beginning of every one of ``words`` (folded, at least one)."""
+    lite = db.engine.dialect.name == "sqlite"
+    asked = " ".join(f'"{word}"*' for word in words) if lite else " & ".join(f"{word}:*" for word in words)
+    statement = text(_SQLITE if lite else _POSTGRESQL).bindparams(q=asked)
+    return statement.columns(column("document_id", Integer), column("worse", Float)).subquery("hit")

@@ -1,7 +1,0 @@
-"""URLs of votes."""
-
-from flask import Blueprint
-
-bp = Blueprint("votes", __name__, url_prefix="/votes")
-
-from govern.votes.routes import ballots, counting, keeping, life, lists, opening, recusals  # noqa: E402 - they hang their views on bp

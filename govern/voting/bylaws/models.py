@@ -1,0 +1,77 @@
+"""Rule profiles, and the motions that bring their next versions into force."""
+
+from datetime import date, datetime
+
+from sqlalchemy import CheckConstraint, ForeignKey, UniqueConstraint
+from sqlalchemy.orm import Mapped, mapped_column
+
+from govern.database import Instant, choice_type
+from govern.extensions import Model
+from govern.services.audit.models import certified
+from govern.voting.bylaws.rules.choices import ProfileStatus
+
+
+@certified()
+class RuleProfile(Model):
+    """A by-law rule as data: who votes, how it is counted, what follows. Versions are added, never edited.
+
+    ``rule`` is the canonical JSON ``rule`` object of a motion file (``govern count``); ``counting`` is heads or weight.
+    ``mandate_days``: how long members that need a resolution of their own organ must be given; 0 where none is asked.
+    ``terms``: everything else the rule says (rules.Terms). A drafted version has its number and is not in force.
+    """
+
+    __tablename__ = "rule_profile"
+    __table_args__ = (UniqueConstraint("code", "version"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    code: Mapped[str]
+    version: Mapped[int]
+    name: Mapped[str]
+    source: Mapped[str] = mapped_column(default="")
+    rule: Mapped[str]
+    counting: Mapped[str]
+    body_id: Mapped[int] = mapped_column(ForeignKey("body.id"))
+    opening_days: Mapped[int] = mapped_column(default=14)
+    review_days: Mapped[int] = mapped_column(default=15)
+    mandate_days: Mapped[int] = mapped_column(default=0)
+    in_force_from: Mapped[date]
+    terms: Mapped[str] = mapped_column(default="{}", server_default="{}")
+    status: Mapped[ProfileStatus] = mapped_column(
+        choice_type(ProfileStatus), default=ProfileStatus.ADOPTED, server_default=ProfileStatus.ADOPTED.value
+    )
+
+
+@certified()
+class RuleDraft(Model):
+    """The motion whose adoption brings a drafted version of a rule into force; ``number``: the decision that did."""
+
+    __tablename__ = "rule_draft"
+
+    profile_id: Mapped[int] = mapped_column(ForeignKey("rule_profile.id"), primary_key=True, autoincrement=False)
+    motion_id: Mapped[int] = mapped_column(ForeignKey("motion.id"), unique=True)
+    drafted_at: Mapped[datetime] = mapped_column(Instant)
+    number: Mapped[str] = mapped_column(default="")
+
+
+@certified()
+class PaperVote(Model):
+    """A vote held outside Govern that replaces a rule or a tariff which a vote adopted; its minutes hang on it.
+
+    ``text``: what comes into force. It does so when a second person has ``confirmed`` it.
+    """
+
+    __tablename__ = "paper_vote"
+    __table_args__ = (CheckConstraint("(profile_id IS NULL) <> (tariff_draft_id IS NULL)", name="one_thing"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    profile_id: Mapped[int | None] = mapped_column(ForeignKey("rule_profile.id"))
+    tariff_draft_id: Mapped[int | None] = mapped_column(ForeignKey("tariff_draft.id"))
+    title: Mapped[str]
+    text: Mapped[str]
+    source: Mapped[str]
+    entered_at: Mapped[datetime] = mapped_column(Instant)
+    entered_by_id: Mapped[int]
+    entered_by: Mapped[str]
+    settled_at: Mapped[datetime | None] = mapped_column(Instant)
+    settled_by: Mapped[str] = mapped_column(default="")
+    confirmed: Mapped[bool] = mapped_column(default=False)

@@ -1,0 +1,232 @@
+"""By-laws as data: the list, the history of a rule, and the form of a new version with its preview."""
+
+import re
+from collections.abc import Sequence
+from itertools import chain, count
+from typing import Any
+
+from flask import Blueprint, Response, redirect, request, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response as Redirect
+
+from govern import database
+from govern.counting.rule import parse_rule
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.people.bodies.models import Body
+from govern.people.bodies.queries import get_body_by_id, list_bodies
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.queries.register import list_categories, list_colleges
+from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.voting.bylaws import signals
+from govern.voting.bylaws.actions import ProfileDraft, adopt_on_paper, enter_rule
+from govern.voting.bylaws.forms import LONGEST_CODE, BylawForm, bylaw_form, start_data, taken
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries import (
+    bylaw_of,
+    find_newest_profile,
+    find_profile_in_force,
+    find_voted_rule,
+    get_profile,
+    in_force,
+    list_paper_votes,
+    list_profiles,
+    list_versions,
+    noun_of,
+    rule_data,
+    simulate_today,
+    terms_of,
+)
+from govern.voting.bylaws.rules.access import may_read, may_write
+from govern.voting.bylaws.rules.choices import PURPOSES, ProfileStatus
+from govern.voting.bylaws.rules.patterns import PATTERNS
+from govern.voting.bylaws.rules.sentences import Bylaw, compare, sentences_alone
+from govern.voting.bylaws.rules.terms import check_method, check_terms
+from govern.web.access import actor, allow
+from govern.web.forms import attempt, flash_message
+from govern.web.pages import form_errors, page, wants_fragment
+from govern.web.transaction import release
+
+bp = Blueprint("bylaws", __name__, url_prefix="/votes/rules")
+USUAL = "ordinary"
+
+
+@bp.get("")
+@allow(may_read)
+def index() -> Response:
+    """Every rule in force in plain sentences, with what is coming."""
+    profiles = list_profiles()
+    current = in_force(profiles, today_here())
+    codes = list(dict.fromkeys(line.profile.code for line in profiles))
+    newest = {code: next(line for line in profiles if line.profile.code == code) for code in codes}
+    shown = [current.get(code) or newest[code] for code in codes]
+    return page(
+        "bylaws/index.html",
+        shown=shown,
+        paper_votes=list_paper_votes(),
+        in_force={line.profile.id for line in current.values()},
+        newest=newest,
+        today=today_here(),
+        said={line.profile.id: _said(line.profile, line.body_name, line.body_kind) for line in shown},
+        may_manage=may_write(actor()),
+    )
+
+
+@bp.get("/<int:profile_id>")
+@allow(may_read, profile=get_profile)
+def show(profile: RuleProfile) -> Response:
+    """The versions of a rule, and what each says differently from the one before."""
+    versions = list_versions(profile.code)
+    this, *earlier = [row for row in versions if row[0].version <= profile.version]
+    before = next((row for row in earlier if _is_adopted(row[0])), None)
+    changes = compare(_said(*before[:3]) if before else [], _said(*this[:3]))
+    in_force = find_profile_in_force(profile.code, today_here())
+    return page(
+        "bylaws/show.html",
+        profile=profile,
+        versions=versions,
+        before=before[0] if before else None,
+        changes=[(each.op, each.text) for each in changes],
+        in_force=in_force.id if in_force else None,
+        today=today_here(),
+        may_manage=may_write(actor()),
+    )
+
+
+@bp.get("/new")
+@allow(may_write)
+def new() -> Response:
+    """The form for the next version of ``?code=`` as a copy, or for a new rule from the usual one for ``?like=``."""
+    code, like = request.args.get("code", ""), request.args.get("like", "")
+    versions = [row[0] for row in list_versions(code)] if code else []
+    newest = next(filter(_is_adopted, versions), next(iter(versions), None))
+    bodies = list_bodies()
+    begun = _copied(newest) if newest else _begun(like if like in PATTERNS else USUAL, bodies)
+    if newest and find_voted_rule(newest.code, newest.body_id, terms_of(newest).purpose):
+        begun["adoption"] = "motion"
+    form = _form(bodies, begun)
+    return _page(form, _preview(form, on_roll=False), like=like or USUAL)
+
+
+@bp.post("/new")
+@allow(may_write)
+def create() -> Response | Redirect:
+    """Record a version adopted on paper, or draft one with its motion."""
+    form = _form(list_bodies())
+    answer = attempt(form, lambda: _store(form)) if form.validate_on_submit() else None
+    return _page(form, _preview(form)) if answer is None else redirect(answer, code=303)
+
+
+@bp.post("/preview")
+@allow(may_write)
+def preview() -> Response:
+    """The sentences and what they take on the roll of today, for what is typed so far; nothing is written."""
+    release()
+    database.set_mode(database.READ)
+    form = _form(list_bodies())
+    form.validate_on_submit()
+    form.name.errors = form.code.errors = ()  # what it says does not depend on them
+    if wants_fragment():
+        return page("bylaws/new.html", fragment="preview", typed=form, preview=_preview(form))
+    return _page(form, _preview(form))
+
+
+def _is_adopted(version: RuleProfile) -> bool:
+    return version.status is ProfileStatus.ADOPTED
+
+
+def _page(form: BylawForm, preview: dict[str, Any], like: str = "") -> Response:
+    """``like``: the usual rule a new one begins with; others are offered beside it."""
+    renews = find_newest_profile((form.code.data or "").strip()) is not None
+    usual = [
+        {"label": PURPOSES[each], "href": url_for("bylaws.new", like=each), "current": each == like}
+        for each in PATTERNS
+    ]
+    return page(
+        "bylaws/new.html", form=form, preview=preview, renews=renews, usual=usual if like and not renews else []
+    )
+
+
+def _form(bodies: Sequence[Body], data: dict[str, Any] | None = None) -> BylawForm:
+    named = [(body.id, body.name) for body in bodies]
+    colleges = [college.code for college in list_colleges()]
+    purpose = data["purpose"] if data else request.form.get("purpose", "")
+    usual = _begun(purpose if purpose in PATTERNS else USUAL, bodies)
+    return bylaw_form(named, colleges, [category.code for category in list_categories()], data, usual)
+
+
+def _copied(newest: RuleProfile) -> dict[str, Any]:
+    """A version to change."""
+    kept = ("code", "name", "counting", "opening_days", "review_days", "mandate_days")
+    start = start_data(parse_rule(rule_data(newest)), terms_of(newest), today_here())
+    return start | {key: getattr(newest, key) for key in kept} | {"body": newest.body_id}
+
+
+def _begun(purpose: str, bodies: Sequence[Body]) -> dict[str, Any]:
+    """A usual by-law, decided by the first body of its kind."""
+    pattern = PATTERNS[purpose]
+    kind = BodyKind.BOARD if pattern.by_board else BodyKind.ASSEMBLY
+    start = start_data(parse_rule(dict(pattern.rule)), pattern.terms, today_here())
+    kept = {name: getattr(pattern, name) for name in ("counting", "opening_days", "review_days", "mandate_days")}
+    body = next((body.id for body in bodies if body.kind is kind), None)
+    return start | kept | {"name": in_cluster_language(PURPOSES[purpose]), "body": body}
+
+
+def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
+    """Sentences, simulation and shares, or in ``trouble`` what they wait for. A first page leaves the roll out.
+
+    ``casting``: whether the chair's vote can decide at all, so that it is worth asking about.
+    """
+    try:
+        body = get_body_by_id(form.body.data) if form.body.data else list_bodies()[0]
+        rule, terms = form.rule(), form.terms()
+        check_terms(terms)
+        check_method(terms)
+        beside = taken(Bylaw, form) | {"body": body.name, "noun": noun_of(body.kind)}
+        bylaw = Bylaw(rule, terms, **beside)
+        presided = body.kind is not BodyKind.ASSEMBLY or form["tie"].data == "casting_vote"
+        return {
+            "sentences": sentences_alone(bylaw),
+            "simulation": simulate_today(body, rule, bylaw.counting, terms) if on_roll else None,
+            "casting": rule.can_tie and presided,
+            "trouble": [],
+        }
+    except InputError as refused:
+        trouble = refused.faults
+    except (RuleBrokenError, ValueError, LookupError, TypeError):
+        trouble = []
+    told = [message for _field, message in form_errors(form)] or trouble
+    return {"trouble": told or [_("Give the majority that is needed.")], "casting": True}
+
+
+def _store(form: BylawForm) -> str:
+    """Keep the version in the way that was chosen, and return where to go on."""
+    beside = taken(Bylaw, form) | {"body": get_body_by_id(form.body.data)}
+    draft = ProfileDraft(
+        code=(form.code.data or "").strip() or _free_code(form.name.data or ""),
+        name=form.name.data or "",
+        rule=form.rule().to_dict(),
+        source=form.source.data or "",
+        in_force_from=form.in_force_from.data or today_here(),
+        terms=form.terms(),
+        **beside,
+    )
+    if form.adoption.data == "motion":
+        signals.drafter.get()(actor(), draft, today_here())
+        flash_message(_("The version and its motion are drafted. It comes into force when the motion is adopted."))
+        return url_for("votes.index", view="prepared")
+    if find_voted_rule(draft.code, draft.body.id, draft.terms.purpose):
+        return url_for("paper_votes.show", paper_vote_id=enter_rule(actor(), draft).id)
+    profile = adopt_on_paper(actor(), draft)
+    flash_message(_("The rule is adopted. Votes that are already open are not affected."))
+    return url_for("bylaws.show", profile_id=profile.id)
+
+
+def _free_code(name: str) -> str:
+    """``change-of-the-statutes``: a code that no rule has yet."""
+    plain = "-".join(re.findall(r"\w+", name.casefold()))[: LONGEST_CODE - 3] or "rule"
+    numbered = (f"{plain}-{number}" for number in count(2))
+    return next(code for code in chain([plain], numbered) if find_newest_profile(code) is None)
+
+
+def _said(profile: RuleProfile, body_name: str, body_kind: Any) -> list[str]:
+    return sentences_alone(bylaw_of(profile, body_name, body_kind))

@@ -1,0 +1,119 @@
+"""A by-law as plain sentences: what the ballot, the check page, the result and the certificate print. Pure.
+
+Each sentence stands with the parameter it belongs to (``terms``, ``govern.counting.rule``); here is their order.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from govern.counting.parameters import Choice, Declared, Kind, Whole, declare
+from govern.counting.rule import Rule
+from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
+from govern.voting.bylaws.rules.choices import COUNTING, HELD, METHODS, WEIGHED
+from govern.voting.bylaws.rules.terms import DAYS, MOST_DAYS, Terms, days
+
+COURSE = ("who", "count", "election", "when", "ballot", "again", "after")
+"""The parts of a by-law in the order in which a vote meets them."""
+
+
+@dataclass(frozen=True, slots=True)
+class Bylaw(Declared):
+    """Everything a rule profile says. ``noun``: members or seats; ``body``: the name of the body that votes.
+
+    ``question``: how a vote between options is decided, in sentences that stand in place of those of a motion.
+    """
+
+    rule: Rule
+    terms: Terms
+    counting: str = declare(
+        Choice(COUNTING), _("Votes of each member"), lambda counting, _of: WEIGHED[counting], part="who"
+    )
+    body: str = declare(Kind(), _("Who decides"), part="who")
+    noun: str = "members"
+    opening_days: int = declare(
+        Whole(most=MOST_DAYS),
+        _("Days of voting"),
+        lambda n, _of: _("A vote is usually open %(days)s.", days=days(n)),
+        default=14,
+        part="when",
+    )
+    review_days: int = declare(
+        DAYS,
+        _("Days for a department's review"),
+        lambda n, _of: n and _("Departments concerned have %(days)s to review what is adopted.", days=days(n)),
+        default=0,
+        part="after",
+    )
+    mandate_days: int = declare(
+        DAYS,
+        _("Open at least (days) where a member needs a resolution of its own organ"),
+        lambda n, _of: (
+            n and _("It is open at least %(days)s where a member needs a resolution of its own organ.", days=days(n))
+        ),
+        default=0,
+        part="when",
+    )
+    question: Sequence[str] = ()
+
+
+def sentences(bylaw: Bylaw) -> list[str]:
+    """The whole by-law, in the order in which a vote meets it: who, how it is counted, when, what follows."""
+    return [
+        each
+        for part in COURSE
+        for each in (
+            *(deciding(bylaw) if part == "count" else ()),
+            *bylaw.terms.said(bylaw, part),
+            *bylaw.said(bylaw, part),
+        )
+    ]
+
+
+def sentences_alone(bylaw: Bylaw) -> list[str]:
+    """The by-law before anything is asked under it: one for elections says what they use, no majority of motions."""
+    terms = bylaw.terms
+    if terms.method != "motion":
+        return sentences(replace(bylaw, review_days=0))
+    if terms.purpose != "election":
+        return sentences(bylaw)
+    open_yet = _("Each election sets its own method and the number of seats.")
+    return sentences(replace(bylaw, review_days=0, question=(*bylaw.rule.quorums(bylaw.noun), open_yet)))
+
+
+def deciding(bylaw: Bylaw) -> list[str]:
+    """The part of the by-law that makes the result: quorum and majorities, or how seats are filled."""
+    if bylaw.question:
+        return list(bylaw.question)
+    if bylaw.terms.method == "motion":
+        return bylaw.rule.sentences(bylaw.noun)
+    return [*bylaw.rule.quorums(bylaw.noun), *_election(bylaw.terms)]
+
+
+def _election(terms: Terms) -> list[str]:
+    method = _("Method: %(method)s.", method=METHODS[terms.method])
+    if terms.method == "equal-shares":
+        return [method, HELD[terms.method]]
+    return [ngettext("%(num)s seat to fill.", "%(num)s seats to fill.", terms.seats), method, HELD[terms.method]]
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """A line of the comparison of two versions; ``op``: same, added or removed."""
+
+    op: str
+    text: str
+
+
+def compare(before: Sequence[str], after: Sequence[str]) -> list[Change]:
+    """What a new version says differently, sentence by sentence."""
+    from difflib import SequenceMatcher  # noqa: PLC0415 - only the comparison needs it
+
+    changes: list[Change] = []
+    for op, a, b, c, d in SequenceMatcher(None, before, after, autojunk=False).get_opcodes():
+        if op == "equal":
+            changes += [Change("same", text) for text in before[a:b]]
+        else:
+            changes += [Change("removed", text) for text in before[a:b]]
+            changes += [Change("added", text) for text in after[c:d]]
+    return changes

@@ -1,0 +1,78 @@
+"""Shape of what is sent in a discussion: comments, answers to them, amendments, the last day for comments."""
+
+from datetime import datetime
+
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from wtforms import HiddenField, IntegerField, RadioField, TextAreaField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import InputRequired, Length, NumberRange, Optional
+
+from govern.kernel import clock
+from govern.services.cluster.forms import DayToCome
+from govern.voting.discussion.rules import LONGEST_COMMENT, LONGEST_REASON, MOST_GRACE, Disposition
+from govern.web.forms import EditForm
+
+LONGEST_CLAUSE = 20_000
+FARTHEST = 1_000_000
+DISPOSITIONS = {
+    Disposition.ACCEPTED: _l("Accepted"),
+    Disposition.PARTLY: _l("Accepted in part"),
+    Disposition.REJECTED: _l("Rejected"),
+    Disposition.NOTED: _l("Noted"),
+}
+
+
+class CommentForm(FlaskForm):
+    """A comment on a clause ("" = the whole text) with the hash of the words read, or a reply to ``parent``."""
+
+    text = TextAreaField(
+        _l("Your comment"), validators=[InputRequired(_l("Write your comment.")), Length(max=LONGEST_COMMENT)]
+    )
+    clause = HiddenField()
+    seen = HiddenField()
+    parent = HiddenField()
+
+
+class DispositionForm(EditForm):
+    """What became of a comment."""
+
+    disposition = RadioField(
+        _l("Answer"),
+        choices=[SelectChoice(each.value, text) for each, text in DISPOSITIONS.items()],
+        validators=[InputRequired(_l("Choose an answer."))],
+    )
+    reason = TextAreaField(_l("Reason"), validators=[Length(max=LONGEST_REASON)])
+
+
+class AmendmentForm(FlaskForm):
+    """Other words for a clause; ``seen``: the hash of the words that were read."""
+
+    words = TextAreaField(_l("Your wording of the clause"), validators=[Length(max=LONGEST_CLAUSE)])
+    reason = TextAreaField(_l("Reason"), validators=[InputRequired(_l("Give the reason.")), Length(max=LONGEST_REASON)])
+    clause = HiddenField()
+    seen = HiddenField()
+
+
+class DistanceForm(FlaskForm):
+    """How far an amendment goes from the text."""
+
+    distance = IntegerField(
+        _l("Order"),
+        validators=[InputRequired(_l("Enter a number.")), NumberRange(0, FARTHEST, _l("Enter 0 or a higher number."))],
+    )
+
+
+class WindowForm(EditForm):
+    """The last day for comments, in the cluster's zone."""
+
+    last_day = DayToCome(_l("Last day for comments"), validators=[Optional()])
+    grace_days = IntegerField(
+        _l("More days for departments"),
+        validators=[InputRequired(_l("Enter a number, 0 for none.")), NumberRange(0, MOST_GRACE)],
+        default=0,
+    )
+
+    def closing(self, zone: str) -> datetime | None:
+        """The first instant that is too late, or None where no day is given."""
+        return clock.end_of_day(self.last_day.data, zone) if self.last_day.data else None

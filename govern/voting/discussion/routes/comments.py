@@ -1,0 +1,201 @@
+"""The discussion of a motion: its text clause by clause, comments and their answers, versions."""
+
+from datetime import timedelta
+from typing import Any
+
+from flask import Response, redirect, request, url_for
+from flask_babel import gettext as _
+from flask_login import current_user
+from werkzeug.wrappers import Response as Redirect
+
+from govern import texts
+from govern.kernel import clock
+from govern.kernel.errors import NotFoundError
+from govern.texts import Clause
+from govern.voting.discussion import queries as read
+from govern.voting.discussion import rules as may
+from govern.voting.discussion.actions import comments as actions
+from govern.voting.discussion.forms import CommentForm, DispositionForm, WindowForm
+from govern.voting.discussion.models import Comment
+from govern.voting.discussion.queries import Forum
+from govern.voting.discussion.routes import bp
+from govern.voting.discussion.routes import words as say_it
+from govern.voting.discussion.rules import Disposition
+from govern.voting.votes.queries.proposals import find_proposed
+from govern.voting.votes.queries.texts import count_versions, list_versions_of
+from govern.voting.votes.routes import words
+from govern.voting.votes.rules.access import may_see
+from govern.voting.votes.rules.course import VoteState
+from govern.web.access import actor, allow
+from govern.web.forms import attempt, editing, flash_message, prefilled, submitted
+from govern.web.markdown import as_file
+from govern.web.pages import page
+
+
+@bp.get("/<int:vote_id>/discussion")
+@allow(may.may_read_discussion, vote=read.get_forum)
+def index(vote: Forum) -> Response:
+    """The text clause by clause, with comments, answers and amendments."""
+    return page("discussion/index.html", **_shown(vote))
+
+
+@bp.get("/<int:vote_id>/versions")
+@allow(may.may_read_discussion, vote=read.get_forum)
+def versions(vote: Forum) -> Response:
+    """Every version of the text, and two of them side by side."""
+    found = list_versions_of(vote.motion)
+    old, new = request.args.get("old", type=int), request.args.get("new", type=int)
+    compared = say_it.compare(found, old, new)
+    return page("discussion/versions.html", fragment="compared", versions=found, compared=compared, **frame(vote))
+
+
+@bp.get("/<int:vote_id>/versions/<int:number>.md")
+@allow(may.may_read_discussion, vote=read.get_forum)
+def text_file(vote: Forum, number: int) -> Response:
+    """One version of the text as a Markdown file."""
+    found = next((each for each in list_versions_of(vote.motion) if each.number == number), None)
+    if found is None:
+        raise NotFoundError
+    return as_file(found.text, f"vote-{vote.vote.id}-version-{number}")
+
+
+@bp.route("/<int:vote_id>/comments/new", methods=["GET", "POST"])
+@allow(may.may_comment, vote=read.get_forum)
+def new_comment(vote: Forum) -> Response | Redirect:
+    """Comment on ``?clause=``, or reply to ``?parent=``."""
+    form = prefilled(CommentForm, clause=request.args.get("clause", ""), parent=request.args.get("parent", ""))
+    if not form.is_submitted():
+        # A reply may stand on a clause that has gone since; a comment may not.
+        clause = None if form.parent.data else clause_of(vote, form.clause.data or "")
+        form.seen.data = clause.hash if clause else ""
+
+    def act() -> Comment:
+        given = form.parent.data or ""
+        parent = read.get_comment(vote.motion.id, int(given)) if given.isdecimal() else None
+        return actions.write_comment(
+            actor(),
+            vote,
+            text=form.text.data or "",
+            clause_key=form.clause.data or "",
+            seen=form.seen.data or "",
+            parent=parent,
+        )
+
+    if form.validate_on_submit() and (comment := attempt(form, act)):
+        late = _("It came too late for this vote. It is saved for the next review.")
+        flash_message(_("Your comment is published.") + (f" {late}" if comment.late else ""))
+        return _back(vote, comment)
+    return _comment_page(form, vote)
+
+
+@bp.route("/<int:vote_id>/comments/<int:number>/edit", methods=["GET", "POST"])
+@allow(may.may_comment, vote=read.get_forum)
+def edit_comment(vote: Forum, number: int) -> Response | Redirect:
+    """Let the author change a comment for a quarter of an hour; the earlier wording is kept."""
+    comment = read.get_comment(vote.motion.id, number)
+    form = prefilled(CommentForm, text=comment.text)
+    if not form.is_submitted():
+        may.check_author(actor(), comment, clock.now())
+    if submitted(
+        form,
+        lambda: actions.edit_comment(actor(), vote, comment, text=form.text.data or ""),
+        _("Your comment is changed. The earlier wording is still in the record."),
+    ):
+        return _back(vote, comment)
+    wordings = read.list_wordings(comment.id)
+    return page("discussion/edit_comment.html", form=form, comment=comment, wordings=wordings, **frame(vote))
+
+
+@bp.route("/<int:vote_id>/comments/<int:number>/disposition", methods=["GET", "POST"])
+@allow(may.may_settle, vote=read.get_forum)
+def disposition(vote: Forum, number: int) -> Response | Redirect:
+    """Give the secretariat's answer to a comment."""
+    comment = read.get_comment(vote.motion.id, number)
+    given = comment.disposition.value if comment.disposition else None
+    form = editing(DispositionForm, disposition=given, reason=comment.reason)
+
+    def act() -> None:
+        chosen = Disposition(form.disposition.data)
+        actions.dispose_comment(actor(), vote, comment, disposition=chosen, reason=form.reason.data or "")
+
+    if submitted(form, act, _("The comment is answered.")):
+        return _back(vote, comment)
+    clause = texts.find_clause(texts.split(vote.sheet.text), comment.clause_key, comment.clause_hash)
+    place = say_it.place_or_gone(clause) if comment.clause_key else ""
+    return page("discussion/disposition.html", form=form, comment=comment, place=place, **frame(vote))
+
+
+@bp.route("/<int:vote_id>/comments-until", methods=["GET", "POST"])
+@allow(may.may_settle, vote=read.get_forum)
+def window(vote: Forum) -> Response | Redirect:
+    """Set until when comments are taken."""
+    kept, zone = read.find_discussion(vote.motion.id), current_user.cluster.zone
+    last = clock.local_day(kept.closes_at - timedelta(microseconds=1), zone) if kept and kept.closes_at else None
+    form = editing(WindowForm, obj=kept, last_day=last)
+
+    def act() -> None:
+        actions.set_window(actor(), vote, closes_at=form.closing(zone), grace_days=form.grace_days.data or 0)
+
+    if submitted(form, act, _("The last day for comments is set.")):
+        return redirect(url_for(".index", vote_id=vote.vote.id), code=303)
+    at = read.find_window(vote.vote, vote.terms)
+    return page(
+        "discussion/window.html", form=form, until=say_it.until(at), days=vote.terms.consultation_days, **frame(vote)
+    )
+
+
+def _back(vote: Forum, comment: Comment) -> Redirect:
+    top = comment.parent_id or comment.id
+    return redirect(url_for(".index", vote_id=vote.vote.id, _anchor=f"comment-{top}"), code=303)
+
+
+def clause_of(vote: Forum, key: str) -> Clause | None:
+    """The clause of the text as it stands; NotFoundError for one that is not there, None for the whole text."""
+    if not key:
+        return None
+    found = texts.find_clause(texts.split(vote.sheet.text), key)
+    if found is None:
+        raise NotFoundError
+    return found
+
+
+def _comment_page(form: CommentForm, vote: Forum) -> Response:
+    given = form.parent.data or ""
+    parent = read.get_comment(vote.motion.id, int(given)) if given.isdecimal() else None
+    key, seen = form.clause.data or "", form.seen.data or ""
+    clause = texts.find_clause(texts.split(vote.sheet.text), key, seen) if key and not parent else None
+    place = say_it.place_of(clause) if clause else say_it.GONE if key else _("The whole text")
+    at = read.find_window(vote.vote, vote.terms)
+    late = may.is_late(actor(), vote.state, at, clock.now())
+    return page(
+        "discussion/comment.html", form=form, clause=clause, place=place, parent=parent, late=late, **frame(vote)
+    )
+
+
+def frame(vote: Forum) -> dict[str, Any]:
+    """What every page of a discussion shows."""
+    return {"vote": vote.sheet, "words": words, "say_it": say_it, "state": words.stage_tag(vote.sheet)}
+
+
+def _shown(vote: Forum) -> dict[str, Any]:
+    me, at = actor(), read.find_window(vote.vote, vote.terms)
+    comments, papers = read.list_comments_with_papers(vote.motion.id)
+    amendments = read.list_amendments(vote.motion.id)
+    clauses, whole, late = say_it.passages(me, vote.sheet.text, comments, amendments)
+    return frame(vote) | {
+        "clauses": clauses,
+        "whole": whole,
+        "late": late,
+        "papers": papers,
+        "counts": say_it.counts(vote, say_it.remarks_of(me, comments)),
+        "proposals": [each for passage in (*clauses, whole) for each in passage.proposals],
+        "until": say_it.until(at),
+        "grace": say_it.grace(at),
+        "is_over": may.is_late(me, vote.state, at, clock.now()),
+        "version": count_versions(vote.motion),
+        "may_comment": may.may_comment(me, vote),
+        "may_amend": may.may_amend(me, vote) and find_proposed(vote.motion) is None,
+        "may_settle": may.may_settle(me, vote),
+        "prepared": vote.state is VoteState.PREPARED,
+        "may_see": may_see(me, vote),
+    }

@@ -1,0 +1,43 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+
+from govern.desk.routes.dossiers import Before
+from govern.desk.signals import before_vote, exporting, pending
+from govern.services.audit.signals import checks
+from govern.services.papers.signals import holders
+from govern.voting.discussion.actions.amendments import left_in_text, settle_by_vote
+from govern.voting.discussion.actions.carrying import follow_text, reopen_amendment
+from govern.voting.discussion.actions.departments import tell_departments
+from govern.voting.discussion.queries import check_comments, check_discussed, export_discussion, pending_items
+from govern.voting.discussion.routes import bp
+from govern.voting.discussion.routes.elsewhere import tell_discussion, tell_unanswered
+from govern.voting.discussion.routes.papers import PAPERS
+from govern.voting.votes.routes.parts import Part
+from govern.voting.votes.signals import (
+    announced,
+    annulled,
+    before_opening,
+    declared,
+    opening_parts,
+    reworded,
+    title_links,
+    withdrawn,
+)
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    announced.connect(app, tell_departments)
+    reworded.connect(app, follow_text)
+    withdrawn.connect(app, reopen_amendment)
+    before_opening.connect(app, check_discussed)
+    declared.connect(app, settle_by_vote)
+    annulled.connect(app, left_in_text)
+    title_links.fill(app, {"discussion": Part("discussion/link.html")})
+    opening_parts.fill(app, {"discussion": Part("discussion/unanswered.html", tell_unanswered)})
+    before_vote.fill(app, {"discussion": Before("discussion/summary.html", "discussion/paper.html", tell_discussion)})
+    holders.fill(app, {"comment": PAPERS})
+    pending.connect(app, pending_items)
+    exporting.connect(app, export_discussion)
+    checks.connect(app, check_comments)

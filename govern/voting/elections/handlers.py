@@ -1,0 +1,112 @@
+"""What votes between options do in place of those on a motion."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions.people import end_appointment
+from govern.people.accounts.queries.people import list_seat_holders
+from govern.people.bodies.queries import list_seats
+from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries import terms_of
+from govern.voting.bylaws.rules.sentences import Bylaw
+from govern.voting.elections.actions.contests import copy_contest
+from govern.voting.elections.queries import (
+    ContestSheet,
+    asks_the_same,
+    contest_result_of,
+    count_lines,
+    get_contest,
+    list_barred,
+    lot_of,
+)
+from govern.voting.elections.rules import ContestResult, check_bylaw, check_ready, contest_told, question_of
+from govern.voting.secret_ballots.queries import list_holders
+from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.queries.roll import Opening
+from govern.voting.votes.rules.contents import BallotPaper
+from govern.voting.votes.rules.course import VoteKind
+
+
+class Options:
+    """A vote between options, as votes.queries.kinds.Kind says it; its question is a ContestSheet."""
+
+    def get(self, vote: Vote) -> ContestSheet:
+        """The contest with its options."""
+        return get_contest(vote.id)
+
+    def plan(self, vote: Vote, profile: RuleProfile) -> ContestSheet:
+        """The contest without those whom the by-law bars; everybody has answered, and it is as the by-law says."""
+        sheet = get_contest(vote.id)
+        sheet = replace(sheet, barred=list_barred(sheet.options, profile))
+        check_ready([(option.label, option.standing) for option in sheet.able])
+        check_bylaw(sheet.draft, terms_of(profile))
+        return sheet
+
+    def paper(self, vote: Vote) -> BallotPaper:
+        """The options and how they can be marked."""
+        return get_contest(vote.id).paper
+
+    def repeats(self, asked: ContestSheet, earlier_id: int) -> bool:
+        """The same options that stand, seats and method."""
+        return asks_the_same(asked, earlier_id)
+
+    def copy(self, vote_id: int, further_id: int) -> None:
+        """The options that stood; the public input of the lot is given anew."""
+        copy_contest(vote_id, further_id)
+
+    def explain(self, asked: ContestSheet, bylaw: Bylaw) -> Bylaw:
+        """How seats are filled; majorities and reviews are for motions, so that the quorum alone holds."""
+        question = question_of(asked.frozen, bylaw.rule, bylaw.noun)
+        return replace(bylaw, rule=replace(bylaw.rule, criteria=()), question=question, review_days=0)
+
+    def certify(self, asked: ContestSheet, result: Mapping[str, Any]) -> dict[str, object]:
+        """``contest``: what was asked, who won, the figures, the lot."""
+        return {"contest": contest_told(asked.frozen, result, lot_of(asked.contest))}
+
+    def verdict_of(self, vote: Vote, count: int) -> ContestResult:
+        """By the frozen method."""
+        return contest_result_of(vote, count)
+
+    def count_lines(self, vote: Vote) -> Iterator[bytes]:
+        """A ``govern-ballots/1`` file."""
+        return count_lines(vote)
+
+
+def empty_seats(actor: Actor, decision: Decision, _reason: str) -> Sequence[str]:
+    """For votes' signal annulled: whoever took a seat by this election leaves it, whoever would take it does not."""
+    vote = get_vote(decision.vote_id)
+    body_id = get_contest(vote.id).contest.body_id if vote.kind is VoteKind.OPTIONS else None
+    if body_id is None:
+        return []
+    said, today = list[str](), today_here()
+    why = in_cluster_language(_("Decision %(number)s is annulled.", number=decision.number))
+    seats = {seat.id: seat.label for seat in list_seats(body_id)}
+    for appointment, user in list_seat_holders(seats, today, coming=True):
+        if appointment.document.endswith(f" {decision.number}"):  # whatever language says "Decision"
+            end_appointment(actor, appointment, document=why)
+            place = {"name": user.name, "seat": seats[appointment.seat_id or 0]}
+            said.append(
+                _("%(name)s no longer holds the seat %(seat)s.", **place)
+                if appointment.valid_from <= today
+                else _("%(name)s does not take the seat %(seat)s.", **place)
+            )
+    return said
+
+
+def check_key_holders(vote: Vote, planned: Opening) -> None:
+    """For votes' before_opening: somebody who is no candidate holds a key to a secret election."""
+    if vote.kind is not VoteKind.OPTIONS or planned.terms.secrecy != "secret":
+        return
+    standing = planned.asked.standing
+    people, names = {each.user_id for each in standing}, {each.label.casefold() for each in standing}
+    holders = list_holders(vote.id)
+    if holders and all(line.holder.user_id in people or line.name.casefold() in names for line in holders):
+        raise RuleBrokenError(
+            _("Only candidates hold the key to this election. Choose a key holder who is no candidate.")
+        )

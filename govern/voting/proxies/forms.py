@@ -1,0 +1,47 @@
+"""Shape of what is sent about proxies."""
+
+from collections.abc import Sequence
+
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as lazy
+from flask_wtf import FlaskForm
+from wtforms import BooleanField, RadioField, SelectField, StringField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import InputRequired, Length
+
+from govern.voting.bylaws.rules.roll import LONGEST_RESOLUTION
+from govern.voting.votes.forms import CHOICES
+
+
+class ProxyForm(FlaskForm):
+    """A proxy in writing."""
+
+    member = SelectField(lazy("Member"), coerce=int)
+    holder = SelectField(lazy("Who votes for it"), coerce=int)
+    document = StringField(lazy("Document"), validators=[InputRequired(lazy("Enter the document.")), Length(max=500)])
+    whole_meeting = BooleanField(lazy("For all votes of this meeting"))
+
+    def offer(self, members: Sequence[tuple[int, str]], holders: Sequence[tuple[int, str]]) -> "ProxyForm":
+        """Fill the lists."""
+        self.member.choices = [SelectChoice(key, name) for key, name in members]
+        self.holder.choices = [SelectChoice(key, name) for key, name in holders]
+        return self
+
+
+class CarriedForm(FlaskForm):
+    """A member's answer to a motion, given by whoever carries its proxy."""
+
+    choice = RadioField(
+        lazy("Its vote"),
+        choices=[SelectChoice(c.value, text) for c, text in CHOICES.items()],
+        validators=[InputRequired(lazy("Choose For, Against or Abstain."))],
+    )
+    mandate = StringField(lazy("Number of the member's resolution"), validators=[Length(max=LONGEST_RESOLUTION)])
+
+    def is_complete(self, resolution: str | None) -> bool:
+        """Whether it can be cast; ``resolution``: the number known so far where one is asked for, else None."""
+        valid: bool = self.validate_on_submit()
+        if resolution == "" and not (self.mandate.data or "").strip():
+            self.mandate.errors = [_("Enter the number of the member's resolution.")]
+            return False
+        return valid

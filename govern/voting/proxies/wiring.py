@@ -1,0 +1,20 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+
+from govern.desk.signals import exporting, member_leaving, pending
+from govern.meetings.signals import carried_votes
+from govern.voting.proxies import queries
+from govern.voting.proxies.routes import CARRIED, bp
+from govern.voting.room_votes.signals import carriers
+from govern.voting.votes.signals import voting_for_others
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    voting_for_others.fill(app, CARRIED)
+    carried_votes.connect(app, queries.carried_into)
+    carriers.connect(app, queries.carried_in)
+    member_leaving.connect(app, queries.held_by)
+    pending.connect(app, queries.pending_items)
+    exporting.connect(app, queries.export_proxies)

@@ -1,0 +1,33 @@
+"""What secret votes add to votes."""
+
+from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.queries.privacy import still_acts
+from govern.voting.bylaws.rules.roll import check_alike
+from govern.voting.secret_ballots import rules
+from govern.voting.secret_ballots.actions import make_key
+from govern.voting.secret_ballots.queries import find_box, list_holders, secret_electors, secret_groups
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.roll import Opening
+from govern.voting.votes.queries.sealed import Opened
+from govern.voting.votes.rules.course import VoteKind
+
+BALLOTS = Opened(secret_groups, secret_electors)
+
+
+def check_secret(vote: Vote, planned: Opening) -> None:
+    """For votes' before_opening: all electors count alike, and everybody who holds the key has a passphrase."""
+    if planned.terms.secrecy != "secret":
+        return
+    check_alike(planned.roll, planned.rule, between_options=vote.kind is VoteKind.OPTIONS)
+    holders = list_holders(vote.id)
+    if gone := [line.name for line in holders if not still_acts(line.holder.user_id, planned.day)]:
+        raise RuleBrokenError(_("Choose other key holders. These act for nobody any more: %(names)s.", names=gone))
+    rules.check_ready(find_box(vote.id), [line.name for line in holders if line.holder.ready_at is None])
+
+
+def lock_box(actor: Actor, vote: Vote, _planned: Opening, _roll_hash: str) -> None:
+    """For votes' signal opened: make the key to the ballots of a secret vote."""
+    if vote.secret:
+        make_key(actor, vote)

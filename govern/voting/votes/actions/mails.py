@@ -1,0 +1,136 @@
+"""The mails about votes: what happened, which vote, when it closes and where to go, in each reader's language."""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from flask_babel import gettext as _
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.kernel.canonical import canonical_text, sha256_hex
+from govern.people.accounts.models import User
+from govern.people.accounts.queries.people import get_user, list_held
+from govern.people.accounts.queries.posts import list_voting_posts
+from govern.people.accounts.queries.signed_in import hat_of
+from govern.services.cluster.models import Cluster
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.words import closing_text, link, zone_text
+from govern.voting.bylaws.queries import get_profile
+from govern.voting.votes.models import Elector, Vote
+from govern.voting.votes.queries.notes import name_of_carrier
+from govern.voting.votes.queries.papers import find_ground, seat_holder
+from govern.voting.votes.queries.records import get_motion, get_vote
+from govern.voting.votes.queries.roll import roll_of_prepared
+from govern.voting.votes.rules.course import VoteState, state_of
+
+
+@dataclass(frozen=True, slots=True)
+class Letter:
+    """What a mail says. ``go``: what can be done at ``path``, by default the page of the vote.
+
+    ``inside``: what follows ``said`` for those who have no conflict of interest in the matter.
+    """
+
+    subject: str
+    said: str
+    go: str = ""
+    path: str = ""
+    inside: str = ""
+
+
+Writer = Callable[[], Letter]
+"""Writes the letter in the language now in force."""
+Reader = tuple[User, str]
+"""A person, and the key of the role in which the mail concerns it; "" for whichever it wears."""
+
+
+def tell(vote: Vote, readers: Iterable[Reader], key: str, write: Writer) -> None:
+    """Write to each of them once under this ``key``, which stands for what happened."""
+    cluster, title = get_cluster(), get_motion(vote.motion_id).title
+    for user, role in readers:
+        with translated_for(user):
+            letter = write()
+            # Before its notice nobody concerned can see the vote.
+            seen = letter.path or vote.announced_at or vote.opens_at
+            go = letter.go or _("See the vote")
+            queue_mail(
+                key=f"{key}-{user.id}",
+                to=user.email,
+                subject=f"{letter.subject}: {title}",
+                text=f"{letter.said}\n\n{letter.inside}" if letter.inside and _reads(user, vote) else letter.said,
+                button=(go, link(letter.path or f"/votes/{vote.id}", role)) if seen else None,
+                more="\n".join([_("Vote: %(title)s", title=title), *_course(vote, cluster)]),
+                user_id=user.id,
+            )
+
+
+def _reads(user: User, vote: Vote) -> bool:
+    return find_ground(seat_holder(user.id, vote.body_id), vote) is None
+
+
+def _course(vote: Vote, cluster: Cluster) -> list[str]:
+    state = state_of(vote, clock.now())
+    if state is VoteState.PREPARED:
+        return [_("It has not opened yet.")]
+    if state is VoteState.OPEN and vote.closes_at is not None:
+        until = closing_text(vote.closes_at, cluster.zone)
+        return [_("It closes %(until)s (%(zone)s).", until=until, zone=zone_text(cluster.zone))]
+    return []
+
+
+def tell_roll(vote: Vote, what: str, write: Writer) -> None:
+    """To everybody who votes or voted; ``what`` tells this from other mails about the vote."""
+    statement = select(Elector.member_id, Elector.seat_id).where(Elector.vote_id == vote.id, Elector.entitled.is_(True))
+    tell(vote, _people(db.session.execute(statement)), f"vote-{vote.id}-{what}", write)
+
+
+def tell_expected(vote: Vote, what: str, write: Writer) -> None:
+    """The same for a vote that has not opened: to everybody who would vote if it did today."""
+    profile, day = get_profile(vote.profile_id), today_here()
+    electors = [(line.member_id, line.seat_id) for line in roll_of_prepared(vote, profile, day) if line.entitled]
+    tell(vote, _people(electors), f"vote-{vote.id}-{what}", write)
+
+
+def tell_elector(vote: Vote, member_id: int | None, seat_id: int | None, key: str, write: Writer) -> None:
+    """To those who vote for one member or one seat."""
+    tell(vote, _people([(member_id, seat_id)]), key, write)
+
+
+def tell_delegate(arguments: Mapping[str, Any]) -> None:
+    """The job behind a ballot that somebody else has cast: tell the member's delegate who it was, never how."""
+    elector, caster = db.session.get_one(Elector, arguments["elector"]), arguments["user"]
+    # Below nought: minus the key of the proxy it was cast under.
+    name = get_user(caster).name if caster > 0 else name_of_carrier(-caster)
+    posts = list_voting_posts([elector.member_id or 0], [], today_here())
+    delegates = [(user, hat_of(post)) for post, user in posts if post.role is Role.DELEGATE and user.id != caster]
+
+    def write() -> Letter:
+        said = _("%(name)s has cast the vote of %(member)s.", name=name, member=elector.label)
+        return Letter(_("Somebody else has cast your vote"), said, _("See whether you can still change it"))
+
+    tell(get_vote(elector.vote_id), delegates, f"cast-for-{elector.id}-{caster}", write)
+
+
+def _people(electors: Iterable[Any]) -> Sequence[Reader]:
+    """Everybody who may cast the vote of one of these (member, seat), once, also who may do so for several."""
+    members, seats = set[int](), set[int]()
+    for member_id, seat_id in electors:
+        (seats if seat_id else members).add(seat_id or member_id)
+    posts = list_voting_posts(members, seats, today_here())
+    return list({user.id: (user, hat_of(post)) for post, user in reversed(posts)}.values())
+
+
+def reader(user_id: int, label: str = "") -> Reader:
+    """One person in the role with this label, or else in the first in which it acts for a member."""
+    held = list_held(user_id, today_here())
+    fitting = [hat_of(post) for post, name in held if (name == label if label else post.kind is Capacity.MEMBER)]
+    return get_user(user_id), next(iter(fitting), "")
+
+
+def answer_key(*said: object) -> str:
+    """The part of a mail's key by which the same answer is told once, and a changed one again."""
+    return sha256_hex(canonical_text([str(part) for part in said]).encode())[:12]

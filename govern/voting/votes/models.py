@@ -1,0 +1,433 @@
+"""Motions, rule profiles, votes with their frozen rule and roll, contests, ballots, decisions."""
+
+from datetime import date, datetime
+
+from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, false, text, true
+from sqlalchemy.orm import Mapped, mapped_column
+
+from govern.database import Instant, choice_type
+from govern.extensions import Model
+from govern.services.audit.models import certified
+from govern.voting.bylaws.rules.roll import ElectorKind
+from govern.voting.votes.rules.course import Choice, Room, VoteKind
+from govern.voting.votes.rules.register import ActKind
+
+# --- What stands beside votes: further calls, extensions, mandates, certificates, annulments.
+
+
+@certified()
+class VoteCall(Model):
+    """A further call after a first one without quorum. ``call``: 2 for the second; ``opens_at``: when it opens."""
+
+    __tablename__ = "vote_call"
+
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), primary_key=True, autoincrement=False)
+    earlier_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), unique=True)
+    call: Mapped[int]
+    text_hash: Mapped[str]
+    opens_at: Mapped[datetime] = mapped_column(Instant)
+    trouble: Mapped[str] = mapped_column(default="")
+
+
+@certified()
+class VoteExtension(Model):
+    """A later closing, with its reason; the electors are told."""
+
+    __tablename__ = "vote_extension"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), index=True)
+    closed_at: Mapped[datetime] = mapped_column(Instant)
+    closes_at: Mapped[datetime] = mapped_column(Instant)
+    reason: Mapped[str]
+    extended_at: Mapped[datetime] = mapped_column(Instant)
+    extended_by: Mapped[str]
+
+
+@certified(without=("number",))
+class BallotMandate(Model):
+    """An elector whose own organ must resolve first, on a roll whose rule asks for the number of that resolution."""
+
+    __tablename__ = "ballot_mandate"
+
+    elector_id: Mapped[int] = mapped_column(ForeignKey("elector.id"), primary_key=True, autoincrement=False)
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), index=True)
+    number: Mapped[str] = mapped_column(default="")
+
+
+@certified()
+class Certificate(Model):
+    """What the declaring officer certified: the canonical document, and the signature of the audit key over it."""
+
+    __tablename__ = "certificate"
+
+    decision_id: Mapped[int] = mapped_column(ForeignKey("decision.id"), primary_key=True, autoincrement=False)
+    certified_by: Mapped[str]
+    certified_at: Mapped[datetime] = mapped_column(Instant)
+    document: Mapped[str]
+    document_hash: Mapped[str]
+    public_key: Mapped[str]
+    signature: Mapped[str]
+
+
+@certified()
+class Annulment(Model):
+    """A declared result taken away with a reason; its number stays in the register. ``effects``: lines of text."""
+
+    __tablename__ = "annulment"
+
+    decision_id: Mapped[int] = mapped_column(ForeignKey("decision.id"), primary_key=True, autoincrement=False)
+    annulled_at: Mapped[datetime] = mapped_column(Instant)
+    annulled_by: Mapped[str]
+    reason: Mapped[str]
+    effects: Mapped[str] = mapped_column(default="")
+
+
+# --- Motions, rule profiles, votes with their frozen rule and roll, ballots, decisions.
+
+
+@certified()
+class Motion(Model):
+    """A proposed decision. The text is fixed once a vote on it has opened."""
+
+    __tablename__ = "motion"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    title: Mapped[str]
+    text: Mapped[str]
+    mover: Mapped[str] = mapped_column(default="")
+    follows_id: Mapped[int | None] = mapped_column(ForeignKey("motion.id"))
+    created_at: Mapped[datetime] = mapped_column(Instant)
+
+
+@certified()
+class Subject(Model):
+    """What a motion touches: a budget line, a standard, an admission. ``own_minor`` is the cluster's own share.
+
+    ``cost``: the kind of cost of a budget line, which limits of funds may name.
+    """
+
+    __tablename__ = "subject"
+    __table_args__ = (UniqueConstraint("motion_id", "code"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    motion_id: Mapped[int] = mapped_column(ForeignKey("motion.id"), index=True)
+    kind: Mapped[str]
+    code: Mapped[str]
+    title: Mapped[str]
+    own_minor: Mapped[int] = mapped_column(BigInteger, default=0)
+    cost: Mapped[str] = mapped_column(default="", server_default="")
+
+
+@certified()
+class SubjectShare(Model):
+    """A department's part in a subject: its co-funding in minor units (0 for a standard under its licences)."""
+
+    __tablename__ = "subject_share"
+
+    subject_id: Mapped[int] = mapped_column(ForeignKey("subject.id"), primary_key=True)
+    department_id: Mapped[int] = mapped_column(ForeignKey("department.id"), primary_key=True)
+    minor: Mapped[int] = mapped_column(BigInteger, default=0)
+
+
+@certified()
+class Vote(Model):
+    """A ballot on a motion. From opening on, rule, text, roll and weights are frozen.
+
+    ``closes_at`` is the first instant that is too late. The state follows from the clock: see rules.state_of.
+    ``announced_at``: notice given; ``expires_at``: when it ends unopened; ``roll_frozen``: nothing joins the roll.
+    ``kind``: a motion, or options (then a Contest stands beside it); ``electorate``: the college that votes, "" = all.
+    ``secret``: ballots are sealed, and stand in govern.voting.secret_ballots.
+    ``room``: held in a meeting, where the chair closes it; see govern.voting.room_votes.
+    ``confidential``: pages say "closed": its words and its result stay with the body. ``follows_id``: the vote on the
+    same matter whose conflicts of interest it keeps.
+    """
+
+    __tablename__ = "vote"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    motion_id: Mapped[int] = mapped_column(ForeignKey("motion.id"), index=True)
+    profile_id: Mapped[int] = mapped_column(ForeignKey("rule_profile.id"))
+    body_id: Mapped[int] = mapped_column(ForeignKey("body.id"))
+    kind: Mapped[VoteKind] = mapped_column(
+        choice_type(VoteKind), default=VoteKind.MOTION, server_default=VoteKind.MOTION.value
+    )
+    electorate: Mapped[str] = mapped_column(default="", server_default="")
+    counting: Mapped[str]
+    rule: Mapped[str] = mapped_column(default="")
+    rule_hash: Mapped[str] = mapped_column(default="")
+    text: Mapped[str] = mapped_column(default="")
+    text_hash: Mapped[str] = mapped_column(default="")
+    record_date: Mapped[date | None]
+    opens_at: Mapped[datetime | None] = mapped_column(Instant)
+    closes_at: Mapped[datetime | None] = mapped_column(Instant, index=True)
+    withdrawn_at: Mapped[datetime | None] = mapped_column(Instant)
+    declared_at: Mapped[datetime | None] = mapped_column(Instant)
+    created_at: Mapped[datetime] = mapped_column(Instant)
+    terms: Mapped[str] = mapped_column(default="{}", server_default="{}")
+    may_change: Mapped[bool] = mapped_column(default=True, server_default=true())
+    announced_at: Mapped[datetime | None] = mapped_column(Instant)
+    expires_at: Mapped[datetime | None] = mapped_column(Instant)
+    annulled_at: Mapped[datetime | None] = mapped_column(Instant)
+    tallied_at: Mapped[datetime | None] = mapped_column(Instant)
+    secret: Mapped[bool] = mapped_column(default=False, server_default=false())
+    roll_frozen: Mapped[bool] = mapped_column(default=False, server_default=false())
+    room: Mapped[Room | None] = mapped_column(choice_type(Room))
+    confidential: Mapped[bool] = mapped_column(default=False, server_default=false())
+    follows_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"))
+
+    @property
+    def unnamed(self) -> bool:
+        """Whether nobody can say how an elector voted: sealed ballots, or hands counted by numbers."""
+        return self.secret or self.room is Room.NUMBERS
+
+
+class Elector(Model):
+    """One line of the frozen roll. Those without a vote stand on it too, with the reason.
+
+    An index finds the few who are recused; its condition is written as ``recused.is_(True)`` is.
+    """
+
+    __tablename__ = "elector"
+    __table_args__ = (
+        UniqueConstraint("vote_id", "code"),
+        Index("ix_elector_member", "member_id", "vote_id"),
+        Index("ix_elector_seat", "seat_id", "vote_id"),
+        Index(
+            "ix_elector_recused", "vote_id", sqlite_where=text("recused IS 1"), postgresql_where=text("recused IS true")
+        ),
+        CheckConstraint("weight >= 0", name="weight"),
+    )
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"))
+    code: Mapped[str]
+    label: Mapped[str]
+    kind: Mapped[ElectorKind] = mapped_column(choice_type(ElectorKind))
+    member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
+    seat_id: Mapped[int | None] = mapped_column(ForeignKey("seat.id"))
+    college: Mapped[str | None]
+    category: Mapped[str | None]
+    weight: Mapped[int]
+    entitled: Mapped[bool] = mapped_column(default=True)
+    reason: Mapped[str] = mapped_column(default="")
+    recused: Mapped[bool] = mapped_column(default=False)
+    recusal_ground: Mapped[str] = mapped_column(default="")
+    casting: Mapped[bool] = mapped_column(default=False)
+    block: Mapped[int | None]
+
+
+@certified()
+class RollBlock(Model):
+    """Entitled electors of a vote that are alike in everything a count looks at, with how many they are.
+
+    Frozen with the roll. It lets a million ballots be counted from one index, without the roll.
+    """
+
+    __tablename__ = "roll_block"
+
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), primary_key=True)
+    number: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    kind: Mapped[ElectorKind] = mapped_column(choice_type(ElectorKind))
+    college: Mapped[str | None]
+    category: Mapped[str | None]
+    weight: Mapped[int]
+    recused: Mapped[bool]
+    casting: Mapped[bool]
+    electors: Mapped[int]
+
+
+class Ballot(Model):
+    """The one ballot of an elector; changing it replaces it. ``salt`` opens the commitment kept in the audit log.
+
+    ``block`` repeats the elector's. Nobody votes for two electors of one vote: ``user_id`` is the
+    person, or minus the key of the proxy it was cast under. ``rank``: of whom it was cast by, see rules.precedence.
+    """
+
+    __tablename__ = "ballot"
+    __table_args__ = (UniqueConstraint("vote_id", "user_id"), Index("ix_ballot_tally", "vote_id", "block", "choice"))
+
+    elector_id: Mapped[int] = mapped_column(ForeignKey("elector.id"), primary_key=True, autoincrement=False)
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"))
+    block: Mapped[int]
+    choice: Mapped[Choice] = mapped_column(choice_type(Choice))
+    cast_at: Mapped[datetime] = mapped_column(Instant)
+    user_id: Mapped[int]
+    rank: Mapped[int] = mapped_column(default=0, server_default="0")
+    salt: Mapped[str]
+    receipt: Mapped[str]
+
+
+@certified()
+class Decision(Model):
+    """A declared result in the register: gapless number per year, the computed result, the hashes."""
+
+    __tablename__ = "decision"
+    __table_args__ = (UniqueConstraint("year", "sequence"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    number: Mapped[str] = mapped_column(unique=True)
+    year: Mapped[int]
+    sequence: Mapped[int]
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), unique=True)
+    title: Mapped[str]
+    outcome: Mapped[str] = mapped_column(index=True)
+    result: Mapped[str]
+    result_hash: Mapped[str]
+    decided_at: Mapped[datetime] = mapped_column(Instant)
+    declared_at: Mapped[datetime] = mapped_column(Instant)
+    declared_by: Mapped[str] = mapped_column(default="")
+
+
+class OptionBallot(Model):
+    """The one named ballot of an elector between options; changing it replaces it, as with Ballot.
+
+    ``content``: canonical JSON (rules.contents); ``block`` repeats the elector's; ``salt`` opens the commitment in the
+    audit log. Nobody votes for two electors of one vote.
+    """
+
+    __tablename__ = "option_ballot"
+    __table_args__ = (UniqueConstraint("vote_id", "user_id"), Index("ix_option_ballot_tally", "vote_id", "block"))
+
+    elector_id: Mapped[int] = mapped_column(ForeignKey("elector.id"), primary_key=True, autoincrement=False)
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"))
+    block: Mapped[int]
+    content: Mapped[str]
+    cast_at: Mapped[datetime] = mapped_column(Instant)
+    user_id: Mapped[int]
+    rank: Mapped[int] = mapped_column(default=0, server_default="0")
+    salt: Mapped[str]
+    receipt: Mapped[str]
+
+
+class BallotReceipt(Model):
+    """That an elector took part in a secret vote; how, no row says. ``commitment``: hash of the sealed ballot.
+
+    ``block`` and ``rank`` as of named ballots. Nobody votes for two electors of one vote.
+    """
+
+    __tablename__ = "ballot_receipt"
+    __table_args__ = (UniqueConstraint("vote_id", "user_id"), Index("ix_ballot_receipt_tally", "vote_id", "block"))
+
+    elector_id: Mapped[int] = mapped_column(ForeignKey("elector.id"), primary_key=True, autoincrement=False)
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"))
+    block: Mapped[int]
+    user_id: Mapped[int]
+    rank: Mapped[int] = mapped_column(default=0)
+    cast_at: Mapped[datetime] = mapped_column(Instant)
+    commitment: Mapped[str]
+
+
+# --- What today's count says of decisions that an earlier one made.
+
+
+@certified()
+class Recount(Model):
+    """A decision of an earlier count, counted again by today's.
+
+    ``result``: what it gives where it decides otherwise, "" where it decides the same. ``reason``: why the declared
+    result was confirmed all the same.
+    """
+
+    __tablename__ = "recount"
+
+    decision_id: Mapped[int] = mapped_column(ForeignKey("decision.id"), primary_key=True)
+    result: Mapped[str]
+    counted_at: Mapped[datetime] = mapped_column(Instant)
+    confirmed_at: Mapped[datetime | None] = mapped_column(Instant)
+    confirmed_by: Mapped[str] = mapped_column(default="")
+    reason: Mapped[str] = mapped_column(default="")
+
+
+# --- What the register says of a decision after it was declared.
+
+
+@certified()
+class RegisterAct(Model):
+    """A dated act about a decision; acts are added, never changed.
+
+    ``by_id``: the decision that supersedes or rescinds; ``ends_on``: the last day of a stay; ``ends_id``: the act that
+    an ``ended`` one ends.
+    """
+
+    __tablename__ = "register_act"
+    __table_args__ = (
+        CheckConstraint("(kind = 'ended') = (ends_id IS NOT NULL)", name="ends"),
+        CheckConstraint("(kind IN ('superseded', 'rescinded')) = (by_id IS NOT NULL)", name="by"),
+    )
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    decision_id: Mapped[int] = mapped_column(ForeignKey("decision.id"), index=True)
+    kind: Mapped[ActKind] = mapped_column(choice_type(ActKind))
+    by_id: Mapped[int | None] = mapped_column(ForeignKey("decision.id"), index=True)
+    effective_on: Mapped[date]
+    ends_on: Mapped[date | None]
+    ends_id: Mapped[int | None] = mapped_column(ForeignKey("register_act.id"), unique=True)
+    reason: Mapped[str]
+    recorded_at: Mapped[datetime] = mapped_column(Instant)
+    recorded_by: Mapped[str]
+
+
+# --- Conflicts of interest beside the roll: of members that are not on it, and objections to recusals.
+
+
+@certified()
+class Conflict(Model):
+    """A member without a vote on the roll that had a conflict of interest when the vote opened."""
+
+    __tablename__ = "conflict"
+
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), primary_key=True, autoincrement=False)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), primary_key=True, autoincrement=False)
+    ground: Mapped[str]
+
+
+@certified()
+class RecusalContest(Model):
+    """An elector's objection to the recusal proposed for it, and the chair's ruling; ``lifted`` is None until then."""
+
+    __tablename__ = "recusal_contest"
+
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), primary_key=True, autoincrement=False)
+    code: Mapped[str] = mapped_column(primary_key=True)
+    label: Mapped[str]
+    ground: Mapped[str]
+    reason: Mapped[str]
+    contested_at: Mapped[datetime] = mapped_column(Instant)
+    contested_by: Mapped[str]
+    lifted: Mapped[bool | None]
+    ruling: Mapped[str] = mapped_column(default="")
+    ruled_at: Mapped[datetime | None] = mapped_column(Instant)
+    ruled_by: Mapped[str] = mapped_column(default="")
+
+
+# --- Words that stand beside motions and ballots: earlier versions of a text, and why somebody voted as it did.
+
+
+@certified()
+class TextVersion(Model):
+    """The words of a motion at one time. A motion that was never changed has none: its own text is version 1."""
+
+    __tablename__ = "text_version"
+    __table_args__ = (UniqueConstraint("motion_id", "number"),)
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    motion_id: Mapped[int] = mapped_column(ForeignKey("motion.id"))
+    number: Mapped[int]
+    text: Mapped[str]
+    text_hash: Mapped[str]
+    made_at: Mapped[datetime] = mapped_column(Instant)
+    made_by: Mapped[str]
+    reason: Mapped[str] = mapped_column(default="")
+
+
+class BallotReason(Model):
+    """Why an elector voted as it did, in its own words, for the ballot with this receipt alone."""
+
+    __tablename__ = "ballot_reason"
+
+    elector_id: Mapped[int] = mapped_column(ForeignKey("elector.id"), primary_key=True, autoincrement=False)
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), index=True)
+    receipt: Mapped[str]
+    text: Mapped[str]
+    written_at: Mapped[datetime] = mapped_column(Instant)

@@ -1,0 +1,225 @@
+"""Lists of votes, each as its reader may see it."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from sqlalchemy import (
+    ColumnElement,
+    Date,
+    Select,
+    String,
+    and_,
+    case,
+    cast,
+    column,
+    exists,
+    false,
+    func,
+    literal,
+    null,
+    or_,
+    select,
+    table,
+    true,
+    union_all,
+)
+from sqlalchemy.orm import InstrumentedAttribute
+
+from govern.database import at_this_instant
+from govern.extensions import db
+from govern.kernel.actor import Actor, Capacity
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.votes.models import Ballot, BallotReceipt, Decision, Elector, Motion, OptionBallot, Vote, VoteCall
+from govern.voting.votes.queries.own import TOOK_PART, own
+from govern.voting.votes.rules.access import keeps_record, may_cast, may_manage, may_propose_declaring, sees_everything
+from govern.voting.votes.rules.course import VoteState
+
+VOTE_KEY: InstrumentedAttribute[int] = Vote.id
+"""What pages of the list are cut by."""
+BOXES = table("ballot_box", column("vote_id"), column("opened_at"))
+"""Of secret votes, which belong to an area above and are read by column."""
+VIEWS = ("open", "prepared", "closed", "all")
+
+
+@dataclass(frozen=True, slots=True)
+class VoteFilter:
+    """What the list is cut down to; ``view``: open, prepared, closed or all."""
+
+    view: str = "all"
+    text: str = ""
+
+
+def in_state(state: VoteState) -> ColumnElement[bool]:
+    """The same reading of the stored acts as rules.state_of, for the database."""
+    now = at_this_instant()
+    opened = and_(Vote.withdrawn_at.is_(None), Vote.opens_at.is_not(None))
+    expired = and_(Vote.opens_at.is_(None), Vote.expires_at.is_not(None), Vote.expires_at <= now)
+    ended = or_(Vote.withdrawn_at.is_not(None), expired)
+    return {
+        VoteState.WITHDRAWN: ended,
+        VoteState.PREPARED: and_(Vote.opens_at.is_(None), ~ended),
+        VoteState.OPEN: and_(opened, Vote.declared_at.is_(None), Vote.closes_at > now),
+        VoteState.CLOSED: and_(opened, Vote.declared_at.is_(None), Vote.closes_at <= now),
+        VoteState.DECLARED: and_(opened, Vote.declared_at.is_not(None)),
+    }[state]
+
+
+def _past() -> ColumnElement[bool]:
+    return or_(in_state(VoteState.CLOSED), in_state(VoteState.DECLARED))
+
+
+def closed_votes() -> Select[int]:
+    """Ids of the votes whose named ballots may be read: closed, and not withdrawn."""
+    return select(Vote.id).where(_past())
+
+
+def outside(actor: Actor, body_id: Any) -> ColumnElement[bool]:
+    """Condition: what this body keeps to itself is not for the actor; rules.belongs_to and keeps_record, negated."""
+    if keeps_record(actor):
+        return false()
+    if actor.hat not in {Capacity.MEMBER, Capacity.SEAT}:
+        return true()
+    assembly = select(Body.id).where(Body.kind == BodyKind.ASSEMBLY).correlate(None)
+    return and_(body_id.not_in(assembly), body_id != (actor.body_id or 0))
+
+
+def closed_to(actor: Actor) -> ColumnElement[bool]:
+    """rules.is_closed_to as a condition."""
+    return and_(Vote.confidential, outside(actor, Vote.body_id))
+
+
+def visible(actor: Actor) -> ColumnElement[bool]:
+    """rules.may_see as a condition."""
+    if actor.hat is Capacity.NONE:
+        return false()
+    if sees_everything(actor):
+        return ~closed_to(actor)
+    if actor.hat is Capacity.MEMBER:
+        electorate: ColumnElement[bool] = Body.kind == BodyKind.ASSEMBLY
+    elif actor.body_id is not None:
+        electorate = Vote.body_id == actor.body_id
+    else:
+        electorate = false()
+    discussing = and_(Vote.opens_at.is_(None), Vote.announced_at.is_not(None), _taking_part(actor))
+    return and_(~closed_to(actor), or_(_past(), and_(electorate, Vote.opens_at.is_not(None)), discussing))
+
+
+def _taking_part(actor: Actor) -> ColumnElement[bool]:
+    """rules.takes_part as a condition, for those who do not see everything."""
+    if actor.hat is Capacity.LIAISON:
+        return true()
+    if actor.hat is Capacity.MEMBER:
+        return Body.kind == BodyKind.ASSEMBLY
+    if actor.hat is Capacity.SEAT:
+        return or_(Vote.body_id == actor.body_id, Body.kind == BodyKind.ASSEMBLY)
+    return false()
+
+
+def votes_statement(actor: Actor, chosen: VoteFilter) -> Select[*tuple[Any, ...]]:
+    """Votes the actor may see, newest first: Vote, key, title, body_name, outcome, number, elector, ballot_at."""
+    statement = (
+        select(
+            Vote,
+            Vote.id.label("key"),
+            Motion.title.label("title"),
+            Body.name.label("body_name"),
+            Decision.outcome.label("outcome"),
+            Decision.number.label("number"),
+            Elector,
+            func.coalesce(Ballot.cast_at, OptionBallot.cast_at, BallotReceipt.cast_at).label("ballot_at"),
+        )
+        .join(Motion, Motion.id == Vote.motion_id)
+        .join(Body, Body.id == Vote.body_id)
+        .outerjoin(Decision, Decision.vote_id == Vote.id)
+        .outerjoin(Elector, and_(Elector.vote_id == Vote.id, own(actor)))
+        .outerjoin(Ballot, Ballot.elector_id == Elector.id)
+        .outerjoin(OptionBallot, OptionBallot.elector_id == Elector.id)
+        .outerjoin(BallotReceipt, BallotReceipt.elector_id == Elector.id)
+        .where(visible(actor))
+        .order_by(Vote.id.desc())
+    )
+    if chosen.text:
+        statement = statement.where(Motion.title.icontains(chosen.text, autoescape=True))
+    if chosen.view == "open":
+        statement = statement.where(in_state(VoteState.OPEN))
+    elif chosen.view == "prepared":
+        statement = statement.where(in_state(VoteState.PREPARED))
+    elif chosen.view == "closed":
+        statement = statement.where(or_(_past(), in_state(VoteState.WITHDRAWN)))
+    return statement
+
+
+def list_undeclared() -> Sequence[int]:
+    """Keys of the votes that have closed and wait for their declaration, in the order in which they closed.
+
+    Secret ones only once their ballots are opened; those held in a meeting once the chair has closed them.
+    """
+    ended = or_(Vote.room.is_(None), Vote.tallied_at.is_not(None))
+    statement = select(Vote.id).where(in_state(VoteState.CLOSED), readable(), ended)
+    statement = statement.order_by(Vote.closes_at, Vote.id)
+    return db.session.scalars(statement).all()
+
+
+def readable() -> ColumnElement[bool]:
+    """The ballots are named, or the box of a secret vote is open."""
+    return or_(Vote.secret.is_(False), exists().where(BOXES.c.vote_id == Vote.id, BOXES.c.opened_at.is_not(None)))
+
+
+def is_sealed(vote: Vote) -> bool:
+    """Whether it has closed and its secret ballots are not opened yet. One statement, for secret votes alone."""
+    waits = select(Vote.id).where(Vote.id == vote.id, in_state(VoteState.CLOSED), ~readable())
+    return vote.secret and db.session.scalar(waits) is not None
+
+
+def need(kind: str, detail: InstrumentedAttribute[str]) -> Select[*tuple[Any, ...]]:
+    """Votes as what waits for somebody: a kind, and what is told beside the title. In a meeting: due now."""
+    return (
+        select(
+            cast(literal(kind), String).label("kind"),
+            Vote.id.label("object_id"),
+            Motion.title.label("title"),
+            cast(detail, String).label("detail"),
+            case((Vote.room.is_(None), Vote.closes_at), else_=Vote.opens_at).label("due_at"),
+            cast(null(), Date).label("due_on"),
+        )
+        .select_from(Vote)
+        .join(Motion, Motion.id == Vote.motion_id)
+    )
+
+
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+    """Votes that wait for this hat: "vote" = cast a ballot, "declare" = closed and not declared yet; more.
+
+    "call" = a further call that could not open by itself.
+    """
+    waiting: list[Select[*tuple[Any, ...]]] = []
+    if may_cast(actor):
+        waiting.append(
+            need("vote", Elector.label)
+            .join(Elector, and_(Elector.vote_id == Vote.id, own(actor)))
+            .where(in_state(VoteState.OPEN), Elector.entitled.is_(True), Elector.recused.is_(False), ~TOOK_PART)
+        )
+    if may_propose_declaring(actor):
+        waiting.append(
+            need("declare", RuleProfile.name)
+            .join(RuleProfile, RuleProfile.id == Vote.profile_id)
+            .join(Body, Body.id == Vote.body_id)
+            .where(in_state(VoteState.CLOSED), readable(), *_own_body(actor))
+        )
+    if may_manage(actor):
+        waiting.append(
+            need("call", VoteCall.trouble)
+            .join(VoteCall, VoteCall.vote_id == Vote.id)
+            .where(in_state(VoteState.PREPARED), VoteCall.trouble != "")
+        )
+    return select(union_all(*waiting).subquery()) if waiting else None
+
+
+def _own_body(actor: Actor) -> list[ColumnElement[bool]]:
+    """A chair declares for its own body and for the assembly, the secretariat for all."""
+    if actor.is_staff:
+        return []
+    return [or_(Vote.body_id == actor.body_id, Body.kind == BodyKind.ASSEMBLY)]

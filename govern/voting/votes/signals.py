@@ -1,0 +1,61 @@
+"""What packages above this one hear of it, and answer for it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from govern.hooks import KeyedSlot, Signal, Slot
+from govern.kernel.actor import Actor
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.votes.models import Decision, Motion, Vote
+from govern.voting.votes.rules.course import SubjectDraft, VoteKind
+
+if TYPE_CHECKING:
+    from govern.voting.votes.actions.versions import Rewording
+    from govern.voting.votes.queries.kinds import Kind
+    from govern.voting.votes.queries.records import SubjectLine, VoteDetail
+    from govern.voting.votes.queries.roll import Opening
+    from govern.voting.votes.queries.sealed import Held, Opened
+    from govern.voting.votes.routes.beside import Others
+    from govern.voting.votes.routes.parts import Pages, Part, Secret
+
+before_settling: Signal[[Motion, Sequence[SubjectDraft], Sequence[SubjectDraft]], None] = Signal()
+"""What a motion touches is put to the vote, revised or amended: the subjects, and those until now.
+
+A receiver raises RuleBrokenError for what cannot be.
+"""
+before_notice: Signal[[Motion], Sequence[str]] = Signal()
+"""Asks for the faults of a text, one sentence for each; notice and opening wait until there are none."""
+announced: Signal[[Vote, bool], None] = Signal()
+"""Notice of a vote is given, and whether by mail."""
+reworded: Signal[[Actor, Motion, Rewording], None] = Signal()
+"""The text of a motion has a new version."""
+withdrawn: Signal[[Vote], None] = Signal()
+"""A vote is withdrawn."""
+before_opening: Signal[[Vote, Opening], None] = Signal()
+"""A vote is about to open; a receiver raises RuleBrokenError where something stands before it."""
+opened: Signal[[Actor, Vote, Opening, str], None] = Signal()
+"""A vote has opened, with this hash of its roll, and nobody can have voted yet."""
+declared: Signal[[Decision, Vote, RuleProfile, Sequence[SubjectDraft]], object] = Signal()
+"""A result is declared."""
+annulled: Signal[[Actor, Decision, str], Sequence[str]] = Signal()
+"""A decision is annulled, for this reason; a receiver returns what it did, in sentences."""
+vote_kinds: KeyedSlot[VoteKind, Kind] = KeyedSlot()
+"""Every kind of vote but motions."""
+secret_tally: Slot[Opened] = Slot()
+"""Adds up secret votes."""
+room_tally: Slot[Held] = Slot()
+"""Adds up votes in a meeting."""
+voting_for_others: Slot[Others] = Slot()
+"""Shows and casts the ballots that somebody holds for others."""
+kind_pages: KeyedSlot[VoteKind, Pages] = KeyedSlot()
+"""The pages of every kind of vote but motions."""
+secret_pages: Slot[Secret] = Slot()
+"""The pages of secret votes."""
+title_links: KeyedSlot[str, Part] = KeyedSlot()
+"""What stands under the title of every vote, by the feature's name."""
+opening_parts: KeyedSlot[str, Part] = KeyedSlot()
+"""What stands above the form that opens a vote, by the feature's name."""
+subject_notes: Signal[[VoteDetail, Sequence[SubjectLine]], str] = Signal()
+"""Asks for a sentence under the table of what a motion touches, "" for none."""

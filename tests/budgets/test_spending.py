@@ -1,0 +1,154 @@
+"""Planned, ordered and spent: three figures that never stand for each other."""
+
+import re
+from datetime import timedelta
+
+import pytest
+
+from govern.budgets.queries.lines import list_lines
+from govern.budgets.queries.spending import list_usage, offer_lines
+from govern.extensions import db
+from govern.kernel import clock
+from govern.services.notifications.models import Mail
+from tests.reviews.test_reviews import on_day
+from tests.support import spending as story
+from tests.support.spending import FREE, HELD, booked
+
+
+@pytest.fixture
+def house(app):
+    return story.found()
+
+
+@pytest.fixture
+def free(house):
+    with on_day(FREE) as now:
+        yield now
+
+
+@pytest.fixture
+def held(house):
+    with on_day(HELD) as now:
+        yield now
+
+
+def browse(app, house, who):
+    return app.test_client().as_user(*house[who])
+
+
+def figures(code):
+    """Planned, ordered, spent and left of a line, in whole units."""
+    lines = [line for line in list_lines(2026, story.date(2026, 11, 20)) if line.code == code]
+    usage = list_usage(2026, lines)[code]
+    return tuple(minor // 100 for minor in (usage.planned, usage.ordered, usage.spent, usage.left))
+
+
+def order(client, line="2026-L2", amount="2,000.00", supplier="Farol Printers"):
+    form = {"what": "Posters", "supplier": supplier, "amount": amount}
+    return client.post(f"/budgets/lines/{line}/orders", data=form)
+
+
+@pytest.mark.usefixtures("free")
+def test_a_bill_uses_up_its_own_order_and_ending_the_order_frees_the_rest(app, house):
+    client = browse(app, house, "treasurer")
+    assert figures("L2") == (36_000, 0, 0, 36_000)
+    assert order(client).status_code == 303
+    assert order(client, amount="500.00", supplier="Mar Foto").status_code == 303
+    assert figures("L2") == (36_000, 2_500, 0, 33_500)  # promised money is not spent money
+    assert booked(client, "1,500.00", "order:1").status_code == 303
+    assert figures("L2") == (36_000, 1_000, 1_500, 33_500)  # the other order is as it was
+    client.post("/budgets/orders/1/end")
+    assert figures("L2") == (36_000, 500, 1_500, 34_000)
+    assert "Ended" in client.get("/budgets/lines/2026-L2").text
+
+
+@pytest.mark.usefixtures("free")
+def test_a_bill_above_its_order_takes_nothing_from_another(app, house):
+    client = browse(app, house, "treasurer")
+    order(client)
+    order(client, amount="500.00")
+    booked(client, "2,300.00", "order:1")
+    assert figures("L2") == (36_000, 500, 2_300, 33_200)
+
+
+@pytest.mark.usefixtures("free")
+def test_more_than_is_left_is_refused_with_the_figures(app, house):
+    client = browse(app, house, "staff")
+    order(client, amount="30,000.00")
+    booked(client, "5,000.00", "line:2026-L2")
+    refused = order(client, amount="1,000.01")
+    assert refused.status_code == 422
+    for figure in ("1,000.00 left on L2", "36,000.00 planned", "30,000.00 ordered", "5,000.00 spent", "0.01 too high"):
+        assert figure in refused.text
+    assert 'value="1,000.01"' in refused.text  # nothing typed is lost
+    assert order(client, amount="1.000,00").status_code == 303  # as she writes it
+
+
+@pytest.mark.usefixtures("free")
+def test_the_bill_of_an_order_may_come_years_later(app, house):
+    order(browse(app, house, "treasurer"))
+    with clock.frozen_at(clock.now() + timedelta(days=2 * 365)):
+        assert ("order:1", "2026 L2 - Farol Printers: Posters") in offer_lines()
+
+
+@pytest.mark.usefixtures("held")
+def test_no_order_on_a_line_under_review_until_the_day_it_names(app, house):
+    client = browse(app, house, "treasurer")
+    refused = order(client)
+    assert refused.status_code == 422
+    assert "L2 is under review" in refused.text
+    assert "The review ends on Sun 8 Nov 2026" in refused.text
+    assert order(client, "2026-L1").status_code == 303  # no department shares it
+    with on_day(FREE, hour=0):  # Sun 8 Nov, 00:00
+        assert order(client).status_code == 303
+
+
+@pytest.mark.usefixtures("held")
+def test_what_the_bank_paid_already_is_booked_marked_and_told_once(app, house):
+    client = browse(app, house, "treasurer")
+    assert booked(client, "700.00", "line:2026-L6").status_code == 303
+    assert figures("L6")[2] == 700
+    assert "Paid during a review or objection" in client.get("/budgets/lines/2026-L6").text
+    mails = db.session.scalars(db.select(Mail).where(Mail.key.startswith("held-cost"))).all()
+    assert {mail.user_id for mail in mails} == {house[who][0] for who in ("treasurer", "tourism", "health")}
+    for who in ("treasurer", "tourism", "health"):
+        reader = browse(app, house, who)
+        home = reader.get("/").text
+        path = re.search(r'href="(/budgets/held/\d+)"', home)[1]
+        page = reader.get(path).text
+        assert [each in page for each in ("I have seen this", "It was under review", 'href="/budgets/2026"')] == [
+            True
+        ] * 3
+        assert reader.post(path).status_code == 303
+        assert "/budgets/held/" not in reader.get("/").text
+    assert browse(app, house, "member").get(path).status_code == 403
+
+
+@pytest.mark.usefixtures("free")
+def test_a_reversal_takes_the_cost_back_from_its_line_by_itself(app, house):
+    client = browse(app, house, "treasurer")
+    order(client)
+    booked(client, "1,500.00", "order:1")
+    answer = client.post("/ledger/entries/1/reverse", data={"on": "2026-11-08", "reason": "Typed twice"})
+    assert answer.status_code == 303
+    assert figures("L2") == (36_000, 2_000, 0, 34_000)
+
+
+@pytest.mark.usefixtures("free")
+def test_an_old_cost_is_given_its_line_later(app, house):
+    client = browse(app, house, "treasurer")
+    assert booked(client, "80.00").status_code == 303
+    path = re.search(r'href="(/budgets/costs/\d+)"', client.get("/ledger/entries/1").text)[1]
+    assert client.get(path).status_code == 200
+    assert client.post(path, data={"use": "line:2026-L9"}).status_code == 422
+    assert client.post(path, data={"use": "line:2026-L1", "supplier": "Farol"}).status_code == 303
+    assert figures("L1")[2] == 80
+    assert "2026 L1" in client.get("/ledger/entries/1").text
+
+
+@pytest.mark.usefixtures("free")
+def test_only_a_cost_has_a_line(app, house):
+    client = browse(app, house, "treasurer")
+    refused = booked(client, "80.00", **{"lines-1-use": "line:2026-L1"})
+    assert refused.status_code == 422
+    assert "Only an expense can have a budget line. Choose an expense account." in refused.text

@@ -1,0 +1,189 @@
+"""What a department has used, owes and paid: each cost once, exact shares, the proofs its agreement asks for."""
+
+import io
+import re
+
+import pytest
+from pypdf import PdfReader
+
+from govern.budgets.actions import add_limit
+from govern.budgets.queries.spending_checks import check_spending
+from govern.extensions import db
+from govern.finance.ledger.actions import note_delivery, record_promise
+from govern.kernel.actor import SYSTEM
+from govern.services.notifications.models import Mail
+from tests.reviews.test_reviews import on_day
+from tests.support import spending as story
+from tests.support.spending import FREE, booked
+
+PDF = b"%PDF-1.7\n%%EOF\n"
+
+
+@pytest.fixture
+def house(app):
+    found = story.found()
+    with on_day(FREE):
+        tourism = found["departments"]["tourism"]
+        agreed = {"cost": "", "on_total": False, "share": "1/2", "ceiling_minor": None, "document": "Matching grants"}
+        add_limit(SYSTEM, department_id=tourism, **agreed, from_year=2026, proofs=["invoice", "advert"])
+        db.session.commit()
+        yield found
+
+
+def browse(app, house, who):
+    return app.test_client().as_user(*house[who])
+
+
+def prove(client, key):
+    """Hang a picture on a proof: 0 the invoice, 1 the proof of payment, 2 the advert."""
+    picture = b"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR\x00\x00\x00\x01\x00\x00\x00\x01\x08\x00\x00\x00\x00:~\x9bU"
+    picture += b"\x00\x00\x00\nIDATx\x9cc`\x00\x00\x00\x02\x00\x01H\xaf\xa4q\x00\x00\x00\x00IEND\xaeB`\x82"
+    answer = client.post(f"/papers/on/proof-{key}", data={"files": (io.BytesIO(picture), f"proof{key}.png")})
+    assert answer.status_code == 303
+
+
+def ticked(page):
+    """Which costs are chosen to be told, and which are not."""
+    boxes = re.findall(r'name="cost" value="(\d+)"( checked)?', page.text)
+    return [key for key, on in boxes if on], [key for key, on in boxes if not on]
+
+
+def test_a_doubtful_cost_takes_no_share_from_those_that_are_told_now(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    booked(client, "50000.00", "line:2026-L2", invoice="1")  # more than the line has, and nothing proves it
+    booked(client, "100.00", "line:2026-L2", invoice="2")
+    prove(client, "30")
+    prove(client, "32")
+    page = client.get(f"/budgets/departments/{tourism}/next")
+    assert ticked(page) == (["3"], ["1"])
+    shares = re.findall(r'data-l="Its share">(?:<[^>]+>)*([\d.,]+)', page.text)
+    assert shares == ["50.00", "17,950.00"]
+
+
+def test_a_doubtful_cost_waits_for_a_later_statement(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    booked(client, "100.01", "line:2026-L2", invoice="1")
+    booked(client, "50.00", "line:2026-L2", invoice="2")
+    booked(client, "70.00", "line:2026-L1", invoice="3")  # the cluster's own line
+    first, second = (key for key in ("1", "3"))
+    for key in (f"{first}0", f"{first}2", f"{second}0"):
+        prove(client, key)
+    page = client.get(f"/budgets/departments/{tourism}/next")
+    assert ticked(page) == ([first], [second])
+    assert "Missing: The advert itself" in page.text
+    assert client.post(f"/budgets/departments/{tourism}/next", data={}).status_code == 422
+    assert client.post(f"/budgets/departments/{tourism}/next", data={"cost": first}).status_code == 303
+    assert ticked(client.get(f"/budgets/departments/{tourism}/next")) == ([], [second])
+    again = client.post(f"/budgets/departments/{tourism}/next", data={"cost": first})
+    assert again.status_code == 422  # each cost once
+
+    liaison = browse(app, house, "tourism")
+    assert db.session.scalars(db.select(Mail).where(Mail.key.startswith("use:"))).one().user_id == house["tourism"][0]
+    before = liaison.get("/budgets/statements/1").text
+    assert "50.00" in before  # half of 100.01; the odd cent is the cluster's
+    assert "Leaflets" in before
+    prove(client, f"{second}2")
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": second})
+    assert "75.00" in liaison.get(f"/budgets/departments/{tourism}").text  # half of 150.01 is 75.005
+    assert liaison.get("/budgets/statements/1").text == before
+    files = PdfReader(io.BytesIO(liaison.get("/budgets/statements/1/pdf").data)).attachments
+    assert len(files) == 2
+
+
+def test_what_is_owed_is_what_was_used_less_what_was_paid(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    parts = [(story.date(2026, 9, 1), 30_00), (story.date(2026, 12, 1), 70_00)]
+    promise = {"department_id": tourism, "fund": "dues", "what": "Grant", "document": "Letter", "parts": parts}
+    first, _second = record_promise(SYSTEM, **promise)
+    note_delivery(SYSTEM, first, on=story.date(2026, 9, 1), proof="", today=story.date(2026, 11, 8))
+    booked(client, "100.00", "line:2026-L2")
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+    text = browse(app, house, "tourism").get(f"/budgets/departments/{tourism}").text
+    figures = re.findall(r"(Promised|Used|Paid|Still owed)\W.*?(\d+\.\d\d)", text, re.S)
+    assert figures[:4] == [("Promised", "100.00"), ("Used", "50.00"), ("Paid", "30.00"), ("Still owed", "20.00")]
+
+
+def test_a_reversal_of_what_was_told_lowers_the_next_statement(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    booked(client, "100.00", "line:2026-L2", invoice="1")
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+    client.post("/ledger/entries/1/reverse", data={"on": "2026-11-08", "reason": "Wrong"})
+    booked(client, "20.00", "line:2026-L2", invoice="2")
+    client.post("/ledger/entries/3/reverse", data={"on": "2026-11-08", "reason": "Wrong"})
+    page = client.get(f"/budgets/departments/{tourism}/next")
+    assert ticked(page) == (["3"], [])  # both sides of the second were never told
+    assert "-50.00" in page.text.replace("\N{MINUS SIGN}", "-")
+
+
+def test_a_reversal_gives_back_what_was_told_of_a_part_of_its_entry(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    more = {"account": "6200", "fund": "dues", "debit": "50.00", "use": "line:2026-L2"}
+    booked(
+        client,
+        "100.00",
+        "line:2026-L2",
+        **{"lines-1-credit": "150.00"} | {f"lines-2-{name}": value for name, value in more.items()},
+    )
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+    client.post("/ledger/entries/1/reverse", data={"on": "2026-11-08", "reason": "Wrong"})
+    kept, left = ticked(client.get(f"/budgets/departments/{tourism}/next"))
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": [*kept, *left]})
+    text = browse(app, house, "tourism").get(f"/budgets/departments/{tourism}").text
+    assert re.search(r"Used\W.*?(\d+\.\d\d)", text, re.S)[1] == "0.00"
+
+
+def test_papers_are_those_of_the_agreement_that_holds_for_the_year_and_the_kind_of_cost(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    db.session.execute(db.text("UPDATE subject SET cost = 'Promotion' WHERE code = 'L2'"))
+    given = {"department_id": tourism, "on_total": False, "share": "1/2", "ceiling_minor": None, "document": "New"}
+    add_limit(SYSTEM, cost="", from_year=2026, proofs=["invoice"], **given)  # in the place of the first one
+    add_limit(SYSTEM, cost="", from_year=2027, proofs=["advert"], **given)
+    db.session.commit()
+    booked(client, "100.00", "line:2026-L2")
+    page = f"/budgets/departments/{tourism}/next"
+    assert re.findall(r"Missing: ([\w ]+)", client.get(page).text) == ["Invoice"]
+    add_limit(SYSTEM, cost="promotion", from_year=2026, proofs=["payment"], **given)
+    db.session.commit()
+    assert re.findall(r"Missing: ([\w ]+)", client.get(page).text) == ["Invoice", "Proof of payment"]
+
+
+def test_the_same_invoice_booked_twice_is_noticed(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    booked(client, "10.00", "line:2026-L2")
+    booked(client, "10.00", "line:2026-L2", supplier="FAROL PRINTERS")
+    assert client.get("/budgets/lines/2026-L2").text.count("Invoice booked twice") == 2
+    assert ticked(client.get(f"/budgets/departments/{tourism}/next"))[0] == []
+
+
+def test_a_department_reads_its_own_money_only(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    booked(client, "100.00", "line:2026-L6")
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+    for page in (f"/budgets/departments/{tourism}", "/budgets/statements/1", "/budgets/statements/1/pdf"):
+        for who in ("health", "member"):
+            assert browse(app, house, who).get(page).status_code == 403
+    for who, reads in (("health", False), ("tourism", False), ("member", True)):
+        assert ("100.00" in browse(app, house, who).get("/budgets/2026").text) is reads
+    year = browse(app, house, "health").get("/budgets/2026").text
+    assert f"/budgets/departments/{tourism}" not in year
+    assert f"/budgets/departments/{house['departments']['health']}" in year
+
+
+def test_check_finds_what_was_altered(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    client.post("/budgets/lines/2026-L2/orders", data={"what": "Posters", "supplier": "Farol", "amount": "200"})
+    booked(client, "100.00", "order:1")
+    booked(client, "50.00", "line:2026-L2", invoice="2")
+    client.post("/ledger/entries/2/reverse", data={"on": "2026-11-08", "reason": "Wrong"})
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+    assert check_spending().faults == []
+    for change, fault in (
+        ("UPDATE budget_booking SET line = 'L1' WHERE leg_id = 1", "The budget line of cost 1"),
+        ("UPDATE budget_order SET minor = 1", "Order 1"),
+        ("UPDATE use_statement_booking SET minor = 1", "Statement of use 1"),
+        ("UPDATE use_statement SET content = '{}'", "Statement of use 1"),
+        ("DELETE FROM budget_booking WHERE leg_id = 5", "Cost 3 was reversed and still counts"),
+    ):
+        db.session.execute(db.text(change))
+        assert any(fault in found for found in check_spending().faults), change
+        db.session.rollback()

@@ -1,0 +1,93 @@
+"""What the released versions made, and where their pages were, still works.
+
+The sample of 376f59b is the demo's cluster on 19 November 2026: a standard, a budget, held meetings with sealed
+minutes, papers, a secret election, an approved relief and a merger. Its keys were made for it alone.
+"""
+
+import re
+import shutil
+from datetime import date
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+from sqlalchemy import select
+
+from govern import __version__, database
+from govern.cli import govern
+from govern.extensions import db
+from govern.finance.dues.queries.invoices import list_unsent
+from govern.people.members.models import Member
+from govern.people.members.queries.membership import list_heirs
+from govern.services.jobs.actions import run_chains
+from tests.finance.test_dues_pages import billed
+
+SAMPLES = Path(__file__).parents[1] / "samples"
+SAMPLE = SAMPLES / "376f59b"
+TODAY = date(2026, 11, 20)
+
+
+def run(*words):
+    """What the command prints; it must end well."""
+    result = CliRunner().invoke(govern, list(map(str, words)), catch_exceptions=False)
+    database.set_mode(database.WRITE)
+    assert result.exit_code == 0, result.output
+    return result.output
+
+
+@pytest.fixture
+def folder(tmp_path, monkeypatch):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    monkeypatch.setenv("GOVERN_MODE", "test")
+    monkeypatch.setenv("GOVERN_SECRET_KEY", "t" * 40)
+    monkeypatch.setenv("GOVERN_INSTANCE", str(tmp_path / "instance"))
+    monkeypatch.delenv("GOVERN_DATABASE_URL", raising=False)
+    return tmp_path / "instance"
+
+
+def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path):
+    shutil.copytree(SAMPLE / "instance", folder)
+    for key in folder.glob("*.key"):
+        key.chmod(0o600)
+    run("upgrade")
+    assert re.search(r"holds +6  decisions: stored result", run("check"))
+    run("export", "--decision", "2026-001", tmp_path / "bundle.zip")
+    assert "The bundle holds." in run("verify", tmp_path / "bundle.zip")
+
+
+@pytest.mark.usefixtures("folder")
+def test_its_backup_is_restored():
+    assert "every check holds" in run("restore", SAMPLE / "backup.zip")
+
+
+def test_its_bundle_is_verified():
+    assert "The bundle holds." in run("verify", SAMPLE / "bundle.zip")
+
+
+def test_the_program_names_its_version():
+    assert run("--version") == f"Govern {__version__}\n"
+
+
+def shape(address):
+    """What a browser sees of it: the names of its variable parts are the code's own."""
+    return re.sub(r"<(?:(\w+)[^>]*:)?\w+>", lambda part: f"<{part[1] or 'string'}>", address)
+
+
+@pytest.mark.parametrize("version", ["15ee3b4", "376f59b"])
+def test_every_address_is_still_there(lite_app, version):
+    today = {shape(f"{method} {rule}") for rule in lite_app.url_map.iter_rules() for method in rule.methods}
+    then = (SAMPLES / version / "addresses.txt").read_text().splitlines()
+    assert [address for address in then if shape(address) not in today] == []
+
+
+@pytest.mark.usefixtures("at_d")
+def test_the_first_addresses_for_sending_a_year_and_for_a_merger_do_what_they_did(lite_app):
+    staff = lite_app.test_client().as_user(billed(4)["staff"], "staff")
+    assert len(list_unsent(2026, TODAY)) == 2
+    assert staff.post("/dues/years/2026/send").status_code == 303
+    run_chains()
+    assert list_unsent(2026, TODAY) == []
+    first, second = db.session.scalars(select(Member.id).order_by(Member.id).limit(2))
+    typed = {"into": str(second), "on": str(TODAY), "reason": "One owner", "document": "Deed 7"}
+    assert staff.post(f"/members/{first}/merge", data=typed).status_code == 303
+    assert list_heirs(TODAY) == {first: second}

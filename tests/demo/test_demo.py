@@ -1,0 +1,80 @@
+"""The demo is started on any day: its story is told from that day on, holidays and changed clocks included."""
+
+import re
+from collections import defaultdict
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from govern import database
+from govern.demo.seed import seed_demo
+from govern.extensions import db
+from govern.kernel import clock
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.rules import hat_key
+from govern.people.members.actions.warnings import warn_of_licences
+from govern.services.audit.signals import checks
+from govern.services.notifications.models import Mail
+from govern.voting.votes.queries.decisions import list_decisions
+
+OUTCOMES = {
+    "Two board seats of college II": "elected",
+    "Budget": "adopted",
+    "Adoption of Care Standard 1.0": "adopted",
+    "Statutes: associate class for start-ups": "no_quorum",
+    "Admission of Bright Arch Dental Studio": "adopted",
+    "Budget line L3 with an open call": "adopted",
+}
+
+
+@pytest.mark.parametrize(
+    "instant",
+    [
+        datetime(2026, 3, 30, 9, tzinfo=UTC),  # Monday, the day after summer time began
+        datetime(2028, 2, 29, 9, tzinfo=UTC),  # Tuesday
+        datetime(2027, 3, 31, 22, 50, tzinfo=UTC),  # Wednesday, ten minutes before a quarter ends
+        datetime(2026, 12, 17, 9, tzinfo=UTC),  # Thursday, its weeks of notice full of holidays
+        datetime(2026, 12, 25, 9, tzinfo=UTC),  # Friday
+        datetime(2028, 1, 1, 0, 5, tzinfo=UTC),  # Saturday, a year five minutes old
+        datetime(2026, 10, 25, 0, 30, tzinfo=UTC),  # Sunday, in the hour that comes twice
+    ],
+    ids="{:%a-%d-%b-%Y}".format,
+)
+def test_it_can_be_started_on(lite_app, instant):
+    with clock.frozen_at(instant):
+        assert seed_demo()
+        assert [fault for check in checks.receivers() for fault in check().faults] == []
+        outcomes = {re.sub(r" \d{4}$", "", row.Decision.title): row.Decision.outcome for row in list_decisions()}
+    assert outcomes == OUTCOMES
+
+
+def test_the_tutorial_names_the_count_file_of_the_budget(demo_app):
+    budget = next(row.Decision.vote_id for row in list_decisions() if re.fullmatch(r"Budget \d{4}", row.Decision.title))
+    tutorial = Path(__file__).parents[2] / "docs" / "tutorial.md"
+    assert f"govern count vote-{budget}.json" in tutorial.read_text(encoding="utf-8")
+
+
+def test_mails_name_days_as_people_do(demo_app):
+    database.set_mode(database.WRITE)
+    warn_of_licences()
+    mails = db.session.execute(db.select(Mail.subject, Mail.text)).all()
+    assert any(mail.subject.startswith("Licence ") for mail in mails)
+    assert [mail.subject for mail in mails if re.search(r"\b20\d\d-\d\d-\d\d\b", mail.subject + mail.text)] == []
+
+
+def test_whoever_gets_a_mail_can_open_what_it_leads_to(demo_app):
+    database.set_mode(database.WRITE)
+    hats, links = defaultdict(set), {}
+    for post in db.session.scalars(db.select(Appointment)):
+        hats[post.user_id].add(hat_key(post.kind, post.member_id or post.seat_id or post.department_id))
+    for mail in db.session.scalars(db.select(Mail).where(Mail.user_id.is_not(None), Mail.secret.is_(False))):
+        for path in re.findall(r"^(?:- .*)?https?://[^/\s]+(/\S+)$", mail.text, re.M):
+            links[re.sub(r"\d+", "", path), mail.subject.partition(":")[0]] = (mail.user_id, path)
+    db.session.commit()
+
+    def may_open(user, path):
+        return any(demo_app.test_client().as_user(user, hat).get(path).status_code < 400 for hat in sorted(hats[user]))
+
+    assert len(links) > 10
+    assert [(kind, path) for kind, (user, path) in links.items() if not may_open(user, path)] == []

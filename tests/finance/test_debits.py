@@ -1,0 +1,320 @@
+"""Direct debit: mandates, the file for the bank, booking, and what comes back."""
+
+from datetime import date, timedelta
+from importlib.resources import files
+
+import pytest
+import xmlschema
+from sqlalchemy import insert, select, update
+from sqlalchemy.exc import IntegrityError
+
+from govern.extensions import db
+from govern.finance.direct_debits import actions
+from govern.finance.direct_debits.actions import (
+    add_mandate,
+    book_batch,
+    end_mandate,
+    prepare_batch,
+    return_debit,
+    send_batch,
+    withdraw_batch,
+)
+from govern.finance.direct_debits.models import Debit, Mandate
+from govern.finance.direct_debits.queries import list_collectable
+from govern.finance.direct_debits.rules import VERSIONS, Scheme, bank_letters, hand_in_days
+from govern.finance.dues.actions.invoicing import charge_costs
+from govern.finance.dues.actions.payments import record_payment, reverse_payment
+from govern.finance.dues.queries.invariants import CHECKS
+from govern.finance.dues.queries.invoices import get_payment
+from govern.finance.dues.queries.standing import standing_of
+from govern.finance.invoices.actions import agree_plan, set_billing
+from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries.contacts import contacts_of
+from govern.finance.invoices.queries.invariants import CHECKS as INVOICE_CHECKS
+from govern.finance.invoices.queries.papers import get_paper
+from govern.finance.invoices.rules import title_of
+from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.rules import BANK, BANK_CHARGES
+from govern.kernel.actor import SYSTEM
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import Message
+from govern.people.accounts.models import User
+from govern.people.members.actions.register import change_member
+from govern.people.members.models import Member
+from govern.services.audit.rules.names import name_of
+from govern.services.files.queries import content_of, get_file
+from govern.services.notifications.actions.words import day_text
+from govern.services.notifications.models import Mail
+from tests.finance.test_documents import SENDER
+from tests.finance.test_dues_pages import TODAY, billed, browse
+
+IBAN = "DE89 3704 0044 0532 0130 00"
+COLLECT = TODAY + timedelta(days=20)
+
+
+@pytest.fixture
+def keys(app, at_d):
+    found = billed(2)
+    set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
+    return found
+
+
+def late(keys):
+    return db.session.get(Member, keys["late"])
+
+
+def mandate(keys, **given):
+    values = {"scheme": Scheme.CORE, "iban": IBAN, "holder": "Ärztehaus Straße", "signed_on": date(2026, 5, 1)}
+    return add_mandate(SYSTEM, late(keys), **values | given)
+
+
+def prepared(keys, version=VERSIONS[0]):
+    mandate(keys)
+    return prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT, version=version)
+
+
+def only_debit():
+    return db.session.scalars(select(Debit)).one()
+
+
+@pytest.mark.parametrize("version", VERSIONS)
+def test_the_file_is_what_banks_take(keys, version):
+    batch = prepared(keys, version)
+    content = content_of(get_file(batch.file_id))
+    schema = next(one for one in (files("sepaxml") / "schemas").iterdir() if one.name == f"{version}.xsd")
+    xmlschema.XMLSchema(str(schema)).validate(content.decode())
+    text = content.decode()
+    for said in ("1560.00", "DE89370400440532013000", "M002-1", "FRST", "PT45ZZZ100001", "CORE", "Arztehaus Strasse"):
+        assert said in text
+    assert "<MsgId>DD2026-0001</MsgId>" in text
+    assert "<PmtInfId>DD2026-0001-FRST</PmtInfId>" in text
+
+
+def test_an_account_outside_the_eea_needs_the_debtors_address(keys):
+    mandate(keys, iban="CH93 0076 2011 6238 5295 7")
+    with pytest.raises(RuleBrokenError, match="address \\(the town last\\) and country"):
+        prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT)
+    change_member(SYSTEM, late(keys), address="Seestrasse 5\n8002 Z\u00fcrich", country="Schweiz")
+    batch = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT)
+    content = content_of(get_file(batch.file_id)).decode()
+    address = "<PstCd>8002</PstCd><TwnNm>Zurich</TwnNm><Ctry>CH</Ctry><AdrLine>Seestrasse 5</AdrLine>"
+    assert f"<PstlAdr>{address}</PstlAdr>" in content
+
+
+@pytest.mark.parametrize(
+    ("typed", "taken"),
+    [
+        ("M\u00fcller & S\u00f6hne *Praia* #2", "Muller + Sohne Praia 2"),
+        ("Stra\u00dfe_5 [Hof]; info@a.example", "Strasse-5 (Hof), info(at)a.example"),
+        ("O'Neill/Reis (Faro)", "O'Neill/Reis (Faro)"),
+    ],
+)
+def test_only_letters_that_banks_take(typed, taken):
+    assert bank_letters(typed) == taken
+
+
+@pytest.mark.parametrize("reference", ["/M01", "M01/", "M//7", "M_1"])
+def test_a_mandate_reference_that_banks_refuse_is_refused(keys, reference):
+    with pytest.raises(InputError, match="neither begins nor ends with /"):
+        mandate(keys, reference=reference)
+
+
+def test_a_stored_reference_that_banks_refuse_stops_nobody_else_and_is_mended(app, keys):
+    """Mandates of older versions may have such references; a bank refuses the whole file for one of them."""
+    other = db.session.get(Member, keys["good"])
+    charge_costs(SYSTEM, other, amount_minor=20_00, text="Second copy", issued_on=date(2026, 10, 1))
+    add_mandate(SYSTEM, other, scheme=Scheme.CORE, iban=IBAN, holder="", signed_on=date(2026, 5, 1))
+    bad = mandate(keys)
+    bad.reference = "M_002/1"
+    db.session.commit()
+    key, client = bad.id, browse(app, keys["staff"])
+    day = {"scheme": "CORE", "collect_on": str(COLLECT), "version": VERSIONS[0]}
+    preview = client.get("/dues/debits/new", query_string=day).text
+    assert "Banks refuse the reference of its mandate, M_002/1." in preview
+    batch = client.post("/dues/debits/new", data=day)
+    assert "M001-1" in (sent := client.get(f"{batch.location}/file").text)
+    assert "M_002" not in sent
+    assert "Banks refuse its reference" in client.get("/dues/mandates").text
+    assert client.post(f"/dues/mandates/{key}/reference").status_code == 303
+    assert db.session.get(Mandate, key).reference == "M002-1"
+    assert name_of("mandate.renamed") == "Reference of a direct debit mandate changed"
+    assert "M002-1" in client.get(client.post("/dues/debits/new", data=day).location).text
+    client.post(f"/dues/mandates/{key}/reference")
+    assert db.session.get(Mandate, key).reference == "M002-1", "a reference that banks know stays"
+
+
+def test_mandate_references_differ_in_more_than_their_case(keys):
+    end_mandate(SYSTEM, mandate(keys, reference="abc-1"), on=TODAY, reason="Account closed")
+    with pytest.raises(InputError, match="exists already"):
+        mandate(keys, reference="ABC-1")
+
+
+def test_banks_take_the_file_from_14_days_before_to_the_working_day_before():
+    assert hand_in_days(date(2026, 12, 14)) == (date(2026, 11, 30), date(2026, 12, 11))
+
+
+def test_every_dues_contact_is_told_before(keys):
+    prepared(keys)
+    mail = db.session.scalars(select(Mail)).one()
+    assert mail.subject == f"EUR 1,560.00 will be collected on {day_text(COLLECT)}"
+    assert day_text(COLLECT) in mail.text
+    assert "3000" in mail.text
+    assert "DE89" not in mail.text, "a mail names the end of the account only"
+
+
+def test_each_is_told_in_the_own_language(keys):
+    db.session.execute(update(User).values(locale="pt_PT"))
+    prepared(keys)
+    mail = db.session.scalars(select(Mail)).one()
+    assert (mail.language, "serão cobrados" in mail.subject, "Não precisa" in mail.text) == ("pt_PT", True, True)
+
+
+def test_an_instalment_is_in_one_running_batch(keys):
+    batch = prepared(keys)
+    assert not list_collectable(Scheme.CORE, COLLECT, TODAY)
+    with pytest.raises(RuleBrokenError, match="Nothing is to be collected"):
+        prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT)
+    first = only_debit()
+    twin = {
+        name: getattr(first, name) for name in ("instalment_id", "invoice_id", "mandate_id", "sequence", "amount_minor")
+    }
+    with pytest.raises(IntegrityError), db.session.begin_nested():
+        db.session.execute(insert(Debit).values(batch_id=batch.id, position=2, charges_minor=0, end_reason="", **twin))
+    withdraw_batch(SYSTEM, batch, on=TODAY)
+    assert len(list_collectable(Scheme.CORE, COLLECT, TODAY)) == 1
+
+
+def test_a_file_that_the_bank_refused_is_withdrawn_and_its_dues_are_collected_with_another(app, keys):
+    batch = prepared(keys)
+    send_batch(SYSTEM, batch, on=TODAY)
+    db.session.commit()
+    where = f"/dues/debits/{batch.id}"
+    client = browse(app, keys["staff"])
+    assert "Withdraw the batch" in client.get(where).text
+    assert client.post(f"{where}/withdraw", data={"on": str(TODAY)}).status_code == 303
+    assert "Withdrawn" in client.get(where).text
+    assert len(list_collectable(Scheme.CORE, COLLECT, TODAY)) == 1
+
+
+def test_the_contacts_of_all_members_are_looked_up_at_once(keys, monkeypatch):
+    other = db.session.get(Member, keys["good"])
+    charge_costs(SYSTEM, other, amount_minor=20_00, text="Second copy", issued_on=date(2026, 10, 1))
+    add_mandate(SYSTEM, other, scheme=Scheme.CORE, iban=IBAN, holder="", signed_on=TODAY)
+    asked = []
+    monkeypatch.setattr(actions, "contacts_of", lambda members, on: asked.append(members) or contacts_of(members, on))
+    prepared(keys)
+    assert [len(members) for members in asked] == [2]
+
+
+def test_booked_paid_returned_owed_again_with_charges(keys):
+    batch = prepared(keys)
+    with pytest.raises(RuleBrokenError, match="Only a batch that was sent"):
+        book_batch(SYSTEM, batch, on=COLLECT)
+    send_batch(SYSTEM, batch, on=TODAY)
+    with pytest.raises(RuleBrokenError, match="already sent or withdrawn"):
+        send_batch(SYSTEM, batch, on=TODAY)
+    book_batch(SYSTEM, batch, on=COLLECT)
+    with pytest.raises(RuleBrokenError, match="already booked or withdrawn"):
+        withdraw_batch(SYSTEM, batch, on=TODAY)
+    assert standing_of(keys["late"], COLLECT).owed_minor == 0
+    before = balance_of(BANK)
+    back = COLLECT + timedelta(days=3)
+    return_debit(SYSTEM, only_debit(), on=back, reason="MD01 no mandate", charges_minor=3_50, pass_on=True)
+    assert standing_of(keys["late"], back).owed_minor == 1560_00 + 3_50
+    assert balance_of(BANK_CHARGES) == 3_50
+    assert balance_of(BANK) == before - 1560_00 - 3_50
+    charge = db.session.scalars(select(Invoice).where(Invoice.kind == "charge")).one()
+    assert charge.amount_minor == 3_50
+    assert isinstance(title_of(charge.text), Message), "everybody reads it in their own language"
+    assert get_paper(charge).items[0].minor == 3_50
+    assert [fault for check in (*INVOICE_CHECKS, *CHECKS) for fault in check().faults] == []
+    with pytest.raises(RuleBrokenError, match="Only a booked debit can be returned"):
+        return_debit(SYSTEM, only_debit(), on=back, reason="again")
+    assert len(list_collectable(Scheme.CORE, back + timedelta(days=20), back)) == 1, "it may be collected again"
+
+
+def test_a_debit_whose_payment_was_taken_back_before_can_still_be_returned(keys):
+    """Otherwise its dues would be in a running debit for ever, and never be collected again."""
+    batch = prepared(keys)
+    send_batch(SYSTEM, batch, on=TODAY)
+    book_batch(SYSTEM, batch, on=COLLECT)
+    reverse_payment(SYSTEM, get_payment(only_debit().payment_id), on=COLLECT, reason="No funds")
+    return_debit(SYSTEM, only_debit(), on=COLLECT, reason="AM04", charges_minor=3_50)
+    assert balance_of(BANK_CHARGES) == 3_50
+    assert len(list_collectable(Scheme.CORE, COLLECT + timedelta(days=20), COLLECT)) == 1
+
+
+def test_only_what_is_open_and_due_is_collected_the_first_of_a_mandate_as_first(keys):
+    mandate(keys)
+    invoice = db.session.get(Invoice, keys["invoice"])
+    parts = [(date(2026, 3, 1), 500_00), (date(2026, 12, 1), 500_00), (date(2027, 6, 1), 560_00)]
+    agree_plan(SYSTEM, invoice, parts, on=TODAY, document="Letter")
+    record_payment(SYSTEM, late(keys), received_on=TODAY, amount_minor=200_00)
+    found = list_collectable(Scheme.CORE, COLLECT, TODAY)
+    assert [(one.amount_minor, one.sequence) for one in found] == [(300_00, "FRST"), (500_00, "RCUR")]
+    assert not list_collectable(Scheme.B2B, COLLECT, TODAY)
+
+
+def test_mandates_are_checked_and_end(keys):
+    with pytest.raises(InputError, match="not an IBAN"):
+        mandate(keys, iban="DE89 3704 0044 0532 0130 01")
+    with pytest.raises(InputError, match="signed before"):
+        mandate(keys, signed_on=TODAY + timedelta(days=1))
+    one = mandate(keys)
+    with pytest.raises(RuleBrokenError, match="already has a mandate"):
+        mandate(keys)
+    end_mandate(SYSTEM, one, on=TODAY, reason="Account closed")
+    assert not list_collectable(Scheme.CORE, COLLECT, TODAY)
+    assert mandate(keys).reference == "M002-2"
+    assert not list_collectable(Scheme.CORE, date(2029, 6, 1), TODAY), "unused for 36 months"
+
+
+def test_a_day_too_near_or_a_sender_without_identifier_is_refused(keys):
+    mandate(keys)
+    with pytest.raises(RuleBrokenError, match="14 days before"):
+        prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=TODAY + timedelta(days=3))
+
+
+def test_an_invoice_with_a_mandate_asks_for_no_transfer(keys):
+    mandate(keys, signed_on=date(2026, 1, 2))
+    paper = get_paper(db.session.get(Invoice, keys["invoice"]))
+    assert paper.debit.mandate == "M002-1"
+
+
+def test_a_mandate_for_one_collection_promises_no_second_one(app, keys):
+    """The invoice said that nothing need be paid, nobody collected it, and the member lost its vote."""
+    mandate(keys, one_off=True, signed_on=date(2026, 1, 2))
+    prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=COLLECT)
+    later = charge_costs(SYSTEM, late(keys), amount_minor=20_00, text="Second copy", issued_on=TODAY)
+    assert get_paper(db.session.get(Invoice, keys["invoice"])).debit.mandate == "M002-1"
+    assert get_paper(later).debit is None
+    db.session.commit()
+    assert "No longer valid" in browse(app, keys["staff"]).get("/dues/mandates").text
+
+
+def test_the_whole_way_on_the_pages(app, keys):
+    client = browse(app, keys["staff"])
+    first = client.get("/dues/mandates").text
+    assert "No mandate" in first
+    assert '<a href="/dues/" aria-current="page">' in first, "the menu shows that these pages belong to dues"
+    form = {"member": "clinic 002", "scheme": "CORE", "iban": IBAN, "signed_on": "2026-05-01"}
+    assert client.post("/dues/mandates/new", data=form | {"iban": "DE1"}).status_code == 422
+    assert client.post("/dues/mandates/new", data=form).status_code == 303
+    assert "M002-1" in client.get("/dues/mandates").text
+    preview = client.get(f"/dues/debits/new?scheme=CORE&collect_on={COLLECT}").text
+    assert "1,560.00" in preview
+    day = {"scheme": "CORE", "collect_on": str(COLLECT), "version": VERSIONS[0]}
+    batch = client.post("/dues/debits/new", data=day)
+    assert batch.status_code == 303
+    shown = client.get(batch.location).text
+    assert "Prepared" in shown
+    assert "between Thu 26 Nov 2026 and Wed 9 Dec 2026" in shown.replace("\xa0", " ")
+    assert client.get(f"{batch.location}/file").mimetype == "application/xml"
+    assert client.post(f"{batch.location}/send", data={"on": str(TODAY)}).status_code == 303
+    assert client.post(f"{batch.location}/book", data={"on": str(TODAY)}).status_code == 422
+    assert client.post(f"{batch.location}/book", data={"on": str(COLLECT)}).status_code == 303
+    back = {"on": str(COLLECT), "reason": "MD01", "charges": "3.50", "pass_on": "y"}
+    assert client.post("/dues/debits/returned/1", data=back).status_code == 303
+    assert "MD01" in client.get(batch.location).text
+    assert "DD2026-0001" in client.get("/dues/debits").text
+    assert client.post("/dues/mandates/1/end", data={"on": str(TODAY), "reason": "Closed"}).status_code == 303

@@ -1,0 +1,332 @@
+"""The pages of dues: the ledger, our dues, a year opened after its preview, payments, plans, cancelling, tariffs."""
+
+import csv
+import io
+import json
+import re
+from datetime import date
+
+import pytest
+from sqlalchemy import func, select
+
+from govern.extensions import db
+from govern.finance.dues.actions.documents import adopt_decided
+from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.dues.models import Assessment, InvoicePlan, Payment, Tariff
+from govern.finance.dues.queries.needs import first_unbilled, pending_items
+from govern.finance.dues.queries.standing import standing_of
+from govern.finance.invoices.models import Invoice, InvoiceSending
+from govern.finance.invoices.queries.billing import sender_on
+from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.people.members.actions.register import report_units
+from govern.people.members.models import Member
+from govern.people.members.rules import MemberStatus
+from govern.services.cluster.models import Cluster
+from govern.services.jobs.actions import run_chains
+from tests import factories
+
+TODAY = date(2026, 11, 20)
+
+
+@pytest.fixture
+def keys(app, at_d):
+    """Two clinics billed for 2026, the second of them late; keys of what the tests open."""
+    return billed(2)
+
+
+def billed(count):
+    factories.cluster()
+    clinics = factories.category("CLI", "Clinics", factories.college(), unit="licensed room or chair")
+    rules = [(clinics, clinics.unit, 1200_00, 60_00, 3000_00)]
+    bands = [(1000_00, 1), (2000_00, 2), (None, 3)]
+    adopt_tariff(
+        SYSTEM, name="Tariff 2026", from_year=2026, currency="EUR", rules=rules, bands=bands, adopted_by="2025-007"
+    )
+    members = [factories.member(clinics, f"M{n:03}", f"Clinic {n:03}", country="PT") for n in range(1, count + 1)]
+    for member in members:
+        for year in (2026, 2027):
+            report_units(SYSTEM, member, year=year, units=6, reported_on=date(2025, 12, 1))
+    open_year(SYSTEM, 2026)
+    invoices = issue_invoices(SYSTEM, 2026, issued_on=date(2026, 1, 10))
+    for member in members[::2]:
+        record_payment(SYSTEM, member, received_on=date(2026, 2, 1), amount_minor=1560_00, reference="=cmd")
+    found = {"staff": factories.staff(), "good": members[0], "late": members[-1], "invoice": invoices[-1]}
+    found["contact"] = factories.delegate(members[-1], role=Role.DUES_CONTACT)
+    return {name: row.id for name, row in found.items()}
+
+
+def browse(app, user, hat="staff"):
+    return app.test_client().as_user(user, hat)
+
+
+def test_the_ledger_shows_figures_ages_and_states(app, keys):
+    first = browse(app, keys["staff"]).get("/dues/").text
+    assert "Clinic 002" in first
+    assert "Clinic 001" not in first, "the ledger opens on what is open, whatever its year"
+    text = browse(app, keys["staff"]).get("/dues/?year=2026").text
+    assert "3,120.00" in text
+    assert "50.0% of invoiced" in text
+    assert "265 days late" in text
+    assert "vote suspended" in text
+    assert "Clinic 001" in text
+    overdue = browse(app, keys["staff"]).get("/dues/?show=overdue").text
+    assert "Clinic 002" in overdue
+    assert "Clinic 001" not in overdue
+    assert "No invoice matches" in browse(app, keys["staff"]).get("/dues/?q=nobody").text
+    assert "No invoice was issued for this year" in browse(app, keys["staff"]).get("/dues/?year=2020").text
+    assert browse(app, keys["staff"]).get("/dues/?before=nonsense&year=all").status_code == 200
+
+
+def test_the_list_is_also_a_fragment_and_a_file(app, keys):
+    client = browse(app, keys["staff"])
+    fragment = client.get("/dues/", headers={"HX-Request": "true"}).text
+    assert fragment.strip().startswith('<div id="list">')
+    db.session.execute(db.update(Member).where(Member.id == keys["late"]).values(name="=1+1"))
+    answer = client.get("/dues/export.csv")
+    assert answer.mimetype == "text/csv"
+    rows = list(csv.DictReader(io.StringIO(answer.data.decode("utf-8-sig"))))
+    assert [(row["member"], row["amount"], row["open"], row["state"]) for row in rows] == [
+        ("M002", "1560.00", "1560.00", "overdue"),
+        ("M001", "1560.00", "0.00", "paid"),
+    ]
+    assert rows[0]["name"] == "'=1+1"
+
+
+def test_a_member_sees_what_it_owes_and_why_and_nobody_elses(app, keys):
+    client = browse(app, keys["contact"], f"member:{keys['late']}")
+    text = client.get("/dues/mine").text
+    assert "The vote is suspended" in text
+    assert "6 licensed rooms or chairs x 60.00 = 360.00" in text
+    assert "These dues give us 2 votes" in text
+    assert "Clinic 001" not in text
+    assert "6 licensed rooms or chairs" in client.get(f"/dues/invoices/{keys['invoice']}").text
+    other = db.session.scalar(select(Invoice.id).where(Invoice.member_id == keys["good"]))
+    assert client.get(f"/dues/invoices/{other}").status_code == 403
+    assert client.get("/dues/").status_code == 403
+    assert client.get("/dues/tariffs").status_code == 200
+
+
+def test_what_is_late_needs_the_people_who_pay(app, keys):
+    member = db.session.get(Member, keys["late"])
+    person = factories.user()
+    for role, count in ((Role.DUES_CONTACT, 1), (Role.DELEGATE, 1)):
+        actor = factories.actor_of(person, Capacity.MEMBER, role, member_id=member.id)
+        rows = db.session.execute(pending_items(actor)).all()
+        assert [(row.kind, row.title, row.due_on) for row in rows] == [("invoice", "156000", date(2026, 2, 28))] * count
+    assert pending_items(factories.actor_of(person, Capacity.MEMBER, Role.MEMBER_ADMIN, member_id=member.id)) is None
+    good = factories.actor_of(person, Capacity.MEMBER, Role.DELEGATE, member_id=keys["good"])
+    assert db.session.execute(pending_items(good)).all() == []
+
+
+def test_a_year_is_previewed_opened_and_invoiced(app, keys):
+    client = browse(app, keys["staff"])
+    assert client.get("/dues/years").location.endswith("/dues/years/2027")
+    preview = client.get("/dues/years/2027").text
+    assert "2 invoices, EUR\u00a03,120.00" in preview
+    assert db.session.scalar(select(func.count()).select_from(Assessment)) == 2
+    assert client.post("/dues/years/2027/open").status_code == 303
+    assert "Issue without sending" in client.get("/dues/years/2027").text
+    assert client.post("/dues/years/2027/invoices", data={"issued_on": ""}).status_code == 422
+    started = client.post("/dues/years/2027/invoices", data={"issued_on": "2026-11-20"})
+    assert run_chains() == 1
+    assert "2 of 2 done" in client.get(started.location).text
+    assert "2026-0004" in client.get("/dues/years/2027").text
+    assert "no tariff" in client.get("/dues/years/2020").text
+
+
+@pytest.mark.parametrize(("email", "then"), [("dues@example.org", "/dues/?year=2027"), ("", "/dues/years/2027")])
+def test_one_button_assesses_issues_and_sends(app, keys, email, then):
+    db.session.execute(db.text("UPDATE member SET email = :email"), {"email": email})
+    client = browse(app, keys["staff"])
+    early = client.post("/dues/years/2027/bill", data={"issued_on": "2027-01-02"})
+    assert "This day has not come yet" in early.text, "they would be sent to nobody"
+    assert '<details class="more" open>' in early.text, "its field is shown"
+    started = client.post("/dues/years/2027/bill", data={"issued_on": "2026-11-20"})
+    assert run_chains() == 1
+    found = db.session.scalars(select(Invoice).where(Invoice.fiscal_year == 2027)).all()
+    assert sorted(one.amount_minor for one in found) == [1560_00, 1560_00]
+    assert db.session.scalar(select(func.count()).select_from(InvoiceSending)) == 2
+    done = client.get(started.location, headers={"HX-Request": "true"})
+    assert done.headers["HX-Redirect"] == then, "the year's page names those whose invoices are to be posted"
+    assert ("to print and post" in client.get("/dues/years/2027").text) is (not email)
+    assert client.post("/dues/years/2027/bill", data={"issued_on": "2026-11-20"}).status_code == 422, "nothing is left"
+
+
+def test_who_bills_is_asked_before_the_first_invoice(app, keys):
+    db.session.execute(db.text("UPDATE billing SET address = '', iban = '', terms = '', bic = 'CGDIPTPL'"))
+    client = browse(app, keys["staff"])
+    assert "Who bills, and where do members pay?" in client.get("/dues/years/2027").text
+    day = {"issued_on": "2026-11-20"}
+    who = {"seller": "Aurel Coast", "address": "Quay 1", "country": "PT", "registration": "AC-1", "exemption": "Dues"}
+    for lacking in ({}, who, who | {"iban": "PT50 0002"}):
+        assert client.post("/dues/years/2027/bill", data=day | lacking).status_code == 422
+    assert client.post("/dues/years/2027/open").status_code == 303
+    assert client.post("/dues/years/2027/invoices", data=day | who).status_code == 422, "nor without sending"
+    assert db.session.scalar(select(func.count()).where(Invoice.fiscal_year == 2027)) == 0
+    who["iban"] = "PT50 0002 0123 1234 5678 9015 4"
+    assert client.post("/dues/years/2027/bill", data=day | who).status_code == 303
+    assert run_chains() == 1
+    assert db.session.scalar(select(func.count()).where(Invoice.fiscal_year == 2027)) == 2
+    assert sender_on(TODAY).bic == "CGDIPTPL", "what was not asked stays"
+
+
+def test_missing_figures_are_filled_in_with_those_of_the_year_before(app, keys):
+    db.session.execute(db.text("DELETE FROM unit_report WHERE year = 2027"))
+    client = browse(app, keys["staff"])
+    page = client.get("/dues/years/2027").text
+    assert "2 figures are missing" in page
+    assert "Issue and send" not in page
+    name = f"figure-{keys['late']}-licensed_room_or_chair"
+    assert re.search(f'<input[^>]* name="{name}"[^>]*>', page)[0].count('value="6"') == 1, "as in 2026"
+    other = f"figure-{keys['good']}-licensed_room_or_chair"
+    refused = client.post("/dues/years/2027/figures", data={name: "many", other: "9"})
+    assert refused.status_code == 422
+    assert 'value="9"' in re.search(f'<input[^>]* name="{other}"[^>]*>', refused.text)[0], "what was typed stays"
+    assert client.post("/dues/years/2027/figures", data={name: "8"}).status_code == 303
+    assert "1 figure is missing" in client.get("/dues/years/2027").text
+
+
+def test_a_year_with_missing_data_names_the_member_and_stays_closed(app, keys):
+    db.session.execute(db.text("DELETE FROM unit_report WHERE year = 2027 AND member_id = :id"), {"id": keys["late"]})
+    client = browse(app, keys["staff"])
+    assert "Licensed rooms or chairs of Clinic 002" in client.get("/dues/years/2027").text
+    refused = client.post("/dues/years/2027/open")
+    assert refused.status_code == 422
+    assert "M002 Clinic 002: no count" in refused.text
+    assert db.session.scalar(select(func.count()).select_from(Assessment)) == 2
+
+
+def test_a_payment_is_recorded_by_invoice_number_or_code_and_taken_back(app, keys):
+    client = browse(app, keys["staff"])
+    assert 'value="1560.00"' in client.get("/dues/payments/new?invoice=2026-0002").text
+    typed = {"member": "2026-0002", "amount": "1,000.00", "received_on": "2026-11-20", "reference": "bank"}
+    assert client.post("/dues/payments/new", data=typed).status_code == 303
+    assert client.post("/dues/payments/new", data=typed | {"member": "M002", "amount": "560"}).status_code == 303
+    assert standing_of(keys["late"], TODAY).good
+    for wrong in ({"member": "M999"}, {"amount": "ten"}, {"amount": "0"}, {"amount": "1.234"}, {"received_on": ""}):
+        assert client.post("/dues/payments/new", data=typed | wrong).status_code == 422
+    payment = db.session.scalar(select(func.max(Payment.id)))
+    assert client.get(f"/dues/payments/{payment}/reverse").status_code == 200
+    back = {"on": "2026-11-20", "reason": "Returned by the bank"}
+    assert client.post(f"/dues/payments/{payment}/reverse", data=back).status_code == 303
+    assert client.post(f"/dues/payments/{payment}/reverse", data=back).status_code == 422
+    assert standing_of(keys["late"], TODAY).owed_minor == 560_00
+
+
+def test_an_entry_of_the_books_leads_to_what_it_was_posted_for(app, keys):
+    client = browse(app, keys["staff"])
+    typed = {"member": "2026-0002", "amount": "1,000.00", "received_on": "2026-11-20", "reference": "bank"}
+    assert client.post("/dues/payments/new", data=typed).status_code == 303
+    invoice = db.session.get_one(Invoice, keys["invoice"])
+    payment = db.session.scalars(select(Payment).order_by(Payment.id.desc())).first()
+    proofs = {
+        invoice.entry_id: f"/dues/invoices/{invoice.id}",
+        payment.entry_id: f"/dues/payments/{payment.id}/receipt/print",
+    }
+    for entry, proof in proofs.items():
+        assert f'<a href="{proof}">' in client.get(f"/ledger/entries/{entry}").text
+        assert client.get(proof).status_code == 200
+
+
+def test_a_payment_plan_is_typed_line_by_line(app, keys):
+    client, address = browse(app, keys["staff"]), f"/dues/invoices/{keys['invoice']}/plan"
+    assert "2026-02-28 1560.00" in client.get(address).text
+    typed = {"document": "Letter", "parts": "2026-12-31 780.00\n2027-01-31 780.00"}
+    assert client.post(address, data=typed | {"parts": "tomorrow 5"}).status_code == 422
+    assert client.post(address, data=typed | {"parts": "2026-12-31 780.00"}).status_code == 422
+    assert client.post(address, data=typed).status_code == 303
+    assert client.post(address, data=typed).status_code == 422, "it waits already"
+    assert "have to be approved" in client.get(f"/dues/invoices/{keys['invoice']}").text
+    relief = db.session.scalars(select(InvoicePlan.relief_id)).one()
+    client.post(f"/dues/reliefs/{relief}/approve")
+    assert not standing_of(keys["late"], TODAY).good, "one person alone restores no vote"
+    other = browse(app, factories.staff("Second Person").id)
+    assert "31 Jan 2027 780.00" in other.get("/dues/reliefs").text
+    assert other.post(f"/dues/reliefs/{relief}/approve").status_code == 303
+    assert standing_of(keys["late"], TODAY).good
+    assert "2 of 2" in client.get(f"/dues/invoices/{keys['invoice']}").text
+
+
+def test_an_invoice_is_cancelled_and_issued_again(app, keys):
+    client, base = browse(app, keys["staff"]), f"/dues/invoices/{keys['invoice']}"
+    assert client.get(f"{base}/cancel").status_code == 200
+    typed = {"on": "2026-11-20", "reason": "7 chairs, not 6"}
+    assert client.post(f"{base}/cancel", data=typed | {"reason": ""}).status_code == 422
+    assert client.post(f"{base}/cancel", data=typed).status_code == 303
+    text = client.get(base).text
+    assert "2026-0003" in text
+    assert "Issue it again" in text
+    assert f'action="{base}/send"' not in text
+    assert "is cancelled" in client.post(f"{base}/send").text, "it would ask for money nobody owes"
+    assert issue_invoices(SYSTEM, 2026, issued_on=TODAY) == [], "it would ask for the wrong amount once more"
+    assert "Issue it again" in client.get("/dues/years/2026").text
+    assert first_unbilled(TODAY) == 2027
+    note = db.session.scalar(select(Invoice.id).where(Invoice.number == "2026-0003"))
+    assert "This credit note cancels invoice" in client.get(f"/dues/invoices/{note}").text
+    assert client.get(f"{base}/reissue").status_code == 200
+    answer = client.post(f"{base}/reissue", data={"issued_on": "2026-11-20"})
+    assert "Invoice 2026-0004" in client.get(answer.location).text
+    assert client.post(f"{base}/reissue", data={"issued_on": "2026-11-20"}).status_code == 422
+
+
+def test_a_new_member_is_charged_once(app, keys):
+    clinic = db.session.get(Member, keys["late"]).category_id
+    values = {"joined_on": date(2026, 11, 9), "status": MemberStatus.ADMITTED}
+    studio = factories.add(Member(code="M900", name="Bright Arch", category_id=clinic, **values))
+    report_units(SYSTEM, studio, year=2026, units=5, reported_on=TODAY)
+    key, client = studio.id, browse(app, keys["staff"])
+    assert "First dues" in client.get(f"/members/{key}").text
+    assert client.get(f"/dues/joiners/{key}").status_code == 200
+    assert client.post(f"/dues/joiners/{key}", data={"issued_on": "2026-11-20"}).status_code == 303
+    assert client.post(f"/dues/joiners/{key}", data={"issued_on": "2026-11-20"}).status_code == 422
+    assert standing_of(key, TODAY).owed_minor == 750_00 + 1500_00
+
+
+def test_a_tariff_that_lets_one_category_dominate_is_refused_with_its_figures(app, keys):
+    client = browse(app, keys["staff"])
+    votes = {"bands": [{"below": 1000, "votes": 1}, {"votes": 4}], "category_cap": "1/3"}
+    rule = {"for": "CLI", "components": [{"fixed": 1200}]}
+    document = {"format": "govern-tariff/1", "name": "Tariff 2027", "rules": [rule], "votes": votes}
+    typed = {"from_year": "2027", "document": json.dumps(document)}
+    refused = client.post("/dues/tariffs/drafts/new/text", data=typed)
+    assert refused.status_code == 422
+    assert "Clinics would have 8 of 8 votes" in refused.text
+    assert db.session.scalar(select(func.count()).select_from(Tariff)) == 1
+    typed["document"] = json.dumps(document | {"votes": {"bands": [{"votes": 1}]}, "vote_suspended_after": 60})
+    assert client.post("/dues/tariffs/drafts/new/text", data=typed).status_code == 303
+    adopt_decided(1, number="2026-014")
+    shown = client.get("/dues/tariffs").text
+    assert "after more than 60 days late" in shown
+    assert "Clinics (CLI)" in shown
+
+
+def test_the_first_tariff_begins_with_a_rule_for_each_category(lite_app, at_d):
+    factories.cluster()
+    factories.category("CLI", "Clinics", factories.college(), unit="licensed room or chair")
+    staff = factories.staff()
+    staff.locale = "en"
+    db.session.execute(db.update(Cluster).values(locale="pt_PT"))
+    begun = browse(lite_app, staff).get("/dues/tariffs/drafts/new").text
+    assert 'value="Tabela de quotas 2027"' in begun, "what is kept is in the language of the cluster"
+    assert "Fixed, Clinics" in begun
+    assert "per licensed room or chair" in begun
+
+
+@pytest.mark.parametrize("count", [10, 100])
+def test_the_pages_cost_the_same_at_any_length(lite_app, at_d, count):
+    keys = billed(count)
+    client = browse(lite_app, keys["staff"])
+    costs = []
+    for address in ("/dues/", "/dues/years/2026", "/dues/years/2027", f"/dues/invoices/{keys['invoice']}", "/ledger/"):
+        assert client.get(address).status_code == 200
+        costs.append(len(client.statements))
+    assert max(costs) <= 8
+    assert costs == COSTS.setdefault("dues", costs)
+    if count > 50:
+        older = client.get("/dues/?year=all")
+        assert "Next page" in older.text
+
+
+COSTS = {}

@@ -1,0 +1,89 @@
+"""Exclusions are proposed for what is unpaid as far as the bank is known, and no longer than that."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from govern.desk.handlers import end_exclusions
+from govern.extensions import db
+from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.queries.closing import closing_points
+from govern.finance.dues.actions.payments import record_payment, reverse_payment
+from govern.finance.dunning.actions import propose_exclusions
+from govern.finance.dunning.queries import preview
+from govern.kernel.actor import SYSTEM
+from govern.people.members.actions.status import move_member
+from govern.people.members.rules import MemberStatus
+from govern.tasks.models import Task
+from tests.support.banking import billed, bring_in, camt, transaction
+
+TODAY = date(2026, 11, 20)
+
+
+def tasks():
+    """(title, state) of each task."""
+    return [tuple(row) for row in db.session.execute(db.select(Task.title, Task.state).order_by(Task.id))]
+
+
+@pytest.fixture
+def late(app, at_d):
+    """A clinic that owes its dues since February."""
+    (member,), _invoices, _account = billed(1)
+    return member
+
+
+def up_to_date():
+    """A statement of yesterday, on which nobody paid."""
+    day = (TODAY - timedelta(days=1)).isoformat()
+    bring_in(camt(transaction("-5.00", "charges", day=day)))
+
+
+def test_nobody_is_proposed_while_the_bank_is_not_up_to_date(late):
+    propose_exclusions()
+    assert tasks() == []
+    up_to_date()
+    propose_exclusions()
+    assert tasks() == [("Put before the board: exclusion of Clinic Aurora", "open")]
+
+
+def test_who_has_left_is_not_excluded_and_its_debt_is_not_forgotten(late):
+    up_to_date()
+    move_member(SYSTEM, late, MemberStatus.RESIGNED, on=TODAY, reason="Letter")
+    propose_exclusions()
+    assert tasks() == [("Decide about the debt of Clinic Aurora", "open")]
+
+
+def test_the_task_ends_when_the_dues_are_paid_and_comes_back_with_them(late):
+    up_to_date()
+    propose_exclusions()
+    end_exclusions()
+    assert [state for _title, state in tasks()] == ["open"]
+    payment = record_payment(SYSTEM, late, received_on=TODAY, amount_minor=1560_00)
+    end_exclusions()
+    propose_exclusions()
+    assert [state for _title, state in tasks()] == ["cancelled"]
+    reverse_payment(SYSTEM, payment, on=TODAY, reason="Returned")
+    propose_exclusions()
+    assert [state for _title, state in tasks()] == ["cancelled", "open"]
+
+
+def test_many_are_one_task_that_ends_when_all_have_paid(app, at_d):
+    members, _invoices, _account = billed(3)
+    up_to_date()
+    propose_exclusions()
+    assert tasks() == [("Put before the board: 3 members whose dues are late", "open")]
+    assert "Clinic Aurora (265 days)" in db.session.scalars(db.select(Task.detail)).one()
+    for number, member in enumerate(members, 1):
+        record_payment(SYSTEM, member, received_on=TODAY, amount_minor=1560_00)
+        end_exclusions()
+        propose_exclusions()
+        assert tasks()[0][1] == ("open" if number < len(members) else "cancelled")
+    assert len(tasks()) == 1
+
+
+def test_a_missing_statement_is_told_with_its_account(late):
+    up_to_date()
+    assert preview(TODAY, "EUR").stopped == ""
+    add_account(SYSTEM, name="Savings", number="NL91ABNA0417164300", currency="EUR")
+    assert "There is no bank statement of Savings." in preview(TODAY, "EUR").stopped
+    assert "Bank statements are missing: Savings." in [point.text for point in closing_points(TODAY)]

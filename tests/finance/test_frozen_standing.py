@@ -1,0 +1,77 @@
+"""What a roll froze is told with its day: nobody who has paid is asked to pay again, and no proxy is refused so."""
+
+from datetime import date, timedelta
+
+import pytest
+
+from govern.finance.dues.actions.invoicing import charge_costs
+from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.rules.standing import Due, Policy, standing
+from govern.finance.ledger.actions import seed_chart
+from govern.kernel import clock
+from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.voting.bylaws.rules.roll import told_later
+from govern.voting.votes.actions.casting import cast_ballot
+from govern.voting.votes.rules.course import Choice
+from tests.support import votes as story
+from tests.voting.test_proxies import given, opened
+
+THEN = "On Fri 20 Nov 2026, when this vote opened, dues were 284 days late"
+
+
+@pytest.fixture
+def late(app, at_d):
+    """A vote in which M02 has no say: it owed a charge on the day of the roll. Returns who is there, and the vote."""
+    house = story.found(members=["M01", "M02"], weights=False)
+    seed_chart(house.staff)
+    charge_costs(house.staff, house.members["M02"], amount_minor=225_00, text="Costs", issued_on=date(2026, 1, 10))
+    return house, opened(house)
+
+
+def readers(app, house):
+    """The delegates of M01 and M02, and the secretariat, at their browsers."""
+    hats = [(house.delegates[code].id, f"member:{member.id}") for code, member in house.members.items()]
+    return [app.test_client().as_user(*who) for who in (*hats, (house.staff_user.id, "staff"))]
+
+
+def test_who_still_owes_is_shown_the_way_to_the_next_vote(app, late):
+    house, vote = late
+    address, (_able, owing, _staff) = f"/votes/{vote.id}", readers(app, house)
+    page = owing.get(address).text
+    assert f"{THEN}, so you have no vote in it." in page
+    assert "Get the vote back" in page
+
+
+def test_who_has_paid_since_is_not_asked_to_pay(app, late):
+    house, vote = late
+    address, (_able, owing, staff) = f"/votes/{vote.id}", readers(app, house)
+    with clock.frozen_at(clock.now() + timedelta(days=1)):
+        record_payment(house.staff, house.members["M02"], received_on=date(2026, 11, 21), amount_minor=225_00)
+        with pytest.raises(RuleBrokenError) as proxy:
+            given(house, vote, "M02", "M01")
+        with pytest.raises(NotAllowedError) as ballot:
+            cast_ballot(house.delegate("M02"), vote, Choice.YES)
+        page, roll = owing.get(address).text, staff.get(f"{address}/roll").text
+    assert "It has been paid or settled since. You can vote from the next vote on." in page
+    assert "Get the vote back" not in page
+    for told in (page, roll, str(proxy.value), str(ballot.value)):
+        assert THEN in told
+        assert "Pay EUR" not in told
+
+
+def test_the_proxy_is_offered_to_whoever_can_give_one(app, late):
+    house, vote = late
+    address, (able, owing, staff) = f"/votes/{vote.id}", readers(app, house)
+    offers = ["Let somebody else vote by proxy" in each.get(address).text for each in (able, owing, staff)]
+    assert offers == [True, False, False]
+    form = staff.get(f"{address}/proxies/new").text
+    assert (">Member M01</option>" in form, ">Member M02</option>" in form) == (True, False)
+    assert "so it cannot give a proxy" in owing.get(f"{address}/proxies/new").text
+
+
+@pytest.mark.parametrize(("what", "paid", "days"), [("2026 dues", 0, 91), ("joining fee", 100, 92), ("charge", 1, 400)])
+def test_every_sentence_on_late_dues_is_told_as_of_its_day(what, paid, days):
+    due = Due(what, date(2026, 1, 1), 1000_00)
+    found = standing([due], paid * 100, Policy("EUR"), due.due_on + timedelta(days=days))
+    told = told_later(f"{found.reason} {found.way_out}", date(2027, 3, 4))
+    assert told == f"On Thu 4 Mar 2027, when this vote opened, dues were {days} days late, so it has no vote in it."

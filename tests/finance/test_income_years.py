@@ -1,0 +1,175 @@
+"""Dues are income of the year they are for, whenever they are billed, cancelled or paid early."""
+
+import json
+import re
+from datetime import date
+
+import pytest
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.dues.actions.documents import adopt_document
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs, issue_invoices, reissue_invoice
+from govern.finance.dues.actions.payments import record_payment, reverse_payment
+from govern.finance.dues.actions.tariffs import open_year
+from govern.finance.dues.queries.standing import standing_of
+from govern.finance.invoices.queries import get_invoice
+from govern.finance.invoices.rules import title_of
+from govern.finance.ledger.actions import book_opening, close_period, post_dues, post_entry, reverse_by_hand
+from govern.finance.ledger.models import Entry
+from govern.finance.ledger.queries.balances import trial_balance
+from govern.finance.ledger.queries.invariants import check_books
+from govern.finance.ledger.queries.reports import Span, income_by_fund
+from govern.finance.ledger.rules import BANK, LATER_DUES, RECEIVABLES, LegDraft
+from govern.kernel.actor import SYSTEM, Role
+from govern.kernel.messages import Message
+from govern.services.audit.signals import checks
+from tests import factories
+
+TARIFF = {
+    "format": "govern-tariff/1",
+    "currency": "EUR",
+    "rules": [{"components": [6000]}],
+    "due": "02-28",
+    "early_payment": {"until": "01-31", "percent": 5},
+}
+ADVENT = date(2026, 12, 18)
+
+
+@pytest.fixture
+def member(app, at_d):
+    factories.cluster()
+    adopt_document(SYSTEM, json.dumps(TARIFF), from_year=2025, adopted_by="2024-007")
+    return factories.member(factories.category(), "M001", "Clinic Aurora")
+
+
+def bill(year, on):
+    open_year(SYSTEM, year)
+    (invoice,) = issue_invoices(SYSTEM, year, issued_on=on)
+    return invoice
+
+
+def income(*years):
+    """The result of each year, in whole euros."""
+    return [
+        sum(row.result for row in income_by_fund(Span(date(year, 1, 1), date(year, 12, 31)))) / 100 for year in years
+    ]
+
+
+def on_the_last_day(year):
+    return {row.name: row.balance / 100 for row in trial_balance(date(year, 12, 31)) if row.balance}
+
+
+def holds():
+    db.session.commit()
+    return [
+        fault for check in checks.receivers() for fault in check().faults if not fault.startswith("The audit log")
+    ] == []
+
+
+def test_dues_billed_in_december_are_income_of_the_next_year_by_themselves(member):
+    bill(2027, ADVENT)
+    assert income(2026, 2027) == [0, 6000]
+    assert on_the_last_day(2026) == {"Receivables from members": 6000, "Dues of later years": -6000}
+    record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=5700_00)
+    assert on_the_last_day(2026) == {"Bank": 5700, "Dues of later years": -5700}
+    assert income(2026, 2027) == [0, 5700]
+    assert standing_of(member.id, date(2026, 12, 22)).owed_minor == 0
+    assert holds()
+
+
+@pytest.mark.parametrize("on", [date(2026, 12, 28), date(2027, 1, 1), date(2027, 4, 2), date(2028, 2, 3)])
+def test_a_credit_note_lowers_the_income_its_invoice_made(member, on):
+    invoice = bill(2027, ADVENT)
+    record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=5700_00)
+    cancel_invoice(SYSTEM, invoice, reason="Left", on=on)
+    assert income(2026, 2027, 2028) == [0, 0, 0]
+    assert on_the_last_day(2028) == {"Bank": 5700, "Prepayments by members": -5700}
+    reissue_invoice(SYSTEM, invoice, issued_on=on)
+    assert income(2026, 2027, 2028) == [0, 5700 if on <= date(2027, 1, 31) else 6000, 0]
+    assert holds()
+
+
+def test_dues_of_a_year_that_is_over_belong_to_it_until_its_books_are_closed(member):
+    invoice = bill(2025, date(2026, 3, 2))
+    assert income(2025, 2026) == [6000, 0]
+    assert (invoice.number, invoice.issued_on) == ("2026-0001", date(2026, 3, 2))
+    close_period(SYSTEM, name="2025", last_on=date(2025, 12, 31), today=ADVENT)
+    cancel_invoice(SYSTEM, invoice, reason="Wrong figure", on=date(2026, 5, 4))
+    assert income(2025, 2026) == [6000, -6000]
+    reissue_invoice(SYSTEM, invoice, issued_on=date(2026, 5, 4))
+    assert income(2025, 2026) == [6000, 0]
+    assert holds()
+
+
+def test_what_an_earlier_version_booked_stays_and_is_named(app, member, monkeypatch):
+    """It counted dues on the day of the invoice. A credit note lowers the income that the invoice raised."""
+
+    def as_before(actor, draft, *, year, currency):
+        return post_dues(actor, draft, year=draft.booked_on.year, currency=currency)
+
+    with monkeypatch.context() as earlier:
+        earlier.setattr("govern.finance.invoices.actions.post_dues", as_before)
+        key = bill(2027, ADVENT).id
+    db.session.commit()
+    client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
+    report = "/ledger/income?first=2026-01-01&last=2026-12-31"
+    said = "EUR 6,000.00 of the dues of 2027 stand in the income of 2026."
+    assert said in client.get(report).text.replace("\xa0", " ")
+    assert income(2026, 2027) == [6000, 0]
+    cancel_invoice(SYSTEM, get_invoice(key), reason="Left", on=date(2027, 1, 5))
+    assert income(2026, 2027) == [0, 0]
+    db.session.commit()
+    assert said not in client.get(report).text.replace("\xa0", " ")
+
+
+def test_the_entries_of_an_invoice_lead_to_each_other(app, member):
+    first = bill(2027, ADVENT).entry_id
+    db.session.commit()
+    client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
+    page = client.get(f"/ledger/entries/{first}").text
+    assert "Fri 1 Jan 2027" in page
+    then = re.search(r'/ledger/entries/(\d+)">Fri 1 Jan', page)[1]
+    assert f'href="/ledger/entries/{first}"' in client.get(f"/ledger/entries/{then}").text
+
+
+def test_the_self_check_names_dues_that_would_never_be_income(member):
+    legs = [LegDraft(RECEIVABLES, 5_00, member.id), LegDraft(LATER_DUES, -5_00, member.id)]
+    post_entry(SYSTEM, booked_on=ADVENT, text="Dues 2027", source="2026-0009", currency="EUR", legs=legs)
+    assert "Dues of later years never become income: 500 in EUR." in check_books().faults
+
+
+def test_costs_passed_on_are_income_of_the_day(member):
+    charge_costs(SYSTEM, member, amount_minor=12_00, text="Returned debit", issued_on=ADVENT)
+    assert income(2026, 2027) == [12, 0]
+
+
+def test_the_report_says_which_dues_stand_in_another_year(app, member):
+    """As those billed by earlier versions do, whose entries stay; here the books of 2025 were closed already."""
+    close_period(SYSTEM, name="2025", last_on=date(2025, 12, 31), today=ADVENT)
+    key = bill(2025, date(2026, 3, 2)).id
+    db.session.commit()
+    client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
+    said = "EUR 6,000.00 of the dues of 2025 stand in the income of 2026."
+    for year in (2025, 2026):
+        page = client.get(f"/ledger/income?first={year}-01-01&last={year}-12-31").text.replace("\xa0", " ")
+        assert said in page
+        assert f"<span>{year}</span>" in page
+    assert said not in client.get("/ledger/income?first=2027-01-01&last=2027-12-31").text.replace("\xa0", " ")
+    cancel_invoice(SYSTEM, get_invoice(key), reason="Left", on=date(2026, 3, 3))
+    db.session.commit()
+    assert said not in client.get("/ledger/income").text.replace("\xa0", " ")
+
+
+def test_everybody_reads_the_entries_of_the_books_in_their_own_language(member):
+    """What Govern writes into an entry is kept in English, and shown as a message."""
+    invoice = bill(2027, ADVENT)
+    payment = record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=5700_00)
+    cancel_invoice(SYSTEM, invoice, reason="Left", on=date(2026, 12, 28))
+    reverse_payment(SYSTEM, payment, on=date(2026, 12, 29), reason="No funds")
+    opened = book_opening(SYSTEM, booked_on=ADVENT, document="Accounts", legs=[LegDraft(BANK, 70_00)])
+    reverse_by_hand(SYSTEM, opened, booked_on=ADVENT, reason="Wrong sum")
+    said = db.session.execute(select(Entry.text, Entry.source)).all()
+    texts = {text for row in said for text in row if not re.fullmatch(r"[\d-]+", text)}
+    assert len(texts) > 12
+    assert [text for text in texts if not isinstance(title_of(text), Message)] == []

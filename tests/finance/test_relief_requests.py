@@ -1,0 +1,195 @@
+"""A member in arrears is restored by paying, by instalments or by relief; two persons decide, both end."""
+
+from datetime import date
+
+import pytest
+from flask import current_app
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.dues.actions.declarations import approve_relief, refuse_relief, take_up
+from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.requests import ask_relief, decline_request, withdraw_request
+from govern.finance.dues.actions.tariffs import open_year
+from govern.finance.dues.models import DuesRequest, Relief
+from govern.finance.dues.queries.invoices import list_instalments
+from govern.finance.dues.queries.requests import find_last
+from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.dues.rules.requests import RequestState
+from govern.finance.invoices.queries import find_live_invoice
+from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.people.accounts.queries.people import get_user
+from govern.services.notifications.models import Mail
+from tests import factories
+from tests.finance.test_dues import STAFF
+from tests.finance.test_tariffs import OTHER
+
+ON = date(2026, 11, 20)
+
+
+@pytest.fixture
+def late(at_d, cluster):
+    """M02, whose dues of 4,160.00 were due on 28 February, and who may ask for it."""
+    open_year(STAFF, 2026)
+    issue_invoices(STAFF, 2026, issued_on=date(2026, 1, 10))
+    member = cluster[0]["M02"]
+    person = factories.delegate(member)
+    roles = frozenset({Role.DELEGATE})
+    asker = Actor(person.id, person.name, Capacity.MEMBER, f"member:{member.id}", "", roles, member.id)
+    assert not standing_of(member.id, ON).good
+    return member, asker
+
+
+def ask_plan(late, **given):
+    member, asker = late
+    plan = {"kind": ReliefKind.PLAN, "parts": 3, "valid_from": date(2026, 12, 1), "reason": "Roof", "today": ON}
+    return ask_relief(asker, member, **plan | given)
+
+
+def test_a_plan_restores_the_vote_once_two_persons_agreed(late):
+    member, _asker = late
+    record_payment(STAFF, member, received_on=date(2026, 11, 1), amount_minor=160_01)
+    asked = ask_plan(late)
+    with pytest.raises(RuleBrokenError, match="not answered yet"):
+        ask_plan(late)
+    relief = take_up(STAFF, asked, member)
+    assert (relief.kind, relief.parts, relief.amount_minor, relief.valid_to) == (
+        ReliefKind.PLAN,
+        3,
+        3999_99,
+        date(2027, 2, 1),
+    )
+    with pytest.raises(NotAllowedError):
+        approve_relief(STAFF, relief)
+    assert not standing_of(member.id, ON).good
+    approve_relief(OTHER, relief)
+    parts = list_instalments(find_live_invoice(member.id, 2026), ON)
+    assert [(part.due_on, part.amount_minor, part.open_minor) for part in parts] == [
+        (date(2026, 2, 28), 160_01, 0),
+        (date(2026, 12, 1), 1333_33, 1333_33),
+        (date(2027, 1, 1), 1333_33, 1333_33),
+        (date(2027, 2, 1), 1333_33, 1333_33),
+    ]
+    now = standing_of(member.id, ON)
+    assert (now.good, now.overdue_minor, now.owed_minor) == (True, 0, 3999_99)
+    # Who does not keep to it is late again, from the plan's own days.
+    assert standing_of(member.id, date(2027, 1, 1)).overdue_minor == 1333_33
+    assert not standing_of(member.id, date(2027, 3, 2)).good
+    assert find_last(member.id)[1] is RequestState.GRANTED
+    assert "is granted" in db.session.scalar(select(Mail.subject).order_by(Mail.id.desc()))
+
+
+def test_a_plan_leaves_what_is_not_due_yet_on_its_day(at_d, cluster):
+    open_year(STAFF, 2026)
+    member, person = cluster[0]["M02"], factories.user()
+    agreed = [(date(2026, 2, 28), 1000_00), (date(2026, 8, 31), 1000_00), (date(2026, 12, 15), 2160_00)]
+    issue_invoices(STAFF, 2026, issued_on=date(2026, 1, 10), instalments={member.id: agreed})
+    record_payment(STAFF, member, received_on=date(2026, 3, 1), amount_minor=400_00)
+    asker = Actor(person.id, person.name, Capacity.MEMBER, "", "", frozenset({Role.DELEGATE}), member.id)
+    relief = take_up(STAFF, ask_plan((member, asker), parts=2), member)
+    assert relief.amount_minor == 1600_00
+    approve_relief(OTHER, relief)
+    assert relief.amount_minor == 1600_00
+    parts = list_instalments(find_live_invoice(member.id, 2026), ON)
+    assert [(part.due_on, part.amount_minor) for part in parts] == [
+        (date(2026, 2, 28), 400_00),
+        (date(2026, 12, 1), 800_00),
+        (date(2026, 12, 15), 2160_00),
+        (date(2027, 1, 1), 800_00),
+    ]
+
+
+def test_relief_ends_by_itself_and_what_was_relieved_is_owed_again(late):
+    member, asker = late
+    given = {"kind": ReliefKind.WAIVER, "percent": 100, "valid_from": ON, "valid_to": date(2027, 3, 31)}
+    asked = ask_relief(asker, member, reason="Flood", today=ON, **given)
+    approve_relief(OTHER, take_up(STAFF, asked, member))
+    assert standing_of(member.id, ON).good
+    assert not standing_of(member.id, date(2027, 4, 1)).good
+
+
+def test_no_says_why_and_nothing_changes(late):
+    member, asker = late
+    asked = ask_plan(late)
+    with pytest.raises(RuleBrokenError, match="Say why not"):
+        decline_request(STAFF, asked, remark=" ")
+    decline_request(STAFF, asked, remark="The board asks for half of it first.")
+    assert find_last(member.id)[1] is RequestState.DECLINED
+    mail = db.session.scalar(select(Mail).order_by(Mail.id.desc()))
+    assert mail.to == get_user(asker.user_id).email
+    assert "half of it first" in mail.text
+    with pytest.raises(RuleBrokenError, match="answered already"):
+        take_up(STAFF, asked, member)
+    again = take_up(STAFF, ask_plan(late), member)
+    refuse_relief(OTHER, again)
+    assert find_last(member.id)[1] is RequestState.DECLINED
+    third = ask_plan(late)
+    relief = take_up(STAFF, third, member)
+    withdraw_request(asker, third)
+    with pytest.raises(RuleBrokenError, match="answered already"):
+        approve_relief(OTHER, relief)
+    assert not standing_of(member.id, ON).good
+
+
+@pytest.mark.parametrize(
+    ("given", "why"),
+    [
+        ({"parts": 1}, "2 to 12 monthly parts"),
+        ({"parts": 13}, "2 to 12 monthly parts"),
+        ({"valid_from": date(2026, 11, 19)}, "due within 60 days"),
+        ({"valid_from": date(2027, 2, 1)}, "due within 60 days"),
+        ({"reason": " "}, "Say why"),
+        ({"kind": ReliefKind.ZERO}, "Say why"),
+    ],
+)
+def test_what_cannot_be_asked(late, given, why):
+    with pytest.raises(RuleBrokenError, match=why):
+        ask_plan(late, **given)
+
+
+def test_a_plan_whose_arrears_were_paid_meanwhile_is_not_approved(late):
+    member, _asker = late
+    relief = take_up(STAFF, ask_plan(late), member)
+    record_payment(STAFF, member, received_on=ON, amount_minor=4160_00)
+    with pytest.raises(RuleBrokenError, match="Nothing is late any more"):
+        approve_relief(OTHER, relief)
+    with pytest.raises(RuleBrokenError, match="Nothing is late"):
+        ask_plan(late)
+
+
+def test_one_button_leads_from_the_lock_to_the_answer(late):
+    member, asker = late
+    need = f"{member.name} asks to pay less or later"
+    contact = current_app.test_client().as_user(asker.user_id, f"member:{member.id}")
+    staff = current_app.test_client().as_user(factories.staff(), "staff")
+    second = current_app.test_client().as_user(factories.staff(), "staff")
+    for path in ("/", "/dues/mine"):
+        assert contact.get(path).text.count('href="/dues/restore"') == 1, path
+    assert "when the vote is restored" in contact.get("/").text
+    assert "Choose one of three ways" in contact.get("/dues/restore").text
+    wrong = contact.post("/dues/restore/plan", data={"parts": "5", "first_on": "2026-12-01", "why": ""})
+    assert wrong.status_code == 422
+    assert "Say why; those who decide read it." in wrong.text
+    plan = {"parts": "3", "first_on": "2026-12-01", "why": "Roof"}
+    assert contact.post("/dues/restore/plan", data=plan).status_code == 303
+    assert "Your request waits" in contact.get("/dues/restore").text
+    assert need in staff.get("/").text
+    asked = db.session.scalar(select(DuesRequest.id))
+    assert "Roof" in staff.get("/dues/reliefs").text
+    assert staff.get(f"/dues/requests/{asked}/decline").status_code == 200
+    assert staff.post(f"/dues/requests/{asked}/decline", data={"remark": ""}).status_code == 422
+    assert staff.post(f"/dues/requests/{asked}/propose").status_code == 303
+    assert need not in staff.get("/").text
+    relief = db.session.scalar(select(Relief.id))
+    assert need in second.get("/").text
+    assert second.post(f"/dues/reliefs/{relief}/approve").status_code == 303
+    assert "Nothing is late." in contact.get("/dues/restore").text
+    assert "when the vote is restored" not in contact.get("/").text
+    waiver = {"percent": "50", "valid_to": "2027-03-31", "reason": "x"}
+    refused = contact.post("/dues/restore/relief", data=waiver)
+    assert refused.status_code == 422
+    assert "Nothing is late, so there is nothing to ask for." in refused.text
+    assert contact.post("/dues/restore/withdraw").status_code == 303

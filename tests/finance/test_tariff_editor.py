@@ -1,0 +1,105 @@
+"""The editor of a drafted tariff: parts come and go, what was typed stays, faults stand at their field."""
+
+import json
+import re
+
+import pytest
+from flask import current_app
+from lxml import html
+
+from govern.extensions import db
+from govern.finance.dues.actions.documents import save_draft
+from govern.finance.dues.models import TariffDraft
+from govern.finance.dues.queries.payers import document_of, read_document
+from govern.finance.dues.queries.tariffs import find_tariff
+from govern.tariffs import read_tariff
+from tests import factories
+from tests.finance.test_dues import STAFF
+from tests.rules.tariffs.test_published_schedules import BY_STAFF, NEW_MEMBERS
+from tests.rules.tariffs.test_sharing import BUDGET
+
+
+def fields_of(text):
+    """What a browser would send, by name; several values as a list."""
+    form = html.fromstring(text).xpath("//form[@id='tariff']")[0]
+    found = {}
+    for key, value in form.form_values():
+        found.setdefault(key, []).append(value)
+    return {key: values if len(values) > 1 else values[0] for key, values in found.items()}
+
+
+@pytest.fixture
+def page_of(at_d, cluster):
+    staff = current_app.test_client().as_user(factories.staff(), "staff")
+    draft = save_draft(STAFF, document_of(find_tariff(2027)), from_year=2028)
+    db.session.commit()
+    return staff, f"/dues/tariffs/drafts/{draft.id}/edit", draft.id
+
+
+def test_saving_untouched_keeps_the_same_tariff(page_of):
+    staff, url, draft_id = page_of
+    before = read_document(db.session.get(TariffDraft, draft_id).document)
+    assert staff.post(url, data=fields_of(staff.get(url).text)).status_code == 303
+    assert read_document(db.session.get(TariffDraft, draft_id).document) == before
+
+
+def test_a_part_is_added_filled_and_taken_away(page_of):
+    staff, url, draft_id = page_of
+    sent = fields_of(staff.get(url).text) | {"rules-1-cap": "9,500"}
+    before = db.session.get(TariffDraft, draft_id).document
+    added = staff.post(url, data=sent | {"do": "add rules-1-components bands"})
+    assert added.status_code == 200
+    assert db.session.get(TariffDraft, draft_id).document == before
+    sent = fields_of(added.text)
+    number = max(int(one) for one in re.findall(r"rules-1-components-(\d+)-bands\b", added.text))
+    name = f"rules-1-components-{number}"
+    assert sent["rules-1-cap"] == "9,500"
+    sent |= {f"{name}-bands": "licensed_bed", f"{name}-steps-1-limit": "200", f"{name}-steps-1-amount": "ten"}
+    sent |= {f"{name}-steps-2-amount": "500"}
+    refused = staff.post(url, data=sent | {f"{name}-steps-1-amount": "ten ("})
+    assert refused.status_code == 422
+    assert f'href="#{name}-steps-1-amount"' in refused.text
+    sent[f"{name}-steps-1-amount"] = "250"
+    assert staff.post(url, data=sent).status_code == 303
+    rule = read_document(db.session.get(TariffDraft, draft_id).document).rules[0]
+    assert (rule.cap.text, len(rule.components[-1].steps)) == ("9,500", 2)
+    sent = fields_of(staff.get(url).text) | {"do": f"remove {name}"}
+    taken = staff.post(url, data=sent, headers={"HX-Request": "true"})
+    assert "<html" not in taken.text
+    assert f"{name}-bands" not in taken.text
+    sent = fields_of(
+        staff.post(url, data=fields_of(staff.get(url).text) | {"do": "add rules-1-components share_of"}).text
+    )
+    (name,) = [key.removesuffix("-share_of") for key in sent if key.endswith("-share_of")]
+    sent |= {f"{name}-share_of": "10,000", f"{name}-by": "licensed_bed", f"{name}-label": "Running costs"}
+    assert staff.post(url, data=sent).status_code == 303
+    share = read_document(db.session.get(TariffDraft, draft_id).document).rules[0].components[-1]
+    assert (share.kind, share.amount.number, share.by.text, share.label) == (
+        "share_of",
+        10_000,
+        "licensed_bed",
+        "Running costs",
+    )
+    assert staff.post(url, data={"base": "[]"}).status_code == 422
+
+
+def test_the_page_begins_with_a_table_and_shows_little_more(page_of):
+    staff, url, _draft_id = page_of
+    shown = fields_of(staff.get(url).text)
+    typed = [name for name in shown if name not in ("base", "csrf_token", "as")]
+    assert typed[:3] == ["rules-1-fixed", "rules-1-each", "rules-1-cap"]
+    assert len(typed) < 60
+    more = fields_of(staff.post(url, data=shown | {"rules-1-fixed": "2,500", "do": "more rules-1"}).text)
+    assert more["rules-1-fixed"] == "2,500"
+    assert {"rules-1-floor", "rules-1-when", "rules-1-exempt-reason"} <= set(more) - set(shown)
+
+
+@pytest.mark.parametrize("tariff", [BY_STAFF, BUDGET, NEW_MEMBERS], ids=["bands", "shares", "reliefs"])
+def test_what_the_page_does_not_show_is_not_lost(at_d, cluster, tariff):
+    rules = [rule | {"sites": "sites", "floor": 5} if "cap" not in rule else rule for rule in tariff["rules"]]
+    own = {"rules": tariff["rules"] if tariff is BUDGET else rules, "vote_suspended_after": 60, "source": "minutes"}
+    made, before = save_draft(STAFF, json.dumps(tariff | own), from_year=2028).id, read_tariff(tariff | own)
+    db.session.commit()
+    staff, url = current_app.test_client().as_user(factories.staff(), "staff"), f"/dues/tariffs/drafts/{made}/edit"
+    assert staff.post(url, data=fields_of(staff.get(url).text)).status_code == 303
+    assert read_document(db.session.get(TariffDraft, made).document) == before

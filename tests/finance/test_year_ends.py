@@ -1,0 +1,158 @@
+"""At the end of a year its result is equity, and the next one begins with 0: nothing has to be booked for it."""
+
+import csv
+import io
+import re
+from datetime import UTC, date, datetime
+
+import pytest
+from pypdf import PdfReader
+
+from govern.extensions import db
+from govern.finance.dues.actions.invoicing import charge_costs
+from govern.finance.ledger.actions import book_by_hand, book_opening, seed_chart
+from govern.finance.ledger.queries.years import balance_sheets, year_balance
+from govern.finance.ledger.rules import BANK, AccountKind, LegDraft
+from govern.kernel.actor import SYSTEM, Role
+from govern.kernel.clock import frozen_at
+from govern.services.jobs.actions import run_chains
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.rules.course import SubjectDraft
+from tests import factories
+from tests.support import votes as story
+
+
+def book(on, debit, credit, euros):
+    legs = [LegDraft(debit, euros * 100), LegDraft(credit, -euros * 100)]
+    book_by_hand(SYSTEM, booked_on=date.fromisoformat(on), text="Entry", document="Letter", legs=legs)
+
+
+@pytest.fixture
+def books(app, at_d):
+    """2024: 1,000 at the start. 2025: 500 of grants, 200 for paper. 2026: 300 of grants, 50 for paper not paid yet."""
+    factories.cluster()
+    seed_chart(SYSTEM)
+    book_opening(SYSTEM, booked_on=date(2024, 12, 31), document="Accounts", legs=[LegDraft(BANK, 1000_00)])
+    book("2025-03-01", BANK, "4200", 500)
+    book("2025-04-01", "6200", BANK, 200)
+    book("2026-03-01", BANK, "4200", 300)
+    book("2026-10-01", "6200", "2000", 50)
+    db.session.commit()
+
+
+def trial(on):
+    return {row.name: (row.brought // 100, row.balance // 100) for row in year_balance(date.fromisoformat(on))}
+
+
+def words(text):
+    return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", " ", text))
+
+
+def test_the_trial_balance_is_that_of_the_year(books):
+    assert trial("2025-12-31") == {
+        "Bank": (1000, 1300),
+        "Opening balances": (-1000, -1000),
+        "Grants": (0, -500),
+        "Services bought": (0, 200),
+    }
+    assert trial("2026-11-20") == {
+        "Bank": (1300, 1600),
+        "Payables": (0, -50),
+        "Opening balances": (-1000, -1000),
+        "Results of earlier years": (-300, -300),
+        "Grants": (0, -300),
+        "Services bought": (0, 50),
+    }
+
+
+def test_the_balance_sheet_says_what_became_of_the_money(books):
+    sheet = balance_sheets(year_balance(date(2026, 12, 31)), "Result of 2026")["EUR"]
+    shown = {kind: [(row.name, row.before // 100, row.now // 100) for row in rows] for kind, rows in sheet.items()}
+    assert shown == {
+        AccountKind.ASSET: [("Bank", 1300, 1600)],
+        AccountKind.LIABILITY: [("Payables", 0, 50)],
+        AccountKind.EQUITY: [
+            ("Opening balances", 1000, 1000),
+            ("Results of earlier years", 300, 300),
+            ("Result of 2026", 0, 250),
+        ],
+    }
+
+
+def test_pages_and_files_show_the_year(app, books):
+    client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
+    sheet = client.get("/ledger/balance-sheet?on=2026-12-31").text
+    assert "Result of 2026" in sheet
+    assert "1,600.00" in sheet
+    assert "Nothing was booked" in client.get("/ledger/balance-sheet?on=2020-12-31").text
+    first = client.get("/ledger/").text
+    assert "Results of earlier years" in first
+    assert "Income 2026 EUR 300.00 Expense 2026 EUR 50.00 Result EUR 250.00 Money EUR 1,600.00" in words(first)
+    rows = list(csv.DictReader(io.StringIO(client.get("/ledger/exports/trial").data.decode("utf-8-sig"))))
+    grants = next(row for row in rows if row["account"] == "4200")
+    assert (grants["on 1 January"], grants["credits"], grants["balance"]) == ("0.00", "300.00", "-300.00")
+    assert sum(float(row["balance"]) for row in rows) == 0
+    assert "Result of 2026" in client.get("/ledger/exports/balance").text
+    account = client.get("/ledger/accounts/4200?first=2026-01-01&last=2026-12-31").text
+    assert "500.00" not in account
+
+
+def test_the_year_on_paper_holds_what_assembly_and_auditors_ask_for(app, books):
+    member = factories.member(factories.category(), "M001", "Clinic Aurora")
+    charge_costs(SYSTEM, member, amount_minor=12_00, text="Returned debit", issued_on=date(2026, 11, 2))
+    db.session.commit()
+    client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
+    assert "/ledger/years/2025/pdf" in client.get("/ledger/").text
+    assert "/ledger/years/2026/pdf" in client.get("/ledger/?on=2026-10-31").text
+    said = words(client.get("/ledger/years/2026").text)
+    for part in (
+        "Aurel Coast Health Cluster",
+        "Annual accounts 2026",
+        "4200 Grants 300.00 500.00",
+        "All expense 50.00 200.00",
+        "Income less expense 262.00 300.00",
+        "1000 Bank 1,300.00 300.00 0.00 1,600.00",
+        "Result of 2026 0.00 262.00",
+        "Clinic Aurora 12.00",
+        "50.00 1 Oct · 5 · Entry",
+        "Treasurer Name, day, signature",
+    ):
+        assert part in said, part
+    assert "1 Mar 2025" not in said
+    paper = PdfReader(io.BytesIO(client.get("/ledger/years/2026/pdf").data))
+    assert paper.metadata.title == "Annual accounts 2026"
+    assert "1/3" in paper.pages[0].extract_text()
+    assert client.get("/ledger/years/2027").status_code == 404
+    assert client.get("/ledger/years/2027/pdf").status_code == 404
+
+
+def test_a_long_year_is_printed_in_the_background(app, books, monkeypatch):
+    monkeypatch.setattr("govern.desk.routes.accounts.AT_ONCE", 1)
+    client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
+    assert "takes some minutes" in client.get("/ledger/years/2026/pdf").text
+    progress = client.post("/ledger/years/2026/pdf").location
+    run_chains()
+    assert "Done." in client.get(progress).text
+    assert client.get(f"{progress}/file").data.startswith(b"%PDF")
+
+
+def test_the_budget_of_the_year_stands_in_its_accounts(app, at_d):
+    """Of a line that was decided twice, what was decided last."""
+    house = story.found(members={"M01"}, weights=False)
+    seed_chart(SYSTEM)
+    profile = story.adopt(house, story.simple())
+    for title, lines in (
+        ("Budget 2026", {"L1": 900, "L2": 70}),
+        ("Budget 2026: line L1", {"L1": 800}),
+        ("Fair", {"L3": 5}),
+    ):
+        subjects = [SubjectDraft("budget_line", code, f"Line {code}", euros * 100, {}) for code, euros in lines.items()]
+        vote = story.open_now(house, story.prepare(house, profile, title=title, subjects=subjects))
+        story.cast_all(house, vote, story.YES)
+        with story.after_closing(vote):
+            declare(house.staff, vote)
+    db.session.commit()
+    with frozen_at(datetime(2027, 1, 9, 12, tzinfo=UTC)):
+        client = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
+        said = words(client.get("/ledger/years/2026").text)
+    assert "Budget 2026 Line 2026 L1 Line L1 800.00 L2 Line L2 70.00 L3 Line L3 5.00 All lines 875.00" in said

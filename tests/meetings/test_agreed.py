@@ -1,0 +1,123 @@
+"""What was agreed under an item can be put right until the minutes are approved."""
+
+from datetime import date, timedelta
+
+import pytest
+from lxml import html
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.meetings.actions.ending import approve
+from govern.meetings.actions.minutes import assign_task, circulate
+from govern.meetings.queries.minutes import check_minutes
+from govern.meetings.queries.sheets import get_item_line, get_meeting, list_corrections, list_items
+from govern.services.notifications.models import Mail
+from govern.tasks.models import Task
+from govern.tasks.rules import TaskState
+from tests import factories as make
+from tests.support.meetings import START, found, hold, minute
+
+AFTER = START + timedelta(hours=3)
+
+
+@pytest.fixture
+def house(app, at_d):
+    with clock.frozen_at(AFTER):
+        yield found()
+
+
+@pytest.fixture
+def petra(app, house):
+    return app.test_client().as_user(house.people["petra"])
+
+
+def order_brochures(house, *, sent=False):
+    """Keys of a meeting with a task agreed under its first item, of the line and of the task."""
+    meeting = hold(house)
+    item = list_items(meeting.id)[0]
+    given = {"title": "Order 500 brochures", "due_on": date(2026, 12, 10), "member_id": house.members["M01"]}
+    task = assign_task(house["staff"], item, **given)
+    [line] = get_item_line(house["staff"], item).agreed
+    if sent:
+        minute(house, meeting)
+        circulate(house["staff"], meeting)
+    return meeting.id, line.id, task.id
+
+
+def test_a_wrong_day_title_and_owner_are_put_right_in_minutes_and_task(house, petra):
+    meeting, line, task = order_brochures(house)
+    form = petra.get(f"/meetings/agreed/{line}/edit").text
+    assert 'value="Order 500 brochures"' in form
+    assert 'value="2026-12-10"' in form
+    right = {"title": "Order 50 brochures", "owner": house.members["M02"], "due_on": "2027-01-31"}
+    assert petra.post(f"/meetings/agreed/{line}/edit", data=right).status_code == 303
+    shown = petra.get(f"/meetings/{meeting}/minutes").text
+    assert "Order 50 brochures" in shown
+    assert "Owner: Clinic M02, due Sun 31 Jan 2027." in shown
+    assert "500" not in shown
+    changed = db.session.get(Task, task)
+    assert (changed.title, changed.member_id, changed.due_on) == (
+        "Order 50 brochures",
+        house.members["M02"],
+        date(2027, 1, 31),
+    )
+    told = {mail.user_id for mail in db.session.scalars(select(Mail).where(Mail.key.startswith("task-")))}
+    assert told == {house.people["hana"], house.people["owen"]}, "who had it and who has it now"
+
+
+def test_a_word_is_put_right_for_an_owner_that_takes_no_new_tasks(house, petra):
+    """The department was closed after the meeting: whoever corrects the title gives its task to nobody else."""
+    meeting = hold(house).id
+    port = make.department("port", "Port Authority")
+    key = port.id
+    given = {"title": "Send the shipp list", "due_on": date(2026, 12, 10), "department_id": key}
+    assign_task(house["staff"], list_items(meeting)[0], **given)
+    port.ended_on = date(2026, 12, 1)
+    db.session.commit()
+    form = html.fromstring(petra.get("/meetings/agreed/1/edit").text).forms
+    sent = next(dict(each.form_values()) for each in form if "title" in each.fields)
+    assert petra.post("/meetings/agreed/1/edit", data=sent | {"title": "Send the ship list"}).status_code == 303
+    assert db.session.scalars(select(Task.department_id)).one() == key
+    assert "Owner: Port Authority" in petra.get(f"/meetings/{meeting}/minutes").text
+
+
+@pytest.mark.parametrize("on_its_page", [True, False])
+def test_a_task_entered_by_mistake_leaves_the_draft(house, petra, on_its_page):
+    meeting, line, task = order_brochures(house)
+    if on_its_page:
+        gone = petra.post(f"/tasks/{task}/cancel", data={"cancel-mistake": "y"})
+    else:
+        gone = petra.post(f"/meetings/agreed/{line}/remove")
+    assert gone.status_code == 303
+    assert db.session.get(Task, task).state is TaskState.CANCELLED
+    assert "brochures" not in petra.get(f"/meetings/{meeting}/minutes").text
+
+
+def test_a_task_cancelled_for_another_reason_stays_agreed_and_is_marked_where_one_writes(house, petra):
+    meeting, _line, task = order_brochures(house)
+    assert petra.post(f"/tasks/{task}/cancel", data={"cancel-note": "The fair is off"}).status_code == 303
+    assert "Order 500 brochures" in petra.get(f"/meetings/{meeting}/minutes").text
+    writing = petra.get(f"/meetings/{meeting}/minutes/edit").text
+    assert "Cancelled" in writing.split("Order 500 brochures")[1].split("</li>")[0]
+
+
+def test_readers_of_circulated_minutes_find_the_change_among_the_corrections(house, petra):
+    meeting, line, _task = order_brochures(house, sent=True)
+    right = {"title": "Order 500 brochures", "owner": house.members["M01"], "due_on": "2027-01-31"}
+    assert petra.post(f"/meetings/agreed/{line}/edit", data=right).status_code == 303
+    [noted] = list_corrections(meeting)
+    assert noted.accepted
+    assert "due Thu 10 Dec 2026" in noted.text_before
+    assert "due Sun 31 Jan 2027" in noted.text_after
+
+
+def test_approved_minutes_keep_what_was_agreed(house, petra):
+    meeting, line, task = order_brochures(house, sent=True)
+    with clock.frozen_at(AFTER + timedelta(days=11)):
+        approve(house["staff"], get_meeting(meeting))
+        assert petra.get(f"/meetings/agreed/{line}/edit").status_code == 409
+        assert petra.post(f"/meetings/agreed/{line}/remove").status_code == 409
+        assert petra.post(f"/tasks/{task}/cancel", data={"cancel-mistake": "y"}).status_code == 303
+        assert "Order 500 brochures" in petra.get(f"/meetings/{meeting}/minutes").text
+        assert check_minutes().faults == ()

@@ -1,0 +1,42 @@
+"""One person's calendar: meetings, closings of votes, tasks; at the address that was given for votes alone."""
+
+from datetime import date, timedelta
+
+from icalendar import Calendar
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import SYSTEM
+from govern.meetings.actions.calling import call_meeting, cancel_meeting
+from govern.meetings.queries.sheets import get_meeting
+from govern.services.notifications.actions import preferences
+from govern.tasks.actions.life import assign_task
+from tests.support import meetings as story
+
+
+def entries(app, person):
+    path = "/calendar/" + preferences.feed_address(person).rpartition("/")[2]
+    return {
+        str(event["SUMMARY"]): event for event in Calendar.from_ical(app.test_client().get(path).data).walk("VEVENT")
+    }
+
+
+def test_meetings_and_tasks_stand_in_the_calendar_of_those_concerned(app, at_d):
+    house = story.found()
+    with clock.frozen_at(story.START - timedelta(days=10)):
+        meeting = story.plan(house)
+        call_meeting(house["staff"], meeting)
+        assign_task(SYSTEM, title="Book the room", due_on=date(2026, 11, 25), member_id=house.members["M01"])
+        hana, grace = house.people["hana"], house.people["grace"]
+        preferences.renew_feed(hana)
+        preferences.renew_feed(grace)
+        key = meeting.id
+        db.session.commit()
+        found = entries(app, hana)
+        assert set(found) == {"Board meeting", "Task due: Book the room"}
+        assert found["Board meeting"].decoded("DTSTART") == story.START
+        assert found["Task due: Book the room"].decoded("DTSTART") == date(2026, 11, 25)
+        assert entries(app, grace) == {}, "neither invited nor charged"
+        cancel_meeting(house["staff"], get_meeting(key), reason="A storm")
+        db.session.commit()
+        assert entries(app, hana)["Board meeting"]["STATUS"] == "CANCELLED"

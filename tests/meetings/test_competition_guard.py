@@ -1,0 +1,169 @@
+"""Items that competitors may not settle among themselves, the statement that is read out, and objections."""
+
+from datetime import timedelta
+
+import pytest
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.kernel.errors import RuleBrokenError
+from govern.meetings.actions.agenda import add_item, change_item
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.ending import approve
+from govern.meetings.actions.guard import release_item
+from govern.meetings.actions.minutes import circulate
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.register import end_meeting
+from govern.meetings.actions.voting import Proposal, put_to_vote
+from govern.meetings.queries.guard import objections_of
+from govern.meetings.queries.minutes import check_minutes
+from govern.meetings.queries.sheets import get_meeting, list_attendance, list_items
+from govern.meetings.rules.course import ItemKind
+from govern.services.cluster.models import Cluster
+from govern.voting.bylaws.queries import find_newest_profile
+from govern.voting.votes.actions.opening import open_vote
+from govern.voting.votes.rules.course import Room
+from tests import factories as make
+from tests.meetings.test_meetings import vote_on
+from tests.support.meetings import START, found, hold, minute, plan
+
+RUNNING = START + timedelta(minutes=5)
+FIXING = {
+    "title": "Agree common discount for package patients",
+    "purpose": "Set one discount for all clinics.",
+    "kind": "discussion",
+    "minutes_planned": "10",
+}
+
+
+@pytest.fixture
+def house(app, at_d):
+    house, person = found(), make.user("Aud")
+    make.appointment(person, Capacity.OFFICE, Role.AUDITOR)
+    house.people["aud"] = person.id
+    return house
+
+
+@pytest.fixture
+def sign_in(app, house):
+    return lambda name, hat="": app.test_client().as_user(house.people[name], hat)
+
+
+def add(staff, meeting_id, **given):
+    return staff.post(f"/meetings/{meeting_id}/items/new", data=FIXING | given)
+
+
+def test_nobody_is_invited_to_fix_prices(house, sign_in):
+    meeting_id, staff = plan(house).id, sign_in("petra")
+    assert add(staff, meeting_id).status_code == 303
+    page = staff.get(f"/meetings/{meeting_id}").text
+    assert FIXING["title"] in page, "the item stays as it was typed"
+    assert "Needs a release" in page
+    refused = staff.post(f"/meetings/{meeting_id}/call")
+    assert refused.status_code == 422
+    assert "Item 3 mentions “discount”" in refused.text
+    item = list_items(meeting_id)[2]
+    release = f"/meetings/items/{item.id}/release"
+
+    auditor = sign_in("aud")
+    assert f"Agenda item on hold: {FIXING['title']}" in auditor.get("/").text
+    assert auditor.get(release).status_code == 200
+    bare = auditor.post(release)
+    assert bare.status_code == 422
+    assert "Say why competitors may talk about it" in bare.text
+    assert sign_in("hana", f"seat:{house.seats['hana_seat']}").post(release).status_code == 403
+    assert auditor.post(release, data={"reason": "Law 12 asks for published prices."}).status_code == 303
+    assert "Release or change" not in auditor.get("/").text
+    assert staff.post(f"/meetings/{meeting_id}/call").status_code == 303
+    read = sign_in("hana", f"seat:{house.seats['hana_seat']}").get(f"/meetings/{meeting_id}").text
+    assert "Law 12 asks for published prices." in read, "who is invited reads why"
+
+
+def test_other_words_wait_anew(house):
+    meeting = plan(house)
+    item = add_item(house["staff"], meeting, title="Prices", kind=ItemKind.DISCUSSION, purpose="Of our stand.")
+    release_item(house["staff"], item, reason="What the fair charges.")
+    same = {"kind": item.kind, "minutes_planned": 5, "vote_id": None}
+    change_item(house["staff"], item, title="Prices", purpose="Of our stand.", **same)
+    assert not item.held
+    change_item(house["staff"], item, title="Prices", purpose="Of all clinics.", **same)
+    assert item.held
+    with pytest.raises(RuleBrokenError, match="mentions “prices”"):
+        call_meeting(house["staff"], meeting)
+
+
+def test_own_purchases_are_released_by_one_press(house, sign_in):
+    meeting_id, staff = plan(house).id, sign_in("petra")
+    add(staff, meeting_id, title="Price of the auditor's offer", purpose="Choose among three offers.")
+    release = f"/meetings/items/{list_items(meeting_id)[2].id}/release"
+    assert f'action="{release}"' in staff.get(f"/meetings/{meeting_id}").text
+    assert "the cluster's own purchase" in staff.get(release).text
+    assert staff.post(release).status_code == 303
+    assert list_items(meeting_id)[2].release_reason == "The cluster's own purchase"
+
+
+def test_no_vote_opens_on_an_item_that_waits(house):
+    meeting = plan(house)
+    vote = vote_on(house, opened=False)
+    item = add_item(
+        house["staff"], meeting, title="Minimum prices", kind=ItemKind.DECISION, purpose="Agree.", vote_id=vote.id
+    )
+    closes_at = clock.now() + timedelta(hours=1)
+    with pytest.raises(RuleBrokenError, match="Item 3 mentions “prices”"):
+        open_vote(house["staff"], vote, closes_at=closes_at, recusals={})
+    release_item(house["staff"], item, reason="Of the cluster's own brochure.")
+    open_vote(house["staff"], vote, closes_at=closes_at, recusals={})
+
+
+def test_no_hand_is_raised_on_a_late_item_that_waits(house):
+    with clock.frozen_at(RUNNING):
+        meeting = hold(house)
+        vote_on(house, opened=False)
+        profile = find_newest_profile("admission")
+        given = {"title": "Room rates of the season", "kind": ItemKind.DECISION, "purpose": "Fix them."}
+        item = add_item(house["staff"], meeting, **given, agreed_by="All present")
+        proposal = Proposal(item.title, "Rates are 90.", profile)
+        with pytest.raises(RuleBrokenError, match="needs a release"):
+            put_to_vote(house["staff"], item, Room.HANDS, proposal)
+
+
+def test_the_statement_is_read_and_an_objection_stands_in_the_minutes(house, sign_in):
+    db.session.get(Cluster, 1).competition_statement = "Nobody speaks of prices."
+    with clock.frozen_at(RUNNING):
+        meeting = hold(house)
+        key, item = meeting.id, list_items(meeting.id)[0].id
+        staff, hana = sign_in("petra"), sign_in("hana", f"seat:{house.seats['hana_seat']}")
+        assert "Nobody speaks of prices." in hana.get(f"/meetings/{key}").text
+        writing = f"/meetings/{key}/minutes/edit"
+        assert "Mark as read out" in staff.get(writing).text
+        assert staff.post(f"/meetings/{key}/statement", data={"room": "yes"}).location.endswith(writing)
+        assert "Mark as read out" not in staff.get(writing).text
+        assert "Read out at 14:05." in hana.get(f"/meetings/{key}").text
+        assert hana.get(f"/meetings/{key}").text.count("I object") == 2
+        for _twice in range(2):
+            assert hana.post(f"/meetings/items/{item}/objections").status_code == 303
+        assert hana.get(f"/meetings/{key}").text.count("I object") == 1
+        owen = next(line for line in list_attendance(key) if line.name == "Owen").id
+        staff.post(f"/meetings/items/{item}/objections", data={"person": owen})
+        assert sign_in("grace").post(f"/meetings/items/{item}/objections").status_code == 403
+        by_mistake = objections_of([item])[item][1].id
+        assert hana.post(f"/meetings/items/{item}/objections", data={"back": by_mistake}).status_code == 403
+        minutes = staff.get(f"/meetings/{key}/minutes").text
+        assert minutes.count("objected at 14:05.") == 2
+        staff.post(f"/meetings/items/{item}/objections", data={"back": by_mistake})
+        minute(house, get_meeting(key))
+        write_minute(house["staff"], list_items(key)[1], "All agreed on minimum prices.")
+        assert "Item 2 mentions: prices." in staff.get(f"/meetings/{key}/circulate").text
+        end_meeting(house["staff"], get_meeting(key))
+        circulate(house["staff"], get_meeting(key))
+        minutes = sign_in("irene", f"seat:{house.seats['chair']}").get(f"/meetings/{key}/minutes").text
+        assert "Hana, Board: Clinic M01 objected at 14:05." in minutes
+        assert minutes.count("objected at") == 1
+        assert "read out at 14:05:" in minutes
+        assert "Nobody speaks of prices." in minutes
+    with clock.frozen_at(RUNNING + timedelta(days=11)):
+        approve(house["staff"], get_meeting(key))
+        assert check_minutes().faults == ()
+        db.session.execute(db.text("DELETE FROM objection"))
+        assert len(check_minutes().faults) == 1

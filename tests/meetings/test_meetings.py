@@ -1,0 +1,397 @@
+"""Meetings and minutes through their actions."""
+
+from datetime import date, timedelta
+
+import pytest
+from sqlalchemy import select, text
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
+from govern.meetings.actions.agenda import add_item, attach_vote, change_item, move_item, remove_item
+from govern.meetings.actions.calling import call_meeting, cancel_meeting
+from govern.meetings.actions.corrections import answer_correction, ask_correction
+from govern.meetings.actions.ending import approve
+from govern.meetings.actions.minutes import assign_task, circulate
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.register import add_attendee, record_attendance, remove_attendee
+from govern.meetings.queries.lists import find_next_meeting, items_of_vote
+from govern.meetings.queries.minutes import check_minutes
+from govern.meetings.queries.sheets import get_item_line, get_sheet, list_attendance, list_item_lines, list_items
+from govern.meetings.rules.course import ItemKind, MeetingState, MinutesState, Presence
+from govern.meetings.rules.minutes import ListChange
+from govern.services.audit.models import AuditEntry
+from govern.services.notifications.models import Mail
+from govern.tasks.actions.life import reassign
+from govern.tasks.queries import tasks_of
+from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.votes.actions.casting import cast_ballot
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import open_vote, prepare_vote
+from govern.voting.votes.models import Decision
+from govern.voting.votes.rules.course import Choice
+from tests.support.meetings import START, circulated, found, hold, minute, plan
+
+AFTER = START + timedelta(hours=3)
+
+
+@pytest.fixture
+def house(app, at_d):
+    return found()
+
+
+def titles(meeting):
+    return [(item.position, item.title) for item in list_items(meeting.id)]
+
+
+def mails(prefix):
+    statement = select(Mail.to, Mail.subject, Mail.text).where(Mail.key.startswith(prefix)).order_by(Mail.id)
+    return db.session.execute(statement).all()
+
+
+def test_the_agenda_is_ordered_until_the_call(house):
+    meeting = plan(house)
+    third = add_item(house["staff"], meeting, title="Reserve", kind=ItemKind.DISCUSSION, purpose="Agree.")
+    move_item(house["staff"], third, up=True)
+    move_item(house["staff"], third, up=True)
+    move_item(house["staff"], third, up=True)
+    assert titles(meeting) == [(1, "Reserve"), (2, "Room for the secretariat"), (3, "Calendar")]
+    move_item(house["staff"], third, up=False)
+    assert [title for _n, title in titles(meeting)] == ["Room for the secretariat", "Reserve", "Calendar"]
+    remove_item(house["staff"], list_items(meeting.id)[0])
+    assert titles(meeting) == [(1, "Reserve"), (2, "Calendar")]
+    change_item(
+        house["staff"], third, title="Reserve 2027", kind=third.kind, purpose="Agree.", minutes_planned=5, vote_id=None
+    )
+    call_meeting(house["staff"], meeting)
+    for refused in (
+        lambda: move_item(house["staff"], third, up=True),
+        lambda: remove_item(house["staff"], third),
+        lambda: add_item(house["staff"], meeting, title="Late", kind=ItemKind.DISCUSSION),
+    ):
+        with pytest.raises(RuleBrokenError, match="until the meeting is called"):
+            refused()
+
+
+def test_the_call_invites_seat_holders_once_and_tells_them(house):
+    meeting = plan(house)
+    call_meeting(house["staff"], meeting)
+    invited = [(line.name, line.organisation, line.presence) for line in list_attendance(meeting.id)]
+    assert invited == [
+        ("Irene", "independent chair", Presence.INVITED),
+        ("Hana", "Clinic M01", Presence.INVITED),
+        ("Owen", "Clinic M02", Presence.INVITED),
+    ]
+    sent = mails("meeting-called")
+    assert len(sent) == 3
+    assert sent[0].subject == "Notice: Board meeting, Mon 30 Nov 2026, 14:00 (Lisbon)"
+    letter = db.session.scalars(select(Mail.text).where(Mail.key.startswith("meeting-called"))).first()
+    assert "1. Room for the secretariat\n   Choose between two offers." in letter
+    logged = db.session.scalars(select(AuditEntry.action).where(AuditEntry.object_kind == "meeting")).all()
+    assert logged == ["meeting.planned", "meeting.called"]
+
+
+def test_the_assembly_invites_the_delegates_of_its_members_and_its_chair(house):
+    meeting = plan(house, body=house.assembly)
+    call_meeting(house["staff"], meeting)
+    assert [line.name for line in list_attendance(meeting.id)] == ["Irene", "Hana", "Owen", "Grace"]
+    assert {line.member_id for line in list_attendance(meeting.id)} == {None, *house.members.values()}
+
+
+def test_a_short_notice_needs_a_reason_that_is_kept(house, at_d):
+    meeting = plan(house, start=at_d + timedelta(days=3))
+    with pytest.raises(RuleBrokenError, match="leaves 3"):
+        call_meeting(house["staff"], meeting)
+    call_meeting(house["staff"], meeting, short_notice="All holders agreed.")
+    assert meeting.short_notice == "All holders agreed."
+    later = plan(house)
+    call_meeting(house["staff"], later, short_notice="not needed")
+    assert later.short_notice == ""
+
+
+def test_nobody_is_invited_to_a_time_that_has_passed(house):
+    meeting = plan(house)
+    with clock.frozen_at(AFTER), pytest.raises(RuleBrokenError, match="should have begun already"):
+        call_meeting(house["staff"], meeting, short_notice="Forgotten.")
+
+
+def test_a_cancelled_meeting_tells_whoever_was_invited(house):
+    meeting = plan(house)
+    call_meeting(house["staff"], meeting)
+    with pytest.raises(RuleBrokenError, match="Say why"):
+        cancel_meeting(house["staff"], meeting, reason=" ")
+    cancel_meeting(house["staff"], meeting, reason="No quorum to be expected.")
+    assert len(mails("meeting-cancelled")) == 3
+    assert find_next_meeting(house["chair"]) is None
+
+
+def test_a_meeting_to_which_nobody_came_is_cancelled_afterwards(house, at_d):
+    """A storm on the day itself: the agenda goes to another meeting, and no minutes wait for ever."""
+    meeting = plan(house)
+    call_meeting(house["staff"], meeting)
+    with clock.frozen_at(AFTER):
+        first = list_attendance(meeting.id)[0]
+        record_attendance(house["staff"], meeting, {first.id: Presence.PRESENT})
+        with pytest.raises(RuleBrokenError, match="no longer be cancelled"):
+            cancel_meeting(house["staff"], meeting, reason="Storm")
+        record_attendance(house["staff"], meeting, {first.id: Presence.EXCUSED})
+        item = list_items(meeting.id)[0]
+        write_minute(house["staff"], item, "The offers are noted.")
+        with pytest.raises(RuleBrokenError, match="no longer be cancelled"):
+            cancel_meeting(house["staff"], meeting, reason="Storm")
+        write_minute(house["staff"], item, "")
+        cancel_meeting(house["staff"], meeting, reason="Storm")
+        assert get_sheet(meeting.id).state is MeetingState.CANCELLED
+    assert len(mails("meeting-cancelled")) == 3
+
+
+def test_attendance_takes_alternates_and_guests(house):
+    with clock.frozen_at(AFTER):
+        meeting = hold(house)
+        line = list_attendance(meeting.id)[0]
+        record_attendance(house["staff"], meeting, {line.id: Presence.EXCUSED, 9999: Presence.ABSENT})
+        guest = {"name": "Ana Brito", "organisation": "Agency", "presence": Presence.ONLINE}
+        added = add_attendee(house["staff"], meeting, **guest)
+        with pytest.raises(InputError, match="on the list already"):
+            add_attendee(house["staff"], meeting, **guest)
+        assert [each.presence for each in list_attendance(meeting.id)] == [
+            Presence.EXCUSED,
+            Presence.INVITED,
+            Presence.INVITED,
+            Presence.ONLINE,
+        ]
+        remove_attendee(house["staff"], added)
+        assert len(list_attendance(meeting.id)) == 3
+
+
+def test_minutes_wait_for_the_meeting_and_for_everything_to_be_there(house):
+    meeting = plan(house)
+    call_meeting(house["staff"], meeting)
+    item = list_items(meeting.id)[0]
+    with pytest.raises(RuleBrokenError, match="once the meeting has started"):
+        write_minute(house["staff"], item, "Too early.")
+    with clock.frozen_at(AFTER):
+        with pytest.raises(RuleBrokenError, match="Still empty: 1 and 2"):
+            circulate(house["staff"], meeting)
+        minute(house, meeting)
+        task = {"title": "Order the signs", "due_on": date(2027, 1, 15), "member_id": house.members["M01"]}
+        assign_task(house["staff"], item, **task)
+        circulate(house["staff"], meeting)
+    assert any("Order the signs, until Fri 15 Jan 2027" in mail.text for mail in mails("minutes-circulated"))
+    assert meeting.minutes_state is MinutesState.CIRCULATED
+    assert meeting.corrections_until == date(2026, 12, 10)
+    assert len(mails("minutes-circulated")) == 3
+
+
+def test_a_task_out_of_an_item_knows_where_it_comes_from(house):
+    with clock.frozen_at(AFTER):
+        meeting = hold(house)
+        item = list_items(meeting.id)[1]
+        due = date(2026, 12, 15)
+        assign_task(house["staff"], item, title="Send the dates", due_on=due, member_id=house.members["M03"])
+        task = tasks_of("agenda_item", item.id)[0].Task
+        reassign(house["staff"], task, member_id=house.members["M01"], due_on=date(2027, 1, 10))
+        [agreed] = get_item_line(house["staff"], item).agreed
+    assert (agreed.title, agreed.owner, agreed.due_on) == ("Send the dates", "Clinic M03", due)
+    [row] = tasks_of("agenda_item", item.id)
+    assert (row.Task.title, row.owner, row.Task.source_label) == (
+        "Send the dates",
+        "Clinic M01",
+        "Board meeting, 2. Calendar",
+    )
+
+
+def test_a_correction_changes_the_text_and_keeps_both(house):
+    with clock.frozen_at(AFTER):
+        meeting = circulated(house)
+        item = list_items(meeting.id)[0]
+        with pytest.raises(NotAllowedError):
+            ask_correction(house["grace"], meeting, text="I was not there", item=item)
+        asked = ask_correction(house["hana_seat"], meeting, text="Offer B, not A.", item=item)
+        assert len(mails("correction-asked")) == 1
+        with pytest.raises(RuleBrokenError, match="To change their text, answer a correction"):
+            write_minute(house["staff"], item, "Behind their backs.")
+        with pytest.raises(RuleBrokenError, match="corrected text"):
+            answer_correction(house["staff"], asked, accepted=True)
+        answer_correction(house["staff"], asked, accepted=True, new_text="Offer B was chosen.")
+        assert (asked.text_before, asked.text_after) == ("Minutes of Room for the secretariat.", "Offer B was chosen.")
+        assert item.minute == "Offer B was chosen."
+        with pytest.raises(RuleBrokenError, match="already been answered"):
+            answer_correction(house["staff"], asked, accepted=False, answer="no")
+        people = ask_correction(house["chair"], meeting, text="Owen was online.")
+        line = list_attendance(meeting.id)[2]
+        with pytest.raises(RuleBrokenError):
+            record_attendance(house["staff"], meeting, {line.id: Presence.ONLINE})
+        change = ListChange(line.id, presence=Presence.EXCUSED)
+        answer_correction(house["staff"], people, accepted=True, change=change)
+        record_attendance(house["staff"], meeting, {line.id: Presence.ONLINE})
+    with clock.frozen_at(AFTER + timedelta(days=11)), pytest.raises(RuleBrokenError, match="until Thu 10 Dec 2026"):
+        ask_correction(house["chair"], meeting, text="too late")
+
+
+def test_the_mail_about_minutes_says_what_was_decided_and_what_its_reader_has_to_do(house):
+    with clock.frozen_at(START + timedelta(minutes=5)):
+        meeting, vote = hold(house), vote_on(house)
+        items = list_items(meeting.id)
+        attach_vote(house["staff"], items[0], vote.id)
+        cast_ballot(house["chair"], vote, Choice.YES)
+    with clock.frozen_at(AFTER):
+        declare(house["staff"], vote)
+        minute(house, meeting)
+        given = {"due_on": date(2026, 12, 18)}
+        assign_task(house["staff"], items[0], title="Sign the lease", member_id=house.members["M01"], **given)
+        assign_task(house["staff"], items[1], title="Publish the dates", body_id=house.board.id, **given)
+        circulate(house["staff"], meeting)
+    sent = db.session.scalars(select(Mail).where(Mail.key.startswith("minutes-circulated"))).all()
+    hana, irene = (next(m.text for m in sent if m.user_id == house.people[name]) for name in ("hana", "irene"))
+    assert {mail.subject for mail in sent} == {"Minutes of Mon 30 Nov 2026: Board meeting"}
+    assert "Your tasks:\nSign the lease, until Fri 18 Dec 2026\nPublish the dates, until Fri 18 Dec 2026" in hana
+    assert "Your tasks:\nPublish the dates, until Fri 18 Dec 2026" in irene
+    assert "Decided:\n2026-001 Admit X: adopted" in irene
+    assert "Read the minutes:\n" in hana
+
+
+def test_approved_minutes_never_change(house):
+    with clock.frozen_at(AFTER):
+        meeting = circulated(house)
+        asked = ask_correction(house["chair"], meeting, text="A word.", item=list_items(meeting.id)[0])
+        with pytest.raises(RuleBrokenError, match="Still open: 1"):
+            approve(house["staff"], meeting)
+        answer_correction(house["staff"], asked, accepted=False, answer="The recording says otherwise.")
+        with pytest.raises(RuleBrokenError, match="until Thu 10 Dec 2026"):
+            approve(house["staff"], meeting)
+    with clock.frozen_at(AFTER + timedelta(days=11)):
+        approve(house["chair"], meeting)
+        item, line = list_items(meeting.id)[0], list_attendance(meeting.id)[0]
+        for refused in (
+            lambda: write_minute(house["staff"], item, "Later."),
+            lambda: record_attendance(house["staff"], meeting, {line.id: Presence.ABSENT}),
+            lambda: remove_attendee(house["staff"], line),
+            lambda: circulate(house["staff"], meeting),
+            lambda: approve(house["staff"], meeting),
+            lambda: ask_correction(house["chair"], meeting, text="Later.", item=item),
+            lambda: assign_task(house["staff"], item, title="T", due_on=date(2026, 12, 30), member_id=None),
+        ):
+            with pytest.raises(RuleBrokenError):
+                refused()
+    assert len(meeting.minutes_hash) == 64
+    entry = db.session.scalars(select(AuditEntry).where(AuditEntry.action == "minutes.approved")).one()
+    assert meeting.minutes_hash in entry.payload.decode()
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        "UPDATE agenda_item SET minute = 'Offer A was chosen.'",
+        "UPDATE attendance SET presence = 'absent'",
+        "UPDATE meeting SET approved_by = 'Nobody'",
+        "DELETE FROM attendance",
+        "UPDATE action_item SET owner = 'Clinic M02'",
+    ],
+)
+def test_whoever_changes_approved_minutes_is_found_out(house, change):
+    with clock.frozen_at(AFTER):
+        meeting = circulated(house)
+        item = list_items(meeting.id)[0]
+        due = date(2026, 12, 15)
+        assign_task(house["staff"], item, title="Sign the lease", due_on=due, member_id=house.members["M01"])
+    with clock.frozen_at(AFTER + timedelta(days=11)):
+        approve(house["staff"], meeting)
+    assert check_minutes().faults == ()
+    db.session.flush()
+    db.session.execute(text(change))
+    db.session.expire_all()
+    found_out = check_minutes()
+    assert found_out.count == 1
+    assert f"minutes of meeting {meeting.id} (Board meeting) no longer match" in found_out.faults[0]
+
+
+def vote_on(house, *, recusals=None, opened=True):
+    """A vote of the board on an admission, open for an hour."""
+    rule = {
+        "criteria": [
+            {"name": "seats", "count": "heads", "base": "cast", "threshold": "1/2", "comparison": "more_than"}
+        ],
+        "quorum": [],
+    }
+    profile = store_version(
+        house["staff"],
+        ProfileDraft(
+            code="admission",
+            name="Admission",
+            body=house.board,
+            rule=rule,
+            counting="heads",
+            opening_days=0,
+            review_days=0,
+            source="article 7",
+            in_force_from=date(2020, 1, 1),
+        ),
+    )
+    motion = draft_motion(house["staff"], title="Admit X", text="X is admitted.", mover="Board", subjects=[])
+    vote = prepare_vote(house["staff"], motion, profile)
+    if opened:
+        open_vote(house["staff"], vote, closes_at=clock.now() + timedelta(hours=1), recusals=recusals or {})
+    return vote
+
+
+def test_a_decision_item_embeds_its_vote_and_waits_for_its_declaration(house):
+    with clock.frozen_at(START + timedelta(minutes=5)):
+        meeting = hold(house)
+        decision_item, other = list_items(meeting.id)
+        vote = vote_on(house)
+        with pytest.raises(InputError, match="Only a decision item"):
+            attach_vote(house["staff"], other, vote.id)
+        attach_vote(house["staff"], decision_item, vote.id)
+        with pytest.raises(RuleBrokenError, match="already has a vote"):
+            attach_vote(house["staff"], decision_item, vote.id)
+        cast_ballot(house["chair"], vote, Choice.YES)
+    with clock.frozen_at(AFTER):
+        minute(house, meeting)
+        circulate(house["staff"], meeting)
+        [row] = items_of_vote(vote.id)
+        assert (row.meeting_id, row.meeting_title, row.title, row.minutes_state) == (
+            meeting.id,
+            "Board meeting",
+            "Room for the secretariat",
+            "circulated",
+        )
+        assert row.minute == ""  # not approved, and nobody in particular reads
+        assert items_of_vote(vote.id, house["grace"]) == []
+        for name in ("hana_seat", "chair", "staff"):
+            assert items_of_vote(vote.id, house[name])[0].minute == "Minutes of Room for the secretariat."
+    with clock.frozen_at(AFTER + timedelta(days=11)):
+        with pytest.raises(RuleBrokenError, match="open vote: 1"):
+            approve(house["staff"], meeting)
+        decision = declare(house["staff"], vote)
+        approve(house["staff"], meeting)
+        assert items_of_vote(vote.id)[0].minute == "Minutes of Room for the secretariat."
+        assert check_minutes().faults == ()
+        db.session.execute(db.update(Decision).where(Decision.id == decision.id).values(result_hash="0" * 64))
+        assert len(check_minutes().faults) == 1
+
+
+def test_an_item_embeds_votes_of_its_own_body(house):
+    vote = vote_on(house)
+    meeting = plan(house, body=house.assembly)
+    with pytest.raises(RuleBrokenError, match="another body"):
+        add_item(house["staff"], meeting, title="Admission", kind=ItemKind.DECISION, vote_id=vote.id)
+
+
+def test_the_recused_see_no_papers_of_the_item(house):
+    seat = house.seats["hana_seat"]
+    with clock.frozen_at(START + timedelta(minutes=5)):
+        meeting = hold(house)
+        vote = vote_on(house, recusals={f"S{seat}": "competitor"})
+        attach_vote(house["staff"], list_items(meeting.id)[0], vote.id)
+        hidden = {name: list_item_lines(house[name], meeting.id)[0].hidden for name in house.hats}
+    assert hidden == {
+        "staff": False,
+        "hana": True,
+        "hana_seat": True,
+        "owen": False,
+        "owen_seat": False,
+        "grace": False,
+        "chair": False,
+    }

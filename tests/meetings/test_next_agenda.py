@@ -1,0 +1,357 @@
+"""The next agenda writes itself; items come from text, from members, and from the room."""
+
+import re
+from datetime import date, timedelta
+from io import BytesIO
+
+import pytest
+from lxml import html
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.errors import NotAllowedError
+from govern.meetings.actions.agenda import attach_vote, remove_item
+from govern.meetings.actions.calling import call_meeting, cancel_meeting
+from govern.meetings.actions.ending import approve
+from govern.meetings.actions.guard import release_item
+from govern.meetings.actions.minutes import assign_task, circulate
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.outcomes import note_outcome
+from govern.meetings.actions.proposals import propose_item
+from govern.meetings.actions.writing import write_agenda
+from govern.meetings.models import AgendaItem
+from govern.meetings.queries.minutes import check_minutes
+from govern.meetings.queries.next_agenda import list_left
+from govern.meetings.queries.sheets import get_meeting, list_items
+from govern.meetings.rules.agenda_text import ItemText
+from govern.meetings.rules.course import ItemKind, Outcome
+from govern.people.accounts.models import User
+from govern.people.bodies.queries import get_body_by_id
+from govern.services.cluster.queries import get_cluster
+from govern.services.notifications.models import Mail
+from govern.services.papers.actions import Upload, add_papers
+from govern.services.papers.queries import find_place, papers_of
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.lifetime import announce_vote, withdraw_vote
+from govern.voting.votes.actions.opening import open_vote
+from tests.meetings.test_meetings import vote_on
+from tests.support.meetings import START, found, hold, minute, plan
+
+AFTER = START + timedelta(hours=3)
+AGENDA = './/textarea[@name="agenda"]'
+
+
+@pytest.fixture
+def house(app, at_d):
+    return found()
+
+
+@pytest.fixture
+def sign_in(app, house):
+    return lambda name, hat="": app.test_client().as_user(house.people[name], hat)
+
+
+def pressed(client, page, button):
+    """Press a link or a button of a page as it stands there, with every field as it is filled in."""
+    page = html.fromstring(page)
+    if links := [link for link in page.iter("a") if button in link.text_content()]:
+        return client.get(links[0].get("href")).text
+    form = next(form for form in page.forms if any(button in each.text_content() for each in form.iter("button")))
+    answer = client.post(form.action, data={name: value for name, value in form.fields.items() if value is not None})
+    assert answer.status_code == 303, button
+    return client.get(answer.location).text
+
+
+def test_the_next_meeting_is_called_in_five_presses_with_nothing_typed(house, sign_in):
+    with clock.frozen_at(AFTER):
+        meeting = hold(house)
+        first, second = list_items(meeting.id)
+        second.outcome = Outcome.NOT_REACHED
+        add_papers(house["staff"], find_place("agenda_item", second.id), [Upload("Dates.txt", b"4 May")])
+        due = date(2026, 12, 15)
+        assign_task(house["staff"], first, title="Send the dates", due_on=due, member_id=house.members["M03"])
+        db.session.flush()
+        key, board, staff = meeting.id, house.board.id, sign_in("petra")
+        page = staff.get(f"/meetings/{key}").text
+        assert "is already planned" not in staff.get(f"/meetings/new?after={key}").text
+        for button in ("Plan the next meeting", "Plan the meeting", "Call the meeting", "Send the notice"):
+            page = pressed(staff, page, button)
+        assert "The meeting is called" in page
+        plan(house, body=get_body_by_id(board), start=START + timedelta(weeks=9))
+        assert "is already planned" in staff.get(f"/meetings/new?after={key}").text
+        new = get_meeting(key + 1)
+        assert "Dates" in page, "the papers of an item that was not reached come along"
+        assert (new.title, new.place, new.mode, new.body_id) == (
+            "Board meeting",
+            "Rua do Cais 4",
+            get_meeting(key).mode,
+            board,
+        )
+        assert new.starts_at == START + timedelta(weeks=8), "same weekday, same hour"
+        items = list_items(new.id)
+        assert [(item.title, item.kind) for item in items] == [
+            ("Approval of the minutes of Mon 30 Nov 2026", ItemKind.DECISION),
+            ("What became of the tasks", ItemKind.INFORMATION),
+            ("Calendar", ItemKind.INFORMATION),
+        ]
+        assert "Send the dates" in page, "the open tasks stand under their item"
+        assert items[1].minute == "Send the dates (Clinic M03, Tue 15 Dec 2026):"
+        assert items[2].purpose == "Take note of the dates."
+
+
+def test_a_whole_agenda_is_typed_and_changed_on_one_page(house, sign_in):
+    staff = sign_in("petra")
+    form = {
+        "body": house.board.id,
+        "title": "Board",
+        "day": "2026-12-07",
+        "starts": "10:00",
+        "ends": "12:00",
+        "mode": "online",
+    }
+    pasted = "Agenda\n1. Budget 2027 (20 min, decision)\n   Adopt the draft.\n2. AOB"
+    refused = staff.post("/meetings/new", data=form | {"agenda": pasted})
+    assert refused.status_code == 422
+    assert "Line 4: “AOB” does not say" in refused.text
+    assert "Adopt the draft." in refused.text, "what was typed stays"
+    page = staff.post(
+        "/meetings/new", data=form | {"agenda": pasted.replace("AOB", "Prices - of our brochure")}
+    ).location
+    assert "Left out, because it belongs to no item: Agenda" in staff.get(page).text
+    key = int(page.rsplit("/", 1)[1])
+    [budget, prices] = list_items(key)
+    assert (budget.minutes_planned, budget.kind, budget.purpose) == (20, ItemKind.DECISION, "Adopt the draft.")
+    assert prices.held
+    release_item(house["staff"], prices, reason="What the printer asks.")
+    keys = (prices.id, budget.id)
+    shown = staff.get(f"{page}/edit").text
+    seen = re.search(r'name="seen"[^>]*value="([^"]+)"', shown)[1]
+    turned = "1. Prices - of our brochure\n2. Calendar - note the dates\n3. Budget 2027 - adopt it"
+    assert staff.post(f"{page}/edit", data=form | {"agenda": turned, "seen": seen}).status_code == 303
+    items = list_items(key)
+    assert [item.title for item in items] == ["Prices", "Calendar", "Budget 2027"]
+    assert ((items[0].id, items[2].id), items[0].held) == (keys, False)
+    paper = {"files": (BytesIO(b"The draft."), "budget.txt")}
+    place = f"/papers/on/agenda_item-{keys[1]}"
+    assert staff.post(place, data=paper, content_type="multipart/form-data").status_code == 303
+    worded = "1. Prices\n2. Calendar\n3. Budget for 2027"
+    assert staff.post(f"{page}/edit", data=form | {"agenda": worded}).status_code == 303
+    assert list_items(key)[2].id == keys[1], "other words, the same item with its papers"
+    lost = staff.post(f"{page}/edit", data=form | {"agenda": "1. Prices\n2. Calendar"})
+    assert "“Budget for 2027” has papers" in lost.text
+    late = staff.post(f"{page}/edit", data=form | {"agenda": "1. Only this", "seen": seen})
+    assert late.status_code == 422, "two people wrote it: nothing of the first is lost"
+    assert "It now reads: 1. Prices; 2. Calendar" in late.text
+    assert "1. Only this" in late.text
+
+
+def test_a_late_item_says_who_agreed(house, sign_in):
+    with clock.frozen_at(START + timedelta(minutes=20)):
+        meeting_id, staff = hold(house).id, sign_in("petra")
+        item = {"title": "Storm damage", "purpose": "Help the clinic.", "kind": "discussion", "minutes_planned": "10"}
+        assert "Add a late item" in staff.get(f"/meetings/{meeting_id}").text
+        refused = staff.post(f"/meetings/{meeting_id}/items/new", data=item)
+        assert refused.status_code == 422
+        assert "Say who agreed" in refused.text
+        agreed = item | {"agreed_by": "All seven present"}
+        assert staff.post(f"/meetings/{meeting_id}/items/new", data=agreed).status_code == 303
+        assert "Agreed by: All seven present" in staff.get(f"/meetings/{meeting_id}").text
+        assert "Agreed by: All seven present" in staff.get(f"/meetings/{meeting_id}/minutes").text
+
+
+def test_only_people_of_the_body_propose(house):
+    asked = {"title": "Shared ambulance", "purpose": "Agree."}
+    with pytest.raises(NotAllowedError):
+        propose_item(house["grace"], house.board, **asked)
+    propose_item(house["chair"], house.board, **asked)
+
+
+def test_the_secretariat_proposes_to_every_body(house, sign_in):
+    """It comes here from a figure, with the title filled in, also where no meeting is planned yet."""
+    staff, board = sign_in("petra"), house.board.id
+    there = staff.get("/meetings/proposals?title=Segmentation").text
+    assert 'value="Segmentation"' in there
+    asked = {"body": board, "title": "Segmentation", "purpose": "Choose two kinds of patients."}
+    assert "Add to the next agenda" in staff.post("/meetings/proposals", data=asked, follow_redirects=True).text
+
+
+def test_members_propose_and_the_secretariat_takes_over_by_one_press(house, sign_in):
+    hana, staff = sign_in("hana", f"seat:{house.seats['hana_seat']}"), sign_in("petra")
+    board = house.board.id
+    vague = {"body": board, "title": "Miscellaneous", "purpose": "Talk."}
+    assert "does not say" in hana.post("/meetings/proposals", data=vague).text
+    asked = vague | {"title": "Shared ambulance"}
+    assert hana.post("/meetings/proposals", data=asked).status_code == 303
+    assert sign_in("grace").post("/meetings/proposals", data=asked).status_code == 422, "not of this body"
+    assert "Proposed for an agenda: Shared ambulance" in staff.get("/").text
+    early = staff.post("/meetings/proposals/1/take", follow_redirects=True)
+    assert "Plan one here, then add the proposal." in early.text
+    key = plan(house, body=get_body_by_id(board)).id
+    assert "1 proposed item" in staff.get(f"/meetings/{key}").text
+    pressed(staff, staff.get("/meetings/proposals").text, "Add to the next agenda")
+    item = list_items(key)[2]
+    assert (item.title, item.purpose) == ("Shared ambulance", "Talk.")
+    item_id = item.id
+    assert "<p>On an agenda</p>" in hana.get("/meetings/proposals").text, "which nobody reads before the notice"
+    assert "on the agenda of: Board meeting" in db.session.scalar(
+        select(Mail.text).where(Mail.key.startswith("proposal"))
+    )
+    assert "already been answered" in staff.post("/meetings/proposals/1/take").text
+    remove_item(house["staff"], db.session.get_one(AgendaItem, item_id))
+    assert staff.post("/meetings/proposals/1/turn-down").status_code == 422
+    long = "The region has one. " * 101
+    assert long.strip() in staff.post("/meetings/proposals/1/turn-down", data={"reason": long}).text, "it stays"
+    assert staff.post("/meetings/proposals/1/turn-down", data={"reason": "The region has one."}).status_code == 303
+    assert "The region has one." in hana.get("/meetings/proposals").text
+
+
+def test_a_cancelled_meeting_is_planned_anew_with_its_whole_agenda(house, sign_in):
+    """The only meeting of the board falls to a storm: nothing is typed again, and no minutes of it are approved."""
+    meeting = plan(house)
+    call_meeting(house["staff"], meeting)
+    cancel_meeting(house["staff"], meeting, reason="Storm")
+    key, staff = meeting.id, sign_in("petra")
+    page = staff.get(f"/meetings/{key}").text
+    for button in ("Plan it again", "Plan the meeting"):
+        page = pressed(staff, page, button)
+    again = get_meeting(key + 1)
+    assert again.starts_at == START + timedelta(weeks=1)
+    assert [item.title for item in list_items(again.id)] == ["Room for the secretariat", "Calendar"]
+
+
+def test_the_month_in_a_title_moves_on_whatever_language_the_secretary_reads(house, sign_in):
+    get_cluster().locale = "pt_PT"
+    db.session.get_one(User, house.people["petra"]).locale = "en"
+    with clock.frozen_at(AFTER):
+        key = hold(house, title="Direção de novembro de 2026").id
+        db.session.commit()
+        assert 'value="Direção de janeiro de 2027"' in sign_in("petra").get(f"/meetings/new?after={key}").text
+
+
+@pytest.mark.parametrize("withdrawn", [False, True])
+def test_papers_and_vote_go_along_although_the_title_is_worded_anew(house, sign_in, withdrawn):
+    meeting, vote = plan(house), vote_on(house, opened=False)
+    item = list_items(meeting.id)[0]
+    add_papers(house["staff"], find_place("agenda_item", item.id), [Upload("Offers.txt", b"A and B")])
+    call_meeting(house["staff"], meeting)
+    attach_vote(house["staff"], item, vote.id)
+    cancel_meeting(house["staff"], meeting, reason="Storm")
+    if withdrawn:
+        withdraw_vote(house["staff"], vote, reason="The offer has changed.")
+    key, voted, staff = meeting.id, None if withdrawn else vote.id, sign_in("petra")
+    form = next(
+        form for form in html.fromstring(staff.get(f"/meetings/new?after={key}").text).forms if form.xpath(AGENDA)
+    )
+    form.fields["agenda"] = form.fields["agenda"].replace("Room for the", "Rooms for the")
+    staff.post("/meetings/new", data=dict(form.form_values()))
+    again = list_items(key + 1)[0]
+    assert (again.title, again.vote_id) == ("Rooms for the secretariat", voted)
+    assert [paper.title for paper in papers_of("agenda_item", again.id)] == ["Offers"]
+
+
+def test_a_meeting_may_end_after_midnight_and_no_afternoon_is_taken_for_one(house, sign_in):
+    staff = sign_in("petra")
+    form = {"body": house.board.id, "title": "Storm", "day": "2026-11-30", "mode": "online"}
+    page = staff.post("/meetings/new", data=form | {"starts": "22:00", "ends": "01:30"}).location
+    assert "\u2013 01:30" in staff.get(page).text
+    slip = staff.post("/meetings/new", data=form | {"starts": "14:00", "ends": "04:00"})
+    assert (slip.status_code, "must end after it starts" in slip.text) == (422, True)
+
+
+def test_only_what_nobody_dealt_with_was_not_reached(house, sign_in):
+    """A vote that was prepared and never held goes to the next agenda with its item."""
+    with clock.frozen_at(AFTER):
+        meeting, vote = hold(house), vote_on(house, opened=False)
+        first, second = list_items(meeting.id)
+        attach_vote(house["staff"], first, vote.id)
+        keys, staff = (first.id, second.id), sign_in("petra")
+        assert staff.get(f"/meetings/{meeting.id}/minutes/edit").text.count("Not reached") == 2
+        write_minute(house["staff"], db.session.get_one(AgendaItem, keys[1]), "Noted.")
+        marked = [staff.post(f"/meetings/items/{key}/outcome", data={"outcome": "not_reached"}) for key in keys]
+        assert [answer.status_code for answer in marked] == [303, 409]
+
+
+def test_an_item_whose_vote_was_withdrawn_comes_on_the_next_agenda(house):
+    with clock.frozen_at(AFTER):
+        meeting, vote = hold(house), vote_on(house)
+        first, _second = list_items(meeting.id)
+        attach_vote(house["staff"], first, vote.id)
+        assert list_left(meeting) == []
+        withdraw_vote(house["staff"], vote, reason="The offer has changed.")
+        assert list_left(meeting) == [first]
+
+
+def test_an_item_whose_vote_expired_comes_on_the_next_agenda(house):
+    with clock.frozen_at(AFTER):
+        meeting, vote = hold(house), vote_on(house, opened=False)
+        first, _second = list_items(meeting.id)
+        attach_vote(house["staff"], first, vote.id)
+        announce_vote(house["staff"], vote, expires_at=AFTER + timedelta(days=5))
+        assert list_left(meeting) == []
+    with clock.frozen_at(AFTER + timedelta(days=6)):
+        assert list_left(meeting) == [first]
+
+
+def test_an_item_that_was_reached_after_all_says_so_although_it_has_minutes(house, sign_in):
+    with clock.frozen_at(AFTER):
+        meeting, staff = hold(house).id, sign_in("petra")
+        key = list_items(meeting)[1].id
+        assert staff.post(f"/meetings/items/{key}/outcome", data={"outcome": "not_reached"}).status_code == 303
+        write_minute(house["staff"], db.session.get_one(AgendaItem, key), "The dates are noted.")
+        db.session.commit()
+        pressed(staff, staff.get(f"/meetings/{meeting}/minutes/edit").text, "It was discussed after all")
+        assert db.session.get_one(AgendaItem, key).outcome is None
+
+
+def test_a_vote_that_went_along_stays_when_its_item_is_edited(house, sign_in):
+    with clock.frozen_at(AFTER):
+        meeting, vote = hold(house).id, vote_on(house, opened=False).id
+        first = list_items(meeting)[0]
+        attach_vote(house["staff"], first, vote)
+        note_outcome(house["staff"], first, Outcome.NOT_REACHED)
+        db.session.commit()
+        staff = sign_in("petra")
+        pressed(staff, staff.get(f"/meetings/new?after={meeting}").text, "Plan the meeting")
+        again = next(item for item in list_items(meeting + 1) if item.vote_id == vote)
+        [form] = (
+            form
+            for form in html.fromstring(staff.get(f"/meetings/items/{again.id}/edit").text).forms
+            if "vote" in form.fields
+        )
+        assert form.fields["vote"] == str(vote)
+
+
+def test_sealed_minutes_hold_when_a_later_meeting_decides_what_they_did_not_reach(house, sign_in):
+    """The vote goes to the next agenda with its item; its result is no part of the earlier minutes."""
+    with clock.frozen_at(AFTER):
+        meeting, vote = hold(house), vote_on(house, opened=False)
+        first = list_items(meeting.id)[0]
+        attach_vote(house["staff"], first, vote.id)
+        note_outcome(house["staff"], first, Outcome.NOT_REACHED)
+        minute(house, meeting)
+        first.minute = ""
+        circulate(house["staff"], meeting)
+    with clock.frozen_at(AFTER + timedelta(days=11)):
+        approve(house["staff"], meeting)
+        open_vote(house["staff"], vote, closes_at=clock.now() + timedelta(hours=1), recusals={})
+    with clock.frozen_at(AFTER + timedelta(days=12)):
+        number, staff = declare(house["staff"], vote).number, sign_in("petra")
+        db.session.commit()
+        assert check_minutes().faults == ()
+        page = staff.get(f"/meetings/{meeting.id}/minutes").text
+    assert "Not reached. It is moved to the next agenda." in page
+    assert ("changed after its approval" in page, number in page) == (False, False)
+
+
+def test_a_vote_stays_with_its_subject_when_the_agenda_is_written_anew(house):
+    """Other words for the same keep it; another office, or another year, is another question."""
+    written = ("Election of our treasurer", "Election of the auditor", "Election of the treasurer 2028")
+    kept = []
+    for title in written:
+        meeting, vote = plan(house, agenda=[("Election of the treasurer", ItemKind.DECISION, "Elect.")]), vote_on(house)
+        list_items(meeting.id)[0].vote_id = vote.id
+        db.session.flush()
+        write_agenda(house["staff"], meeting, [ItemText(title, "Elect.", kind=ItemKind.DECISION)])
+        kept.append(list_items(meeting.id)[0].vote_id == vote.id)
+    assert kept == [True, False, False]

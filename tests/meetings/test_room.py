@@ -1,0 +1,227 @@
+"""The register of presence: one list that quorum, votes and minutes count from."""
+
+from datetime import timedelta
+
+import pytest
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Role
+from govern.kernel.canonical import canonical_text
+from govern.kernel.errors import RuleBrokenError
+from govern.meetings.actions.corrections import rename_attendee
+from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.register import add_attendee, mark, mark_rest, record_attendance, take_minutes
+from govern.meetings.queries.participation import attendance
+from govern.meetings.queries.register import votes_here
+from govern.meetings.queries.sheets import get_meeting, get_sheet, list_attendance, list_items
+from govern.meetings.rules.course import Duty, Mark, Presence
+from govern.meetings.rules.ending import who_presided
+from govern.meetings.rules.quorum import stored
+from govern.people.members.models import Member
+from govern.voting.bylaws.actions import adopt_ordinary
+from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.proxies.models import Proxy
+from tests import factories as make
+from tests.support import meetings as material
+from tests.support.meetings import START
+
+pytestmark = pytest.mark.usefixtures("app")
+
+
+@pytest.fixture
+def house():
+    return material.found()
+
+
+def lines(meeting):
+    return {line.name: line for line in list_attendance(meeting.id)}
+
+
+def test_the_room_is_counted_from_one_register(house):
+    """A board of three seats: two come, one leaves and comes back."""
+    meeting = material.hold(house)
+    people = lines(meeting)
+    with clock.frozen_at(START):
+        for name in ("Hana", "Owen"):
+            mark(house["staff"], people[name], Mark.HERE)
+    with clock.frozen_at(START + timedelta(minutes=40)):
+        mark(house["staff"], people["Owen"], Mark.OUT)
+        assert votes_here(get_sheet(meeting.id)) == {house.seats["hana_seat"]}
+        assert stored(meeting.quorum)[0][2:4] == (1, 3)
+        mark(house["staff"], people["Owen"], Mark.ONLINE)
+        assert stored(meeting.quorum)[0][2:4] == (2, 3)
+    assert people["Owen"].presence is Presence.ONLINE
+
+
+def test_the_register_opens_when_people_arrive(house):
+    meeting = material.hold(house)
+    hana = lines(meeting)["Hana"]
+    with clock.frozen_at(START - timedelta(hours=2)), pytest.raises(RuleBrokenError, match="once the meeting"):
+        mark(house["staff"], hana, Mark.HERE)
+    with clock.frozen_at(START - timedelta(minutes=50)):
+        mark(house["staff"], hana, Mark.HERE)
+    assert hana.presence is Presence.PRESENT
+
+
+def test_the_page_opens_with_the_register(house, app):
+    """People arrive at half past one for a meeting at two: they are noted, and nothing is minuted yet."""
+    meeting = material.hold(house).id
+    staff, page = app.test_client().as_user(house.people["petra"]), f"/meetings/{meeting}/minutes/edit"
+    with clock.frozen_at(START - timedelta(minutes=30)):
+        assert "Who is here" in staff.get(f"/meetings/{meeting}").text
+        shown = staff.get(page).text
+        assert "Hana: Here" in shown
+        assert "<textarea" not in shown
+    with clock.frozen_at(START - timedelta(hours=3)):
+        assert staff.get(page).status_code == 409
+
+
+def test_a_proxy_for_the_meeting_brings_a_vote_into_the_room(house):
+    """Grace cannot come to the assembly and gives Hana her member's vote in writing.
+
+    It counts for the quorum in sight only where ordinary decisions allow proxies; otherwise the vote would have none.
+    """
+    meeting = material.hold(house, body=house.assembly)
+    rule = adopt_ordinary(house["staff"], house.assembly)
+    paper = Proxy(
+        member_id=house.members["M03"],
+        holder_id=house.people["hana"],
+        holder_name="Hana",
+        meeting_id=meeting.id,
+        document="Letter of 1 November, in the folder of the assembly",
+        granted_at=START,
+        granted_by="Grace",
+        accepted_at=START,
+    )
+    db.session.add(paper)
+    with clock.frozen_at(START):
+        mark(house["staff"], lines(meeting)["Hana"], Mark.HERE)
+        assert votes_here(get_sheet(meeting.id)) == {house.members["M01"]}
+        rule.terms = canonical_text(Terms(proxies=1).to_dict())
+        assert votes_here(get_sheet(meeting.id)) == {house.members["M01"], house.members["M03"]}
+        paper.revoked_at = START
+        assert votes_here(get_sheet(meeting.id)) == {house.members["M01"]}
+
+
+def test_what_is_put_right_on_the_list_counts_at_once(house, app):
+    """Hana was noted by mistake, and whoever came for Clinic M01 with a misspelt name."""
+    meeting = material.hold(house, body=house.assembly)
+    with clock.frozen_at(START):
+        mark(house["staff"], lines(meeting)["Hana"], Mark.HERE)
+    with clock.frozen_at(START + timedelta(minutes=40)):
+        mark(house["staff"], lines(meeting)["Hana"], Mark.OUT)
+        record_attendance(house["staff"], meeting, {lines(meeting)["Hana"].id: Presence.ABSENT})
+        guest = {"name": "Ada", "organisation": "Clinic MO1", "presence": Presence.PRESENT}
+        ada = add_attendee(house["staff"], meeting, **guest)
+        assert stored(meeting.quorum)[0].here == 0
+        rename_attendee(house["staff"], ada, name="Ada", organisation="Clinic M01")
+        assert stored(meeting.quorum)[0].here == 1
+        shown = app.test_client().as_user(house.people["petra"]).get(f"/meetings/{meeting.id}/minutes").text
+    assert "left at" not in shown
+
+
+def test_whoever_was_put_on_the_list_by_hand_can_take_the_minutes(house):
+    meeting, staff = material.hold(house), house["staff"]
+    with clock.frozen_at(START):
+        add_attendee(staff, meeting, name=staff.name, organisation=staff.label, presence=Presence.PRESENT)
+        take_minutes(staff, meeting)
+    assert lines(meeting)[staff.name].duty is Duty.MINUTES
+
+
+def test_the_minutes_name_guests_apart(house, app):
+    """Three seats: a reader who compares the list with the quorum finds the same number. A chair is no guest."""
+    assembly, meeting = material.hold(house, body=house.assembly).id, material.hold(house)
+    with clock.frozen_at(START):
+        mark_rest(house["staff"], meeting, Presence.PRESENT)
+        guest = {"name": "Ada", "organisation": "Bank", "presence": Presence.ONLINE}
+        add_attendee(house["staff"], meeting, **guest)
+        shown = app.test_client().as_user(house.people["petra"]).get(f"/meetings/{meeting.id}/minutes").text
+        mark_rest(house["staff"], get_meeting(assembly), Presence.PRESENT)
+        all_there = app.test_client().as_user(house.people["petra"]).get(f"/meetings/{assembly}/minutes").text
+    assert ("Present (3):" in shown, "Guests (1):" in shown, "Online (" in shown) == (True, True, False)
+    assert "Present (4):" in all_there
+
+
+def test_the_end_is_noted_when_it_comes_and_can_be_taken_back(house, app):
+    meeting = material.hold(house).id
+    staff, page = app.test_client().as_user(house.people["petra"]), f"/meetings/{meeting}/minutes/edit"
+    end, read = f"/meetings/{meeting}/end", f"/meetings/{meeting}/minutes"
+    with clock.frozen_at(START - timedelta(minutes=5)):
+        assert staff.post(end).status_code == 409
+    with clock.frozen_at(START + timedelta(minutes=100)):
+        assert "End the meeting" in staff.get(page).text
+        staff.post(end)
+        assert "to 15:40" in staff.get(read).text
+        assert "Continue the meeting" in staff.get(page).text
+        staff.post(end, data={"over": "no"})
+        assert "Put to the vote" in staff.get(page).text
+    with clock.frozen_at(START + timedelta(days=1)):
+        assert "End the meeting" not in staff.get(page).text
+        assert staff.post(end).status_code == 409
+        assert "to 16:00" in staff.get(read).text, "what was planned, as nobody noted anything else"
+
+
+def test_circulating_shows_what_goes_out_and_what_does_not_fit(house, app):
+    """The chair is noted as excused, and the text lets it speak; the vote was cast online by somebody in the room."""
+    meeting = material.hold(house)
+    with clock.frozen_at(START + timedelta(hours=3)):
+        people = lines(meeting)
+        mark(house["staff"], people["Irene"], Mark.EXCUSED)
+        for name in ("Hana", "Owen"):
+            mark(house["staff"], people[name], Mark.HERE)
+        for item in list_items(meeting.id):
+            write_minute(house["staff"], item, "Irene left the room for this item.")
+        shown = app.test_client().as_user(house.people["petra"]).get(f"/meetings/{meeting.id}/circulate").text
+    assert "Item 1 mentions Irene, who is recorded as absent." in shown
+    assert "Irene left the room for this item." in shown.split("<article")[1]
+
+
+def test_an_excuse_is_no_truancy(house):
+    """Clinic M03 comes to one assembly of three, excuses itself from one, and stays away from one."""
+    held = []
+    for week, made in enumerate((Mark.HERE, Mark.EXCUSED, Mark.ABSENT)):
+        start = START + timedelta(weeks=week)
+        meeting = material.hold(house, body=house.assembly, start=start)
+        with clock.frozen_at(start):
+            mark(house["staff"], lines(meeting)["Grace"], made)
+        held.append(start)
+    with clock.frozen_at(held[-1] + timedelta(days=1)):
+        row = db.session.execute(attendance(house.members["M03"], START, held[-1] + timedelta(days=1))).one()
+    assert tuple(row) == (1, 3, 1)
+
+
+def test_the_chair_of_the_board_presides_over_the_assembly(house):
+    """Invited though it has no vote there, and counted by no quorum; without a word noted it has presided."""
+    meeting = material.hold(house, body=house.assembly)
+    people = lines(meeting)
+    assert list(people) == ["Irene", "Hana", "Owen", "Grace"]
+    with clock.frozen_at(START):
+        for name in ("Irene", "Hana"):
+            mark(house["staff"], people[name], Mark.HERE)
+    assert stored(meeting.quorum)[0][2:4] == (1, 3)
+    assert who_presided(people.values()).name == "Irene"
+
+
+def test_an_alternate_takes_the_place_of_a_delegate_at_the_door(house, app):
+    """Grace does not come; Rita does, by one press, and brings the member's vote. A board has no alternates."""
+    rita = make.delegate(db.session.get_one(Member, house.members["M03"]), "Rita", role=Role.ALTERNATE).id
+    key, board = (material.hold(house, body=body).id for body in (house.assembly, house.board))
+    staff = app.test_client().as_user(house.people["petra"])
+    with clock.frozen_at(START):
+        assert "Rita is here" in staff.get(f"/meetings/{key}/attendance/people").text
+        assert "Rita" not in staff.get(f"/meetings/{board}/attendance/people").text
+        assert staff.post(f"/meetings/{key}/attendance/alternates", data={"person": rita}).status_code == 303
+        assert votes_here(get_sheet(key)) == {house.members["M03"]}
+        assert f'value="{rita}"' not in staff.get(f"/meetings/{key}/attendance/people").text
+
+
+def test_a_text_that_is_refused_is_not_called_saved(house, app):
+    item = list_items(material.hold(house).id)[0].id
+    typed = {f"minute{item}-minute": "A word. " * 13_000}
+    with clock.frozen_at(START + timedelta(hours=1)):
+        staff = app.test_client().as_user(house.people["petra"])
+        shown = staff.post(f"/meetings/items/{item}/typed", data=typed, headers={"HX-Request": "true"}).text
+    assert "The text is not saved yet." in shown
+    assert "Saved 15:00" not in shown
+    assert 'data-saved="no"' in shown

@@ -1,0 +1,376 @@
+"""From application to member; classes, restrictions, suspension; composition; who votes."""
+
+from datetime import date, timedelta
+
+import pytest
+from sqlalchemy import func, select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.kernel.errors import RuleBrokenError
+from govern.meetings.models import AgendaItem, Meeting
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.people import list_representatives
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.actions.applications import add_criterion, conclude
+from govern.people.members.actions.composition import add_minimum
+from govern.people.members.actions.register import add_licence, add_site
+from govern.people.members.actions.status import (
+    apply_due_changes,
+    assign_class,
+    move_member,
+    restrict_vote,
+    save_class,
+    set_by_laws,
+)
+from govern.people.members.models import Application, Category, Member
+from govern.people.members.queries.needs import pending_items
+from govern.people.members.queries.register import list_roll
+from govern.people.members.rules import MemberStatus, why_no_vote
+from govern.people.members.rules.rights import ByLaws
+from govern.services.notifications.actions.words import day_text
+from govern.services.notifications.models import Mail
+from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.votes.actions.casting import cast_ballot
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import open_vote, prepare_vote
+from govern.voting.votes.models import Ballot, Elector
+from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.rules.course import Choice
+from tests import factories
+
+TODAY = date(2026, 11, 20)
+
+
+@pytest.fixture
+def house(app, at_d):
+    """A cluster with two clinics and a board of three members' seats."""
+    factories.cluster()
+    care = factories.college()
+    clinics = factories.category("CLI", "Clinics", care, "chair")
+    rows = {name: factories.member(clinics, f"M0{n}", name) for n, name in enumerate(("North", "South", "East"), 1)}
+    board = factories.body("BOARD", "Board", BodyKind.BOARD)
+    seats = {
+        name: factories.seat(board, n, f"Board: {name}", member_id=row.id)
+        for n, (name, row) in enumerate(rows.items(), 1)
+    }
+    people = {f"seat {name}": factories.seat_holder(seat) for name, seat in seats.items()}
+    staff = factories.staff()
+    rule = {
+        "criteria": [{"name": "Board", "count": "heads", "base": "cast", "threshold": "2/3", "comparison": "at_least"}],
+        "quorum": [],
+    }
+    store_version(
+        SYSTEM,
+        ProfileDraft(
+            code="admission",
+            name="Admission",
+            body=board,
+            rule=rule,
+            counting="heads",
+            opening_days=0,
+            review_days=0,
+            source="Statutes",
+            in_force_from=date(2026, 1, 1),
+        ),
+    )
+    add_criterion(SYSTEM, question="Do you hold a licence?", evidence="Number")
+    keys = {name: row.id for name, row in rows.items()} | {f"S {name}": seat.id for name, seat in seats.items()}
+    keys |= {name: person.id for name, person in people.items()} | {"staff": staff.id, "board": board.id}
+    return keys | {"category": clinics.id}
+
+
+def member(house, name):
+    return db.session.get(Member, house[name])
+
+
+def browse(app, house):
+    return app.test_client().as_user(house["staff"], "staff")
+
+
+def on_roll(day=TODAY):
+    return {row.name: row for row in list_roll(day)}
+
+
+def applied(app, **given):
+    """An application sent on the public page; returns the address of its own page."""
+    client = app.test_client()
+    assert "Do you hold a licence?" in client.get("/members/apply?category=CLI").text
+    values = {"name": "Bright Arch", "contact": "Noor", "email": "noor@example.org", "units": "5", "answer_1": "CL-1"}
+    values |= {"inside_territory": "y", "licence": "CL-1", "country": "PT"} | given
+    answer = client.post("/members/apply?category=CLI", data=values)
+    assert answer.status_code == 303, answer.text
+    return answer.location
+
+
+def decide(app, house, vote_id, *choices):
+    """Open the vote, let the seats answer, declare it."""
+    vote = get_vote(vote_id)
+    open_vote(SYSTEM, vote, closes_at=clock.now() + timedelta(hours=1), recusals={})
+    for name, choice in zip(("North", "South", "East"), choices, strict=True):
+        person = db.session.get(factories.User, house[f"seat {name}"])
+        seat = house[f"S {name}"]
+        actor = factories.actor_of(
+            person, factories.Capacity.SEAT, factories.Role.SEAT, seat_id=seat, body_id=house["board"]
+        )
+        cast_ballot(actor, vote, choice)
+    with clock.frozen_at(clock.now() + timedelta(hours=2)):
+        declare(SYSTEM, get_vote(vote_id))
+    db.session.commit()
+
+
+def brought_to_the_board(app, house):
+    """The application examined and proposed by the secretariat in the browser; (address of its page, vote)."""
+    address = applied(app)
+    key = db.session.scalar(select(Application.id))
+    client, at = browse(app, house), f"/members/applications/{key}"
+    assert client.post(f"{at}/complete").status_code == 303
+    assert client.post(f"{at}/propose").status_code == 422
+    assert client.post(f"{at}/examine", data={"finding_1": "met", "reason_1": ""}).status_code == 303
+    assert client.post(f"{at}/propose").status_code == 303
+    return address, db.session.get(Application, key).vote_id
+
+
+def test_the_public_form_never_tells_who_has_applied(app, house):
+    """A rival types the name of an applicant: it sees what every applicant sees, and the first one gets a letter."""
+    address = applied(app)
+    assert applied(app) == address, "who presses twice applies once"
+    visitor, rival = app.test_client(), applied(app, contact="Somebody", email="rival@example.org")
+    assert rival != address
+    shown = visitor.get(rival).text
+    assert "noor@example.org" not in shown
+    letters = {mail.subject: mail.to for mail in db.session.scalars(select(Mail)) if "Another" in mail.subject}
+    assert letters == {"Another application of Bright Arch": "noor@example.org"}
+
+
+def test_an_application_names_a_country_of_the_list(app, house):
+    refused = app.test_client().post("/members/apply?category=CLI", data={"name": "Bright Arch", "country": "Portugal"})
+    assert refused.status_code == 422
+    assert '<option value="PT">Portugal</option>' in refused.text
+
+
+def test_an_application_is_admitted_by_the_boards_vote(app, house):
+    address, vote_id = brought_to_the_board(app, house)
+    visitor = app.test_client()
+    assert "Before the board" in visitor.get(address).text
+    decide(app, house, vote_id, Choice.YES, Choice.YES, Choice.NO)
+    found = db.session.scalar(select(Application))
+    assert (found.outcome, found.decision) == ("admitted", "2026-001")
+    made = db.session.get(Member, found.member_id)
+    assert (made.code, made.status, made.name) == ("M04", MemberStatus.ADMITTED, "Bright Arch")
+    assert made.country == "PT", "chosen from the list that members have, as e-invoices need it"
+    assert "Bright Arch" not in on_roll()
+    key, answer_on = found.id, found.answer_on
+    assert browse(app, house).post(f"/members/applications/{key}/answer", data={"reasons": ""}).status_code == 303
+    received = db.session.scalar(select(Mail.text).where(Mail.key == f"application-received:{key}"))
+    assert f"by {day_text(answer_on)} at the latest" in received
+    assert "is admitted" in db.session.scalar(select(Mail.text).where(Mail.key == f"application-answered:{key}"))
+    assert "Membership begins" in visitor.get(address).text
+
+
+def test_a_refusal_needs_reasons_and_can_be_appealed_in_time(app, house):
+    address, vote_id = brought_to_the_board(app, house)
+    decide(app, house, vote_id, Choice.NO, Choice.NO, Choice.YES)
+    key = db.session.scalar(select(Application.id))
+    client, visitor = browse(app, house), app.test_client()
+    assert "Refused" not in visitor.get(address).text
+    refused = client.post(f"/members/applications/{key}/answer", data={"reasons": " "})
+    assert refused.status_code == 422
+    assert "needs reasons in writing" in refused.text
+    client.post(f"/members/applications/{key}/answer", data={"reasons": "No licence was shown."})
+    assert "No licence was shown." in visitor.get(address).text
+    with clock.frozen_at(clock.now() + timedelta(days=31)):
+        assert "Grounds" not in visitor.get(address).text
+        assert visitor.post(f"{address}/appeal", data={"grounds": "We have one."}).status_code == 422
+    assert visitor.post(f"{address}/appeal", data={"grounds": "We have one."}).status_code == 303
+    assert db.session.get(Application, key).appealed_on == TODAY
+    assert client.post(f"/members/applications/{key}/propose-appeal").status_code == 422  # no rule of the assembly yet
+    application = db.session.get(Application, key)
+    staff = factories.actor_of(db.session.get(factories.User, house["staff"]), Capacity.STAFF, Role.SECRETARIAT)
+    assert [(row.kind, row.due_on) for row in db.session.execute(pending_items(staff))] == [("application", None)]
+    conclude(SYSTEM, application, outcome="rejected", decision="2026-002", on=TODAY, appeal=True)
+    answer = select(Mail).where(Mail.to == "noor@example.org").order_by(Mail.id.desc())
+    assert "The assembly upheld the refusal" in db.session.scalars(answer).first().text
+
+
+def test_reading_the_status_page_writes_nothing_and_a_wrong_link_leads_nowhere(app, house):
+    address = applied(app)
+    client = app.test_client()
+    client.get(address)
+    assert not [s for s in client.statements if not s.lstrip().upper().startswith(("SELECT", "WITH"))]
+    assert client.get(address[:-1] + ("a" if address[-1] != "a" else "b")).status_code == 404
+
+
+def test_the_admission_page_shows_the_share_now_and_after(app, house):
+    for name in ("North", "South", "East"):
+        add_site(SYSTEM, member(house, name), name=name, inside_territory=name != "East")
+    applied(app, inside_territory="")
+    key = db.session.scalar(select(Application.id))
+    text = browse(app, house).get(f"/members/applications/{key}").text
+    assert "2 of 3: 66.6%" in text
+    assert "2 of 4: 50.0%" in text
+    assert '/members/1"' not in text  # all members are of one category, which says nothing of who competes
+    others = factories.category("HOS", "Hospitals")
+    for code in ("M11", "M12", "M13"):
+        factories.member(others, code)
+    assert browse(app, house).get(f"/members/applications/{key}").text.count('/members/1"') == 1
+
+
+def test_a_guest_has_no_vote_and_a_restriction_ends(app, house):
+    guest = save_class(SYSTEM, None, code="GUEST", name="Guest member", votes=False, fee_exempt=True, guest_months=6)
+    assign_class(SYSTEM, member(house, "North"), guest, valid_from=TODAY, reason="Board of 10 November")
+    day = TODAY + timedelta(days=10)
+    restrict_vote(SYSTEM, member(house, "South"), valid_from=TODAY, valid_to=day, reason="Case 3", document="2026-001")
+    rows = on_roll()
+    assert why_no_vote(rows["North"]).startswith("Members of the class Guest")
+    assert "Case 3" in why_no_vote(rows["South"])
+    assert why_no_vote(rows["East"]) == ""
+    assert why_no_vote(on_roll(day + timedelta(days=1))["South"]) == ""
+    assert why_no_vote(on_roll(TODAY - timedelta(days=1))["North"]) == ""
+
+
+def test_history_is_kept_and_every_day_has_its_status(app, house):
+    north = member(house, "North")
+    move_member(SYSTEM, north, MemberStatus.SUSPENDED, on=date(2026, 3, 1), reason="Case 1", document="2026-002")
+    move_member(SYSTEM, north, MemberStatus.ACTIVE, on=date(2026, 5, 1), reason="Case 1 is closed")
+    move_member(SYSTEM, north, MemberStatus.RESIGNED, on=date(2026, 12, 31), reason="Letter of 1 November")
+    statuses = [
+        (row.status if (row := on_roll(day).get("North")) else None)
+        for day in (date(2026, 2, 28), date(2026, 3, 1), date(2026, 5, 1), date(2026, 12, 30), date(2026, 12, 31))
+    ]
+    assert statuses == ["active", "suspended", "active", "active", None]
+    assert north.status is MemberStatus.ACTIVE  # until the day comes
+    with clock.frozen_at(clock.at_local(date(2027, 1, 2), clock.time(9), "Europe/Lisbon")):
+        assert apply_due_changes() == 1
+    assert north.status is MemberStatus.RESIGNED
+    with pytest.raises(RuleBrokenError):
+        move_member(SYSTEM, north, MemberStatus.ACTIVE, on=date(2026, 6, 1), reason="Too early")
+    db.session.commit()
+    text = browse(app, house).get(f"/members/{house['North']}/history").text
+    assert text.count("Case 1") == 2
+
+
+def test_the_list_shows_who_was_suspended_on_a_day(app, house):
+    move_member(SYSTEM, member(house, "North"), MemberStatus.SUSPENDED, on=date(2026, 3, 1), reason="Case 1")
+    move_member(SYSTEM, member(house, "North"), MemberStatus.ACTIVE, on=date(2026, 5, 1), reason="Closed")
+    client = browse(app, house)
+    text = client.get("/members/?status=suspended&on=2026-04-01").text
+    assert "North" in text
+    assert "South" not in text
+    assert "North</bdi>" not in client.get("/members/?status=suspended&on=2026-06-01").text
+
+
+def test_a_resignation_keeps_its_notice(app, house):
+    set_by_laws(SYSTEM, ByLaws(notice_months=3))
+    data = {"status": "resigned", "on": "2026-12-31", "reason": "Letter", "notice_on": "2026-11-02"}
+    client, at = browse(app, house), f"/members/{house['North']}/status"
+    refused = client.post(at, data=data)
+    assert refused.status_code == 422
+    assert "Tue 2 Feb 2027 at the earliest" in refused.text
+    assert client.post(at, data=data | {"on": "2027-02-02"}).status_code == 303
+
+
+def test_an_opened_vote_keeps_its_roll_when_a_class_changes(app, house):
+    _address, vote_id = brought_to_the_board(app, house)
+    open_vote(SYSTEM, get_vote(vote_id), closes_at=clock.now() + timedelta(hours=1), recusals={})
+    move_member(SYSTEM, member(house, "North"), MemberStatus.SUSPENDED, on=TODAY, reason="Case 1")
+    assert db.session.scalars(select(Elector.entitled)).all() == [True, True, True]
+
+
+@pytest.fixture
+def places(house):
+    """Two recovery places with a nursing licence, one travel operator, and a board meeting not called yet."""
+    second = factories.college("II", "Hospitality")
+    recovery, travel = factories.category("REC", "Recovery", second), factories.category("TOU", "Travel", second)
+    villa = factories.member(recovery, "M14", "Villa Quieta Convalescent Centre")
+    thermae = factories.member(recovery, "M16", "Thermae Salvia")
+    factories.member(travel, "M17", "BlueGate")
+    for row in (villa, thermae):
+        add_licence(SYSTEM, row, number=f"RC-{row.code}", scope="nursing", valid_from=date(2020, 1, 1))
+    add_minimum(SYSTEM, label="Recovery places with a nursing licence", category=recovery, scope="nursing", least=2)
+    add_minimum(SYSTEM, label="Travel operators", category=travel, least=1)
+    start = clock.now() + timedelta(days=12)
+    meeting = Meeting(
+        body_id=house["board"],
+        title="Board",
+        starts_at=start,
+        ends_at=start + timedelta(hours=2),
+        created_at=clock.now(),
+    )
+    db.session.add(meeting)
+    liaison = factories.liaison(factories.department())
+    db.session.flush()
+    return house | {"villa": villa.id, "liaison": liaison.id, "meeting": meeting.id}
+
+
+def test_a_resignation_below_the_minimum_alerts_the_board_and_shows_the_liaison(app, places):
+    staff = browse(app, places)
+    data = {"status": "resigned", "on": "2026-11-20", "reason": "Letter of 19 November"}
+    assert staff.post(f"/members/{places['villa']}/status", data=data).status_code == 303
+    mails = db.session.scalars(select(Mail.subject).where(Mail.key.startswith("composition:"))).all()
+    assert mails == ["Below minimum: Recovery places with a nursing licence"] * 3
+    item = db.session.scalar(select(AgendaItem).where(AgendaItem.meeting_id == places["meeting"]))
+    assert item.title == "Composition: Recovery places with a nursing licence"
+    assert "Composition below minimum since Fri 20 Nov 2026" in item.purpose
+    assert "Villa Quieta" in item.purpose
+    liaison = app.test_client().as_user(places["liaison"], "liaison:1")
+    for page in ("/", "/members/composition"):
+        assert "Composition below minimum since Fri 20 Nov 2026" in liaison.get(page).text, page
+
+
+def test_is_told_once_and_ends_when_it_is_met_again(app, places):
+    villa = db.session.get(Member, places["villa"])
+    move_member(SYSTEM, villa, MemberStatus.RESIGNED, on=TODAY, reason="Letter")
+    apply_due_changes()
+    apply_due_changes()
+    assert len(db.session.scalars(select(AgendaItem)).all()) == 1
+    recovery = db.session.scalar(select(Category).where(Category.code == "REC"))
+    third = factories.member(recovery, "M18", "Third Place")
+    add_licence(SYSTEM, third, number="RC-3", scope="nursing", valid_from=date(2021, 1, 1))
+    db.session.commit()
+    assert "below minimum" not in browse(app, places).get("/members/composition").text
+
+
+def test_a_replaced_representative_loses_the_vote_at_once_and_the_new_one_has_it(app, house):
+    assembly = factories.body("GA", "Assembly", BodyKind.ASSEMBLY)
+    half = {"name": "All", "count": "heads", "base": "cast", "threshold": "1/2", "comparison": "more_than"}
+    profile = store_version(
+        SYSTEM,
+        ProfileDraft(
+            code="plain",
+            name="Plain",
+            body=assembly,
+            rule={"criteria": [half], "quorum": []},
+            counting="heads",
+            opening_days=7,
+            review_days=0,
+            source="Statutes",
+            in_force_from=date(2026, 1, 1),
+        ),
+    )
+    old = factories.delegate(member(house, "North"), name="Ada Bell").id
+    motion = draft_motion(SYSTEM, title="A motion", text="We agree.", mover="Board", subjects=[])
+    vote = prepare_vote(SYSTEM, motion, profile)
+    open_vote(SYSTEM, vote, closes_at=clock.now() + timedelta(days=7), recusals={})
+    key, hat = vote.id, f"member:{house['North']}"
+    before = app.test_client().as_user(old, hat)
+    assert "A motion" in before.get("/").text
+    held = db.session.scalar(select(Appointment.id).where(Appointment.user_id == old))
+    form = {"email": "new@example.org", "name": "Cy Dorn", "valid_from": "2026-11-01", "document": "Letter of 1 Nov"}
+    staff = browse(app, house)
+    replaced = staff.post(f"/members/{house['North']}/representatives/{held}/replace", data=form)
+    assert replaced.status_code == 303
+    assert "Notified 4 days late" in staff.get(replaced.location).text
+    assert before.post(f"/votes/{key}/ballot", data={"choice": "yes"}).status_code in {303, 401, 403, 404}
+    assert db.session.scalar(select(func.count()).select_from(Ballot)) == 0
+    assert "A motion" not in before.get("/").text
+    factories.accept(app, "new@example.org")
+    after = app.test_client().as_user("new@example.org", hat)
+    assert "A motion" in after.get("/").text
+
+
+def test_representatives_are_listed_of_whoever_is_appointed(app, house):
+    factories.delegate(member(house, "North"), name="Ada Bell")
+    assert [row.User.name for row in list_representatives(house["North"], TODAY)] == ["Ada Bell"]

@@ -1,0 +1,119 @@
+"""Nobody speaks for a ministry on an interest of its own: somebody else does, and where nobody can, it is noticed."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel.actor import Capacity, Role
+from govern.kernel.errors import RuleBrokenError
+from govern.people.interests.actions import declare
+from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
+from govern.reviews import queries
+from govern.reviews.actions.answering import answer, ask
+from govern.reviews.actions.reminding import remind_departments
+from govern.reviews.actions.starting import record_deemings, start_reviews
+from govern.reviews.queries import pending_items
+from govern.reviews.rules import Answer
+from govern.services.notifications.models import Mail
+from tests import factories as make
+from tests.reviews.test_reviews import DAY_0, _world, budget, decide, on_day, review
+
+SINCE = DAY_0 - timedelta(days=300)
+
+
+@pytest.fixture
+def world(app):
+    with on_day(0):
+        yield _world()
+
+
+def tie(actor, **given):
+    values = {"kind": InterestKind.SUPPLIER, "counterparty": Counterparty.SUBJECT, "name": "Line L4", "since": SINCE}
+    declare(actor, InterestDraft(**values | given), user_id=actor.user_id)
+
+
+def name_deputy(world):
+    department = db.session.get(make.Department, world["tourism"].department_id)
+    person = make.liaison(department, "Marc Olin")
+    return make.actor_of(person, Capacity.LIAISON, Role.LIAISON, department_id=department.id)
+
+
+def needs(actor):
+    return {(row.kind, row.title) for row in db.session.execute(pending_items(actor))}
+
+
+def test_the_deputy_answers_where_the_liaison_has_an_interest(world, app):
+    marc, line = name_deputy(world), review(world, "tourism", "L4")
+    tie(world["tourism"], code="l4")
+    for act in (
+        lambda: answer(world["tourism"], line, answer=Answer.NO_OBJECTION),
+        lambda: ask(world["tourism"], line, "Who bids?"),
+    ):
+        with pytest.raises(RuleBrokenError, match="These can answer: Marc Olin"):
+            act()
+    assert ("review", "Line L4") not in needs(world["tourism"])
+    assert "L4" not in {each.review.subject_code for each in queries.list_waiting(world["tourism"])}
+    assert {("review", "Line L4"), ("review", "Line L2")} <= needs(marc)
+    db.session.commit()
+    key = line.id
+    page = app.test_client().as_user(world["helena"]).get(f"/reviews/{key}").text
+    assert "Marc Olin can answer for the Department of Tourism" in page
+    assert 'name="answer"' not in page
+    answer(marc, review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION)
+
+
+def test_an_interest_in_whoever_supplies_the_line_counts_as_well(world):
+    name_deputy(world)
+    supplier = make.member(make.category())
+    delegate = make.actor_of(make.delegate(supplier), Capacity.MEMBER, Role.DELEGATE, member_id=supplier.id)
+    draft = InterestDraft(InterestKind.SUPPLIER, Counterparty.SUBJECT, "Line L4", SINCE, code="l4")
+    declare(delegate, draft, member_id=supplier.id)
+    tie(world["tourism"], kind=InterestKind.FAMILY, counterparty=Counterparty.MEMBER, member_id=supplier.id)
+    with pytest.raises(RuleBrokenError, match="These can answer: Marc Olin"):
+        answer(world["tourism"], review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION)
+
+
+def test_the_deputy_is_told_why_it_is_asked(world):
+    marc = name_deputy(world)
+    tie(world["tourism"], code="l4")
+    decision, vote, profile = decide("2026-002")
+    start_reviews(decision, vote, profile, budget(marc.department_id, world["health"].department_id))
+    told = {mail.user_id: mail.text for mail in db.session.scalars(select(Mail).order_by(Mail.id))}
+    assert "Line L4" not in told[world["helena"]]
+    assert "Helena Voss cannot answer: conflict of interest" in told[marc.user_id]
+
+
+def test_the_secretariat_hears_where_nobody_can_answer(world, app):
+    tie(world["tourism"], code="l4")
+    assert needs(world["staff"]) == {("deputy", "Line L4")}
+    db.session.commit()
+    with on_day(8):
+        remind_departments()
+        mail = db.session.scalars(select(Mail).where(Mail.user_id == world["petra"])).one()
+        assert "Line L4" in mail.text
+        assert "Line L2" not in mail.text
+        assert "/people" in mail.text
+    key = review(world, "tourism", "L4").id
+    assert (
+        "Nobody can answer for the Department of Tourism"
+        in app.test_client().as_user(world["petra"]).get(f"/reviews/{key}").text
+    )
+
+
+def test_a_question_has_a_day_and_nobody_consents_while_it_waits(world):
+    line = review(world, "health", "L6")
+    ask(world["health"], line, "Which nurses?")
+    ((kind, day),) = {(row.kind, row.due_on) for row in db.session.execute(pending_items(world["staff"]))}
+    assert (kind, day) == ("question", DAY_0 + timedelta(days=21))
+    told = []
+    for number in range(1, 37):
+        before = len(db.session.scalars(select(Mail.id).where(Mail.subject.startswith("Reminder: reply"))).all())
+        with on_day(number):
+            remind_departments()
+            record_deemings()
+        if len(db.session.scalars(select(Mail.id).where(Mail.subject.startswith("Reminder: reply"))).all()) > before:
+            told.append(number)
+    assert told == [19, 22, 29, 36]  # two days before, and every week after
+    assert line.deeming_recorded_at is None

@@ -1,0 +1,135 @@
+"""An objection, the new words, the new vote and the new answer are one story that everybody can follow."""
+
+import pytest
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.reviews import queries as reviews
+from govern.reviews.actions.answering import answer
+from govern.reviews.rules import Answer, Ground
+from govern.tasks.queries import tasks_of
+from govern.tasks.rules import TaskState
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.opening import prepare_vote
+from govern.voting.votes.rules.course import SubjectDraft
+from tests import factories
+from tests.support import votes as story
+from tests.voting.test_annulment import decide
+
+pytestmark = pytest.mark.usefixtures("app", "at_d")
+
+
+@pytest.fixture
+def house(app, at_d):
+    return story.found(weights=False)
+
+
+@pytest.fixture
+def tourism(house):
+    department = factories.department()
+    person = factories.liaison(department)
+    return factories.actor_of(
+        person, Capacity.LIAISON, Role.LIAISON, department_id=department.id, label=department.name
+    )
+
+
+@pytest.fixture
+def budget(house, tourism):
+    """Three lines; Tourism pays half of two, objects to the fairs and agrees to the campaign."""
+    shares = {"L1": {}, "L2": {tourism.department_id: 100}, "L3": {tourism.department_id: 100}}
+    lines = [SubjectDraft("budget_line", code, f"Line {code}", 100, share) for code, share in shares.items()]
+    decision = decide(house, *lines, title="Budget 2027")
+    campaign, fairs = reviews.reviews_of(decision.id)
+    with clock.frozen_at(decision.declared_at):
+        answer(tourism, campaign, answer=Answer.NO_OBJECTION)
+        answer(tourism, fairs, answer=Answer.OBJECTED, ground=Ground.EQUAL_ACCESS, remedy="An open call")
+    return decision, fairs
+
+
+def vote_again(house, tourism, earlier, choice):
+    line = SubjectDraft("budget_line", "L3", "Line L3", 100, {tourism.department_id: 100})
+    motion = draft_motion(
+        house.staff, title="Fairs by open call", text="By open call.", mover="Board", subjects=[line], follows=earlier
+    )
+    vote = story.open_now(house, prepare_vote(house.staff, motion, story.adopt(house, story.simple())))
+    story.cast_all(house, vote, choice)
+    with story.after_closing(vote):
+        return declare(house.staff, vote)
+
+
+@pytest.fixture
+def read(app, house):
+    """What the secretariat reads on a page."""
+    who = house.staff.user_id
+
+    def page(path):
+        db.session.commit()
+        return app.test_client().as_user(who).get(path).get_data(as_text=True)
+
+    return page
+
+
+def test_a_budget_is_not_objected_to_for_ever(budget, read):
+    decision, _fairs = budget
+    number, day = decision.number, decision.declared_at
+    with clock.frozen_at(day):
+        for path in ("/decisions", f"/decisions/{number}"):
+            assert "2 of 3 lines in force" in read(path)
+        assert number in read("/decisions?state=objected")
+
+
+@pytest.mark.parametrize(("choice", "state"), [(story.YES, TaskState.DONE), (story.NO, TaskState.OPEN)])
+def test_the_task_to_meet_it_is_done_once_other_words_are_adopted(house, tourism, budget, choice, state):
+    decision, fairs = budget
+    with clock.frozen_at(decision.declared_at):
+        vote_again(house, tourism, decision, choice)
+        ((task, _owner),) = tasks_of("review", fairs.id)
+        assert task.state is state
+
+
+def test_both_decisions_lead_to_each_other(house, tourism, budget, read):
+    decision, _fairs = budget
+    with clock.frozen_at(decision.declared_at):
+        again = vote_again(house, tourism, decision, story.YES)
+    day, pair = again.declared_at, [(each.number, each.vote_id) for each in (decision, again)]
+    with clock.frozen_at(day):
+        for (number, vote_id), (other, _vote) in (pair, reversed(pair)):
+            for path in (f"/decisions/{number}", f"/votes/{vote_id}"):
+                assert f'href="/decisions/{other}"' in read(path)
+
+
+def test_the_ministry_reads_its_objection_and_the_new_words_before_it_answers(app, house, tourism, budget):
+    decision, _fairs = budget
+    with clock.frozen_at(decision.declared_at):
+        again = vote_again(house, tourism, decision, story.YES)
+    ((key, day),) = [(each.id, each.notified_at) for each in reviews.reviews_of(again.id)]
+    who = tourism.user_id
+    db.session.commit()
+    with clock.frozen_at(day):
+        page = app.test_client().as_user(who).get(f"/reviews/{key}").get_data(as_text=True)
+    told = ["You objected on", "An open call", "By open call.", "Your share:", "No objection", "Object", "Ask"]
+    places = [page.index(words) for words in told]
+    assert places == sorted(places)
+
+
+def test_the_secretariat_writes_the_line_anew_without_the_others(budget, read):
+    decision, fairs = budget
+    day, earlier, objection = decision.declared_at, decision.vote_id, fairs.id
+    with clock.frozen_at(day):
+        assert f"/votes/new?follows={earlier}&amp;part=L3" in read(f"/reviews/{objection}")
+        form = read(f"/votes/new?follows={earlier}&part=L3")
+        assert 'value="L3"' in form
+        assert 'value="L2"' not in form
+
+
+def test_an_objection_leads_to_the_vote_that_answers_it(house, tourism, budget, read):
+    decision, fairs = budget
+    with clock.frozen_at(decision.declared_at):
+        again = vote_again(house, tourism, decision, story.YES)
+    day, number, objection = again.declared_at, again.number, fairs.id
+    with clock.frozen_at(day):
+        page = read(f"/reviews/{objection}")
+    assert f'href="/decisions/{number}"' in page
+    assert "/votes/new" not in page

@@ -1,0 +1,243 @@
+"""Mail as providers take it: tokens of Microsoft 365, any letter in a password, and limits that blame no recipient.
+
+The token service and the mail server run on this machine.
+"""
+
+import json
+import socket
+import threading
+from base64 import b64decode, b64encode
+from datetime import timedelta
+from email import message_from_bytes, policy
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from urllib.parse import parse_qsl
+
+import pytest
+from aiosmtpd.controller import Controller
+from aiosmtpd.smtp import AuthResult
+from sqlalchemy import select
+
+from govern import config
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.services.audit.models import AuditEntry
+from govern.services.notifications.actions import signing_in
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.actions.sending import send_due
+from govern.services.notifications.models import Mail
+from tests import factories
+
+OFFICE, PASSWORD, SECRET = "office@example.org", "coração§ [1]", "Xy8Q~se.cr+et&"
+APPLICATION = {"tenant": "our-tenant", "client": "govern-1", "secret": SECRET, "mailbox": OFFICE}
+
+
+class Provider:
+    """A mail server that insists on a date; ``refusals``: what it answers to MAIL, RCPT or DATA instead of OK."""
+
+    def __init__(self):
+        self.got, self.refusals, self.sign_ins = [], {}, 0
+        self.password, self.secret, self.tokens, self.takes_tokens = PASSWORD, SECRET, [], True
+
+    def authenticate(self, _server, _session, _envelope, _how, data):
+        self.sign_ins += 1
+        right = (data.login.decode(), data.password.decode()) == (OFFICE, self.password)
+        return AuthResult(success=right, handled=False)
+
+    async def auth_XOAUTH2(self, server, arguments):
+        proofs = [f"user={OFFICE}\x01auth=Bearer {token}\x01\x01".encode() for token in self.tokens]
+        if self.takes_tokens and b64decode(arguments[1]) in proofs:
+            return AuthResult(success=True)
+        assert await server.challenge_auth(b64encode(b'{"status":"401"}'), encode_to_b64=False) == b""
+        return AuthResult(success=False, handled=False, message="535 5.7.3 Authentication unsuccessful")
+
+    async def handle_MAIL(self, _server, _session, envelope, address, _options):
+        if "MAIL" not in self.refusals:
+            envelope.mail_from = address
+        return self.refusals.get("MAIL", "250 OK")
+
+    async def handle_RCPT(self, _server, _session, envelope, address, _options):
+        envelope.rcpt_tos.append(address)
+        return self.refusals.get(address) or self.refusals.get("RCPT", "250 OK")
+
+    async def handle_DATA(self, _server, _session, envelope):
+        message = message_from_bytes(envelope.content, policy=policy.default)
+        if not (message["Date"] and message["Message-ID"]):
+            return "550 5.7.1 not RFC 5322 compliant"
+        if "DATA" not in self.refusals:
+            self.got.append(message)
+        return self.refusals.get("DATA", "250 OK")
+
+
+class Tokens(BaseHTTPRequestHandler):
+    """The token service of the provider."""
+
+    def do_POST(self):
+        provider = self.server.provider
+        asked = dict(parse_qsl(self.rfile.read(int(self.headers["Content-Length"])).decode()))
+        right = self.path == "/our-tenant/token" and asked == {
+            "grant_type": "client_credentials",
+            "client_id": "govern-1",
+            "client_secret": provider.secret,
+            "scope": "https://outlook.office365.com/.default",
+        }
+        answer = {"error_description": "AADSTS7000222: The client secret has expired. Trace ID: 1"}
+        if right:
+            provider.tokens.append(f"token-{len(provider.tokens)}")
+            answer = {"access_token": provider.tokens[-1], "expires_in": 3599}
+        self.send_response(200 if right else 401)
+        self.end_headers()
+        self.wfile.write(json.dumps(answer).encode())
+
+
+@pytest.fixture
+def provider(request, monkeypatch):
+    """It stands in the place of Microsoft too. The parameter: ways to sign in that it does not offer."""
+    found = Provider()
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        found.port = probe.getsockname()[1]
+    how = {"authenticator": found.authenticate, "auth_require_tls": False}
+    mails = Controller(found, "127.0.0.1", found.port, auth_exclude_mechanism=getattr(request, "param", []), **how)
+    with HTTPServer(("127.0.0.1", 0), Tokens) as tokens:
+        tokens.provider = found
+        monkeypatch.setenv("no_proxy", "127.0.0.1")
+        monkeypatch.setattr(signing_in, "MICROSOFT_SERVER", f"127.0.0.1:{found.port}")
+        monkeypatch.setattr(signing_in, "TOKEN_URL", f"http://127.0.0.1:{tokens.server_port}/{{tenant}}/token")
+        threading.Thread(target=tokens.serve_forever, args=[0.01]).start()
+        mails.start()
+        yield found
+        mails.stop()
+        tokens.shutdown()
+
+
+@pytest.fixture
+def administrator(lite_app):
+    return _administrator(lite_app)
+
+
+def _administrator(app):
+    factories.cluster()
+    person = factories.user(email="ada@example.org")
+    factories.appointment(person, Capacity.STAFF, Role.ADMIN)
+    db.session.commit()
+    return app.test_client().as_user(person, "staff")
+
+
+def save(administrator, provider, **changed):
+    given = {"host": "127.0.0.1", "port": provider.port, "user": OFFICE, "password": PASSWORD, "sender": OFFICE}
+    return administrator.post("/settings/mail", data=given | changed)
+
+
+def send(*names, after=timedelta(), **given):
+    """Queue a mail to each, and let the worker send what is due ``after`` some time; how many were taken."""
+    with clock.frozen_at(clock.now() + after):
+        for name in names:
+            queue_mail(key=name, to=f"{name}@example.org", subject="Hello", text="Hello\n", **given)
+        db.session.commit()
+        return send_due(config.current())
+
+
+def assert_paused(client, told):
+    """Home and the settings say why, and no mail or recipient is held against."""
+    home = client.get("/").text
+    assert ("No mail goes out" in home, "not work" in home) == (True, False)
+    for page in ("/undelivered", "/settings/", "/settings/mail"):
+        assert told in client.get(page).text
+    assert "Send again" not in client.get("/undelivered").text
+    assert set(db.session.execute(select(Mail.tries, Mail.given_up_at).where(Mail.sent_at.is_(None)))) == {(0, None)}
+    db.session.rollback()
+
+
+def test_microsoft_gets_a_token_that_is_kept_until_it_ends(administrator, provider):
+    assert administrator.post("/settings/mail/microsoft", data=APPLICATION).status_code == 303
+    assert (send("a"), len(provider.tokens)) == (1, 1)
+    assert (send("b", after=timedelta(hours=1)), len(provider.tokens)) == (1, 2)
+    shown = administrator.get("/settings/mail/microsoft").text + administrator.get("/settings/mail").text
+    shown += str([vars(entry) for entry in db.session.scalars(select(AuditEntry))])
+    assert ("our-tenant" in shown, "Xy8Q" in shown) == (True, False)
+    assert administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": ""}).status_code == 303
+    other = administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "", "tenant": "theirs"})
+    assert "Type the client secret" in other.text
+    assert "Type the password of" in save(administrator, provider, password="").text, "a secret is no password"
+
+
+def test_what_microsoft_refuses_is_explained_and_not_kept(administrator, provider):
+    wrong = administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "other"})
+    assert ("Microsoft refuses this tenant" in wrong.text, "AADSTS7000222" in wrong.text) == (True, True)
+    provider.takes_tokens = False
+    assert "Check its permissions" in administrator.post("/settings/mail/microsoft", data=APPLICATION).text
+    assert config.current().mail_url == ""
+    provider.takes_tokens = True
+    assert administrator.post("/settings/mail/microsoft", data=APPLICATION).status_code == 303
+    assert len(provider.tokens) == 2, "rights that were given meanwhile are in a new token"
+
+
+def test_an_expired_secret_pauses_the_queue_until_a_new_one_is_saved(app, provider):
+    administrator = _administrator(app)
+    administrator.post("/settings/mail/microsoft", data=APPLICATION)
+    provider.secret = "renewed"
+    assert send("a", "b", after=timedelta(hours=1)) == 0
+    assert_paused(administrator, "The client secret has expired")
+    administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "renewed"})
+    assert "No mail goes out" not in administrator.get("/").text
+    assert send() == 2
+
+
+@pytest.mark.parametrize("provider", [["LOGIN"], ["PLAIN"]], indirect=True)
+def test_a_password_may_have_any_letter(administrator, provider):
+    assert "refuses this user name or password" in save(administrator, provider, password="coração").text
+    assert save(administrator, provider).status_code == 303
+    assert send("a") == 1
+    tried, real = provider.got
+    assert (tried.keys(), tried["From"]) == (real.keys(), real["From"])
+    assert [part.get_content_type() for part in tried.walk()] == [part.get_content_type() for part in real.walk()]
+
+
+def test_a_refused_password_is_not_tried_again_for_every_new_mail(administrator, provider):
+    save(administrator, provider)
+    provider.password, provider.sign_ins = "changed", 0
+    assert (send("a"), send("b", after=timedelta(minutes=5)), provider.sign_ins) == (0, 0, 1)
+    assert_paused(administrator, "cannot sign in to the mail account")
+    assert all("2 mails wait" in administrator.get(page).text for page in ("/", "/undelivered"))
+    provider.password = PASSWORD
+    assert send("link", after=timedelta(minutes=6), urgent=True) == 1, "who waits to sign in gets a try"
+    assert send(after=timedelta(minutes=16)) == 2
+
+
+def test_a_sender_that_cannot_work_is_refused_and_blames_nobody(lite_app, administrator, provider):
+    assert "without accents before the @" in save(administrator, provider, sender="secretaría@example.org").text
+    assert save(administrator, provider, sender="office@müller.example").status_code == 303
+    assert provider.got[0]["Message-ID"].endswith("@xn--mller-kva.example>")
+    config.store(lite_app.config["GOVERN"].instance, {"GOVERN_MAIL_FROM": "secretaría@example.org"})
+    assert send("a") == 0
+    assert_paused(administrator, "cannot be sent from this sender")
+
+
+@pytest.mark.parametrize(
+    ("step", "answer", "told"),
+    [
+        ("DATA", "550 5.4.5 Daily user sending limit exceeded.", "limit of its provider"),
+        ("RCPT", "454 Throttling failure: Daily message quota exceeded", "limit of its provider"),
+        ("DATA", "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException", "limit of its provider"),
+        ("RCPT", "553 5.7.1 Sender address rejected: not owned by user", "from this sender"),
+        ("MAIL", "550 not from you", "from this sender"),
+    ],
+)
+def test_a_refusal_of_the_account_pauses_the_queue_and_loses_no_mail(administrator, provider, step, answer, told):
+    save(administrator, provider)
+    provider.refusals = {step: answer}
+    assert send("a", "b", "c") + send(after=timedelta(hours=1)) == 0
+    assert_paused(administrator, told)
+    provider.refusals = {}
+    assert send(after=timedelta(hours=2)) == 3
+    assert "No mail goes out" not in administrator.get("/").text
+
+
+def test_what_is_about_one_recipient_holds_up_nobody_else(administrator, provider):
+    """Also where the words sound like a limit of ours."""
+    save(administrator, provider)
+    provider.refusals = {"full@example.org": "552 5.2.2 Quota exceeded", "odd@example.org": "550 Daily limit reached"}
+    assert send("full", "a") == 1
+    assert "1 e-mail address does not work" in administrator.get("/").text
+    assert (send("odd", "b", "c"), send(after=timedelta(hours=1))) == (0, 2)

@@ -1,0 +1,107 @@
+"""The stage of the cluster as a dated state, and what it allows."""
+
+from dataclasses import replace
+from datetime import date
+
+import pytest
+from sqlalchemy import text
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import SYSTEM
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.services.cluster.actions import record_stage
+from govern.services.cluster.queries import find_stage, list_stages
+from govern.services.cluster.rules import Stage, StageDraft, check_binding
+from govern.voting.bylaws.rules.terms import Terms
+from tests import factories
+from tests.client import refused_by_database
+from tests.support import votes as story
+
+FORM = {"stage": "exploring", "valid_from": "2026-11-02", "reason": "a first round of talks"}
+STATUTES = "Statutes of the founding assembly"
+
+
+@pytest.fixture
+def petra(app, at_d):
+    factories.cluster()
+    person = factories.staff()
+    db.session.commit()
+    return app.test_client().as_user(person)
+
+
+def today():
+    return clock.today("Europe/Lisbon")
+
+
+def test_exploring_offers_only_a_consultative_poll():
+    with pytest.raises(RuleBrokenError, match="consultative votes"):
+        check_binding(Stage.EXPLORING, binding=True)
+    check_binding(Stage.EXPLORING, binding=False)
+    for stage in (None, Stage.FORMING, Stage.OPERATING, Stage.BLOCKED, Stage.RELAUNCHING):
+        check_binding(stage, binding=True)
+
+
+def test_statutes_move_the_stage_to_forming(petra):
+    day = today()
+    record_stage(SYSTEM, StageDraft(Stage.EXPLORING, day))
+    with pytest.raises(InputError, match="statutes"):
+        record_stage(SYSTEM, StageDraft(Stage.FORMING, day))
+    with pytest.raises(InputError, match="cannot follow the present one"):
+        record_stage(SYSTEM, StageDraft(Stage.OPERATING, day, STATUTES))
+    record_stage(SYSTEM, StageDraft(Stage.FORMING, day, STATUTES))
+    assert find_stage(day).stage is Stage.FORMING
+    assert [each.stage for each in list_stages()] == [Stage.FORMING, Stage.EXPLORING]
+
+
+@pytest.mark.parametrize("stage", [Stage.BLOCKED, Stage.RELAUNCHING])
+def test_an_obstacle_has_an_owner_and_a_day(petra, stage):
+    day = today()
+    record_stage(SYSTEM, StageDraft(Stage.OPERATING, day))
+    with pytest.raises(InputError) as refused:
+        record_stage(SYSTEM, StageDraft(stage, day))
+    assert len(refused.value.faults) == 3
+    late = day.replace(year=day.year + 1)
+    record_stage(SYSTEM, StageDraft(stage, day, obstacle="No licence law", owner="Chair", decide_by=late))
+    assert find_stage(day).owner == "Chair"
+
+
+def test_a_stage_is_set_on_its_page_and_keeps_what_was_typed(petra):
+    assert "No stage is recorded" in petra.get("/settings/stage").text
+    wrong = petra.post("/settings/stage", data=FORM | {"stage": "blocked", "obstacle": "No licence law"})
+    assert wrong.status_code == 422
+    assert "Say who is responsible" in wrong.text
+    assert "No licence law" in wrong.text
+    assert petra.post("/settings/stage", data=FORM | {"valid_from": today().isoformat()}).status_code == 303
+    assert "Only consultative votes are possible" in petra.get("/settings/stage").text
+    assert "Exploring since" in petra.get("/settings/").text
+
+
+def test_a_stage_is_neither_set_ahead_nor_before_the_one_in_force(petra):
+    day = today()
+    with pytest.raises(InputError, match="cannot begin in the future"):
+        record_stage(SYSTEM, StageDraft(Stage.FORMING, day.replace(year=day.year + 1)))
+    record_stage(SYSTEM, StageDraft(Stage.FORMING, day))
+    with pytest.raises(InputError, match="the stage before began then"):
+        record_stage(SYSTEM, StageDraft(Stage.OPERATING, date(2020, 1, 1)))
+
+
+@pytest.mark.parametrize("statement", ["UPDATE stage_change SET reason = 'x'", "DELETE FROM stage_change"])
+def test_a_recorded_stage_stays(petra, statement):
+    record_stage(SYSTEM, StageDraft(Stage.FORMING, today()))
+    db.session.commit()
+    with refused_by_database("stays on record"):
+        db.session.execute(text(statement))
+    db.session.rollback()
+
+
+def test_a_binding_vote_opens_once_statutes_are_recorded(app, at_d):
+    house = story.found()
+    record_stage(SYSTEM, StageDraft(Stage.EXPLORING, today()))
+    binding = story.prepare(house, story.adopt(house, story.STATUTES, code="binding"), title="Which model?")
+    with pytest.raises(RuleBrokenError, match="consultative votes"):
+        story.open_now(house, binding)
+    poll = story.adopt(house, story.STATUTES, code="poll", terms=replace(Terms(), binding=False))
+    story.open_now(house, story.prepare(house, poll, title="Which model would you like?"))
+    record_stage(SYSTEM, StageDraft(Stage.FORMING, today(), STATUTES))
+    story.open_now(house, binding)

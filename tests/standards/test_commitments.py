@@ -1,0 +1,90 @@
+"""Members answer the clauses that bind them, clause by clause."""
+
+import re
+from datetime import timedelta
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.standards.models import Answer, Standard
+from tests.support.commitments import CARE, TODAY, adopt, client_of, say
+
+
+def waiting(page):
+    """Codes of the clauses that the page asks for, in its order."""
+    asked = page.partition('id="next"')[2].partition("</section>")[0]
+    return re.findall(r"<b>([A-Z]-\d+)</b>", asked)
+
+
+def test_a_member_is_asked_for_what_binds_its_category_and_never_for_a_permission(world):
+    pages = {name: client_of(world, name).get(f"/standards/commitments/{world[name]}") for name in ("lumen", "general")}
+    assert waiting(pages["lumen"].text) == ["C-01", "C-05", "C-09", "A-01"]
+    assert waiting(pages["general"].text) == ["C-01", "C-09"]
+
+
+def test_one_press_answers_and_the_next_clause_follows(world):
+    client, own = client_of(world, "lumen"), f"/standards/commitments/{world['lumen']}"
+    asked = client.get(own).text
+    form = re.search(r'action="([^"]+/C-05)".*?name="words" value="(\w+)"', asked, re.DOTALL)
+    sent = {"words": form[2], "choice": "kept"}
+    swapped = client.post(form[1], data=sent, headers={"HX-Request": "true"})
+    assert waiting(swapped.text) == ["C-01", "C-09", "A-01"]
+    assert re.findall(r"autofocus>\s*<b>([\w-]+)", swapped.text) == ["C-09"]
+    without_scripts = client.post(form[1], data=sent).headers["Location"]
+    assert without_scripts == f"{own}#clause-{world['care']}-C-09"
+    assert f'id="{without_scripts.partition("#")[2]}"' in client.get(own).text
+    assert waiting(client.get(own).text) == ["C-01", "C-09", "A-01"]
+
+
+def test_an_exception_needs_a_day_to_come_and_a_reason_and_asks_again_after_it(world):
+    client = client_of(world, "lumen")
+    refused = say(client, world, "lumen", "C-05", "exception", reason="The new device comes in March.")
+    assert refused.status_code == 422
+    assert "Choose a last day after today" in refused.text
+    assert "The new device comes in March." in refused.text
+    assert say(client, world, "lumen", "C-05", "exception").text.count("Say why.") == 1  # both faults at once
+    last = TODAY + timedelta(days=30)
+    assert "Say why" in say(client, world, "lumen", "C-05", "exception", until=last.isoformat()).text
+    said = say(client, world, "lumen", "C-05", "exception", until=last.isoformat(), reason="The device comes later.")
+    assert said.status_code == 303
+    page = f"/standards/commitments/{world['lumen']}"
+    for days, asked in ((30, False), (31, True)):
+        with clock.frozen_at(clock.now() + timedelta(days=days)):
+            assert ("C-05" in waiting(client.get(page).text)) is asked
+
+
+def test_a_new_edition_asks_again_for_changed_words_only(world):
+    client = client_of(world, "lumen")
+    for code in ("C-01", "C-05", "C-09", "A-01"):
+        assert say(client, world, "lumen", code).status_code == 303
+    text = CARE.replace("every quarter", "every month").replace("## Care", "## What we promise")
+    adopt(db.session.get_one(Standard, world["care"]), "1.1", text, TODAY)
+    page = client.get(f"/standards/commitments/{world['lumen']}").text
+    assert waiting(page) == ["C-05"]
+    assert "1 of 4 clauses changed. 3 answers are still valid." in page
+
+
+def test_words_that_changed_while_somebody_read_them_are_not_answered(world):
+    client, address = client_of(world, "lumen"), f"/standards/commitments/{world['lumen']}/{world['care']}/C-05"
+    answer = client.post(address, data={"words": "of yesterday", "choice": "kept"})
+    assert answer.status_code == 422
+    assert "The text of C-05 has changed." in answer.text
+    assert db.session.query(Answer).count() == 0
+
+
+def test_answers_are_only_added_to(world):
+    client = client_of(world, "lumen")
+    say(client, world, "lumen", "C-01")
+    say(client, world, "lumen", "C-01", "dissent", reason="Our entrance is a listed building.")
+    page = client.get(f"/standards/commitments/{world['lumen']}/{world['care']}/C-01").text
+    assert page.index("We do not agree", page.index("Answers so far")) < page.rindex("We comply")
+    assert db.session.query(Answer).count() == 2
+
+
+def test_other_members_read_nothing_and_the_auditor_answers_nothing(world):
+    say(client_of(world, "lumen"), world, "lumen", "C-01", "dissent", reason="Our entrance is a listed building.")
+    address = f"/standards/commitments/{world['lumen']}"
+    assert client_of(world, "sorriso").get(address).status_code == 403
+    auditor = world["app"].test_client().as_user(world["auditor"], "office")
+    assert "Dissent" in auditor.get(address).text
+    assert "listed building" in auditor.get(f"{address}/{world['care']}/C-01").text
+    assert auditor.post(f"{address}/{world['care']}/C-01", data={"choice": "kept"}).status_code == 403

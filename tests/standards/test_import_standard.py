@@ -1,0 +1,190 @@
+"""A standard that people have as a file becomes a draft whose duties can be answered one by one."""
+
+import io
+import json
+import re
+
+import pytest
+from click.testing import CliRunner
+from sqlalchemy import select
+
+from govern.cli.standards import standard
+from govern.extensions import db
+from govern.kernel.actor import Role
+from govern.people.accounts.models import Appointment
+from govern.services.cluster.queries import today_here
+from govern.standards.models import Edition, Standard
+from govern.standards.queries import in_force
+from govern.standards.rules import read_clauses, read_standard
+from govern.voting.votes.models import Motion, Vote
+
+KEYS = """**HOUSE KEYS STANDARD**
+
+**Version 2.1 - Effective 1 May 2026**
+
+# 3.2.1 Keys
+
+Each hotel SHALL:
+
+a.\tkeep the keys in a safe; and
+b.\tlend them only to
+
+    i.\tguests, and
+
+    ii.\tporters who MAY keep them.
+
+# 4. Porters
+
+The porter SHOULD speak two languages.
+
+# Definitions
+
+**Porter:** Who SHALL be called so.
+"""
+CODED = """---
+title: Care Standard
+code: CARE
+edition: 1.2
+---
+
+## Care
+
+C-05 MUST (HOS, CLI) Infection is logged. [makes verifiable: FLR art. 22]
+Why: It spreads.
+
+C-06 SHALL wash hands.
+"""
+
+
+def test_a_standard_without_codes_gets_the_numbers_it_has():
+    read = read_standard(KEYS)
+    assert (read.title, read.edition, read.refused) == ("HOUSE KEYS STANDARD", "2.1", [])
+    assert [(each["code"], each["level"]) for each in read.passages] == [
+        ("3.2.1", None),
+        ("3.2.1.a", "MUST"),
+        ("3.2.1.b", "MUST"),
+        ("4", "SHOULD"),
+        ("Porter", None),
+    ]
+    clauses = {clause.code: clause for clause in read_clauses(read.text)}
+    assert list(clauses) == ["3.2.1.a", "3.2.1.b", "4"]
+    assert clauses["3.2.1.b"].words == "lend them only to i. guests, and ii. porters who MAY keep them."
+    assert "Who SHALL be called so." in read.text
+
+
+def test_codes_and_sources_stay_as_they_were_written():
+    read = read_standard(CODED)
+    assert (read.title, read.code, read.edition) == ("Care Standard", "CARE", "1.2")
+    assert read.passages[0] == {
+        "code": "C-05",
+        "level": "MUST",
+        "binds": ["HOS", "CLI"],
+        "basis": [{"relation": "makes verifiable", "source": "FLR", "article": "art. 22"}],
+        "text": "Infection is logged.",
+    }
+    assert read.text == CODED.split("---\n\n")[1].strip().replace("SHALL", "MUST")
+
+
+PASTED = """Standard for Recovery Hotels
+
+1. Scope
+It binds hotels.
+2. Rooms
+2.1\tEvery room MUST be reachable without steps.
+2.2\tThe bathroom SHOULD have a bell.
+3. Nights
+Each hotel MUST:
+a)\thave an agreement with a clinic;
+b)\thave a nurse.
+"""
+
+
+def test_a_text_pasted_from_a_word_processor_has_its_chapters_and_articles():
+    read = read_standard(PASTED)
+    told = [(each.code, each.level, each.section) for each in read_clauses(read.text)]
+    assert told == [
+        ("2.1", "MUST", "2. Rooms"),
+        ("2.2", "SHOULD", "2. Rooms"),
+        ("3.a", "MUST", "3. Nights"),
+        ("3.b", "MUST", "3. Nights"),
+    ]
+
+
+@pytest.mark.parametrize("text", [KEYS, CODED, PASTED])
+def test_what_was_imported_is_read_again_unchanged(text):
+    once = read_standard(text)
+    assert read_standard(once.text).text == once.text
+
+
+def test_each_line_that_is_unclear_is_named_and_nothing_is_written(lite_app, monkeypatch, tmp_path):
+    monkeypatch.setattr("govern.cli.running.make_app", lambda *_a, **_k: lite_app)
+    file = tmp_path / "keys.txt"
+    file.write_text("# Keys\n\nK-1 MUST Lock. [restated: FLR art. 5]\n\nK-2 Open.\n\nK-1 MAY Lend.\n", encoding="utf-8")
+    done = CliRunner().invoke(standard, [str(file), "--json"])
+    assert done.exit_code == 1
+    assert [each["line"] for each in json.loads(done.stdout)["refused"]] == [3, 5, 7]
+    assert "keys.txt: line 7: K-1 is already in line 3." in done.stderr
+    assert db.session.scalar(select(Standard.id)) is None
+
+
+def test_the_command_drafts_an_edition_and_the_next_one(lite_app, at_d, monkeypatch, tmp_path):
+    monkeypatch.setattr("govern.cli.running.make_app", lambda *_a, **_k: lite_app)
+    file = tmp_path / "keys.txt"
+
+    def run(text, *options):
+        db.session.remove()
+        file.write_text(text, encoding="cp1252")
+        return CliRunner().invoke(standard, [str(file), *options])
+
+    assert "Nothing was written" in run(KEYS, "--dry-run").stdout
+    assert db.session.scalar(select(Standard.id)) is None
+    assert "/standards/editions/" in run(KEYS).stdout
+    assert run(KEYS.replace("2.1 -", "2.2 -")).exit_code == 0
+    assert "no other edition" in str(run(KEYS).exception)
+    found = db.session.execute(select(Standard.code, Edition.label, Edition.motion_id).join_from(Standard, Edition))
+    assert [tuple(row) for row in found] == [("HKS", "2.1", None), ("HKS", "2.2", None)]
+
+
+def _office(app):
+    who = select(Appointment.user_id).where(Appointment.role == Role.SECRETARIAT).order_by(Appointment.id)
+    return app.test_client().as_user(db.session.scalars(who).first(), "staff")
+
+
+def test_the_text_in_force_is_taken_away_and_read_back_unchanged(demo_app):
+    held = next(each for each in in_force(today_here()) if each.standard.code == "CARE")
+    kept = held.standard.title, held.edition.label, held.text
+    office = _office(demo_app)
+    assert "/standards/CARE/text.md" in office.get("/standards/CARE").text
+    file = office.get("/standards/CARE/text.md")
+    read = read_standard(file.text)
+    assert file.mimetype == "text/markdown"
+    assert (read.title, read.edition, read.text) == kept
+    assert (read.code, read.refused) == ("CARE", [])
+
+
+def test_each_version_of_a_motion_is_taken_away_as_it_was_written(demo_app):
+    vote_id, text = db.session.execute(
+        select(Vote.id, Motion.text).join(Motion, Motion.id == Vote.motion_id).order_by(Vote.id.desc())
+    ).first()
+    office = _office(demo_app)
+    page = office.get(f"/votes/{vote_id}/versions").text
+    newest = max(re.findall(rf"/votes/{vote_id}/versions/\d+\.md", page))
+    assert office.get(newest).text == f"{text}\n"
+    assert office.get(f"/votes/{vote_id}/versions/99.md").status_code == 404
+
+
+def test_a_draft_takes_a_file_as_people_saved_it(demo_app):
+    office = _office(demo_app)
+    address = office.post("/standards/CARE/drafts").headers["Location"]
+    given = {
+        "label": "9.0",
+        "text": "",
+        "seen": re.search(r'name="seen"[^>]*value="(\w*)"', office.get(address).text)[1],
+    }
+    refused = office.post(address, data=given | {"file": (io.BytesIO(b"%PDF-1.7"), "keys.pdf")})
+    assert (refused.status_code, "Save it as Markdown" in refused.text) == (422, True)
+    long = io.BytesIO(b"The hotel keeps the keys. " * 4000)
+    assert office.post(address, data=given | {"file": (long, "long.txt")}).status_code == 422  # as if it was pasted
+    sent = office.post(address, data=given | {"file": (io.BytesIO(KEYS.encode("cp1252")), "keys.txt")})
+    assert sent.status_code == 303
+    assert "3.2.1.b MUST lend them only to" in office.get(address).text

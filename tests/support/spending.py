@@ -1,0 +1,66 @@
+"""A budget of 2026 that was decided, with the clocks of its departments over it."""
+
+from datetime import date
+
+from govern.budgets.models import Budget
+from govern.finance.ledger.actions import seed_chart
+from govern.kernel.actor import SYSTEM, Role
+from govern.reviews.actions.starting import start_reviews
+from govern.voting.votes.models import Subject, SubjectShare
+from govern.voting.votes.rules.course import SubjectDraft
+from tests import factories as make
+from tests.reviews.test_reviews import decide, on_day
+
+LINES = {
+    "L1": (38_000_00, {}),
+    "L2": (18_000_00, {"tourism": 18_000_00}),
+    "L6": (6_000_00, {"tourism": 8_000_00, "health": 10_000_00}),
+}
+FREE, HELD = 16, 3
+"""Days after the decision: the clocks of 15 days have ended, or run."""
+
+
+def found():
+    """The people by name, as (user, hat), and the keys of the departments."""
+    with on_day(0):
+        make.cluster()
+        seed_chart(SYSTEM)
+        departments = {"tourism": make.department().id, "health": make.department("health", "Department of Health").id}
+        people = {"staff": (make.staff().id, "staff"), "treasurer": (make.officer(Role.TREASURER).id, "office")}
+        for code, name in (("tourism", "Helena Voss"), ("health", "Tomas Arden")):
+            person = make.liaison(make.db.session.get_one(make.Department, departments[code]), name)
+            people[code] = (person.id, f"liaison:{departments[code]}")
+        member = make.member(make.category())
+        people["member"] = (make.delegate(member).id, f"member:{member.id}")
+        lines = [
+            SubjectDraft(
+                "budget_line", code, f"Line {code}", own, {departments[who]: share for who, share in shares.items()}
+            )
+            for code, (own, shares) in LINES.items()
+        ]
+        decision, vote, profile = decide()
+        make.add(Budget(motion_id=vote.motion_id, year=2026))
+        for line in lines:
+            subject = make.add(
+                Subject(
+                    motion_id=vote.motion_id, kind=line.kind, code=line.code, title=line.title, own_minor=line.own_minor
+                )
+            )
+            for department, share in line.shares.items():
+                make.add(SubjectShare(subject_id=subject.id, department_id=department, minor=share))
+        start_reviews(decision, vote, profile, lines)
+        make.db.session.commit()
+    return people | {"departments": departments}
+
+
+def booked(client, amount, use="", **given):
+    """A bill paid from the bank, booked by hand: the answer of the page."""
+    cost = {"lines-0-account": "6200", "lines-0-fund": "dues", "lines-0-debit": amount, "lines-0-use": use}
+    bank = {"lines-1-account": "1000", "lines-1-fund": "dues", "lines-1-credit": amount}
+    head = {
+        "booked_on": date(2026, 11, 5).isoformat(),
+        "text": "Leaflets",
+        "supplier": "Farol Printers",
+        "invoice": "4711",
+    }
+    return client.post("/ledger/entries", data=head | cost | bank | given)

@@ -1,0 +1,170 @@
+"""Goals: a day, a measure, an owner who accepts, and somebody else who judges."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from govern.desk.queries.needs import list_pending
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.meetings.actions.agenda import plan_meeting
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.queries.sheets import list_items
+from govern.people.bodies.rules import BodyKind
+from govern.services.notifications.models import Mail
+from govern.tasks.actions import goals
+from govern.tasks.actions.goals import close_goal, judge_goal
+from govern.tasks.actions.life import accept, complete, correct_task, reassign, reopen
+from govern.tasks.queries import get_goal
+from govern.tasks.rules import GoalState, Owner, goal_state
+from tests import factories as make
+from tests.support.meetings import START, found, plan
+from tests.tasks.test_tasks import TODAY, _world
+
+
+@pytest.fixture
+def world(app, at_d):
+    world = _world()
+    board = make.body("TB", "Tourist panel", BodyKind.COMMITTEE)
+    seat = make.seat(board, 1, "Chair")
+    panel = make.seat_holder(seat, "Rui Panel")
+    acts = make.actor_of(panel, Capacity.SEAT, Role.SEAT, seat_id=seat.id, body_id=board.id)
+    return world | {"panel": board, "judge": acts}
+
+
+def set_goal(world, **other):
+    given = {
+        "title": "More patients from abroad find us",
+        "measure": "500 requests through the cluster's page",
+        "due_on": TODAY + timedelta(days=10),
+        "owner": Owner(member_id=world["owner"].member_id),
+        "judge": Owner(body_id=world["panel"].id),
+    }
+    return goals.set_goal(world["staff"], **given | other)
+
+
+def stands(task):
+    return goal_state(task.state, task.due_on, get_goal(task.id), clock.today("Europe/Lisbon"))
+
+
+@pytest.mark.parametrize(
+    ("missing", "says"),
+    [
+        ({"measure": " "}, "how you will measure"),
+        ({"owner": Owner()}, "owns the goal"),
+    ],
+)
+def test_a_goal_without_measure_or_owner_is_refused(world, missing, says):
+    with pytest.raises(RuleBrokenError, match=says):
+        set_goal(world, **missing)
+
+
+def test_nobody_judges_its_own_goal(world):
+    own = Owner(member_id=world["owner"].member_id)
+    with pytest.raises(RuleBrokenError, match="cannot judge it"):
+        set_goal(world, judge=own)
+    task = set_goal(world)
+    complete(world["owner"], task, note="512 requests")
+    with pytest.raises(NotAllowedError):
+        judge_goal(world["owner"], task, met=True, finding="512")
+    both = replace(world["judge"], members=frozenset({world["owner"].member_id}))
+    with pytest.raises(RuleBrokenError, match="also represent the owner"):
+        judge_goal(both, task, met=True, finding="512")
+
+
+def test_who_sits_in_the_body_that_owns_a_goal_does_not_judge_it_for_a_member(world):
+    task = set_goal(world, owner=Owner(body_id=world["panel"].id), judge=Owner(member_id=world["owner"].member_id))
+    complete(world["judge"], task, note="512 requests")
+    both = replace(world["owner"], seats=frozenset({world["judge"].seat_id}))
+    with pytest.raises(RuleBrokenError, match="also represent the owner"):
+        judge_goal(both, task, met=True, finding="512")
+    judge_goal(world["owner"], task, met=True, finding="512")
+
+
+def test_everything_that_a_new_goal_lacks_is_said_at_once(app, world):
+    db.session.commit()
+    page = app.test_client().as_user(world["staff"].user_id, "staff").post("/tasks/goals/new", data={})
+    said = (
+        "Say what the goal is",
+        "how you will measure",
+        "Give a due day",
+        "Choose the owner of",
+        "Choose who judges",
+    )
+    assert [each in page.text for each in said] == [True] * 5
+
+
+def test_a_goal_is_not_handed_to_its_judge_or_to_nobody(world):
+    task, judge = set_goal(world), Owner(body_id=world["panel"].id)
+    for owner, says in ((judge, "cannot judge it"), (Owner(), "owns the goal")):
+        with pytest.raises(RuleBrokenError, match=says):
+            reassign(world["staff"], task, due_on=task.due_on, **owner._asdict())
+        with pytest.raises(RuleBrokenError, match=says):
+            correct_task(world["staff"], task, title=task.title, due_on=task.due_on, owner=owner)
+
+
+def test_a_goal_is_judged_when_it_is_reported(world):
+    task = set_goal(world)
+    assert stands(task) is GoalState.ASKED
+    accept(world["owner"], task)
+    assert stands(task) is GoalState.RUNNING
+    with pytest.raises(RuleBrokenError, match="when its owner has reported"):
+        judge_goal(world["judge"], task, met=True, finding="512 requests")
+    complete(world["owner"], task, note="512 requests")
+    assert [need.kind for need in list_pending(world["judge"])] == ["goal"]
+    assert db.session.scalars(select(Mail.subject).where(Mail.user_id == world["judge"].user_id)).all() == [
+        "Is this goal reached? More patients from abroad find us"
+    ]
+    judge_goal(world["judge"], task, met=True, finding="The page counted 512 requests.")
+    assert stands(task) is GoalState.MET
+    assert list_pending(world["judge"]) == []
+
+
+def test_what_was_missed_stays_on_the_agenda_until_it_is_closed(world):
+    now = clock.now()
+    assembly = make.body("AS", "Assembly", BodyKind.ASSEMBLY)
+
+    def plan(days):
+        start = now + timedelta(days=days)
+        return plan_meeting(
+            world["staff"], assembly, title="Assembly", starts_at=start, ends_at=start + timedelta(hours=2)
+        )
+
+    first = plan(40)
+    task = set_goal(world)
+    with clock.frozen_at(now + timedelta(days=11)):
+        judge_goal(world["judge"], task, met=False, finding="312 requests came.")
+        (item,) = list_items(first.id)
+        assert item.title == "Goals that were missed"
+        assert "More patients from abroad find us" in item.purpose
+        assert "312 requests came." in item.purpose
+        with pytest.raises(RuleBrokenError, match="already been judged"):
+            reopen(world["owner"], task, reason="Give us a month")
+        with pytest.raises(RuleBrokenError, match="Say why"):
+            close_goal(world["staff"], task, reason=" ")
+        close_goal(world["staff"], task, reason="The assembly set a new one.")
+    assert stands(task) is GoalState.CLOSED
+    assert list(list_items(first.id)) == []
+
+
+def test_once_an_assembly_is_called_the_next_one_follows_up_what_was_missed(app, at_d):
+    house = found()
+    first, later = (plan(house, house.assembly, START + timedelta(days=days)) for days in (0, 90))
+    owner = Owner(member_id=house.members["M01"])
+    given = {"title": "More patients", "measure": "500 requests", "owner": owner, "judge": Owner()}
+    task = goals.set_goal(house["staff"], **given, due_on=clock.now().date())
+    complete(house["hana"], task)
+    judge_goal(house["staff"], task, met=False, finding="312 requests came.")
+
+    def told():
+        return [any(item.title == "Goals that were missed" for item in list_items(each.id)) for each in (first, later)]
+
+    assert told() == [True, False]
+    call_meeting(house["staff"], first)
+    assert told() == [True, True]
+    close_goal(house["staff"], task, reason="The assembly set a new one.")
+    assert told() == [True, False]

@@ -1,0 +1,46 @@
+"""Who hears what becomes of a task."""
+
+from datetime import timedelta
+
+import pytest
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.services.notifications.models import Mail
+from govern.tasks.actions.life import cancel, complete, decline, reassign, reopen
+from tests.tasks.test_tasks import TODAY, _world, assign
+
+
+@pytest.fixture
+def world(app, at_d):
+    return _world()
+
+
+def told(world):
+    names = {world[name]: name for name in ("petra", "hana", "sofia")}
+    mails = db.session.scalars(select(Mail).where(Mail.key.startswith("task-event:")).order_by(Mail.id))
+    return [(names[mail.user_id], mail.subject) for mail in mails]
+
+
+def test_whoever_gave_a_task_hears_that_it_is_done_or_declined(world):
+    complete(world["owner"], assign(world), note="Filed as document 14")
+    decline(world["owner"], assign(world), reason="We hold no such data")
+    assert told(world) == [
+        ("petra", "Task done: Send the hygiene report"),
+        ("petra", "Task declined: Send the hygiene report"),
+    ]
+    last = db.session.scalars(select(Mail).order_by(Mail.id.desc())).first()
+    assert "We hold no such data" in last.text
+    assert "Hana Brandt, Lumen Eye Clinic" in last.text
+
+
+def test_the_owner_hears_what_the_secretariat_does_to_its_task(world):
+    task = assign(world)
+    cancel(world["staff"], task, reason="Entered by mistake")
+    reopen(world["staff"], task, reason="It is needed")
+    reassign(world["staff"], task, member_id=world["chamber"], due_on=TODAY + timedelta(days=9))
+    assert told(world) == [
+        ("hana", "Task cancelled: Send the hygiene report"),
+        ("hana", "Task open again: Send the hygiene report"),
+        ("hana", "Task given to somebody else: Send the hygiene report"),
+    ]

@@ -1,0 +1,192 @@
+"""An annulled decision takes along what followed from it, in one transaction, and everybody concerned is told."""
+
+import json
+from datetime import date, timedelta
+
+import pytest
+
+from govern.desk.queries.bundle import bundle
+from govern.desk.queries.register import states_on
+from govern.desk.rules.archive import pack, unpack
+from govern.desk.rules.register import DecisionState
+from govern.desk.rules.verification import verify
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.kernel.errors import RuleBrokenError
+from govern.people.accounts.queries.people import list_seat_holders
+from govern.reviews import queries as reviews
+from govern.reviews.actions.answering import answer, ask, reply
+from govern.reviews.actions.starting import record_deemings
+from govern.reviews.queries import ReviewFilter, Show, list_reviews
+from govern.reviews.rules import Answer, EffectState, Ground, ReviewState
+from govern.services.audit.actions import seal
+from govern.services.cluster.models import Cluster
+from govern.services.notifications.models import Mail
+from govern.tasks.actions.life import assign_task
+from govern.tasks.rules import TaskState
+from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.elections.actions.marking import seat_elected
+from govern.voting.votes.actions.annulling import annul_decision
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.register import enter_act
+from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.register import ActKind
+from tests import factories
+from tests.support import contests as contests_material
+from tests.support import votes as story
+
+pytestmark = pytest.mark.usefixtures("app", "at_d")
+REASON = "The roll left out a member."
+CHAIR = Terms(annulling="chair")
+
+
+@pytest.fixture
+def house(app, at_d):
+    return story.found(weights=False, board=True)
+
+
+def decide(house, *subjects, code="budget", **given):
+    """An adopted motion that a chair may annul."""
+    profile = story.adopt(house, story.simple(), code=code, terms=CHAIR)
+    vote = story.open_now(house, story.prepare(house, profile, subjects=list(subjects), **given))
+    story.cast_all(house, vote, story.YES)
+    with story.after_closing(vote):
+        return declare(house.staff, vote)
+
+
+def annul(house, decision):
+    with clock.frozen_at(decision.declared_at):
+        return annul_decision(house.seat("chair"), decision, reason=REASON).effects
+
+
+def subjects_of_lines(*departments):
+    return [SubjectDraft("budget_line", f"L{n}", f"Line {n}", 100, {d.id: 100}) for n, d in enumerate(departments, 1)]
+
+
+def test_clocks_end_and_answers_stay(house):
+    first, second, third = (factories.department(code, code.title()) for code in ("tourism", "health", "works"))
+    liaisons = [factories.liaison(department, department.name) for department in (first, second, third)]
+    acting = [
+        factories.actor_of(person, Capacity.LIAISON, Role.LIAISON, department_id=department.id)
+        for person, department in zip(liaisons, (first, second, third), strict=True)
+    ]
+    decision = decide(house, *subjects_of_lines(first, second, third))
+    running, paused, objected = reviews.reviews_of(decision.id)
+    with clock.frozen_at(decision.declared_at):
+        question = ask(acting[1], paused, "Which hotels?")
+        answer(acting[2], objected, answer=Answer.OBJECTED, ground=Ground.EQUAL_ACCESS, remedy="An open call")
+    told = annul(house, decision)
+    assert "Tourism: the review of L1 ended without an answer." in told
+    assert "Health: the review of L2 ended without an answer." in told
+    assert "L3" not in told.replace("objection to L3", "")
+    states = [reviews.get_line(each.id).state for each in (running, paused, objected)]
+    assert states == [ReviewState.WITHDRAWN, ReviewState.WITHDRAWN, ReviewState.OBJECTED]
+    assert running.withdrawn_why == REASON
+    assert not reviews.list_waiting(acting[0])
+    assert not reviews.list_waiting(house.staff)
+    assert [line.id for line in list_reviews(house.staff, ReviewFilter(Show.RUNNING))] == []
+    assert reviews.states_of([decision.id])[decision.id].overall.state is EffectState.VOID
+    mails = {mail.to for mail in db.session.query(Mail).filter(Mail.subject.contains("No answer needed"))}
+    assert mails == {liaisons[0].email, liaisons[1].email}
+    with pytest.raises(RuleBrokenError, match="annulled"):
+        answer(acting[0], running, answer=Answer.NO_OBJECTION)
+    with pytest.raises(RuleBrokenError, match="No question"):
+        reply(house.staff, question, "These.")
+    with clock.frozen_at(running.ends_at):
+        assert record_deemings() == 0
+
+
+def test_tasks_are_cancelled_with_the_reason(house):
+    decision = decide(house)
+    due = date(2027, 1, 31)
+    source = {"source_kind": "decision", "source_id": decision.id, "source_label": f"Decision {decision.number}"}
+    member = house.members["M01"]
+    open_one = assign_task(house.staff, title="Call for offers", due_on=due, member_id=member.id, **source)
+    done = assign_task(house.staff, title="Tell the press", due_on=due, **source)
+    done.state = TaskState.DONE
+    other = assign_task(house.staff, title="Something else", due_on=due)
+    assert "The task Call for offers is cancelled." in annul(house, decision)
+    assert [task.state for task in (open_one, done, other)] == [TaskState.CANCELLED, TaskState.DONE, TaskState.OPEN]
+    mail = db.session.query(Mail).filter(Mail.subject == "Task cancelled: Call for offers").one()
+    assert mail.to == house.delegates["M01"].email
+    assert REASON in mail.text
+
+
+def test_what_ended_is_listed_in_the_clusters_language(house):
+    decision = decide(house)
+    source = {"source_kind": "decision", "source_id": decision.id, "source_label": f"Decision {decision.number}"}
+    assign_task(house.staff, title="Call for offers", due_on=date(2027, 1, 31), **source)
+    db.session.execute(db.update(Cluster).values(locale="pt_PT"))
+    assert "A tarefa Call for offers foi cancelada." in annul(house, decision)
+
+
+def test_everybody_who_voted_is_told_and_the_register_says_so(house):
+    decision = decide(house, title="A flag for the harbour")
+    annul(house, decision)
+    told = db.session.query(Mail).filter(Mail.subject == "Annulled: A flag for the harbour").all()
+    assert {mail.to for mail in told} == {user.email for code, user in house.delegates.items() if code != "M19"}
+    assert states_on([decision], date(2026, 12, 24))[decision.id][0] is DecisionState.ANNULLED
+
+
+def test_the_bundle_says_so_too(house):
+    decision = decide(house)
+    annul(house, decision)
+    while seal():
+        db.session.flush()
+    files = unpack(bundle([decision], in_folders=False))
+    assert verify(pack(files)).faults == []
+    assert json.loads(files["register.json"])["annulment"]["reason"] == REASON
+    files["register.json"] = files["register.json"].replace(REASON.encode(), b"No reason.")
+    assert any("register.json: the annulment" in fault for fault in verify(pack(files)).faults)
+
+
+def test_what_it_superseded_stands_again(house):
+    earlier = decide(house, title="First")
+    with clock.frozen_at(earlier.declared_at):
+        later = decide(house, code="second", title="Second")
+    day = clock.local_day(later.declared_at, "Europe/Lisbon")
+    enter_act(house.staff, earlier, ActKind.SUPERSEDED, reason="New words", effective_on=day, by=later.number)
+    assert states_on([earlier], day)[earlier.id][0] is DecisionState.SUPERSEDED
+    assert f"Decision {earlier.number} is no longer replaced." in annul(house, later)
+    assert states_on([earlier], day)[earlier.id][0] is DecisionState.IN_FORCE
+
+
+def test_the_elected_leave_their_seats(house):
+    vote = contests_material.prepare(house, contests_material.board_election(house, reserved={}), terms=CHAIR)
+    story.open_now(house, vote)
+    for code in contests_material.COLLEGE_II:
+        contests_material.mark(house, vote, code, "Elena Marsh")
+    seat = factories.seat(house.board, 10, "The new seat")
+    with story.after_closing(vote):
+        decision = declare(house.staff, vote)
+        day = clock.local_day(decision.declared_at, "Europe/Lisbon")
+        factories.appointment(
+            house.delegates["M13"],
+            Capacity.SEAT,
+            Role.SEAT,
+            seat_id=seat.id,
+            valid_from=day,
+            document=f"Decision {decision.number}",
+        )
+    assert "Delegate M13 no longer holds the seat The new seat." in annul(house, decision)
+    assert get_vote(vote.id).annulled_at
+    with clock.frozen_at(decision.declared_at), pytest.raises(RuleBrokenError, match="annulled"):
+        seat_elected(house.staff, decision, on=day)
+
+
+def test_who_was_to_take_a_seat_later_does_not(house):
+    vote = contests_material.prepare(house, contests_material.board_election(house, reserved={}), terms=CHAIR)
+    story.open_now(house, vote)
+    for code in contests_material.COLLEGE_II:
+        contests_material.mark(house, vote, code, "Elena Marsh", "Ruta Vale")
+    for position in (10, 11):
+        factories.seat(house.board, position, f"Seat {position}")
+    with story.after_closing(vote):
+        decision = declare(house.staff, vote)
+        day = clock.local_day(decision.declared_at, "Europe/Lisbon")
+        places = seat_elected(house.staff, decision, on=day + timedelta(days=20))
+    told = annul(house, decision)
+    assert told.count("does not take the seat") == len(places) == 2
+    assert not list_seat_holders([place.seat.id for place in places], day + timedelta(days=20))

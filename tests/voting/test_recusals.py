@@ -1,0 +1,177 @@
+"""Recusals that follow from declared interests: proposed, contested before opening, ruled on, counted nowhere."""
+
+from dataclasses import replace
+from datetime import date
+
+import pytest
+
+from govern.extensions import db
+from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.people.interests.actions import declare
+from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
+from govern.services.notifications.models import Mail
+from govern.voting.bylaws.queries import find_newest_profile
+from govern.voting.bylaws.rules.terms import SecondCall, Terms
+from govern.voting.votes.actions import declaring
+from govern.voting.votes.actions.casting import cast_ballot
+from govern.voting.votes.actions.motions import revise_motion
+from govern.voting.votes.actions.opening import change_profile
+from govern.voting.votes.actions.recusals import contest, rule_on
+from govern.voting.votes.models import Elector
+from govern.voting.votes.queries.ballots import turnout_of
+from govern.voting.votes.queries.records import get_motion
+from govern.voting.votes.queries.recusals import get_recusals
+from govern.voting.votes.rules.course import SubjectDraft
+from tests.support import votes as story
+from tests.support.votes import NO, YES
+
+pytestmark = pytest.mark.usefixtures("at_d")
+L3 = SubjectDraft("budget_line", "L3", "Fairs", 12_000_00, {})
+L4 = SubjectDraft("budget_line", "L4", "Information", 5_000_00, {})
+REST = SubjectDraft("budget_line", "L1", "Office", 140_000_00, {})
+
+
+def tie(house, who, kind, **given):
+    values = {"counterparty": Counterparty.SUBJECT, "name": "", "since": date(2026, 1, 1)}
+    declare(house.delegate(who), InterestDraft(kind, **values | given), member_id=house.members[who].id)
+
+
+def prepared(house, *subjects, rule=None, **given):
+    return story.prepare(house, story.adopt(house, rule or story.simple(), **given), subjects=list(subjects))
+
+
+def recused(vote):
+    statement = db.select(Elector.code, Elector.recusal_ground).where(Elector.vote_id == vote.id, Elector.recused)
+    return {row.code: row.recusal_ground for row in db.session.execute(statement)}
+
+
+@pytest.mark.usefixtures("app")
+def test_suppliers_are_recused_and_leave_quorum_and_majority():
+    house = story.found()
+    for code in ("M17", "M18"):
+        tie(house, code, InterestKind.SUPPLIER, code="L3")
+    vote = story.open_now(house, prepared(house, L3, rule=story.BUDGET, counting="weight"))
+    assert recused(vote) == {"M17": "supplier for L3", "M18": "supplier for L3"}
+    assert turnout_of(vote).votes_entitled == 54
+    with pytest.raises(NotAllowedError, match="conflict of interest"):
+        cast_ballot(house.delegate("M17"), vote, YES)
+
+
+@pytest.mark.usefixtures("app")
+def test_one_line_does_not_shut_a_member_out_of_the_whole_budget():
+    house = story.found(members=["M01", "M17", "M22"], weights=False)
+    tie(house, "M17", InterestKind.SUPPLIER, code="L3")
+    tie(house, "M22", InterestKind.CONTRACTOR, code="L4")
+    assert recused(story.open_now(house, prepared(house, REST, L3, L4))) == {}
+    # Of the two lines together L4 is 5 of 17 parts, more than a quarter.
+    assert set(recused(story.open_now(house, prepared(house, L3, L4, code="two")))) == {"M17", "M22"}
+
+
+@pytest.mark.usefixtures("app")
+def test_competitor_and_its_partner_are_proposed_for_their_seats():
+    house = story.found(members=list(story.BOARD[1:]), weights=False, board=True)
+    applicant = SubjectDraft("admission", "A-1", "Bright Arch Dental Studio", 0, {})
+    tie(house, "M06", InterestKind.COMPETITOR, counterparty=Counterparty.OTHER, name="bright arch dental studio")
+    with_m06 = {"counterparty": Counterparty.MEMBER, "member_id": house.members["M06"].id}
+    tie(house, "M17", InterestKind.PARTNER, **with_m06)
+    vote = story.open_now(house, prepared(house, applicant, body=house.board))
+    assert recused(vote) == {
+        f"S{house.seats['M06'].id}": "competitor of Bright Arch Dental Studio",
+        f"S{house.seats['M17'].id}": "partner of Member M06, a competitor of Bright Arch Dental Studio",
+    }
+
+
+@pytest.mark.usefixtures("app")
+def test_contested_before_opening_and_ruled_on():
+    house = story.found(members=["M01", "M22"], weights=False, board=False)
+    tie(house, "M22", InterestKind.CONTRACTOR, code="L4")
+    vote = prepared(house, L4)
+    assert [mail.to for mail in db.session.scalars(db.select(Mail))] == [house.delegates["M22"].email]
+    with pytest.raises(NotAllowedError, match="You have no conflict of interest"):
+        contest(house.delegate("M01"), vote, "M22", reason="No")
+    contest(house.delegate("M22"), vote, "M22", reason="The contract has ended")
+    with pytest.raises(RuleBrokenError, match="The chair must first decide"):
+        story.open_now(house, vote)
+    with pytest.raises(NotAllowedError):
+        rule_on(house.delegate("M22"), vote, "M22", lifted=True, reason="I say so")
+    rule_on(house.staff, vote, "M22", lifted=True, reason="Ended in June, as the chair found")
+    with pytest.raises(RuleBrokenError, match="may vote: M22"):
+        story.open_now(house, vote, recusals={"M22": "contractor"})
+    story.open_now(house, vote)
+    assert recused(vote) == {}
+    cast_ballot(house.delegate("M22"), vote, NO)
+    found = get_recusals(vote.id)
+    assert (found.contests["M22"].lifted, found.contests["M22"].ruling) == (True, "Ended in June, as the chair found")
+    with pytest.raises(NotAllowedError):
+        contest(house.delegate("M22"), vote, "M22", reason="Too late")
+
+
+@pytest.mark.usefixtures("app")
+def test_who_is_proposed_later_is_told_too():
+    """By a subject the motion gets, by another body that decides, and before the next call."""
+    house = story.found(members=["M01", "M17", "M22"], weights=False, board=True)
+    tie(house, "M17", InterestKind.SUPPLIER, code="L3")
+    tie(house, "M22", InterestKind.CONTRACTOR, code="L4")
+
+    def told():
+        return set(db.session.scalars(db.select(Mail.to).where(Mail.key.startswith("recusal-"))))
+
+    quorum = [{"count": "heads", "number": 3, "share": None}]
+    terms = Terms(second_call=SecondCall())
+    vote = prepared(house, REST, rule=story.simple(quorum=quorum), terms=terms)
+    assert told() == set()
+    motion = get_motion(vote.motion_id)
+    revise_motion(house.staff, motion, title="Lines", text="Both.", mover="Board", subjects=[L4, L3])
+    assert told() == {house.delegates["M17"].email, house.delegates["M22"].email}
+    on_board = story.adopt(house, story.simple(), code="board", body=house.board)
+    change_profile(house.staff, vote, on_board)
+    assert told() >= {house.holders["M17"].email}
+    change_profile(house.staff, vote, find_newest_profile("rule"))
+    story.open_now(house, vote)
+    before = db.session.scalar(db.select(db.func.count()).select_from(Mail))
+    with story.after_closing(vote):
+        declaring.declare(house.staff, vote)
+    assert db.session.scalar(db.select(db.func.count()).select_from(Mail)) == before + 2
+
+
+@pytest.mark.usefixtures("app")
+def test_a_ruling_that_stands_keeps_the_recusal():
+    house = story.found(members=["M01", "M22"], weights=False)
+    tie(house, "M22", InterestKind.CONTRACTOR, code="l4")
+    vote = prepared(house, L4)
+    contest(house.delegate("M22"), vote, "M22", reason="Small")
+    rule_on(house.staff, vote, "M22", lifted=False, reason="It is paid for this line")
+    assert recused(story.open_now(house, vote)) == {"M22": "contractor for L4"}
+
+
+@pytest.mark.usefixtures("app")
+def test_a_chair_does_not_rule_on_the_objection_of_a_member_it_acts_for_under_another_hat():
+    house = story.found(members=["M01", "M17"], weights=False, board=True)
+    tie(house, "M17", InterestKind.SUPPLIER, code="L3")
+    vote = prepared(house, L3)
+    contest(house.delegate("M17"), vote, "M17", reason="The contract ended")
+    chair = replace(house.seat("chair"), members=frozenset({house.members["M17"].id}))
+    with pytest.raises(NotAllowedError, match="not on its own"):
+        rule_on(chair, vote, "M17", lifted=True, reason="So it did")
+    assert rule_on(house.seat("chair"), vote, "M17", lifted=True, reason="So it did").lifted
+
+
+def test_the_page_shows_the_proposal_to_those_concerned_and_takes_objection_and_ruling(app):
+    house = story.found(members=["M01", "M22"], weights=False)
+    tie(house, "M22", InterestKind.CONTRACTOR, code="L4")
+    address = f"/votes/{prepared(house, L4).id}/recusals"
+    own, other = (
+        app.test_client().as_user(house.delegates[code].id, f"member:{house.members[code].id}")
+        for code in ("M22", "M01")
+    )
+    staff = app.test_client().as_user(house.staff_user.id, "staff")
+    assert other.get(address).status_code == 403
+    assert "Object for Member M22" in own.get(address).text
+    assert own.post(f"{address}/contest", data={"code": "M22", "reason": ""}).status_code == 422
+    assert own.post(f"{address}/contest", data={"code": "M22", "reason": "It ended"}).status_code == 303
+    assert "Waiting for the chair" in own.get(address).text
+    assert "Ruling on Member M22" in staff.get(address).text
+    ruling = {"code": "M22", "lifted": "lifted", "reason": "It did end"}
+    assert own.post(f"{address}/ruling", data=ruling).status_code == 403
+    assert staff.post(f"{address}/ruling", data=ruling).status_code == 303
+    assert "May vote" in own.get(address).text

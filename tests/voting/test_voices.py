@@ -1,0 +1,81 @@
+"""Whose votes are heard in the room: of those who are there, one for each person."""
+
+from datetime import timedelta
+from json import loads
+
+import pytest
+
+from govern.extensions import db
+from govern.kernel.actor import Capacity, Role
+from govern.meetings.actions.register import mark_rest
+from govern.meetings.models import Meeting
+from govern.meetings.rules.course import Mark, Presence
+from govern.people.accounts.models import Appointment, User
+from govern.voting.bylaws.actions import adopt_ordinary
+from govern.voting.vote_reminders.queries import list_closings
+from tests import factories as make
+from tests.support.meetings import found
+from tests.support.room import Room
+
+pytestmark = pytest.mark.usefixtures("app", "at_d")
+
+
+@pytest.fixture
+def house(app, at_d):
+    house = found()
+    for body in (house.board, house.assembly):
+        adopt_ordinary(house["staff"], body)
+    db.session.commit()
+    return house
+
+
+@pytest.fixture
+def room(app, house):
+    return Room(app, house)
+
+
+def test_one_person_raises_one_hand(app, house):
+    """Hana stands for two clinics; as on her phone, she votes for one of them."""
+    for post in db.session.scalars(db.select(Appointment).where(Appointment.user_id == house.people["grace"])):
+        db.session.delete(post)
+    make.appointment(
+        db.session.get(User, house.people["hana"]), Capacity.MEMBER, Role.DELEGATE, member_id=house.members["M03"]
+    )
+    room = Room(app, house, body=house.assembly, title="Assembly")
+    with room.at():
+        mark_rest(house["staff"], db.session.get(Meeting, room.meeting), Presence.PRESENT)
+        db.session.commit()
+    hands = room.opened()
+    assert "Hana already votes for Clinic M01. Somebody else must vote here" in hands
+    room.post("/close", hands)
+    result = loads(room.decision().result)
+    assert (result["criteria"][0]["yes"], result["quorum"][0]["took_part"]) == ("2", "3")
+
+
+def test_whoever_votes_on_the_phone_stands_in_the_register(room):
+    page = room.opened("phones")
+    with room.at():
+        irene = room.app.test_client().as_user(room.house.people["irene"], f"seat:{room.house.seats['chair']}")
+        assert irene.post(f"/votes/{room.vote().id}/ballots", data={"choice": "no"}).status_code == 303
+    refused = room.post("/close", page)
+    assert (refused.status_code, "not recorded as present: Board: independent chair" in refused.text) == (422, True)
+    for made in (Mark.ONLINE, Mark.OUT):  # a ballot stays when its voter leaves
+        room.mark("Irene", made)
+    room.post("/close", refused.text)
+    assert loads(room.decision().result)["quorum"][0]["took_part"] == "3"
+
+
+def test_a_vote_left_open_is_closed_after_the_meeting(room):
+    hands = room.opened()
+    room.now += timedelta(days=1)
+    with room.at():
+        assert "Continue the vote" in room.staff.get(f"/meetings/{room.meeting}/minutes/edit").text
+    room.post("/close", hands)
+    assert room.decision().outcome == "adopted"
+
+
+def test_a_vote_in_the_room_stands_in_no_calendar(room):
+    """Its closing is whenever the chair says so."""
+    room.opened()
+    with room.at():
+        assert list_closings([], [room.house.seats["hana_seat"]]) == []
