@@ -23,7 +23,7 @@ BUTTONS = {
     "liaison": ", liaison",
     "observer": ", observer",
 }
-NOT_PAGES = {"static", "installation.health"}
+NOT_PAGES = {"static", "installation.health", "installation.health_all"}
 
 
 @pytest.fixture(scope="module")
