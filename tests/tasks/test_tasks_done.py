@@ -11,8 +11,8 @@ from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import NotAllowedError
 from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import Mail
-from govern.tasks import actions, queries
-from govern.tasks.actions.life import complete
+from govern.tasks import queries
+from govern.tasks.actions.life import cancel, complete, decline
 from govern.tasks.actions.reminding import remind_of_tasks
 from govern.tasks.actions.waiting import ask_longer
 from govern.tasks.models import Task
@@ -101,12 +101,12 @@ def test_keeping_the_day_needs_a_reason(world, app):
     assert db.session.get(Task, key).due_on == TODAY + timedelta(days=7)
 
 
-@pytest.mark.parametrize("deed", ["complete", "decline", "cancel"])
-def test_nobody_waits_for_more_time_once_a_task_has_ended(world, app, deed):
+@pytest.mark.parametrize("end", [complete, decline, cancel])
+def test_nobody_waits_for_more_time_once_a_task_has_ended(world, app, end):
     task = assign(world)
     ask_longer(world["owner"], task, until=TODAY + timedelta(days=30), reason="Holidays")
-    who, said = world["staff" if deed == "cancel" else "owner"], "note" if deed == "complete" else "reason"
-    getattr(actions, deed)(who, task, **{said: "It is over."})
+    who, said = world["staff" if end is cancel else "owner"], "note" if end is complete else "reason"
+    end(who, task, **{said: "It is over."})
     db.session.commit()
     assert "More time is asked for" not in app.test_client().as_user(world["petra"]).get(f"/tasks/{task.id}").text
     told = db.session.scalars(select(Mail.text).order_by(Mail.id.desc())).first()
