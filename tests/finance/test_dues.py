@@ -18,7 +18,7 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import find_live_invoice
 from govern.finance.ledger.queries.balances import balance_of, trial_balance
 from govern.finance.ledger.rules import BANK, DUES_INCOME, PREPAYMENTS, RECEIVABLES
-from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import UnitReport
@@ -55,7 +55,7 @@ def tariff(categories, from_year=2026, **given):
         for code, category in categories.items()
     ]
     values = {"name": "Tariff", "from_year": from_year, "currency": "EUR", "rules": rules, "bands": BANDS}
-    return adopt_tariff(SYSTEM, adopted_by="General assembly 2025", **values | given)
+    return adopt_tariff(STAFF, adopted_by="General assembly 2025", **values | given)
 
 
 @pytest.fixture
