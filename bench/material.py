@@ -59,7 +59,7 @@ SELECT id, vote_id, block, CASE id % 10 WHEN 0 THEN 'abstain' WHEN 1 THEN 'no' W
 FROM elector WHERE vote_id = :vote AND code LIKE 'X%'
 """
 MORE_ENTRIES = """
-INSERT INTO audit_entry (at, user_id, hat, actor_name, action, object_kind, object_id, payload, mac)
+INSERT INTO audit_entry (at, user_id, capacity, actor_name, action, object_kind, object_id, payload, mac)
 SELECT cast_at, user_id, 'member:1', 'Delegate', 'ballot.stored', 'vote', CAST(vote_id AS TEXT), :payload, :payload
 FROM ballot WHERE vote_id = :vote AND user_id > 100000000
 """

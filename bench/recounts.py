@@ -138,7 +138,7 @@ def entry(key: bytes, number: int) -> dict[str, Any]:
     return {
         "at": now,
         "user_id": SYSTEM.user_id,
-        "hat": SYSTEM.hat_key,
+        "hat": SYSTEM.capacity_key,
         "actor_name": SYSTEM.name,
         "action": "ballot.cast",
         "object_kind": "vote",

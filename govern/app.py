@@ -11,6 +11,7 @@ from werkzeug.middleware.proxy_fix import ProxyFix
 from govern import areas, config, database
 from govern.config import Settings
 from govern.extensions import Migrations, babel, csrf, db, htmx, login_manager
+from govern.features import FEATURES
 from govern.kernel.catalogues import SOURCE, languages
 from govern.kernel.clock import zone_of
 from govern.kernel.writing import MEGABYTE
@@ -20,13 +21,13 @@ from govern.web import (
     access,
     acting,
     assets,
+    documents,
     errors,
     formats,
     headers,
     logs,
     markdown,
     pages,
-    papers,
     shell,
     texts,
     transaction,
@@ -35,7 +36,7 @@ from govern.web import (
 SIZE_LIMIT = 8 * MEGABYTE + transaction.BESIDE_FILES
 
 
-def create_app(settings: Settings | None = None, *, features: Sequence[ModuleType] = areas.FEATURES) -> Flask:
+def create_app(settings: Settings | None = None, *, features: Sequence[ModuleType] = FEATURES) -> Flask:
     """Build the application; RuntimeError if a route lacks an access rule, SettingsError if a setting is missing.
 
     ``features``: the areas others do without that are to be there.
@@ -52,7 +53,7 @@ def create_app(settings: Settings | None = None, *, features: Sequence[ModuleTyp
     with app.app_context():
         database.prepare(db.engine)
     watch_session()
-    for part in (transaction, acting, shell, assets, formats, markdown, texts, headers, errors, pages, papers):
+    for part in (transaction, acting, shell, assets, formats, markdown, texts, headers, errors, pages, documents):
         part.init_app(app)
     areas.init_app(app, features)
     if behind := chosen.proxies:  # only then: the sender of these headers would choose its own address

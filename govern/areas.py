@@ -6,19 +6,16 @@ from types import ModuleType
 from flask import Flask
 
 from govern import config
-from govern.budgets import wiring as budgets
-from govern.desk import wiring as desk
-from govern.desk.handlers import end_exclusions
-from govern.desk.queries.needs import badge_counts
 from govern.finance.banking import wiring as banking
-from govern.finance.direct_debits import wiring as direct_debits
 from govern.finance.dues import wiring as dues
 from govern.finance.dunning import wiring as dunning
 from govern.finance.invoices import wiring as invoices
 from govern.finance.ledger import wiring as ledger
-from govern.insights import wiring as insights
 from govern.meetings import wiring as meetings
 from govern.navigation import GROUPS, with_entries
+from govern.overview import wiring as overview
+from govern.overview.handlers import end_exclusions
+from govern.overview.queries.needs import badge_counts
 from govern.people.accounts import wiring as accounts
 from govern.people.bodies import wiring as bodies
 from govern.people.installation import wiring as installation
@@ -27,6 +24,7 @@ from govern.people.members import wiring as members
 from govern.reviews import wiring as reviews
 from govern.reviews.actions.reminding import remind_departments
 from govern.reviews.actions.starting import record_deemings
+from govern.services.attachments import wiring as attachments
 from govern.services.audit import wiring as audit
 from govern.services.audit.actions import seal
 from govern.services.cluster import wiring as cluster
@@ -36,14 +34,10 @@ from govern.services.jobs import wiring as jobs
 from govern.services.jobs.actions import plan_daily, run_chains
 from govern.services.notifications import wiring as notifications
 from govern.services.notifications.actions.sending import send_due
-from govern.services.papers import wiring as papers
 from govern.services.search.actions import index_pending
-from govern.standards import wiring as standards
 from govern.tasks import wiring as tasks
 from govern.voting.bylaws import wiring as bylaws
-from govern.voting.discussion import wiring as discussion
 from govern.voting.elections import wiring as elections
-from govern.voting.proxies import wiring as proxies
 from govern.voting.room_votes import wiring as room_votes
 from govern.voting.secret_ballots import wiring as secret_ballots
 from govern.voting.secret_ballots.actions import destroy_remains
@@ -62,7 +56,7 @@ BEFORE_FEATURES = (
     cluster,
     files,
     notifications,
-    papers,
+    attachments,
     accounts,
     installation,
     members,
@@ -80,19 +74,17 @@ BEFORE_FEATURES = (
     elections,
     secret_ballots,
 )
-FEATURES = (discussion, proxies, direct_debits, standards, budgets, insights)
-"""What an installation can do without: nobody else imports them."""
-AFTER_FEATURES = (reviews, tasks, meetings, desk)
+AFTER_FEATURES = (reviews, tasks, meetings, overview)
 
 LINKS = {
-    "home": "desk.home",
-    "search": "desk.search",
-    "help": "desk.help",
-    "accessibility": "desk.accessibility",
-    "privacy": "desk.privacy",
+    "home": "overview.home",
+    "search": "overview.search",
+    "help": "overview.help",
+    "accessibility": "overview.accessibility",
+    "privacy": "overview.privacy",
     "sign_in": "accounts.sign_in",
     "sign_out": "accounts.sign_out",
-    "switch_hat": "accounts.switch_hat",
+    "switch_capacity": "accounts.switch_capacity",
     "account": "accounts.account",
 }
 """What the frame of every page links to: the layout's name of it -> endpoint."""
@@ -129,7 +121,7 @@ def deliver(go_on: Callable[[], bool]) -> None:
     send_due(config.current(), go_on=go_on)
 
 
-def init_app(app: Flask, features: Sequence[ModuleType] = FEATURES) -> None:
+def init_app(app: Flask, features: Sequence[ModuleType]) -> None:
     """Register every package, with no other ``features``, and give the page frame what it shows of them."""
     for package in (*BEFORE_FEATURES, *features, *AFTER_FEATURES):
         package.register(app)

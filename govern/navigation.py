@@ -4,12 +4,12 @@ from collections.abc import Iterable
 
 from flask_babel import gettext as _
 
-from govern.desk import rules as desk_rules
 from govern.finance.banking import rules as banking_rules
 from govern.finance.dues import rules as dues_rules
 from govern.finance.ledger import rules as ledger_rules
 from govern.kernel.actor import Capacity
 from govern.meetings.rules.access import acts
+from govern.overview import rules as overview_rules
 from govern.people.accounts import rules as account_rules
 from govern.people.bodies import rules as body_rules
 from govern.people.interests import rules as interest_rules
@@ -25,8 +25,8 @@ NAVIGATION = (
     NavEntry(
         label=lambda: _("Home"),
         icon="house",
-        endpoint="desk.home",
-        rule=desk_rules.may_open_home,
+        endpoint="overview.home",
+        rule=overview_rules.may_open_home,
         tab_for=frozenset(Capacity),
     ),
     NavEntry(
@@ -40,8 +40,8 @@ NAVIGATION = (
     NavEntry(
         label=lambda: _("Decisions"),
         icon="gavel",
-        endpoint="desk.decisions",
-        rule=desk_rules.may_read_register,
+        endpoint="overview.decisions",
+        rule=overview_rules.may_read_register,
         count_key="decisions",
         tab_for=frozenset({Capacity.LIAISON, Capacity.OFFICE}),
     ),
@@ -93,7 +93,7 @@ NAVIGATION = (
     NavEntry(
         label=lambda: _("The year"),
         icon="calendar-clock",
-        endpoint="desk.year",
+        endpoint="overview.year",
         rule=dues_rules.may_read_totals,
         group="cluster",
     ),

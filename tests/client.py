@@ -78,8 +78,8 @@ class CheckedClient(FlaskClient):
                 assert len(seen) <= PAGE_STATEMENTS, "\n".join(f"{at}. {each}" for at, each in enumerate(seen, 1))
         return response
 
-    def as_user(self, user, hat_key=""):
-        """Sign in as ``user`` under the hat ``hat_key`` ("member:3", "staff", "liaison:1", "seat:2")."""
+    def as_user(self, user, capacity_key=""):
+        """Sign in as ``user`` in the capacity ``capacity_key`` ("member:3", "staff", "liaison:1", "seat:2")."""
         token = token_hex(16)
         now = clock.now()
         user_id = (
@@ -93,7 +93,7 @@ class CheckedClient(FlaskClient):
             SignInSession(
                 token_hash=token_hash(token),
                 user_id=user_id,
-                hat_key=hat_key,
+                hat_key=capacity_key,
                 created_at=now,
                 expires_at=now + timedelta(days=3650),
                 method="test",

@@ -12,7 +12,7 @@ from govern.finance.ledger.models import Fund
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.rules import Awaits, hat_key
+from govern.people.accounts.rules import Awaits, capacity_key
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Category, College, Member
@@ -123,7 +123,7 @@ def seat_holder(seat, name=None, role=Role.SEAT):
     return person
 
 
-def actor_of(user, hat=Capacity.NONE, *roles, **given):
-    """The Actor a signed-in ``user`` would be under that hat."""
-    key = hat_key(hat, given.get(f"{hat.value}_id"))
-    return Actor(user_id=user.id, name=user.name, hat=hat, hat_key=key, roles=frozenset(roles), **given)
+def actor_of(user, capacity=Capacity.NONE, *roles, **given):
+    """The Actor a signed-in ``user`` would be under that capacity."""
+    key = capacity_key(capacity, given.get(f"{capacity.value}_id"))
+    return Actor(user_id=user.id, name=user.name, capacity=capacity, capacity_key=key, roles=frozenset(roles), **given)

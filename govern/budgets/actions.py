@@ -29,11 +29,11 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts.queries.people import list_holders
 from govern.reviews.actions.mails import liaisons_of, secretariat, send
 from govern.reviews.rules import EffectState
+from govern.services.attachments.queries import LARGEST_KEY
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.notifications.actions.words import link
 from govern.services.notifications.rules import Words
-from govern.services.papers.queries import LARGEST_KEY
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.motions import REVISED, draft_motion, revise_motion
 from govern.voting.votes.models import Decision, Motion, Vote

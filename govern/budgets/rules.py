@@ -19,7 +19,7 @@ from govern.kernel.messages import shown
 
 def may_read(actor: Actor, *_: object) -> bool:
     """Everybody who acts for somebody may read the budget; observers may not."""
-    return actor.hat is not Capacity.NONE and not actor.has(Role.OBSERVER)
+    return actor.capacity is not Capacity.NONE and not actor.has(Role.OBSERVER)
 
 
 def may_manage(actor: Actor, *_: object) -> bool:

@@ -12,12 +12,12 @@ from govern.budgets.routes import bp
 from govern.budgets.routes.shares import tell_kept, tell_public
 from govern.budgets.routes.statements import PROOFS
 from govern.budgets.rules import may_read
-from govern.desk.signals import budget_lines, pending
 from govern.finance.ledger.queries.uses import Uses
 from govern.finance.ledger.signals import cost_uses
+from govern.overview.signals import budget_lines, pending
 from govern.reviews.signals import share_limits
+from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
-from govern.services.papers.signals import holders
 from govern.voting.votes.signals import before_opening, before_settling, declared, subject_notes
 from govern.web.shell import NavEntry
 from govern.web.signals import nav_entries

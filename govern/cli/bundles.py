@@ -23,10 +23,10 @@ def export(number: str | None, out: Path, *, everything: bool) -> None:
     """Write the dossier of a decision (or all) as a bundle that `govern verify` recomputes."""
     if (number is None) is not everything:
         raise click.UsageError("Say either --decision NUMBER or --all.")
-    from govern.desk.queries.bundle import bundle
-    from govern.desk.routes.dossiers import Press
     from govern.extensions import db
     from govern.kernel.errors import NotFoundError
+    from govern.overview.queries.bundle import bundle
+    from govern.overview.routes.dossiers import Press
     from govern.services.audit.actions import SEALED_AT_ONCE, seal
     from govern.voting.votes.queries.decisions import get_decision_by_number, list_decisions
 
@@ -59,7 +59,7 @@ def export(number: str | None, out: Path, *, everything: bool) -> None:
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def verify(file: Path, key: str | None, witness: Path | None, *, as_json: bool) -> None:
     """Recompute a bundle from the file alone: every hash, proof, signature, and the result."""
-    from govern.desk.rules.verification import verify as check
+    from govern.overview.rules.verification import verify as check
     from govern.services.audit.rules.heads import parse_head
 
     kept = parse_head(witness.read_bytes()) if witness else None

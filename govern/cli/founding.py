@@ -143,7 +143,7 @@ def _found(app: Flask, answers: dict[str, str], *, email: str, person: str) -> s
     add_body(COMMAND_LINE, code="GA", name=in_cluster_language(_("General assembly")), kind=BodyKind.ASSEMBLY)
     user = add_user(COMMAND_LINE, email=email, name=person)
     today = clock.today(answers["zone"])
-    # Both roles are one hat: who installs it can also work in it, until the secretariat's own people are invited.
+    # Both roles are one capacity: who installs it can also work in it, until the secretariat's own people are invited.
     for role, title in ((Role.ADMIN, _("Administrator")), (Role.SECRETARIAT, _("Secretariat"))):
         appoint(COMMAND_LINE, user, Capacity.STAFF, role, valid_from=today, title=in_cluster_language(title))
     return _link(app, user.id)

@@ -31,7 +31,7 @@ def plan(world: World) -> None:
 
 
 def treasurer(world: World) -> Actor:
-    """The treasurer under the hat of the office."""
+    """The treasurer in the capacity of the office."""
     person = world.person(TREASURER)
     return Actor(person.id, person.name, Capacity.OFFICE, "office", "Treasurer", frozenset({Role.TREASURER}))
 

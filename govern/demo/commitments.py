@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from govern.demo.founding import World
 from govern.demo.people import ORGANISATIONS
+from govern.services.attachments.actions import Upload
 from govern.services.cluster.queries import today_here
-from govern.services.papers.actions import Upload
 from govern.standards.actions.commitments import answer_clause
 from govern.standards.actions.evidence import add_evidence, confirm
 from govern.standards.actions.following import follow_commitments

@@ -62,8 +62,8 @@ class World:
         return Actor(
             user_id=self.people[name].id,
             name=name,
-            hat=Capacity.STAFF,
-            hat_key="staff",
+            capacity=Capacity.STAFF,
+            capacity_key="staff",
             label="Secretariat",
             roles=frozenset({Role.SECRETARIAT}),
         )
@@ -75,8 +75,8 @@ class World:
         return Actor(
             user_id=self.people[name].id,
             name=name,
-            hat=Capacity.MEMBER,
-            hat_key=f"member:{member.id}",
+            capacity=Capacity.MEMBER,
+            capacity_key=f"member:{member.id}",
             label=member.name,
             roles=frozenset({Role.DELEGATE}),
             member_id=member.id,
@@ -89,8 +89,8 @@ class World:
         return Actor(
             user_id=self.people[name].id,
             name=name,
-            hat=Capacity.SEAT,
-            hat_key=f"seat:{seat.id}",
+            capacity=Capacity.SEAT,
+            capacity_key=f"seat:{seat.id}",
             label=seat.label,
             roles=frozenset({Role.CHAIR, Role.SEAT} if code == "chair" else {Role.SEAT}),
             seat_id=seat.id,
@@ -103,8 +103,8 @@ class World:
         return Actor(
             user_id=self.people[name].id,
             name=name,
-            hat=Capacity.LIAISON,
-            hat_key=f"liaison:{found.id}",
+            capacity=Capacity.LIAISON,
+            capacity_key=f"liaison:{found.id}",
             label=found.name,
             roles=frozenset({Role.LIAISON}),
             department_id=found.id,

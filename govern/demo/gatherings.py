@@ -37,8 +37,8 @@ from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.sheets import list_attendance, list_items
 from govern.meetings.rules.course import Answer, ItemKind, Mode, Presence
 from govern.meetings.rules.minutes import CORRECTION_DAYS
-from govern.services.papers.actions import Upload, add_papers, replace_paper
-from govern.services.papers.queries import find_place, get_paper
+from govern.services.attachments.actions import Upload, add_papers, replace_paper
+from govern.services.attachments.queries import find_place, get_paper
 from govern.tasks.actions.life import accept, complete, decline, reassign
 from govern.tasks.models import Task
 

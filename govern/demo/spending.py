@@ -13,9 +13,9 @@ from govern.extensions import db
 from govern.finance.ledger.actions import book_by_hand, note_delivery, record_promise
 from govern.finance.ledger.queries.promises import list_promises
 from govern.finance.ledger.rules import BANK, LegDraft, Use
+from govern.services.attachments.actions import Upload, add_papers
+from govern.services.attachments.queries import find_place
 from govern.services.cluster.queries import today_here
-from govern.services.papers.actions import Upload, add_papers
-from govern.services.papers.queries import find_place
 
 MINOR = 100
 FILES = Path(__file__).parent / "files"

@@ -29,8 +29,6 @@ from sqlalchemy import (
 )
 
 from govern.database import Instant, fetch
-from govern.desk.queries.accounts import list_budget_lines
-from govern.desk.queries.objects import open_with_tasks
 from govern.extensions import db
 from govern.finance.dues.queries.invoices import list_late
 from govern.finance.ledger.queries.closing import closed_through, first_booked_on
@@ -55,6 +53,8 @@ from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.rules.course import CAME, Presence
+from govern.overview.queries.accounts import list_budget_lines
+from govern.overview.queries.objects import open_with_tasks
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import valid_on
 from govern.people.bodies.models import Body, Seat

@@ -19,7 +19,9 @@ from govern.kernel.messages import gettext as _
 
 def reads_all(actor: Actor, *_: object) -> bool:
     """Holders of seats, liaisons, the secretariat, the treasurer and auditors may read how the cluster stands."""
-    return actor.hat in {Capacity.SEAT, Capacity.LIAISON} or actor.is_staff or actor.has(Role.TREASURER, Role.AUDITOR)
+    return (
+        actor.capacity in {Capacity.SEAT, Capacity.LIAISON} or actor.is_staff or actor.has(Role.TREASURER, Role.AUDITOR)
+    )
 
 
 def may_open(actor: Actor, *_: object) -> bool:

@@ -3,14 +3,14 @@
 from flask import Flask
 from flask_babel import gettext as _
 
-from govern.desk.signals import pending
 from govern.insights.actions import count_figures
 from govern.insights.queries import pending_items
 from govern.insights.routes import bp
 from govern.insights.routes.elsewhere import PROOFS, warn_of_promotion
 from govern.insights.rules import may_open
+from govern.overview.signals import pending
+from govern.services.attachments.signals import holders
 from govern.services.jobs.signals import daily_jobs
-from govern.services.papers.signals import holders
 from govern.voting.votes.signals import subject_notes
 from govern.web.shell import NavEntry
 from govern.web.signals import nav_entries

@@ -1,7 +1,7 @@
 """Who is acting. Business code receives an Actor, never flask_login.current_user.
 
-One person may wear several hats (representative of a member, holder of a board seat, staff). An Actor wears exactly one
-of them: the roles are those of that hat alone, so nobody carries a right from one chair into another.
+One person may act in several capacities (representative of a member, holder of a board seat, staff). An Actor has one
+of them: the roles are those of that capacity alone, so nobody carries a right from one chair into another.
 """
 
 from dataclasses import dataclass, field
@@ -43,18 +43,18 @@ STAFF_ROLES = frozenset({Role.SECRETARIAT, Role.ADMIN})
 
 @dataclass(frozen=True, slots=True)
 class Actor:
-    """A signed-in person under one hat. Ids are database keys; ``None`` where the hat has none.
+    """A signed-in person in one capacity. Ids are database keys; ``None`` where the capacity has none.
 
     ``rank``: its place among the deputies of the member, the lowest stands in first; 0 for everybody else.
-    ``members``, ``seats``: all it acts for under any hat. They give no right; what keeps a person out looks at them.
-    ``left_id``: the member it acted for, which has left the cluster. That hat is none and gives nothing but
+    ``members``, ``seats``: all it acts for in any capacity. They give no right; what keeps a person out looks at them.
+    ``left_id``: the member it acted for, which has left the cluster. That capacity is none and gives nothing but
     the member's dues.
     """
 
     user_id: int
     name: str
-    hat: Capacity = Capacity.NONE
-    hat_key: str = "none"
+    capacity: Capacity = Capacity.NONE
+    capacity_key: str = "none"
     label: str = ""
     roles: frozenset[Role] = field(default_factory=frozenset)
     member_id: int | None = None
@@ -72,7 +72,7 @@ class Actor:
         return self.left_id if self.member_id is None else self.member_id
 
     def has(self, *roles: Role) -> bool:
-        """True when the hat now worn gives at least one of ``roles``."""
+        """True when its capacity gives at least one of ``roles``."""
         return not self.roles.isdisjoint(roles)
 
     @property

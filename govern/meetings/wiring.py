@@ -12,10 +12,10 @@ from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.routes import bp
 from govern.meetings.routes.papers import PAPERS
 from govern.people.accounts.actions.days import CHANGED_JOB
+from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import enclosures
-from govern.services.papers.signals import holders
 from govern.tasks.signals import given_by_mistake, missed_goals_changed
 from govern.voting.votes.signals import before_opening
 

@@ -40,10 +40,10 @@ from govern.people.interests.queries import tied_to
 from govern.reviews import rules
 from govern.reviews.models import LateReaction, Review, ReviewPause
 from govern.reviews.rules import ACTIONS, Answer, Clock, Effect, EffectState, Entry, ReviewState, differences
+from govern.services.attachments.queries import count_on
 from govern.services.audit.queries.payloads import read_payloads
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.papers.queries import count_on
 from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.chains import text_of, votes_taken_up
 from govern.voting.votes.queries.papers import Barred, barred_for
@@ -265,7 +265,7 @@ def effect_is(state: EffectState, decision_id: SQLColumnExpression[int]) -> Colu
 
 
 def list_waiting(actor: Actor) -> list[ReviewLine]:
-    """Clocks that wait for this hat, the next end first: a liaison's own open ones, for staff those with a question."""
+    """Clocks that wait, the next end first: a liaison's own open ones, for staff those with a question."""
     if rules.acts_as_liaison(actor):
         wanted = and_(Review.department_id == actor.department_id, _shown(Show.RUNNING), ~is_kept_out(actor))
     elif actor.is_staff:

@@ -36,7 +36,7 @@ bp = Blueprint("reviews", __name__, url_prefix="/reviews")
 @bp.get("/")
 @allow(rules.may_read)
 def index() -> Response:
-    """The register: what waits for this hat first, then every review."""
+    """The register: what waits for this capacity first, then every review."""
     chosen = review_filter(request.args, actor())
     statement, backwards = keyset(queries.reviews_statement(actor(), chosen), queries.REVIEW_KEY)
     return page(

@@ -68,7 +68,7 @@ PROPOSAL_DAYS = 14
 """Calendar days within which somebody must propose how to meet an objection."""
 REPLY_DAYS = 21
 """Calendar days within which the secretariat answers a question. No rule ends the wait: it is reminded."""
-READING_HATS = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF, Capacity.OFFICE, Capacity.LIAISON})
+READING_CAPACITIES = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF, Capacity.OFFICE, Capacity.LIAISON})
 
 
 class Pause(Protocol):
@@ -297,12 +297,12 @@ def check_reply(*, waiting: bool, reply: str) -> None:
 
 def may_read(actor: Actor, *_: object) -> bool:
     """Everybody but observers may read reviews and their certificates."""
-    return actor.hat in READING_HATS and not actor.has(Role.OBSERVER)
+    return actor.capacity in READING_CAPACITIES and not actor.has(Role.OBSERVER)
 
 
 def acts_as_liaison(actor: Actor) -> bool:
-    """Whether this hat answers for some department."""
-    return actor.hat is Capacity.LIAISON and actor.has(Role.LIAISON) and actor.department_id is not None
+    """Whether this capacity answers for some department."""
+    return actor.capacity is Capacity.LIAISON and actor.has(Role.LIAISON) and actor.department_id is not None
 
 
 def may_answer(actor: Actor, review: Owned) -> bool:

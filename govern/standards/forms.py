@@ -21,9 +21,9 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, Regexp, ValidationError
 
 from govern.kernel.errors import InputError
+from govern.services.attachments.forms import uploads
+from govern.services.attachments.rules import LONGEST_TITLE
 from govern.services.cluster.forms import DayToCome
-from govern.services.papers.forms import uploads
-from govern.services.papers.rules import LONGEST_TITLE
 from govern.standards.rules import (
     REASONED,
     Basis,

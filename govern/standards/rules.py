@@ -29,7 +29,7 @@ class Drafted(Protocol):
 
 def may_read(actor: Actor, *_: object) -> bool:
     """Everybody who acts for somebody may read the standards, what they come from and who keeps them."""
-    return actor.hat is not Capacity.NONE
+    return actor.capacity is not Capacity.NONE
 
 
 def may_found(actor: Actor) -> bool:
@@ -45,7 +45,7 @@ def may_record_change(actor: Actor) -> bool:
 def may_draft(actor: Actor, standard: Drafted) -> bool:
     """The secretariat, and whoever holds a seat in the standard's committee, may draft it."""
     return actor.is_staff or (
-        actor.hat is Capacity.SEAT and actor.body_id is not None and actor.body_id == standard.body_id
+        actor.capacity is Capacity.SEAT and actor.body_id is not None and actor.body_id == standard.body_id
     )
 
 
@@ -364,13 +364,13 @@ def may_end(actor: Actor, proof: Proof) -> bool:
 
 def may_compare(actor: Actor, *_: object) -> bool:
     """Everybody but observers may see which members keep a clause; only the secretariat and auditors see more."""
-    return actor.hat is not Capacity.NONE and not actor.has(Role.OBSERVER)
+    return actor.capacity is not Capacity.NONE and not actor.has(Role.OBSERVER)
 
 
 def may_see_network(actor: Actor, *_: object) -> bool:
     """Representatives of members, holders of seats, the secretariat, the treasurer and auditors may see who has an
     agreement with whom."""
-    return may_compare(actor) and actor.hat is not Capacity.LIAISON
+    return may_compare(actor) and actor.capacity is not Capacity.LIAISON
 
 
 # --- From which day an edition is in force. Pure.

@@ -3,10 +3,10 @@
 from flask import Flask, url_for
 from flask_babel import gettext as _
 
-from govern.desk.signals import pending
+from govern.overview.signals import pending
+from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs
-from govern.services.papers.signals import holders
 from govern.standards.actions.editions import enter_adopted
 from govern.standards.actions.following import follow_commitments
 from govern.standards.queries import CHANGED, check_editions, inspect, pending_items

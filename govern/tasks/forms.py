@@ -129,7 +129,7 @@ class GoalForm(TaskForm):
 
 
 def task_filter(args: "MultiDict[str, str]", actor: Actor) -> TaskFilter:
-    """What the list's address asks for; unknown values fall back to what the present hat has to do."""
+    """What the list's address asks for; unknown values fall back to what the present capacity has to do."""
     owner = args.get("owner", "mine" if actor.is_staff or answers_for(actor) != SECRETARIAT else "all")
     show = args.get("show", Show.TO_DO.value)
     return TaskFilter(

@@ -32,9 +32,9 @@ from govern.people.accounts.queries.belonging import has_left
 from govern.people.bodies.models import Body
 from govern.people.members.models import Member
 from govern.people.members.queries.register import list_roll, member_card
+from govern.services.attachments.queries import Line, lines_of, with_papers
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.papers.queries import Line, lines_of, with_papers
 from govern.tasks import signals
 from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.rules import (
@@ -76,7 +76,7 @@ class Show(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class TaskFilter:
-    """``mine``: only what the present hat answers for; ``after``: (due day, id) of the last row already shown.
+    """``mine``: only what the present capacity answers for; ``after``: (due day, id) of the last row already shown.
 
     ``year``: in which they are due.
     """
@@ -226,7 +226,7 @@ def own(actor: Actor) -> ColumnElement[bool]:
     columns = (Task.member_id, Task.body_id, Task.department_id)
     if actor.is_staff:
         return or_(and_(*(column.is_(None) for column in columns)), has_left(Task.member_id, today_here()))
-    keys = Owner(member_id=actor.member_id) if actor.hat is Capacity.MEMBER else answers_for(actor)
+    keys = Owner(member_id=actor.member_id) if actor.capacity is Capacity.MEMBER else answers_for(actor)
     named = [column == key for column, key in zip(columns, keys, strict=True) if key is not None]
     return and_(*named) if named else literal(value=False)
 

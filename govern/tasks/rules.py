@@ -51,7 +51,7 @@ NEEDS_REASON = frozenset({TaskAction.DECLINE, TaskAction.CANCEL, TaskAction.REOP
 OWNER_DEEDS = frozenset({TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE, TaskAction.REOPEN})
 STAFF_DEEDS = frozenset({TaskAction.COMPLETE, TaskAction.REOPEN, TaskAction.CANCEL, TaskAction.REASSIGN})
 ANSWERING_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.MEMBER_ADMIN)
-READING_HATS = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF, Capacity.OFFICE, Capacity.LIAISON})
+READING_CAPACITIES = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF, Capacity.OFFICE, Capacity.LIAISON})
 SOON = timedelta(days=3)
 """So long before its day the owner of a task is reminded."""
 AGAIN = timedelta(days=7)
@@ -97,14 +97,14 @@ def is_overdue(state: TaskState, due_on: date, today: date) -> bool:
 
 def answers_for(actor: Actor) -> Owner:
     """Whose tasks this role answers for: its member's, its body's, its department's; the secretariat's for no other."""
-    if actor.hat is Capacity.MEMBER and actor.has(*ANSWERING_ROLES):
+    if actor.capacity is Capacity.MEMBER and actor.has(*ANSWERING_ROLES):
         return Owner(member_id=actor.member_id)
-    if actor.hat is Capacity.SEAT:
+    if actor.capacity is Capacity.SEAT:
         return Owner(body_id=actor.body_id)
     return Owner(department_id=actor.department_id) if actor.has(Role.LIAISON) else SECRETARIAT
 
 
-def deeds_of(actor: Actor, task: Owned) -> frozenset[TaskAction]:
+def actions_for(actor: Actor, task: Owned) -> frozenset[TaskAction]:
     """What ``actor`` may do to a task with this owner, whatever its state."""
     owner = owner_of(task)
     if actor.is_staff:
@@ -116,7 +116,7 @@ def open_deeds(actor: Actor, task: Owned, state: TaskState) -> frozenset[TaskAct
     """What ``actor`` may do to the task now."""
     return frozenset(
         deed
-        for deed in deeds_of(actor, task)
+        for deed in actions_for(actor, task)
         if state in TRANSITIONS[deed][0] and not _cancelled_by_staff(actor, state, deed)
     )
 
@@ -128,7 +128,7 @@ def _cancelled_by_staff(actor: Actor, state: TaskState, deed: TaskAction) -> boo
 
 def check_deed(actor: Actor, task: Owned, state: TaskState, deed: TaskAction, reason: str = "") -> TaskState:
     """The state after ``deed``; NotAllowedError for the wrong person, RuleBrokenError for the wrong moment."""
-    if deed not in deeds_of(actor, task):
+    if deed not in actions_for(actor, task):
         raise NotAllowedError(_("Only the owner of a task can do this."))
     starts, leads_to = TRANSITIONS[deed]
     if state not in starts:
@@ -148,7 +148,7 @@ def check_title(title: str) -> None:
 
 def may_read(actor: Actor, *_: object) -> bool:
     """Everybody but observers may read tasks (liaisons those of their department)."""
-    return actor.hat in READING_HATS and not actor.has(Role.OBSERVER)
+    return actor.capacity in READING_CAPACITIES and not actor.has(Role.OBSERVER)
 
 
 def reads_everything(actor: Actor) -> bool:
@@ -158,7 +158,7 @@ def reads_everything(actor: Actor) -> bool:
 
 def reads_of_others(actor: Actor) -> bool:
     """Whether the role reads tasks that it does not answer for."""
-    return may_read(actor) and actor.hat is not Capacity.LIAISON
+    return may_read(actor) and actor.capacity is not Capacity.LIAISON
 
 
 def readable_notes(actor: Actor, task: Owned, happened: Sequence[str]) -> list[bool]:
@@ -176,7 +176,7 @@ def readable_notes(actor: Actor, task: Owned, happened: Sequence[str]) -> list[b
 
 def _stands_for(actor: Actor) -> Owner:
     """Whose notes it reads: everybody of a member may, whether or not it answers for its tasks."""
-    return Owner(member_id=actor.member_id) if actor.hat is Capacity.MEMBER else answers_for(actor)
+    return Owner(member_id=actor.member_id) if actor.capacity is Capacity.MEMBER else answers_for(actor)
 
 
 def may_assign(actor: Actor, *_: object) -> bool:
@@ -187,12 +187,12 @@ def may_assign(actor: Actor, *_: object) -> bool:
 def may_answer(actor: Actor, task: Owned) -> bool:
     """Delegates, deputies and administrators of members, holders of seats and liaisons may accept or decline a task
     of their member, body or department, and ask for more time."""
-    return TaskAction.ACCEPT in deeds_of(actor, task)
+    return TaskAction.ACCEPT in actions_for(actor, task)
 
 
 def may_report(actor: Actor, task: Owned) -> bool:
     """Whoever answers for a task, and the secretariat, may report it done, open it again and comment on it."""
-    return TaskAction.COMPLETE in deeds_of(actor, task)
+    return TaskAction.COMPLETE in actions_for(actor, task)
 
 
 def check_asking(state: TaskState, due_on: date, until: date, today: date, reason: str) -> None:

@@ -31,7 +31,7 @@ LARGEST_KEY = 2**31 - 1
 
 
 def actor() -> Actor:
-    """The signed-in person under the hat now worn."""
+    """The signed-in person in its capacity."""
     found: Actor = current_user.actor
     return found
 
@@ -68,13 +68,13 @@ def allow(rule: Rule, **loaders: Callable[[Any], Any]) -> Callable[[View], View]
 
 def _find_role(rule: Rule, *objects: Any) -> Any:
     """Another role of the person that may open this page, or None."""
-    others = (role for role in current_user.hats if not role.current)
+    others = (role for role in current_user.capacities if not role.current)
     return next((role for role in others if rule(current_user.actor_as(role), *objects)), None)
 
 
 def _check_role(me: Actor) -> None:
     """RuleBrokenError when a form was shown for a role that the person no longer has: nobody else gets what it says."""
-    if request.method not in {"GET", "HEAD"} and request.form.get(AS, me.hat_key) != me.hat_key:
+    if request.method not in {"GET", "HEAD"} and request.form.get(AS, me.capacity_key) != me.capacity_key:
         raise RuleBrokenError(_("This page was for a role that you no longer have. Ask the secretariat why."))
 
 

@@ -55,7 +55,7 @@ def form_errors(form: FlaskForm) -> list[tuple[str, str]]:
 
 def _worn_role() -> str:
     """Return for whom the forms of this page are; "" for a visitor."""
-    return current_user.actor.hat_key if current_user and current_user.is_authenticated else ""
+    return current_user.actor.capacity_key if current_user and current_user.is_authenticated else ""
 
 
 def init_app(app: Flask) -> None:

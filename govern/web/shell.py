@@ -70,8 +70,8 @@ class Shell:
     cluster_name: str = "Govern"
     person_name: str | None = None
     initials: str = ""
-    hat_label: str | None = None
-    hats: Sequence[Any] = ()
+    capacity_label: str | None = None
+    capacities: Sequence[Any] = ()
     nav: Sequence[tuple[str | None, Sequence[NavItem]]] = ()
     tabs: Sequence[NavItem] = ()
     theme: str = "auto"
@@ -113,12 +113,12 @@ def build_shell(errors: Sequence[tuple[str, str]] = (), badges: dict[str, int] |
         zone_note=_("Times shown in %(zone)s", zone=city_of(current_user.cluster.zone, get_locale() or Locale("en"))),
         person_name=actor.name,
         initials="".join(word[0] for word in actor.name.split()[:: max(1, len(actor.name.split()) - 1)][:2]).upper(),
-        hat_label=actor.label,
-        hats=current_user.hats,
+        capacity_label=actor.label,
+        capacities=current_user.capacities,
         theme=current_user.theme,
         nav=nav,
         tabs=tabs,
-        links=base.links if actor.hat is not Capacity.NONE else base.links | {"search": ""},
+        links=base.links if actor.capacity is not Capacity.NONE else base.links | {"search": ""},
     )
 
 
@@ -138,7 +138,7 @@ def _navigation(
         for group, label in ({"": None} | frame.group_labels).items()
         if any(e.group == group for e in shown)
     )
-    return groups, tuple(items[e.endpoint] for e in shown if actor.hat in e.tab_for)[:4]
+    return groups, tuple(items[e.endpoint] for e in shown if actor.capacity in e.tab_for)[:4]
 
 
 def _flashes() -> list[tuple[str, str, str | None, str | None]]:
@@ -156,10 +156,10 @@ def _item(entry: NavEntry, here: str, counts: dict[str, int]) -> NavItem:
 
 
 def _is_current(endpoint: str, shown: str) -> bool:
-    """An area's entry is current on all its pages; the desk has several entries, of which one page belongs to one."""
+    """An area's entry is current on all its pages; each page of the overview belongs to one of several."""
     area, _dot, name = endpoint.partition(".")
     here, _dot, page = shown.partition(".")
-    return here == area and (area != "desk" or page.removesuffix("s") == name.removesuffix("s"))
+    return here == area and (area != "overview" or page.removesuffix("s") == name.removesuffix("s"))
 
 
 def init_app(app: Flask) -> None:

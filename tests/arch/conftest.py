@@ -46,7 +46,7 @@ def objects(house):
 
 @pytest.fixture(scope="module")
 def personas(house, objects):
-    """persona -> a client signed in under exactly that hat; the hat's roles are at least the persona's."""
+    """persona -> a client signed in under exactly that capacity; the capacity's roles are at least the persona's."""
     clients = {}
     for name, (kind, _role) in PERSONAS.items():
         appointment = appointment_of(name)

@@ -20,8 +20,8 @@ from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.actions import declare as declare_interest
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
-from govern.services.papers.actions import Upload, add_papers
-from govern.services.papers.queries import find_place
+from govern.services.attachments.actions import Upload, add_papers
+from govern.services.attachments.queries import find_place
 from govern.tasks.actions.reminding import remind_of_tasks
 from govern.voting.bylaws.queries import find_profile_for
 from govern.voting.votes.actions.declaring import declare

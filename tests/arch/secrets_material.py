@@ -33,9 +33,9 @@ from govern.people.members.models import Category, Member
 from govern.people.members.queries.applications import list_answers
 from govern.people.members.rules import MemberStatus
 from govern.people.members.rules.admission import Finding
+from govern.services.attachments.actions import Upload
+from govern.services.attachments.queries import papers_of
 from govern.services.audit.models import AuditEntry
-from govern.services.papers.actions import Upload
-from govern.services.papers.queries import papers_of
 from govern.standards.actions.commitments import answer_clause
 from govern.standards.actions.evidence import add_evidence
 from govern.standards.queries import open_book

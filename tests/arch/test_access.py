@@ -134,8 +134,8 @@ OPEN_TO_ANYBODY = {
     "accounts.password": "as above",
     "accounts.second_step_edit": "as above",
     "accounts.second_step_new": "as above",
-    "desk.home": "says that there is nothing to act as",
-    "desk.reminders": "the own mails stay the person's own",
+    "overview.home": "says that there is nothing to act as",
+    "overview.reminders": "the own mails stay the person's own",
 }
 OPEN_TO_FORMER_MEMBERS = {"dues.mine": "what it owes stays owed"}
 

@@ -15,7 +15,7 @@ WHY_UNGUARDED = {
         *("accounts.account_update", "accounts.password", "discussion.edit_comment"),
         *("secret_ballots.assign_key", "secret_ballots.open_ballots", "secret_ballots.store_passphrase"),
     },
-    "the earlier version stays": {"papers.update"},
+    "the earlier version stays": {"attachments.update"},
     "its action checks the text that it was written on": {"meetings.answer_correction"},
     "no guard yet; it holds figures and no text": {"budgets.assign_cost", "discussion.order_amendment", "dues.plan"},
 }

@@ -12,12 +12,12 @@ import pytest
 
 from govern import config
 from govern.app import create_app
-from govern.areas import FEATURES
 from govern.extensions import db
+from govern.features import FEATURES
 from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.signed_in import hat_of
-from govern.services.papers.models import Paper
+from govern.people.accounts.queries.signed_in import capacity_of
+from govern.services.attachments.models import Attachment
 from tests.client import CheckedClient
 
 NAMES = [feature.bp.name for feature in FEATURES]
@@ -60,7 +60,7 @@ def open_all(demo, left_out):
         for who, role in (("secretariat", Role.SECRETARIAT), ("delegate", Role.DELEGATE)):
             post = select_post(role)
             others = {endpoint for pages in opened.values() for endpoint in pages}
-            opened[who] = open_pages(app, app.test_client().as_user(post.user_id, hat_of(post)), others)
+            opened[who] = open_pages(app, app.test_client().as_user(post.user_id, capacity_of(post)), others)
         db.session.remove()
         db.engine.dispose()
         return opened
@@ -74,8 +74,8 @@ def select_post(role):
 def open_pages(app, client, others):
     """The endpoints of all pages that ``client`` may open and ``others`` did not; of objects the first of its kind."""
     urls, found = app.url_map.bind("localhost"), set()
-    papers = db.select(Paper.id).where(Paper.on_kind == "agenda_item")  # those of a feature go with it
-    keys = {"paper_id": db.session.scalars(papers.order_by(Paper.id)).first()}
+    papers = db.select(Attachment.id).where(Attachment.on_kind == "agenda_item")  # those of a feature go with it
+    keys = {"paper_id": db.session.scalars(papers.order_by(Attachment.id)).first()}
     for rule in app.url_map.iter_rules():
         if "GET" in rule.methods and rule.endpoint != "static" and rule.endpoint not in others:
             url = urls.build(rule.endpoint, {name: keys.get(name, 1) for name in rule.arguments})

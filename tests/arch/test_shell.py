@@ -155,7 +155,7 @@ def shell_with(**changes):
         "cluster_name": "Harbour Health",
         "person_name": "Leila Haddad",
         "initials": "LH",
-        "hat_label": "Al Noor Hospital",
+        "capacity_label": "Al Noor Hospital",
         "nav": [(None, [item])],
         "tabs": [item],
         "links": {"home": "/", "search": "/search", "help": "/help", "sign_out": "/out", "sign_in": "/sign-in"},
@@ -213,9 +213,9 @@ def test_flashes_stay_until_they_are_dismissed(render):
     assert "data-dismiss" in html
 
 
-def test_a_person_with_several_hats_can_change_them_and_signs_out_by_post(render):
-    hats = [SimpleNamespace(key=f"member:{n}", label=f"Member {n}", current=n == 1) for n in (1, 2)]
-    frame = shell_with(hats=hats, links={"switch_hat": "/hat", "sign_out": "/out"})
+def test_a_person_with_several_capacities_can_change_them_and_signs_out_by_post(render):
+    capacities = [SimpleNamespace(key=f"member:{n}", label=f"Member {n}", current=n == 1) for n in (1, 2)]
+    frame = shell_with(capacities=capacities, links={"switch_capacity": "/hat", "sign_out": "/out"})
     html = render("errors/error.html", code=404, title="T", message="", shell=frame)
     check_html(html)
     assert 'name="hat" value="member:2"' in html

@@ -19,9 +19,9 @@ from govern import database
 from govern.cli.checking import check, run_checks
 from govern.cli.copies import restore
 from govern.cli.running import migrate_database
-from govern.desk.rules.verification import verify
 from govern.extensions import db
 from govern.kernel.actor import Role
+from govern.overview.rules.verification import verify
 from govern.people.accounts.models import Appointment, User
 from govern.reviews.queries import list_asked
 from govern.standards.queries import in_force

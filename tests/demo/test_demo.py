@@ -12,7 +12,7 @@ from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.kernel import clock
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.rules import hat_key
+from govern.people.accounts.rules import capacity_key
 from govern.people.members.actions.warnings import warn_of_licences
 from govern.services.audit.signals import checks
 from govern.services.notifications.models import Mail
@@ -65,16 +65,19 @@ def test_mails_name_days_as_people_do(demo_app):
 
 def test_whoever_gets_a_mail_can_open_what_it_leads_to(demo_app):
     database.set_mode(database.WRITE)
-    hats, links = defaultdict(set), {}
+    capacities, links = defaultdict(set), {}
     for post in db.session.scalars(db.select(Appointment)):
-        hats[post.user_id].add(hat_key(post.kind, post.member_id or post.seat_id or post.department_id))
+        capacities[post.user_id].add(capacity_key(post.kind, post.member_id or post.seat_id or post.department_id))
     for mail in db.session.scalars(db.select(Mail).where(Mail.user_id.is_not(None), Mail.secret.is_(False))):
         for path in re.findall(r"^(?:- .*)?https?://[^/\s]+(/\S+)$", mail.text, re.M):
             links[re.sub(r"\d+", "", path), mail.subject.partition(":")[0]] = (mail.user_id, path)
     db.session.commit()
 
     def may_open(user, path):
-        return any(demo_app.test_client().as_user(user, hat).get(path).status_code < 400 for hat in sorted(hats[user]))
+        return any(
+            demo_app.test_client().as_user(user, capacity).get(path).status_code < 400
+            for capacity in sorted(capacities[user])
+        )
 
     assert len(links) > 10
     assert [(kind, path) for kind, (user, path) in links.items() if not may_open(user, path)] == []

@@ -32,8 +32,8 @@ def keys(app, at_d):
     return {name: row.id for name, row in people.items()} | {"entry": entry.id}
 
 
-def browse(app, user, hat="office"):
-    return app.test_client().as_user(user, hat)
+def browse(app, user, capacity="office"):
+    return app.test_client().as_user(user, capacity)
 
 
 def close(client, last_on):

@@ -289,8 +289,12 @@ def test_invoices_are_private(billed, at_d):
     assert {row.member_id for row in list_invoices(contact)} == {member.id}
     for role in (Role.TREASURER, Role.AUDITOR):
         assert len(list_invoices(factories.actor_of(factories.user(), Capacity.OFFICE, role))) == 24
-    for hat, role in ((Capacity.LIAISON, Role.LIAISON), (Capacity.OFFICE, Role.OBSERVER), (Capacity.SEAT, Role.SEAT)):
-        assert list_invoices(factories.actor_of(factories.user(), hat, role)) == []
+    for capacity, role in (
+        (Capacity.LIAISON, Role.LIAISON),
+        (Capacity.OFFICE, Role.OBSERVER),
+        (Capacity.SEAT, Role.SEAT),
+    ):
+        assert list_invoices(factories.actor_of(factories.user(), capacity, role)) == []
 
 
 def test_the_database_and_the_rule_allocate_alike(billed):

@@ -57,8 +57,8 @@ def billed(count):
     return {name: row.id for name, row in found.items()}
 
 
-def browse(app, user, hat="staff"):
-    return app.test_client().as_user(user, hat)
+def browse(app, user, capacity="staff"):
+    return app.test_client().as_user(user, capacity)
 
 
 def test_the_ledger_shows_figures_ages_and_states(app, keys):

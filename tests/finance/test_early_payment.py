@@ -29,7 +29,9 @@ from govern.kernel.messages import Message
 from govern.services.audit.signals import checks
 from tests import factories
 
-STAFF = Actor(user_id=1, name="Petra Lund", hat=Capacity.STAFF, hat_key="staff", roles=frozenset({Role.SECRETARIAT}))
+STAFF = Actor(
+    user_id=1, name="Petra Lund", capacity=Capacity.STAFF, capacity_key="staff", roles=frozenset({Role.SECRETARIAT})
+)
 TARIFF = {
     "format": "govern-tariff/1",
     "currency": "EUR",

@@ -4,7 +4,6 @@ from datetime import date, timedelta
 
 import pytest
 
-from govern.desk.handlers import end_exclusions
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.queries.closing import closing_points
@@ -12,6 +11,7 @@ from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dunning.actions import propose_exclusions
 from govern.finance.dunning.queries import preview
 from govern.kernel.actor import SYSTEM
+from govern.overview.handlers import end_exclusions
 from govern.people.members.actions.status import move_member
 from govern.people.members.rules import MemberStatus
 from govern.tasks.models import Task

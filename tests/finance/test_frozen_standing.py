@@ -30,8 +30,8 @@ def late(app, at_d):
 
 def readers(app, house):
     """The delegates of M01 and M02, and the secretariat, at their browsers."""
-    hats = [(house.delegates[code].id, f"member:{member.id}") for code, member in house.members.items()]
-    return [app.test_client().as_user(*who) for who in (*hats, (house.staff_user.id, "staff"))]
+    capacities = [(house.delegates[code].id, f"member:{member.id}") for code, member in house.members.items()]
+    return [app.test_client().as_user(*who) for who in (*capacities, (house.staff_user.id, "staff"))]
 
 
 def test_who_still_owes_is_shown_the_way_to_the_next_vote(app, late):

@@ -40,7 +40,7 @@ from tests.finance.test_dues import STAFF
 
 ON = date(2026, 11, 20)
 OTHER = Actor(
-    user_id=77, name="Second Person", hat=Capacity.STAFF, hat_key="staff", roles=frozenset({Role.SECRETARIAT})
+    user_id=77, name="Second Person", capacity=Capacity.STAFF, capacity_key="staff", roles=frozenset({Role.SECRETARIAT})
 )
 
 

@@ -2,12 +2,12 @@
 
 import pytest
 
-from govern.desk.queries.bundle import bundle
-from govern.desk.rules.verification import verify
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError
+from govern.overview.queries.bundle import bundle
+from govern.overview.rules.verification import verify
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.discussion import queries as read
 from govern.voting.discussion.actions import amendments
@@ -24,7 +24,7 @@ from govern.voting.votes.queries.records import get_vote, subjects_of
 from govern.voting.votes.queries.text_checks import check_motions
 from govern.voting.votes.rules.course import SubjectDraft
 from tests import factories
-from tests.desk.test_bundle import seal_all
+from tests.overview.test_bundle import seal_all
 from tests.support import votes as story
 from tests.support.votes import YES
 

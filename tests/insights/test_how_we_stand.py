@@ -19,7 +19,7 @@ from govern.kernel.actor import Role
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.rules.course import Presence
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.signed_in import hat_of
+from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.members.models import CompositionMinimum, Member
 from govern.people.members.rules import MemberStatus
 from govern.services.audit.models import AuditEntry
@@ -40,7 +40,7 @@ def tree_of(page):
 
 def client_of(app, role):
     post = db.session.scalars(select(Appointment).where(Appointment.role == role).order_by(Appointment.id)).first()
-    return app.test_client().as_user(post.user_id, hat_of(post))
+    return app.test_client().as_user(post.user_id, capacity_of(post))
 
 
 def number(written):
@@ -143,7 +143,7 @@ def test_only_the_member_itself_reads_its_points(demo_app):
         select(Appointment).where(Appointment.member_id == member.member_id, Appointment.role == Role.DELEGATE)
     ).first()
     said = f"{member.points} of 100 points"
-    assert said in demo_app.test_client().as_user(post.user_id, hat_of(post)).get("/how-we-stand/").text
+    assert said in demo_app.test_client().as_user(post.user_id, capacity_of(post)).get("/how-we-stand/").text
     assert said not in client_of(demo_app, Role.DELEGATE).get("/how-we-stand/").text
     for role in (Role.CHAIR, Role.SECRETARIAT, Role.LIAISON):
         assert "100 points" not in client_of(demo_app, role).get("/how-we-stand/").text

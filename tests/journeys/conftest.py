@@ -117,7 +117,7 @@ class House:
             actor = Actor(
                 user_id=user.id,
                 name=user.name,
-                hat=Capacity.MEMBER,
+                capacity=Capacity.MEMBER,
                 hat_key=f"member:{member.id}",
                 label=member.name,
                 roles=frozenset({Role.DELEGATE}),

@@ -47,7 +47,7 @@ def house(app, at_d):
 
 @pytest.fixture
 def sign_in(app, house):
-    return lambda name, hat="": app.test_client().as_user(house.people[name], hat)
+    return lambda name, capacity="": app.test_client().as_user(house.people[name], capacity)
 
 
 def add(staff, meeting_id, **given):

@@ -385,7 +385,7 @@ def test_the_recused_see_no_papers_of_the_item(house):
         meeting = hold(house)
         vote = vote_on(house, recusals={f"S{seat}": "competitor"})
         attach_vote(house["staff"], list_items(meeting.id)[0], vote.id)
-        hidden = {name: list_item_lines(house[name], meeting.id)[0].hidden for name in house.hats}
+        hidden = {name: list_item_lines(house[name], meeting.id)[0].hidden for name in house.capacities}
     assert hidden == {
         "staff": False,
         "hana": True,

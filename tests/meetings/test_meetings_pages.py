@@ -37,8 +37,8 @@ def house(app, at_d):
 def sign_in(app, house):
     """Sign in by name; a second word chooses the seat."""
 
-    def as_whom(name, hat=""):
-        return app.test_client().as_user(house.people[name], hat)
+    def as_whom(name, capacity=""):
+        return app.test_client().as_user(house.people[name], capacity)
 
     return as_whom
 

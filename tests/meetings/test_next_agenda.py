@@ -28,10 +28,10 @@ from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.course import ItemKind, Outcome
 from govern.people.accounts.models import User
 from govern.people.bodies.queries import get_body_by_id
+from govern.services.attachments.actions import Upload, add_papers
+from govern.services.attachments.queries import find_place, papers_of
 from govern.services.cluster.queries import get_cluster
 from govern.services.notifications.models import Mail
-from govern.services.papers.actions import Upload, add_papers
-from govern.services.papers.queries import find_place, papers_of
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifetime import announce_vote, withdraw_vote
 from govern.voting.votes.actions.opening import open_vote
@@ -49,7 +49,7 @@ def house(app, at_d):
 
 @pytest.fixture
 def sign_in(app, house):
-    return lambda name, hat="": app.test_client().as_user(house.people[name], hat)
+    return lambda name, capacity="": app.test_client().as_user(house.people[name], capacity)
 
 
 def pressed(client, page, button):

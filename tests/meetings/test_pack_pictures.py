@@ -12,9 +12,9 @@ from pypdfium2 import PdfDocument
 
 from govern.kernel import clock
 from govern.meetings.queries.sheets import list_items
+from govern.services.attachments.actions import Upload, add_papers
+from govern.services.attachments.queries import find_place
 from govern.services.jobs.actions import run_chains
-from govern.services.papers.actions import Upload, add_papers
-from govern.services.papers.queries import find_place
 from tests.support import meetings as material
 
 WORDS = "BT /F 40 Tf 60 700 Td (Complaint) Tj 0 -60 Td (Patient: Jane Example) Tj ET"

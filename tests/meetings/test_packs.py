@@ -12,11 +12,11 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.actions.agenda import attach_vote
 from govern.meetings.queries.sheets import list_items
+from govern.services.attachments.actions import Upload, add_papers
+from govern.services.attachments.queries import find_place
 from govern.services.cluster.models import Cluster
 from govern.services.files.models import ExportJob, FileContent, StoredFile
 from govern.services.jobs.actions import run_chains
-from govern.services.papers.actions import Upload, add_papers
-from govern.services.papers.queries import find_place
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.queries.records import get_vote
 from govern.web.pdf import Document, render

@@ -7,7 +7,6 @@ from json import loads
 import pytest
 from lxml import html
 
-from govern.desk.queries.packs import ask_pack, read_pack
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
@@ -18,6 +17,7 @@ from govern.meetings.queries.sheets import get_meeting, get_sheet, list_items
 from govern.meetings.queries.voting import rules_of
 from govern.meetings.rules.course import Mark
 from govern.meetings.rules.minutes import minutes_hash, without_access
+from govern.overview.queries.packs import ask_pack, read_pack
 from govern.people.interests.actions import declare as declare_interest
 from govern.people.interests.actions import end as end_interest
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
@@ -82,7 +82,7 @@ def test_an_item_that_is_closed_at_its_vote_leaves_a_number_and_no_result(app, h
 
 
 def test_an_item_is_closed_and_opened_again_in_the_text_of_the_agenda(app, house):
-    key, observer = plan(house, house.assembly).id, replace(house["grace"], hat=Capacity.OFFICE, member_id=None)
+    key, observer = plan(house, house.assembly).id, replace(house["grace"], capacity=Capacity.OFFICE, member_id=None)
     staff = app.test_client().as_user(house.people["petra"], "staff")
 
     def write(old, new):

@@ -275,7 +275,7 @@ def test_inviting_again_sends_a_new_link_and_ends_the_old_one(app, house):
     assert db.session.scalar(appointed.where(User.email == "new@example.org")) == 1
 
 
-def test_somebody_known_accepts_one_more_hat_and_gets_no_link(app, house):
+def test_somebody_known_accepts_one_more_capacity_and_gets_no_link(app, house):
     _member, delegate, staff = house
     given = {"email": delegate.email, "name": "miguel sarmento", "role": "auditor", "target": "", "document": ""}
     assert invite(app, staff, **given).status_code == 303

@@ -1,4 +1,4 @@
-"""Sessions, hats, the account page, and rights that end at once."""
+"""Sessions, capacities, the account page, and rights that end at once."""
 
 import re
 from dataclasses import replace
@@ -163,13 +163,13 @@ def test_the_profile_is_saved_with_what_was_before(app, house):
     assert b'"theme":"auto"' in entry.payload
 
 
-def test_a_person_with_several_hats_wears_one_at_a_time(app, house):
+def test_a_person_with_several_capacities_acts_in_one_at_a_time(app, house):
     _member, delegate, _staff = house
     factories.appointment(delegate, Capacity.STAFF, Role.SECRETARIAT, title="Secretariat: helping out")
     db.session.commit()
     client = app.test_client()
     sign_in(client, delegate.email)
-    assert client.get("/people").status_code == 403, "the delegate's hat carries no right of the staff"
+    assert client.get("/people").status_code == 403, "the capacity of a delegate carries no right of the staff"
     shown = client.get("/account").text
     assert 'action="/switch-hat"' in shown
     assert post(client, "/switch-hat", {"hat": "staff"}, page="/account").status_code == 303
@@ -178,7 +178,7 @@ def test_a_person_with_several_hats_wears_one_at_a_time(app, house):
     assert post(client, "/switch-hat", {"hat": "staff", "next": "//evil.example"}, page="/account").location == "/"
     again = app.test_client()
     sign_in(again, delegate.email)
-    assert again.get("/people").status_code == 200, "the next sign-in wears the hat worn last"
+    assert again.get("/people").status_code == 200, "the next sign-in acts in the last capacity"
 
 
 def test_an_ended_appointment_takes_its_rights_at_once(app, house):
@@ -255,7 +255,7 @@ def test_who_is_signed_in_costs_one_statement(app, house):
         factories.appointment(house[1], Capacity.OFFICE, Role.OBSERVER, title=f"Office {number}")
     db.session.commit()
     with counted_statements() as seen:
-        assert load_signed_in(token).hats
+        assert load_signed_in(token).capacities
     assert len(seen) == 1
 
 

@@ -42,8 +42,8 @@ def house(app, at_d):
     return {name: user.id for name, user in people.items()} | {"member": member.id, "other": other.id}
 
 
-def browse(app, user, hat="staff"):
-    return app.test_client().as_user(user, hat)
+def browse(app, user, capacity="staff"):
+    return app.test_client().as_user(user, capacity)
 
 
 def held(user_id, role, member_id):
@@ -194,7 +194,7 @@ def test_a_member_refuses_a_vote_of_the_secretariat(app, house):
     assert db.session.get(Appointment, appointment).ended_at is not None
 
 
-def test_the_secretariat_cannot_confirm_for_a_member_by_another_hat(app, house):
+def test_the_secretariat_cannot_confirm_for_a_member_by_another_capacity(app, house):
     """Samir, made administrator of the other member by a colleague, confirms nothing there and gives no votes."""
     shall_vote(app, house, role="member_admin", target=f"member:{house['other']}", document="")
     samir = browse(app, house["samir"], f"member:{house['other']}")

@@ -122,7 +122,7 @@ def test_a_declaration_says_what_is_missing(changed, said):
 def test_the_form_declares_and_the_register_shows_it_to_members_and_not_to_liaisons(app):
     house = story.found(members=["M01", "M02"], weights=False)
     department = factories.department()
-    liaison, hat = factories.liaison(department).id, f"liaison:{department.id}"
+    liaison, capacity = factories.liaison(department).id, f"liaison:{department.id}"
     member_id = house.members["M01"].id
     client, reader = as_delegate(app, house, "M01"), as_delegate(app, house, "M02")
     form = {
@@ -139,7 +139,7 @@ def test_the_form_declares_and_the_register_shows_it_to_members_and_not_to_liais
     assert client.post("/interests/new", data=form | {"code": ""}).status_code == 422
     assert client.post("/interests/new", data=form).status_code == 303
     assert "L3 Fairs" in reader.get("/interests/?q=M01").text
-    assert "L3 Fairs" not in app.test_client().as_user(liaison, hat).get("/interests/").text
+    assert "L3 Fairs" not in app.test_client().as_user(liaison, capacity).get("/interests/").text
     interest_id = db.session.scalars(db.select(Interest.id)).one()
     assert reader.post(f"/interests/{interest_id}/end").status_code == 403
     assert client.post(f"/interests/{interest_id}/end").status_code == 303

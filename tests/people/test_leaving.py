@@ -7,7 +7,6 @@ from json import loads
 import pytest
 from sqlalchemy import select
 
-from govern.desk.queries.needs import list_pending
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
@@ -16,6 +15,7 @@ from govern.meetings.actions.calling import call_meeting
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.sheets import list_attendance
 from govern.meetings.rules.course import ItemKind
+from govern.overview.queries.needs import list_pending
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_user, list_seat_holders
 from govern.people.bodies.rules import BodyKind

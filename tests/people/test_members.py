@@ -41,8 +41,8 @@ def row_of(model, key):
     return db.session.get(model, key)
 
 
-def browse(app, user, hat="staff"):
-    return app.test_client().as_user(user, hat)
+def browse(app, user, capacity="staff"):
+    return app.test_client().as_user(user, capacity)
 
 
 def test_list_and_page_show_a_member_to_everybody(app, cluster):

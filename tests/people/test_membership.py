@@ -354,8 +354,8 @@ def test_a_replaced_representative_loses_the_vote_at_once_and_the_new_one_has_it
     motion = draft_motion(SYSTEM, title="A motion", text="We agree.", mover="Board", subjects=[])
     vote = prepare_vote(SYSTEM, motion, profile)
     open_vote(SYSTEM, vote, closes_at=clock.now() + timedelta(days=7), recusals={})
-    key, hat = vote.id, f"member:{house['North']}"
-    before = app.test_client().as_user(old, hat)
+    key, capacity = vote.id, f"member:{house['North']}"
+    before = app.test_client().as_user(old, capacity)
     assert "A motion" in before.get("/").text
     held = db.session.scalar(select(Appointment.id).where(Appointment.user_id == old))
     form = {"email": "new@example.org", "name": "Cy Dorn", "valid_from": "2026-11-01", "document": "Letter of 1 Nov"}
@@ -367,7 +367,7 @@ def test_a_replaced_representative_loses_the_vote_at_once_and_the_new_one_has_it
     assert db.session.scalar(select(func.count()).select_from(Ballot)) == 0
     assert "A motion" not in before.get("/").text
     factories.accept(app, "new@example.org")
-    after = app.test_client().as_user("new@example.org", hat)
+    after = app.test_client().as_user("new@example.org", capacity)
     assert "A motion" in after.get("/").text
 
 

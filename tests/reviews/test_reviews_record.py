@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from govern.desk.queries.bundle import bundle
-from govern.desk.rules.archive import pack, unpack
 from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes
+from govern.overview.queries.bundle import bundle
+from govern.overview.rules.archive import pack, unpack
 from govern.reviews.actions.answering import answer, ask, reply
 from govern.reviews.models import LateReaction, Review, ReviewPause
 from govern.reviews.queries import check_record
@@ -16,7 +16,7 @@ from govern.voting.discussion.models import Comment
 from govern.voting.discussion.queries import check_comments
 from govern.voting.discussion.rules import Disposition
 from govern.voting.votes.queries.decisions import list_decisions
-from tests.desk.test_bundle import refusal, seal_all
+from tests.overview.test_bundle import refusal, seal_all
 from tests.reviews.test_reviews import _world, on_day, review
 
 

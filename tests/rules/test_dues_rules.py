@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from govern.finance.dues.rules import may_keep_dues, may_read_ledger
+from govern.finance.dues.rules import may_manage_dues, may_read_ledger
 from govern.finance.dues.rules.assessment import (
     Band,
     Computation,
@@ -290,7 +290,7 @@ def test_who_may():
     auditor = Actor(2, "Walter", Capacity.OFFICE, roles=frozenset({Role.AUDITOR}))
     contact = Actor(3, "Teresa", Capacity.MEMBER, roles=frozenset({Role.DUES_CONTACT}), member_id=6)
     invoice = type("Invoice", (), {"member_id": 6})
-    assert [may_keep_dues(who) for who in (staff, auditor, contact)] == [True, False, False]
+    assert [may_manage_dues(who) for who in (staff, auditor, contact)] == [True, False, False]
     assert [may_read_ledger(who) for who in (staff, auditor, contact)] == [True, True, False]
     assert [may_read_invoice(who, invoice) for who in (staff, auditor, contact)] == [True, True, True]
     invoice.member_id = 7

@@ -58,8 +58,8 @@ class Head:
 ASSEMBLY = {"body_id": GA, "body_kind": BodyKind.ASSEMBLY}
 
 
-def actor(hat, *roles, **given):
-    return Actor(user_id=1, name="A", hat=hat, roles=frozenset(roles), **given)
+def actor(capacity, *roles, **given):
+    return Actor(user_id=1, name="A", capacity=capacity, roles=frozenset(roles), **given)
 
 
 DELEGATE = actor(Capacity.MEMBER, Role.DELEGATE, member_id=1)

@@ -214,8 +214,8 @@ def test_decision_numbers_keep_three_places():
     assert [decision_number(2026, n) for n in (1, 14, 1000)] == ["2026-001", "2026-014", "2026-1000"]
 
 
-def actor(hat, *roles, **given):
-    return Actor(1, "x", hat=hat, roles=frozenset(roles), **given)
+def actor(capacity, *roles, **given):
+    return Actor(1, "x", capacity=capacity, roles=frozenset(roles), **given)
 
 
 DELEGATE = actor(Capacity.MEMBER, Role.DELEGATE, member_id=1)

@@ -8,9 +8,6 @@ from io import BytesIO
 import pytest
 from pypdf import PdfReader, PdfWriter
 
-from govern.desk.queries.bundle import bundle
-from govern.desk.rules.archive import pack, unpack
-from govern.desk.rules.verification import verify
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import canonical_bytes
@@ -19,13 +16,16 @@ from govern.meetings.actions.agenda import add_item, attach_vote
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.queries.sheets import get_meeting, list_items
 from govern.meetings.rules.course import ItemKind
+from govern.overview.queries.bundle import bundle
+from govern.overview.rules.archive import pack, unpack
+from govern.overview.rules.verification import verify
+from govern.services.attachments.actions import Upload, add_papers
+from govern.services.attachments.models import Attachment
+from govern.services.attachments.queries import check_papers, find_place
+from govern.services.attachments.rules import LARGEST, check_paper
 from govern.services.audit.models import AuditEntry
 from govern.services.files.models import FileContent
 from govern.services.notifications.models import Mail
-from govern.services.papers.actions import Upload, add_papers
-from govern.services.papers.models import Paper
-from govern.services.papers.queries import check_papers, find_place
-from govern.services.papers.rules import LARGEST, check_paper
 from govern.tasks.actions.life import assign_task
 from govern.voting.discussion.actions.comments import write_comment
 from govern.voting.discussion.models import Comment
@@ -35,8 +35,8 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifetime import announce_vote
 from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.queries.records import get_vote
-from tests.desk.test_bundle import seal_all
 from tests.meetings.test_meetings import vote_on
+from tests.overview.test_bundle import seal_all
 from tests.support import meetings as material
 from tests.support import votes as story
 
@@ -115,7 +115,7 @@ def test_what_cannot_be_taken_is_named_and_the_rest_is_kept(staff, item):
     files = [(name, content) for name, (content, _told) in faulty.items()]
     page = send(staff, item, ("table.jpg", PHOTO), *files).text
     assert [told for _content, told in faulty.values() if told not in page] == []
-    assert db.session.scalars(db.select(Paper.name)).all() == ["table.jpg"]
+    assert db.session.scalars(db.select(Attachment.name)).all() == ["table.jpg"]
     refused = staff.post("/papers/on/agenda_item-1", data={"files": [(BytesIO(b""), "nothing.pdf")]})
     assert (refused.status_code, "nothing.pdf is empty" in refused.text) == (422, True)
 
@@ -149,7 +149,7 @@ def test_a_replaced_paper_stays_readable_and_is_replaced_once(staff, reader, ite
     assert ("/papers/2" in found, "/papers/1" in found) == (True, False)
     pages = [len(PdfReader(BytesIO(reader.get(f"/papers/{key}").data)).pages) for key in (1, 2)]
     assert pages == [1, 2]
-    versions = db.session.scalars(db.select(Paper.sha256).order_by(Paper.id)).all()
+    versions = db.session.scalars(db.select(Attachment.sha256).order_by(Attachment.id)).all()
     assert all(each.encode() in logged("paper.replaced")[0] for each in versions)
 
 
@@ -293,6 +293,6 @@ def test_a_paper_that_was_exchanged_in_the_database_is_found(staff, item):
     replace(staff, 1, "Offer.pdf", pdf(2))
     send(staff, item, ("Other.pdf", pdf(3)))
     assert (check_papers().count, check_papers().faults) == (3, ())
-    db.session.execute(db.update(Paper).where(Paper.id == 2).values(file_id=3))
-    db.session.execute(db.update(Paper).where(Paper.id == 3).values(title="Offer of another"))
+    db.session.execute(db.update(Attachment).where(Attachment.id == 2).values(file_id=3))
+    db.session.execute(db.update(Attachment).where(Attachment.id == 3).values(title="Offer of another"))
     assert [fault.partition(":")[0] for fault in check_papers().faults] == ["Paper 2", "Paper 3"]

@@ -13,14 +13,14 @@ from govern.finance.banking.actions.accounts import add_account
 from govern.finance.ledger.actions import seed_chart
 from govern.kernel.writing import MEGABYTE
 from govern.people.members.routes import importing
+from govern.services.attachments.actions import Upload, add_papers
+from govern.services.attachments.queries import find_place
 from govern.services.jobs.actions import run_chains
-from govern.services.papers.actions import Upload, add_papers
-from govern.services.papers.queries import find_place
 from govern.tables.sheet import read_sheet
 from tests.support import votes as story
 from tests.voting.test_proxies import opened
 
-TABLE, PAPER = "govern.tables.sheet._table_in", "govern.services.papers.actions.check_paper"
+TABLE, PAPER = "govern.tables.sheet._table_in", "govern.services.attachments.actions.check_paper"
 MEMBERS = b"code;name;category\nN1;Sorriso;Dentists\n"
 PAYMENTS = b"member;date;amount\nM01;2026-03-01;100.00\n"
 STATEMENT = b"Date;Amount;Reference\n2026-03-01;100.00;Dues\n"

@@ -24,17 +24,17 @@ AGENDA = (
 
 @dataclass
 class House:
-    """What a test gets: keys of people, and the hats they wear."""
+    """What a test gets: keys of people, and the capacities they wear."""
 
     people: dict = field(default_factory=dict)
     members: dict = field(default_factory=dict)
     seats: dict = field(default_factory=dict)
     board: object = None
     assembly: object = None
-    hats: dict = field(default_factory=dict)
+    capacities: dict = field(default_factory=dict)
 
     def __getitem__(self, name):
-        return self.hats[name]
+        return self.capacities[name]
 
 
 def found():
@@ -45,12 +45,14 @@ def found():
     house.assembly, house.board = make.body(), make.body("BOARD", "Board", BodyKind.BOARD)
     petra = make.staff()
     house.people["petra"] = petra.id
-    house.hats["staff"] = make.actor_of(petra, Capacity.STAFF, Role.SECRETARIAT, label="Secretariat")
+    house.capacities["staff"] = make.actor_of(petra, Capacity.STAFF, Role.SECRETARIAT, label="Secretariat")
     for code, name in (("M01", "hana"), ("M02", "owen"), ("M03", "grace")):
         member = make.member(care, code, f"Clinic {code}")
         person = make.delegate(member, name.title())
         house.members[code], house.people[name] = member.id, person.id
-        house.hats[name] = make.actor_of(person, Capacity.MEMBER, Role.DELEGATE, member_id=member.id, label=member.name)
+        house.capacities[name] = make.actor_of(
+            person, Capacity.MEMBER, Role.DELEGATE, member_id=member.id, label=member.name
+        )
         if code != "M03":
             _seat(house, person, len(house.seats) + 2, f"Board: {member.name}", member_id=member.id)
     irene = make.user("Irene")
@@ -66,7 +68,7 @@ def _seat(house, person, position, label, **given):
         make.appointment(person, Capacity.SEAT, role, seat_id=seat.id)
     name = "chair" if given.get("is_chair") else f"{person.name.lower()}_seat"
     house.seats[name] = seat.id
-    house.hats[name] = make.actor_of(
+    house.capacities[name] = make.actor_of(
         person, Capacity.SEAT, *roles, seat_id=seat.id, body_id=house.board.id, label=label
     )
 

@@ -21,7 +21,7 @@ FREE, HELD = 16, 3
 
 
 def found():
-    """The people by name, as (user, hat), and the keys of the departments."""
+    """The people by name, as (user, capacity), and the keys of the departments."""
     with on_day(0):
         make.cluster()
         seed_chart(SYSTEM)

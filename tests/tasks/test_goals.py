@@ -6,7 +6,6 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from govern.desk.queries.needs import list_pending
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
@@ -14,6 +13,7 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.meetings.actions.agenda import plan_meeting
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.queries.sheets import list_items
+from govern.overview.queries.needs import list_pending
 from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import Mail
 from govern.tasks.actions import goals

@@ -15,7 +15,7 @@ from tests.support import meetings as story
 
 WHY = "We have no guests after surgery this season"
 READERS = {
-    # A delegate may not open the board's meetings; its own tasks it reads; a recusal hides the item under every hat.
+    # A delegate may not open the board's meetings; its own tasks it reads; a recusal hides the item in every capacity.
     "grace": set(),
     "hana": set(),
     "hana_seat": {"Print the calendar"},
@@ -49,9 +49,9 @@ def house(app, at_d):
 
 @pytest.mark.parametrize("name", READERS)
 def test_lists_search_counts_and_log_hide_what_the_meeting_hides(app, house, name):
-    hat = house[name]
-    key = {"seat": f"seat:{hat.seat_id}", "member": f"member:{hat.member_id}"}.get(hat.hat, "staff")
-    client, open_to = app.test_client().as_user(hat.user_id, key), READERS[name]
+    capacity = house[name]
+    key = {"seat": f"seat:{capacity.seat_id}", "member": f"member:{capacity.member_id}"}.get(capacity.capacity, "staff")
+    client, open_to = app.test_client().as_user(capacity.user_id, key), READERS[name]
     pages = {"list": "/tasks/?owner=all&show=all", "search": "/search?q=the"}
     for where, address in pages.items():
         text = client.get(address).text
@@ -60,5 +60,5 @@ def test_lists_search_counts_and_log_hide_what_the_meeting_hides(app, house, nam
         shown = client.get(f"/tasks/{task}")
         assert shown.status_code == (200 if title in open_to else 403)
         assert (WHY in shown.text) is (name in {"owen", "staff"}), "the reason is the owner's and the secretariat's"
-        if hat.hat == "seat":
+        if capacity.capacity == "seat":
             assert (f"#{task}<" in client.get("/audit/?action=task").text) is (title in open_to)

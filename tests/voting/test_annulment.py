@@ -5,15 +5,15 @@ from datetime import date, timedelta
 
 import pytest
 
-from govern.desk.queries.bundle import bundle
-from govern.desk.queries.register import states_on
-from govern.desk.rules.archive import pack, unpack
-from govern.desk.rules.register import DecisionState
-from govern.desk.rules.verification import verify
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
+from govern.overview.queries.bundle import bundle
+from govern.overview.queries.register import states_on
+from govern.overview.rules.archive import pack, unpack
+from govern.overview.rules.register import DecisionState
+from govern.overview.rules.verification import verify
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.reviews import queries as reviews
 from govern.reviews.actions.answering import answer, ask, reply

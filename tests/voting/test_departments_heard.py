@@ -6,10 +6,10 @@ from datetime import timedelta
 import pytest
 from sqlalchemy import select
 
-from govern.desk.queries.needs import list_pending
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
+from govern.overview.queries.needs import list_pending
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.discussion.actions import comments as discussion

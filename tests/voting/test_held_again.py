@@ -20,8 +20,8 @@ def house(lite_app, at_d):
     return story.found(members=["M13", "M16", "M17"], weights=False, board=True)
 
 
-def browser(app, person, hat):
-    return app.test_client().as_user(person.id, hat)
+def browser(app, person, capacity):
+    return app.test_client().as_user(person.id, capacity)
 
 
 def way_back(page):

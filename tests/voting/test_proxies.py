@@ -7,17 +7,17 @@ from json import loads
 
 import pytest
 
-from govern.desk.queries.bundle import bundle
-from govern.desk.queries.needs import list_pending
-from govern.desk.rules.archive import unpack
-from govern.desk.rules.proxy_verification import proxy_faults
-from govern.desk.rules.verification import verify
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
 from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.rules.course import ItemKind
+from govern.overview.queries.bundle import bundle
+from govern.overview.queries.needs import list_pending
+from govern.overview.rules.archive import unpack
+from govern.overview.rules.proxy_verification import proxy_faults
+from govern.overview.rules.verification import verify
 from govern.people.accounts.models import Appointment
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import seal
@@ -300,11 +300,11 @@ def test_alternates_cast_by_their_rank():
 def test_an_alternate_ranks_as_it_is_appointed_today(app):
     """Whoever was first alternate until yesterday, and is the second today, does not replace the first one's ballot."""
     house = story.found(members=["M01"], weights=False)
-    vote, hat = opened(house).id, f"member:{house.members['M01'].id}"
+    vote, capacity = opened(house).id, f"member:{house.members['M01'].id}"
     first, second = (factories.delegate(house.members["M01"], role=Role.ALTERNATE, rank=rank) for rank in (1, 2))
     term = {"member_id": house.members["M01"].id, "valid_to": date(2026, 11, 19)}
     factories.appointment(second, Capacity.MEMBER, Role.ALTERNATE, rank=0, **term)
-    doors = [app.test_client().as_user(user.id, hat) for user in (second, first, second)]
+    doors = [app.test_client().as_user(user.id, capacity) for user in (second, first, second)]
     answers = [door.post(f"/votes/{vote}/ballots", data={"choice": "yes"}).status_code for door in doors]
     assert answers == [303, 303, 409]
 

@@ -145,7 +145,7 @@ def test_a_ruling_that_stands_keeps_the_recusal():
 
 
 @pytest.mark.usefixtures("app")
-def test_a_chair_does_not_rule_on_the_objection_of_a_member_it_acts_for_under_another_hat():
+def test_a_chair_does_not_rule_on_the_objection_of_a_member_it_acts_for_under_another_capacity():
     house = story.found(members=["M01", "M17"], weights=False, board=True)
     tie(house, "M17", InterestKind.SUPPLIER, code="L3")
     vote = prepared(house, L3)

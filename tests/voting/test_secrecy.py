@@ -6,13 +6,13 @@ from base64 import b64decode
 import pytest
 
 from govern.counting.command import run
-from govern.desk.queries.bundle import bundle
-from govern.desk.rules.archive import unpack
-from govern.desk.rules.secret_verification import secret_faults
-from govern.desk.rules.verification import verify
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
+from govern.overview.queries.bundle import bundle
+from govern.overview.rules.archive import unpack
+from govern.overview.rules.secret_verification import secret_faults
+from govern.overview.rules.verification import verify
 from govern.services.audit.actions import seal
 from govern.voting.elections.queries import contest_result_of
 from govern.voting.secret_ballots.actions import (

@@ -171,7 +171,7 @@ def test_f04a_paying_after_opening_counts_for_the_next_vote():
 
 
 def doors(house, vote, *codes):
-    """The vote's address, and (user key, hat key) of each delegate: objects do not outlive a request."""
+    """The vote's address, and (user key, capacity key) of each delegate: objects do not outlive a request."""
     people = [(house.delegates[code].id, f"member:{house.members[code].id}") for code in codes]
     return f"/votes/{vote.id}", *people
 
@@ -204,9 +204,9 @@ def test_without_a_choice_everything_stays_and_the_page_says_what_to_do(app):
 def test_s33_a_replaced_delegate_loses_the_vote_at_once_and_its_ballot_stays(app):
     house = story.found(members=["M04", "M05"], weights=False)
     vote = opened(house)
-    address, (user_id, hat) = doors(house, vote, "M04")
+    address, (user_id, capacity) = doors(house, vote, "M04")
     staff, member_id = house.staff, house.members["M04"].id
-    client = app.test_client().as_user(user_id, hat)
+    client = app.test_client().as_user(user_id, capacity)
     assert client.post(f"{address}/ballots", data={"choice": "yes"}).status_code == 303
     appointment = db.session.scalars(db.select(Appointment).where(Appointment.user_id == user_id)).one()
     end_appointment(staff, appointment, document="Letter of 20 November")
@@ -215,7 +215,7 @@ def test_s33_a_replaced_delegate_loses_the_vote_at_once_and_its_ballot_stays(app
     new_id = new.id
     assert client.post(f"{address}/ballots", data={"choice": "no"}).status_code == 403
     assert db.session.scalars(db.select(Ballot.choice)).all() == [YES]
-    page = app.test_client().as_user(new_id, hat).get(address)
+    page = app.test_client().as_user(new_id, capacity).get(address)
     assert "Member M04 voted For" in page.text
 
 
@@ -241,7 +241,7 @@ def test_sixteen_at_once_leave_one_ballot_for_each_elector(app):
 
     def cast(user_id, member_id):
         roles = frozenset({Role.DELEGATE})
-        actor = Actor(user_id=user_id, name="x", hat=Capacity.MEMBER, roles=roles, member_id=member_id)
+        actor = Actor(user_id=user_id, name="x", capacity=Capacity.MEMBER, roles=roles, member_id=member_id)
         with app.app_context():
             database.set_mode(database.WRITE)
             barrier.wait()

@@ -6,10 +6,6 @@ from json import loads
 import pytest
 
 from govern.counting.command import run
-from govern.desk.queries.bundle import bundle
-from govern.desk.rules.archive import unpack
-from govern.desk.rules.room_verification import room_faults
-from govern.desk.rules.verification import verify
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import canonical_text
@@ -19,6 +15,10 @@ from govern.meetings.actions.outcomes import note_outcome
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.sheets import list_items
 from govern.meetings.rules.course import Mark, Outcome
+from govern.overview.queries.bundle import bundle
+from govern.overview.rules.archive import unpack
+from govern.overview.rules.room_verification import room_faults
+from govern.overview.rules.verification import verify
 from govern.people.accounts.models import User
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.actions import ask_yearly, confirm

@@ -138,8 +138,8 @@ def test_locked_ballots_say_the_cause_and_the_way_out(lite_app, house):
 def test_representatives_see_whose_ballot_stands(lite_app, house):
     vote, member = story.open_now(house, the_vote(house)), house.members["M01"]
     alternate = factories.delegate(member, "Ada Alternate", role=Role.ALTERNATE)
-    address, hat = f"/votes/{vote.id}", f"member:{member.id}"
-    delegate, other = reader(lite_app, door(house, "M01")), reader(lite_app, (alternate.id, hat))
+    address, capacity = f"/votes/{vote.id}", f"member:{member.id}"
+    delegate, other = reader(lite_app, door(house, "M01")), reader(lite_app, (alternate.id, capacity))
     other.post(f"{address}/ballots", data={"choice": "no"})
     assert "You voted Against" in other.get(address).text
     seen = delegate.get(address).text

@@ -18,8 +18,8 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.actions.privacy import confirm_erasure, request_erasure
 from govern.people.members.actions.applications import complete, propose
 from govern.people.members.models import Application, Member
+from govern.services.attachments.models import Attachment
 from govern.services.notifications.models import Mail
-from govern.services.papers.models import Paper
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.queries import find_profile_in_force, rule_data
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
@@ -160,7 +160,7 @@ def test_a_vote_on_paper_takes_its_minutes_and_two_people_and_the_members_are_to
     add_minutes(clerk, newest(PaperVote).id)
     clerk.post(f"{page}/confirm")
     assert (majority(), told()) == ("2/3", []), "by the same person"
-    minutes = f"/papers/{newest(Paper).id}"
+    minutes = f"/papers/{newest(Attachment).id}"
     assert member.get(minutes).status_code == 403
     assert [f'href="{page}' in who.get("/").text for who in (clerk, second)] == [False, True]
     second.post(f"{page}/confirm")
@@ -206,7 +206,9 @@ def test_the_second_person_confirms_the_minutes_that_it_has_seen(clerk, second):
     for changed, expected in ((True, "2/3"), (False, "3/4")):
         (seen,) = lxml.html.fromstring(second.get(page).text).xpath("//input[@name='seen']/@value")
         if changed:
-            clerk.post(f"/papers/{newest(Paper).id}/edit", data={"file": (BytesIO(b"Other words."), "minutes.txt")})
+            clerk.post(
+                f"/papers/{newest(Attachment).id}/edit", data={"file": (BytesIO(b"Other words."), "minutes.txt")}
+            )
         second.post(f"{page}/confirm", data={"seen": seen})
         assert majority() == expected
 

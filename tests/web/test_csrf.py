@@ -21,7 +21,7 @@ def guarded(lite_app):
 
 
 WITHOUT_TOKEN = {
-    "desk.unsubscribe_create": "a mail program posts it (RFC 8058); the address itself is the proof",
+    "overview.unsubscribe_create": "a mail program posts it (RFC 8058); the address itself is the proof",
 }
 
 

@@ -76,7 +76,7 @@ def test_a_restarted_postgresql_costs_no_request_and_while_it_is_away_voters_are
         house = story.found(members=["M01", "M02"], weights=False)
         vote = story.open_now(house, story.prepare(house, story.adopt(house, story.simple()))).id
         actor = house.delegate("M01")
-        client = app.test_client().as_user(actor.user_id, actor.hat_key)
+        client = app.test_client().as_user(actor.user_id, actor.capacity_key)
         page, ballots = f"/votes/{vote}", f"/votes/{vote}/ballots"
         assert client.get(page).status_code == 200
         restart()

@@ -44,7 +44,7 @@ class Booth:
         self.app.config["WTF_CSRF_ENABLED"] = False
         self.app.test_client_class = CheckedClient
         with self.app.app_context():
-            self.client = self.app.test_client().as_user(actor.user_id, actor.hat_key)
+            self.client = self.app.test_client().as_user(actor.user_id, actor.capacity_key)
 
     def cast(self, **given):
         with self.app.app_context():

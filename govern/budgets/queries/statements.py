@@ -18,10 +18,10 @@ from govern.finance.ledger.queries.promises import list_promises
 from govern.finance.ledger.queries.uses import COSTS
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import NotFoundError
+from govern.services.attachments.models import Attachment
+from govern.services.attachments.queries import papers_of
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_department_by_id
-from govern.services.papers.models import Paper
-from govern.services.papers.queries import papers_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +50,7 @@ class Claim:
     cost: Row[*tuple[Any, ...]]
     line: Line
     minor: int
-    papers: Sequence[Paper]
+    papers: Sequence[Attachment]
     missing: Sequence[str]
     twice: bool
 

@@ -18,8 +18,8 @@ from govern.budgets.routes import bp
 from govern.budgets.rules import PROOFS, may_read_held, proof_key
 from govern.finance.ledger.forms import offer_use
 from govern.finance.ledger.rules import Use, may_read_books
+from govern.services.attachments.queries import list_papers
 from govern.services.cluster.queries import get_cluster
-from govern.services.papers.queries import list_papers
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
 from govern.web.forms import PlainForm, attempt, flash_message, run_and_flash, text_value
@@ -125,4 +125,4 @@ def note_held(cost: Held) -> Response:
     if PlainForm().validate_on_submit() and notice is not None:
         actions.note_held(actor(), notice)
         flash_message(_("Saved."))
-    return redirect(url_for("desk.home"), code=303)
+    return redirect(url_for("overview.home"), code=303)

@@ -17,15 +17,15 @@ from govern.budgets.routes import bp
 from govern.budgets.rules import may_read_account, proof_key
 from govern.finance.invoices.queries.billing import sender_on
 from govern.finance.ledger.rules import may_read_books
+from govern.services.attachments.queries import papers_of
+from govern.services.attachments.rules import Holder
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.queries import content_of, get_file
 from govern.services.files.routes import send_pdf, why_no_pdf
-from govern.services.papers.queries import papers_of
-from govern.services.papers.rules import Holder
 from govern.web.access import actor, allow
+from govern.web.documents import render_document, render_print
 from govern.web.forms import PlainForm, attempt, flash_message
 from govern.web.pages import page
-from govern.web.papers import render_paper, render_print
 from govern.web.pdf import Attachment, Document
 
 TEMPLATE = "budgets/statement.html"
@@ -86,7 +86,7 @@ def statement_pdf(statement: Statement) -> Response:
     context = _context(statement)
     files = [get_file(key) for key in sorted({key for cost in context["told"]["costs"] for key in cost["files"]})]
     proofs = [Attachment(f"{file.id}-{file.name}", content_of(file), file.name, "Supplement") for file in files]
-    document = Document(render_paper(TEMPLATE, **context), proofs)
+    document = Document(render_document(TEMPLATE, **context), proofs)
     return send_pdf(document, f"statement-{statement.id}", url_for(".statement", statement_id=statement.id))
 
 
@@ -104,4 +104,4 @@ PROOFS = Holder(
     name=lambda found: str(found[0].text),
     href=lambda found: url_for("budgets.cost", cost_id=found[0].id),
 )
-"""Papers that prove a cost, as govern.services.papers asks about them."""
+"""Papers that prove a cost, as govern.services.attachments asks about them."""

@@ -11,7 +11,7 @@ from govern.finance.direct_debits import actions, queries
 from govern.finance.direct_debits.forms import BatchForm, DayForm, MandateForm, ReturnForm
 from govern.finance.direct_debits.models import Debit, DebitBatch, Mandate
 from govern.finance.direct_debits.rules import MANDATE, NOTICE, Scheme, hand_in_days
-from govern.finance.dues.rules import may_keep_dues, may_read_ledger
+from govern.finance.dues.rules import may_manage_dues, may_read_ledger
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.ledger.forms import ReasonForm
 from govern.people.members.queries.register import get_card, list_names
@@ -35,12 +35,12 @@ def link() -> dict[str, str]:
 @allow(may_read_ledger)
 def mandates() -> Response:
     """Everybody's mandates."""
-    rows, keeps = queries.list_mandates(today_here()), may_keep_dues(actor())
+    rows, keeps = queries.list_mandates(today_here()), may_manage_dues(actor())
     return page("direct_debits/mandates.html", rows=rows, keeps=keeps, taken=MANDATE.fullmatch)
 
 
 @bp.route("/mandates/new", methods=["GET", "POST"])
-@allow(may_keep_dues)
+@allow(may_manage_dues)
 def new_mandate() -> Response:
     """Record a signed mandate."""
     form = prefilled(MandateForm, member=request.args.get("member", ""))
@@ -65,7 +65,7 @@ def new_mandate() -> Response:
 
 
 @bp.route("/mandates/<int:mandate_id>/end", methods=["GET", "POST"])
-@allow(may_keep_dues, mandate=queries.get_mandate)
+@allow(may_manage_dues, mandate=queries.get_mandate)
 def end_mandate(mandate: Mandate) -> Response:
     """End a mandate."""
     form = prefilled(ReasonForm, on=today_here())
@@ -79,7 +79,7 @@ def end_mandate(mandate: Mandate) -> Response:
 
 
 @bp.post("/mandates/<int:mandate_id>/reference")
-@allow(may_keep_dues, mandate=queries.get_mandate)
+@allow(may_manage_dues, mandate=queries.get_mandate)
 def renew_reference(mandate: Mandate) -> Response:
     """Another reference for a mandate whose own banks refuse."""
     form, key = PlainForm(), mandate.id
@@ -94,11 +94,11 @@ def renew_reference(mandate: Mandate) -> Response:
 @allow(may_read_ledger)
 def debits() -> Response:
     """Batches, newest first."""
-    return page("direct_debits/debits.html", rows=queries.list_batches(), keeps=may_keep_dues(actor()))
+    return page("direct_debits/debits.html", rows=queries.list_batches(), keeps=may_manage_dues(actor()))
 
 
 @bp.get("/debits/new")
-@allow(may_keep_dues)
+@allow(may_manage_dues)
 def new_batch() -> Response:
     """What would be collected by the chosen day."""
     form = BatchForm(formdata=request.args, meta={"csrf": False})
@@ -123,7 +123,7 @@ def _batch_page(form: BatchForm) -> Response:
 
 
 @bp.post("/debits/new")
-@allow(may_keep_dues)
+@allow(may_manage_dues)
 def create_batch() -> Response:
     """Make the file and tell the members."""
     form = BatchForm()
@@ -155,12 +155,12 @@ def _show(batch: DebitBatch, form: DayForm) -> Response:
         state=queries.state_of_batch(batch),
         hand_in=hand_in_days(batch.collect_on),
         rows=queries.list_debits(batch),
-        keeps=may_keep_dues(actor()),
+        keeps=may_manage_dues(actor()),
     )
 
 
 @bp.get("/debits/<int:batch_id>/file")
-@allow(may_keep_dues, batch=queries.get_batch)
+@allow(may_manage_dues, batch=queries.get_batch)
 def batch_file(batch: DebitBatch) -> Response:
     """The file for the bank."""
     return send_file(get_file(batch.file_id))
@@ -175,14 +175,14 @@ def _moved(batch: DebitBatch, act: Callable[..., None], told: str) -> Response:
 
 
 @bp.post("/debits/<int:batch_id>/send")
-@allow(may_keep_dues, batch=queries.get_batch)
+@allow(may_manage_dues, batch=queries.get_batch)
 def send_batch(batch: DebitBatch) -> Response:
     """It went to the bank."""
     return _moved(batch, actions.send_batch, _("Marked as sent."))
 
 
 @bp.post("/debits/<int:batch_id>/withdraw")
-@allow(may_keep_dues, batch=queries.get_batch)
+@allow(may_manage_dues, batch=queries.get_batch)
 def withdraw_batch(batch: DebitBatch) -> Response:
     """It does not go to the bank."""
     return _moved(
@@ -191,14 +191,14 @@ def withdraw_batch(batch: DebitBatch) -> Response:
 
 
 @bp.post("/debits/<int:batch_id>/book")
-@allow(may_keep_dues, batch=queries.get_batch)
+@allow(may_manage_dues, batch=queries.get_batch)
 def book_batch(batch: DebitBatch) -> Response:
     """The bank has credited it."""
     return _moved(batch, actions.book_batch, _("Every debit is booked as a payment."))
 
 
 @bp.route("/debits/returned/<int:debit_id>", methods=["GET", "POST"])
-@allow(may_keep_dues, debit=queries.get_debit)
+@allow(may_manage_dues, debit=queries.get_debit)
 def return_debit(debit: Debit) -> Response:
     """Take back a payment that the bank returned."""
     form = prefilled(ReturnForm, on=today_here())

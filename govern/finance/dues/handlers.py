@@ -17,7 +17,7 @@ from govern.kernel.actor import Actor
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.actions import Maker, Step
 from govern.web import pdf
-from govern.web.papers import render_paper, render_print
+from govern.web.documents import render_document, render_print
 
 # --- What an adopted motion does to dues.
 
@@ -75,7 +75,7 @@ def statement_print(found: Statement, notice: str = "") -> str:
 
 def statement_document(found: Statement) -> pdf.Document:
     """A member's account to be made a PDF."""
-    html = render_paper("dues/documents/statement.html", language=get_cluster().locale, **_statement_context(found))
+    html = render_document("dues/documents/statement.html", language=get_cluster().locale, **_statement_context(found))
     return pdf.Document(html)
 
 
@@ -96,7 +96,7 @@ def receipt_print(payment: Payment, notice: str = "") -> str:
 
 def receipt_document(payment: Payment) -> pdf.Document:
     """A receipt to be made a PDF."""
-    html = render_paper("dues/documents/receipt.html", language=get_cluster().locale, **_receipt_context(payment))
+    html = render_document("dues/documents/receipt.html", language=get_cluster().locale, **_receipt_context(payment))
     return pdf.Document(html)
 
 

@@ -47,7 +47,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import shown
 from govern.kernel.texts import in_fours
-from govern.people.accounts.rules import hat_key
+from govern.people.accounts.rules import capacity_key
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
@@ -180,7 +180,7 @@ def _send(actor: Actor, run: DunningRun, one: Answer, people: list[Contact], on:
     with force_locale(language):
         subject, body = find_text(one.level, language)
         subject, body = text_of(str(subject), values := _values(one, on)), text_of(str(body), values)
-        way = (_("Pay, or ask for instalments"), link("/dues/mine", hat_key(Capacity.MEMBER, case.member_id)))
+        way = (_("Pay, or ask for instalments"), link("/dues/mine", capacity_key(Capacity.MEMBER, case.member_id)))
     notice = DunningNotice(
         run_id=run.id,
         member_id=case.member_id,

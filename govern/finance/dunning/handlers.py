@@ -6,7 +6,7 @@ from govern.finance.dunning.models import DunningNotice
 from govern.finance.invoices.queries.billing import sender_on
 from govern.finance.invoices.queries.papers import party_of
 from govern.web import pdf
-from govern.web.papers import render_paper, render_print
+from govern.web.documents import render_document, render_print
 
 LETTER = "dunning/documents/letter.html"
 
@@ -21,7 +21,7 @@ def _context(notice: DunningNotice) -> dict[str, Any]:
 
 def letter_document(notice: DunningNotice) -> pdf.Document:
     """The letter to be made a PDF, in the language of the notice."""
-    return pdf.Document(render_paper(LETTER, language=notice.language, **_context(notice)))
+    return pdf.Document(render_document(LETTER, language=notice.language, **_context(notice)))
 
 
 def letter_print(notice: DunningNotice, why: str = "") -> str:

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 
 from babel import Locale, UnknownLocaleError
 
-from govern.finance.dues.rules import may_keep_dues, may_read_ledger
+from govern.finance.dues.rules import may_manage_dues, may_read_ledger
 from govern.kernel.actor import Actor
 from govern.kernel.catalogues import languages
 from govern.kernel.currency import Money
@@ -249,7 +249,7 @@ def levels_of(text: str) -> tuple[Level, ...]:
 
 def may_remind(actor: Actor, *_objects: object) -> bool:
     """The secretariat may send reminders, hold them back, and change their terms and texts."""
-    return may_keep_dues(actor)
+    return may_manage_dues(actor)
 
 
 def may_read_reminders(actor: Actor, *_objects: object) -> bool:

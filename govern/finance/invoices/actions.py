@@ -46,7 +46,7 @@ from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import in_fours
-from govern.people.accounts.rules import hat_key
+from govern.people.accounts.rules import capacity_key
 from govern.people.members.queries.addresses import member_address
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
@@ -313,7 +313,7 @@ def _mail(paper: InvoiceDocument, sending: InvoiceSending, person: Contact) -> N
             text="\n".join(map(str, _asked(paper))),
             button=(
                 _("See the invoice"),
-                link(f"/dues/invoices/{invoice.id}", hat_key(Capacity.MEMBER, invoice.member_id)),
+                link(f"/dues/invoices/{invoice.id}", capacity_key(Capacity.MEMBER, invoice.member_id)),
             ),
             user_id=person.id,
             enclosure=f"{ENCLOSURE}:{invoice.id}",

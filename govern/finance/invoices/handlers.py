@@ -17,7 +17,7 @@ from govern.services.cluster.queries import get_cluster, translated_for
 from govern.services.files.actions import Maker, Part, Step
 from govern.services.notifications.actions.composing import Enclosure
 from govern.web import formats, pdf
-from govern.web.papers import render_paper, render_print
+from govern.web.documents import render_document, render_print
 
 # --- The payment of an invoice as a QR code that banks' apps read, drawn for a page and for paper.
 
@@ -125,7 +125,7 @@ def e_invoice_file(paper: InvoiceDocument) -> bytes:
 def invoice_document(paper: InvoiceDocument) -> pdf.Document:
     """The invoice to be made a PDF, with the e-invoice inside (Factur-X) where it can be one."""
     context = _context(paper, printed_code)
-    html = render_paper("invoices/paper.html", language=get_cluster().locale, **context)
+    html = render_document("invoices/paper.html", language=get_cluster().locale, **context)
     try:
         xml = e_invoice_file(paper)
     except RuleBrokenError:  # nobody has said yet who bills: the paper is an invoice all the same

@@ -60,7 +60,7 @@ def order(invoice: Invoice) -> Response:
 
 
 @bp.route("/billing", methods=["GET", "POST"])
-@allow(rules.may_keep_billing)
+@allow(rules.may_manage_billing)
 def billing() -> Response:
     """Set what stands on invoices from today on; older ones stay as they are."""
     stored, today = BillingForm(formdata=None), today_here()

@@ -36,7 +36,7 @@ def may_name_order(actor: Actor, *_objects: object) -> bool:
     return actor.is_staff
 
 
-def may_keep_billing(actor: Actor, *_objects: object) -> bool:
+def may_manage_billing(actor: Actor, *_objects: object) -> bool:
     """The secretariat may say what stands on invoices about the cluster."""
     return actor.is_staff
 

@@ -286,6 +286,6 @@ def may_read_books(actor: Actor, *_objects: object) -> bool:
     return actor.is_staff or actor.has(Role.TREASURER, Role.AUDITOR)
 
 
-def may_keep_books(actor: Actor, *_objects: object) -> bool:
+def may_manage_books(actor: Actor, *_objects: object) -> bool:
     """The secretariat and the treasurer may write entries by hand, keep accounts and funds, and close periods."""
     return actor.is_staff or actor.has(Role.TREASURER)

@@ -9,7 +9,7 @@ from govern.insights.queries import LINE, chosen_actions
 from govern.insights.rules import INDICATORS, Indicator, action_of, outgrows
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
-from govern.services.papers.rules import Holder
+from govern.services.attachments.rules import Holder
 from govern.voting.votes.queries.records import SubjectLine, VoteDetail
 from govern.web import formats
 

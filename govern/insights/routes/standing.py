@@ -13,8 +13,8 @@ from govern.insights.queries import BALANCE, OTHER, SOURCES, Kept, find_own, new
 from govern.insights.routes import bp, words
 from govern.insights.rules import AREAS, INDICATORS, MEANINGS, NAMES, NOTHING, TESTS, Action, Indicator, answer
 from govern.people.members.queries.composition import list_asked
-from govern.services.papers.queries import Line as Papers
-from govern.services.papers.queries import list_papers
+from govern.services.attachments.queries import Line as Papers
+from govern.services.attachments.queries import list_papers
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message
 from govern.web.pages import page

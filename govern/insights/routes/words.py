@@ -29,7 +29,7 @@ MEANINGS = {
 PAGES = {
     "member": ("members.show", "member_id"),
     "category": ("members.index", "category"),
-    "decision": ("desk.decision", "decision_id"),
+    "decision": ("overview.decision", "decision_id"),
     "meeting": ("meetings.show", "meeting_id"),
     "body": ("bodies.show", "body_id"),
     "task": ("tasks.show", "task_id"),

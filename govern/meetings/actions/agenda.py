@@ -18,9 +18,9 @@ from govern.meetings.rules.course import ItemKind, MinutesState, Mode, state_of
 from govern.meetings.rules.planning import check_late_item, check_period, check_prepared
 from govern.meetings.rules.topics import check_released, check_subject, held_words
 from govern.people.bodies.models import Body
+from govern.services.attachments.actions import forget_place
+from govern.services.attachments.queries import papers_of
 from govern.services.audit.actions import record
-from govern.services.papers.actions import forget_place
-from govern.services.papers.queries import papers_of
 from govern.voting.votes.actions.opening import follow, set_confidential
 from govern.voting.votes.queries.records import get_vote
 

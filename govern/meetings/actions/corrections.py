@@ -44,7 +44,7 @@ def ask_correction(actor: Actor, meeting: Meeting, *, text: str, item: AgendaIte
         item_id=item.id if item else None,
         by=actor.signature,
         user_id=actor.user_id,
-        role=actor.hat_key,
+        role=actor.capacity_key,
         member_id=actor.member_id,
         text=text.strip(),
         at=clock.now(),

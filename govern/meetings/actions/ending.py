@@ -88,7 +88,7 @@ def add_to_minutes(actor: Actor, meeting: Meeting, text: str) -> Correction:
         meeting_id=meeting.id,
         by=actor.signature,
         user_id=actor.user_id,
-        role=actor.hat_key,
+        role=actor.capacity_key,
         text=text.strip(),
         at=now,
         accepted=True,

@@ -18,7 +18,7 @@ from govern.people.bodies.queries import get_body_by_id
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
 
-CLERK = replace(SYSTEM, hat=Capacity.STAFF, roles=frozenset({Role.SECRETARIAT}))
+CLERK = replace(SYSTEM, capacity=Capacity.STAFF, roles=frozenset({Role.SECRETARIAT}))
 """The clock, looking after everybody's appointments as the secretariat does."""
 
 

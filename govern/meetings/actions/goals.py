@@ -15,9 +15,9 @@ from govern.meetings.queries.sheets import list_items
 from govern.meetings.rules.course import ItemKind
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
+from govern.services.attachments.queries import papers_of
 from govern.services.cluster.queries import translated_for
 from govern.services.notifications.actions.words import day_text
-from govern.services.papers.queries import papers_of
 from govern.tasks.models import Task
 from govern.tasks.queries import list_missed
 

@@ -15,11 +15,11 @@ from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.rules.course import Participant
 from govern.meetings.rules.quorum import Needed
 from govern.people.accounts.queries.people import list_holders
+from govern.services.attachments.queries import papers_of
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.actions.words import day_text, link, zone_text
 from govern.services.notifications.rules import Words
-from govern.services.papers.queries import papers_of
 
 Letter = Callable[[Participant], Words]
 """Writes the mail in the language now in force."""

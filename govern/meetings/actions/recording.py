@@ -13,10 +13,10 @@ from govern.meetings.actions.ending import approve
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.rules.course import ItemKind, MinutesState, Mode, Presence
 from govern.people.bodies.models import Body
+from govern.services.attachments.actions import Upload, add_papers
+from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
-from govern.services.papers.actions import Upload, add_papers
-from govern.services.papers.queries import find_place
 
 
 def record_held(  # noqa: PLR0913 - what is known of such a meeting

@@ -19,8 +19,8 @@ from govern.meetings.queries.sheets import list_items
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.course import ItemKind, Outcome
 from govern.meetings.rules.topics import check_subject
+from govern.services.attachments.actions import carry_papers
 from govern.services.audit.actions import record
-from govern.services.papers.actions import carry_papers
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.papers import guarded_votes
 from govern.voting.votes.queries.records import get_vote

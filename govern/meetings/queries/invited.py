@@ -15,7 +15,7 @@ from govern.meetings.queries.sheets import MeetingDetail, list_attendance
 from govern.meetings.rules.course import Answer, Participant
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.posts import list_voting_posts
-from govern.people.accounts.rules import hat_key
+from govern.people.accounts.rules import capacity_key
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import get_cluster
@@ -31,7 +31,7 @@ def list_invited(meeting_id: int) -> list[Participant]:
 def participant_of(line: Attendance, user: User) -> Participant:
     """Somebody on the list, with where mails go."""
     seat = line.seat_id is not None
-    role = hat_key(Capacity.SEAT if seat else Capacity.MEMBER, line.seat_id or line.member_id)
+    role = capacity_key(Capacity.SEAT if seat else Capacity.MEMBER, line.seat_id or line.member_id)
     where = (user.email, user.locale, line.organisation)
     return Participant(user.id, line.name, *where, line.member_id, role, line.seat_id)
 

@@ -96,7 +96,7 @@ def count_views(actor: Actor) -> tuple[int, int]:
 
 
 def find_next_meeting(actor: Actor) -> Meeting | None:
-    """The next called meeting this hat may attend, also while it runs; None when there is none."""
+    """The next called meeting this capacity may attend, also while it runs; None when there is none."""
     statement = (
         select(Meeting)
         .join(Body, Body.id == Meeting.body_id)
@@ -176,7 +176,7 @@ def pending_items(actor: Actor) -> Select[Any] | None:
     Minutes wait for people of the body while corrections are taken, for the secretariat when a correction waits for its
     answer or the time for corrections is over.
     """
-    if actor.hat is Capacity.NONE or actor.has(Role.OBSERVER):
+    if actor.capacity is Capacity.NONE or actor.has(Role.OBSERVER):
         return None
     now, then = at_this_instant(), at_this_instant(timedelta(days=SOON_DAYS))
     soon = _need("meeting", due_at=Meeting.starts_at).where(
@@ -216,9 +216,9 @@ def _minutes_waiting(actor: Actor) -> ColumnElement[bool] | None:
 def _presided(actor: Actor) -> ColumnElement[bool] | None:
     """Meetings over which the person presided in this role, as approving seals it; earlier minutes ask for nothing."""
     own = {Capacity.SEAT: Attendance.seat_id == actor.seat_id, Capacity.MEMBER: Attendance.member_id == actor.member_id}
-    if actor.hat not in own:
+    if actor.capacity not in own:
         return None
-    chair = (Attendance.duty == Duty.CHAIR, Attendance.user_id == actor.user_id, own[actor.hat])
+    chair = (Attendance.duty == Duty.CHAIR, Attendance.user_id == actor.user_id, own[actor.capacity])
     return exists().where(Attendance.meeting_id == Meeting.id, *chair)
 
 
@@ -284,9 +284,9 @@ def _own_body(actor: Actor) -> ColumnElement[bool]:
 
 def _of_body(actor: Actor) -> ColumnElement[bool]:
     """votes.rules.belongs_to as a condition."""
-    if actor.hat is Capacity.MEMBER:
+    if actor.capacity is Capacity.MEMBER:
         return _assembly
-    return or_(_assembly, _own_body(actor)) if actor.hat is Capacity.SEAT else false()
+    return or_(_assembly, _own_body(actor)) if actor.capacity is Capacity.SEAT else false()
 
 
 def _chairs(actor: Actor) -> ColumnElement[bool]:
@@ -298,7 +298,7 @@ def _listens(actor: Actor) -> ColumnElement[bool]:
     """rules.listens as a condition."""
     if actor.has(Role.AUDITOR):
         return true()
-    return _assembly if actor.hat in {Capacity.LIAISON, Capacity.OFFICE} else false()
+    return _assembly if actor.capacity in {Capacity.LIAISON, Capacity.OFFICE} else false()
 
 
 def _readable(actor: Actor) -> ColumnElement[bool]:
@@ -319,9 +319,9 @@ def _reads_minutes(actor: Actor) -> ColumnElement[bool]:
 
 
 def _attends(actor: Actor) -> ColumnElement[bool]:
-    """Meetings this hat goes to: all for the secretariat, the own body's for seats, the assembly's for the others."""
+    """Meetings to go to: all for the secretariat, the own body's for seats, the assembly's for the others."""
     if actor.is_staff:
         return true()
-    if actor.hat is Capacity.NONE:
+    if actor.capacity is Capacity.NONE:
         return false()
     return or_(_of_body(actor), _assembly)

@@ -7,8 +7,8 @@ from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.rules.course import Participant
 from govern.people.accounts.queries.people import people_statement
-from govern.people.accounts.queries.signed_in import hat_of
-from govern.people.accounts.rules import hat_key
+from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.rules import capacity_key
 from govern.people.bodies.models import Body
 from govern.people.bodies.queries import list_chair_seats, list_seat_lines
 from govern.people.bodies.rules import BodyKind
@@ -34,10 +34,10 @@ def _delegates(actor: Actor, day: date) -> list[Participant]:
     presiding, chairs = list_chair_seats(), []
     for _id, appointment, user, label in people:
         if appointment.role is Role.CHAIR and appointment.seat_id in presiding:
-            role, seat = hat_of(appointment), appointment.seat_id
+            role, seat = capacity_of(appointment), appointment.seat_id
             chairs.append(Participant(user.id, user.name, user.email, user.locale, label, None, role, seat))
         if appointment.kind is Capacity.MEMBER and appointment.role is Role.DELEGATE:
-            role = hat_of(appointment)
+            role = capacity_of(appointment)
             invited = Participant(user.id, user.name, user.email, user.locale, label, appointment.member_id, role)
             delegates.setdefault(appointment.member_id, []).append(invited)
     found = [person for member in list_roll(day) for person in delegates.get(member.id, ())]
@@ -54,7 +54,7 @@ def _holders(body: Body, day: date) -> list[Participant]:
             user.locale,
             _short(line.label, body.name),
             line.member_id,
-            hat_key(Capacity.SEAT, line.seat.id),
+            capacity_key(Capacity.SEAT, line.seat.id),
             line.seat.id,
         )
         for line in list_seat_lines(body.id, day)

@@ -21,9 +21,9 @@ from govern.meetings.rules.course import MeetingState, MinutesState, Presence, s
 from govern.people.accounts.queries.belonging import has_left
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
+from govern.services.attachments.queries import Line as PaperLine
+from govern.services.attachments.queries import lines_of, with_papers
 from govern.services.cluster.queries import get_cluster
-from govern.services.papers.queries import Line as PaperLine
-from govern.services.papers.queries import lines_of, with_papers
 from govern.tasks.queries import STATES, tasks_of
 from govern.tasks.rules import TaskState
 from govern.voting.votes.queries.embedding import Embedded, list_embedded

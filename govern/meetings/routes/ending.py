@@ -23,9 +23,9 @@ from govern.meetings.rules.course import MinutesState
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import actor, allow
+from govern.web.documents import render_document, render_print
 from govern.web.forms import PlainForm, attempt, flash_message
 from govern.web.pages import page
-from govern.web.papers import render_paper, render_print
 from govern.web.pdf import Document
 
 TEMPLATE = "meetings/paper.html"
@@ -91,7 +91,7 @@ def print_minutes(meeting: MeetingDetail) -> Response:
 def minutes_pdf(meeting: MeetingDetail) -> Answer:
     """The same as PDF."""
     instead = url_for(".print_minutes", meeting_id=meeting.id)
-    return send_pdf(Document(render_paper(TEMPLATE, **_on_paper(meeting))), f"minutes-{meeting.id}", instead)
+    return send_pdf(Document(render_document(TEMPLATE, **_on_paper(meeting))), f"minutes-{meeting.id}", instead)
 
 
 def _on_paper(meeting: MeetingDetail) -> dict[str, Any]:

@@ -1,4 +1,4 @@
-"""Papers of agenda items, as govern.services.papers asks about them."""
+"""Papers of agenda items, as govern.services.attachments asks about them."""
 
 from flask import url_for
 
@@ -6,7 +6,7 @@ from govern.meetings.queries.next_agenda import is_confidential
 from govern.meetings.queries.papers import ItemPlace, find_item, lock_item, reads_papers, why_fixed
 from govern.meetings.rules.access import chairs
 from govern.people.bodies.rules import BodyKind
-from govern.services.papers.rules import Holder
+from govern.services.attachments.rules import Holder
 
 
 def _href(item: ItemPlace) -> str:

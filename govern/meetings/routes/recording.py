@@ -14,8 +14,8 @@ from govern.meetings.models import Meeting
 from govern.meetings.routes import bp
 from govern.meetings.rules.access import may_manage
 from govern.people.bodies.queries import get_body_by_id, list_bodies
-from govern.services.papers.forms import uploads
-from govern.services.papers.rules import MOST_AT_ONCE
+from govern.services.attachments.forms import uploads
+from govern.services.attachments.rules import MOST_AT_ONCE
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message, text_value
 from govern.web.pages import page

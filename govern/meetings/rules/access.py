@@ -12,7 +12,7 @@ CORRECTING_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.MEMBER_ADMIN, Role.SEAT,
 
 def acts(actor: Actor, *_: object) -> bool:
     """Everybody may list the meetings that they may read."""
-    return actor.hat is not Capacity.NONE
+    return actor.capacity is not Capacity.NONE
 
 
 def may_manage(actor: Actor, *_: object) -> bool:
@@ -34,7 +34,7 @@ def listens(actor: Actor, kind: BodyKind) -> bool:
     """Liaisons and officers (the observer among them) follow the assembly; auditors follow every body."""
     if actor.has(Role.AUDITOR):
         return True
-    return kind is BodyKind.ASSEMBLY and actor.hat in {Capacity.LIAISON, Capacity.OFFICE}
+    return kind is BodyKind.ASSEMBLY and actor.capacity in {Capacity.LIAISON, Capacity.OFFICE}
 
 
 def may_read(actor: Actor, meeting: Head) -> bool:
@@ -69,7 +69,7 @@ def may_ask_correction(actor: Actor, meeting: Head) -> bool:
 
 def may_propose(actor: Actor, *_: object) -> bool:
     """People of a body may propose items for its next meeting; the secretariat puts them on the agenda."""
-    return actor.is_staff or actor.hat in {Capacity.MEMBER, Capacity.SEAT}
+    return actor.is_staff or actor.capacity in {Capacity.MEMBER, Capacity.SEAT}
 
 
 def may_release(actor: Actor, *_: object) -> bool:

@@ -119,7 +119,7 @@ def may_invite(actor: Actor) -> bool:
 
 def may_read_person(actor: Actor, person: object = None) -> bool:
     """The person itself, the secretariat and whoever looks into everything may see what somebody held and when."""
-    return actor.is_staff or actor.hat is Capacity.OFFICE or actor.user_id == getattr(person, "id", None)
+    return actor.is_staff or actor.capacity is Capacity.OFFICE or actor.user_id == getattr(person, "id", None)
 
 
 def may_end_appointment(actor: Actor, appointment: object) -> bool:
@@ -163,7 +163,7 @@ def may_answer(actor: Actor, asked: Asked) -> bool:
 def must_confirm(role: Role, actor: Actor, user_id: int, staff: Collection[int]) -> bool:
     """Whether a member has to confirm its new ``role``: the secretariat gives no member's vote to one of its own.
 
-    ``staff``: keys of everybody of the secretariat; whoever is one stays one under another hat.
+    ``staff``: keys of everybody of the secretariat; whoever is one stays one in another capacity.
     """
     return role in CASTS_VOTES and user_id in staff and (actor.is_staff or actor.user_id in staff)
 
@@ -238,15 +238,15 @@ def check_other(role: Role, actor: Actor, user_id: int) -> None:
     raise RuleBrokenError(refused)
 
 
-def hat_key(kind: Capacity, target: int | None) -> str:
-    """Name of a hat: ``member:3``, ``seat:2``, ``liaison:1``; without a target the kind alone (``staff``)."""
+def capacity_key(kind: Capacity, target: int | None) -> str:
+    """Name of a capacity: ``member:3``, ``seat:2``, ``liaison:1``; without a target the kind alone (``staff``)."""
     return f"{kind.value}:{target}" if target else kind.value
 
 
 def holds(actor: Actor, post: Any) -> bool:
     """Whether the actor has this very appointment now, in the role it acts in: one that ended gives nothing."""
-    key = hat_key(post.kind, post.member_id or post.seat_id or post.department_id)
-    return actor.user_id == post.user_id and actor.hat_key == key and post.role in actor.roles
+    key = capacity_key(post.kind, post.member_id or post.seat_id or post.department_id)
+    return actor.user_id == post.user_id and actor.capacity_key == key and post.role in actor.roles
 
 
 def owes_second_step(actor: Actor, wanted_of: str, *, has_one: bool) -> bool:

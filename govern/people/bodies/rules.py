@@ -70,7 +70,7 @@ def check_share(most: int, member: str, held: Sequence[str], who: str = "") -> N
 
 def may_read(actor: Actor, *_objects: object) -> bool:
     """Everybody may read which bodies there are, and who sits where."""
-    return actor.hat is not Capacity.NONE
+    return actor.capacity is not Capacity.NONE
 
 
 def may_change(actor: Actor, *_objects: object) -> bool:

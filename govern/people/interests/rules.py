@@ -119,12 +119,12 @@ def check_confirmed(asked_at: datetime | None, valid_until: datetime | None, now
 
 def may_open(actor: Actor) -> bool:
     """Everybody may declare interests, and confirm every year that they are complete."""
-    return actor.hat is not Capacity.NONE
+    return actor.capacity is not Capacity.NONE
 
 
 def reads_register(actor: Actor) -> bool:
     """The whole register: members, bodies, secretariat, auditor and observer."""
-    return actor.hat in {Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF} or actor.has(Role.AUDITOR, Role.OBSERVER)
+    return actor.capacity in {Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF} or actor.has(Role.AUDITOR, Role.OBSERVER)
 
 
 def has_to_confirm(actor: Actor) -> bool:

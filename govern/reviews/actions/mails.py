@@ -10,7 +10,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.clock import local_day
 from govern.people.accounts.queries.people import list_holders
-from govern.people.accounts.rules import hat_key
+from govern.people.accounts.rules import capacity_key
 from govern.reviews.models import ReviewPause
 from govern.reviews.queries import ReviewLine, list_liaisons
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
@@ -33,7 +33,7 @@ def call_to_answer(lines: Sequence[ReviewLine], *, again: bool = False) -> None:
         liaisons = list_liaisons(line.review)
         away = ", ".join(each.user.name for each in liaisons if each.tied)
         free: list[_Reader] = [each.user for each in liaisons if not each.tied]
-        role = hat_key(Capacity.LIAISON, line.review.department_id) if free else Capacity.STAFF.value
+        role = capacity_key(Capacity.LIAISON, line.review.department_id) if free else Capacity.STAFF.value
         for reader in free or [user for user, _role in secretariat()]:
             asked.setdefault(role, {}).setdefault(reader.id, (reader, []))[1].append((line, away))
     which = f"reminded:{lines[0].id}:{clock.now():%Y%m%d%H%M%S}" if again else f"started:{lines[0].id}"
@@ -218,7 +218,7 @@ def send(key: str, readers: Iterable[tuple[_Reader, str]], letter: Letter) -> No
 def liaisons_of(department_id: int) -> Sequence[tuple[_Reader, str]]:
     """The department's liaisons, as ``send`` takes them."""
     found = list_holders({Role.LIAISON}, today_here(), department_id=department_id)
-    return [(user, hat_key(Capacity.LIAISON, department_id)) for user in found]
+    return [(user, capacity_key(Capacity.LIAISON, department_id)) for user in found]
 
 
 def secretariat() -> Sequence[tuple[_Reader, str]]:

@@ -57,7 +57,7 @@ def record(  # noqa: PLR0913 - the fields of an entry
     values = {
         "at": at,
         "user_id": actor.user_id,
-        "hat": actor.hat_key,
+        "hat": actor.capacity_key,
         "actor_name": actor.name,
         "action": action,
         "object_kind": object_kind,

@@ -9,5 +9,5 @@ zip at the end, kept for 30 days.
 States of a making, derived: waiting -> running -> finished, cancelled, or failed with a sentence.
 
 Who may read a stored file is decided by the area it belongs to. A making is seen by who asked for it, under the same
-hat; one that concerns the whole secretariat by the secretariat.
+capacity; one that concerns the whole secretariat by the secretariat.
 """

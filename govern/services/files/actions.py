@@ -125,7 +125,7 @@ def start_making(  # noqa: PLR0913 - what a making is
         arguments=json.dumps(dict(arguments)),
         back=back,
         user_id=actor.user_id,
-        hat_key=actor.hat_key,
+        hat_key=actor.capacity_key,
         name=actor.name,
         label=actor.label,
         for_staff=for_staff,
@@ -171,7 +171,7 @@ def step(arguments: dict[str, Any]) -> Callable[[], None]:
 
 
 def _step_of(making: ExportJob) -> Step:
-    actor = Actor(user_id=making.user_id, name=making.name, hat_key=making.hat_key, label=making.label)
+    actor = Actor(user_id=making.user_id, name=making.name, capacity_key=making.hat_key, label=making.label)
     return Step(json.loads(making.arguments), making.done, making.total, actor)
 
 

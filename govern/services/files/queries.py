@@ -55,7 +55,7 @@ def find_making(kind: str, arguments: Mapping[str, Any]) -> ExportJob | None:
 
 def list_makings(actor: Actor, kind: str) -> Sequence[ExportJob]:
     """What ``actor`` asked for of this kind, and what concerns the secretariat, newest first."""
-    mine = (ExportJob.user_id == actor.user_id) & (ExportJob.hat_key == actor.hat_key)
+    mine = (ExportJob.user_id == actor.user_id) & (ExportJob.hat_key == actor.capacity_key)
     visible = mine | ExportJob.for_staff.is_(True) if actor.is_staff else mine
     statement = select(ExportJob).where(ExportJob.kind == kind, visible).order_by(ExportJob.id.desc()).limit(SHOWN)
     return db.session.scalars(statement).all()

@@ -140,5 +140,5 @@ def check_upload(name: str, content: bytes, *, allowed: Collection[str] = DOCUME
 
 def may_read_making(actor: Actor, making: object) -> bool:
     """Whoever asked for a file, and the secretariat for its own work, may follow, stop and fetch what is made."""
-    own = actor.user_id == getattr(making, "user_id", None) and actor.hat_key == getattr(making, "hat_key", None)
+    own = actor.user_id == getattr(making, "user_id", None) and actor.capacity_key == getattr(making, "hat_key", None)
     return own or (bool(getattr(making, "for_staff", False)) and actor.is_staff)

@@ -9,7 +9,7 @@ from govern.config import address
 from govern.services.notifications.actions.composing import LOGO, Letterhead
 from govern.services.notifications.actions.queue import Due
 from govern.services.notifications.rules import paragraphs_of
-from govern.web.papers import render_paper
+from govern.web.documents import render_document
 
 LONGEST_SHOWN = 60
 """So much of an address is shown; the link has it whole."""
@@ -30,7 +30,7 @@ def _link(href: str) -> Markup:
 def write_html(mail: Due, head: Letterhead) -> str:
     """One page without anything to load; whatever somebody has typed stays text."""
     paragraphs, small = paragraphs_of(mail.text)
-    return render_paper(
+    return render_document(
         "notifications/mail.html",
         language=mail.language,
         direction=Locale.parse(mail.language).text_direction,

@@ -10,9 +10,9 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.queries.register import get_member
+from govern.services.attachments.actions import Upload, add_papers
+from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
-from govern.services.papers.actions import Upload, add_papers
-from govern.services.papers.queries import find_place
 from govern.standards.actions.mails import Said, tell_member
 from govern.standards.models import Evidence, EvidenceClause
 from govern.standards.queries import lock_evidence

@@ -49,7 +49,10 @@ def index() -> Response:
 
 def _seat(standard: Standard) -> Any:
     """What the reader may act as to draft the standard, whomever they act for now."""
-    return next((hat for hat in current_user.hats if hat.body_id and hat.body_id == standard.body_id), None)
+    return next(
+        (capacity for capacity in current_user.capacities if capacity.body_id and capacity.body_id == standard.body_id),
+        None,
+    )
 
 
 def _drafts(standard: Standard) -> bool:

@@ -10,7 +10,7 @@ from flask_babel import lazy_gettext as _l
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import get_user, list_holders, list_representatives, list_seat_holders
-from govern.people.accounts.rules import hat_key
+from govern.people.accounts.rules import capacity_key
 from govern.people.bodies.queries import list_seats
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
@@ -156,11 +156,11 @@ def _tell(actor: Actor, task: Task, event: TaskEvent, subject: LazyString, reade
 def _giver(task: Task) -> Readers:
     if task.given_by is None or not (giver := get_user(task.given_by)).active:
         return {}
-    return {giver.id: (giver, hat_key(Capacity.STAFF, None))}
+    return {giver.id: (giver, capacity_key(Capacity.STAFF, None))}
 
 
 def _secretariat() -> Readers:
-    role = hat_key(Capacity.STAFF, None)
+    role = capacity_key(Capacity.STAFF, None)
     return {user.id: (user, role) for user in list_holders({Role.SECRETARIAT}, today_here())}
 
 
@@ -188,17 +188,17 @@ def _own(owner: Owner) -> Readers:
     today = today_here()
     if owner.member_id is not None:
         found = list_representatives(owner.member_id, today)
-        role = hat_key(Capacity.MEMBER, owner.member_id)
+        role = capacity_key(Capacity.MEMBER, owner.member_id)
         return {user.id: (user, role) for post, user in found if post.role in ANSWERING_ROLES and user.active}
     if owner.body_id is not None:
         seats = [seat.id for seat in list_seats(owner.body_id)]
         return {
-            user.id: (user, hat_key(Capacity.SEAT, post.seat_id))
+            user.id: (user, capacity_key(Capacity.SEAT, post.seat_id))
             for post, user in list_seat_holders(seats, today)
             if user.active
         }
     if owner.department_id is not None:
-        role = hat_key(Capacity.LIAISON, owner.department_id)
+        role = capacity_key(Capacity.LIAISON, owner.department_id)
         people = list_holders({Role.LIAISON}, today, department_id=owner.department_id)
         return {user.id: (user, role) for user in people}
     return {}

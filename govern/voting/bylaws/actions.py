@@ -21,11 +21,11 @@ from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
+from govern.services.attachments.queries import tell_papers
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.actions.words import link
-from govern.services.papers.queries import tell_papers
 from govern.voting.bylaws.models import PaperVote, RuleDraft, RuleProfile
 from govern.voting.bylaws.queries import (
     check_shares,

@@ -3,7 +3,7 @@
 from flask import Flask
 
 from govern.people.bodies.signals import body_added
-from govern.services.papers.signals import holders
+from govern.services.attachments.signals import holders
 from govern.voting.bylaws.actions import adopt_ordinary
 from govern.voting.bylaws.routes import bp, paper_votes
 

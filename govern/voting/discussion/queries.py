@@ -17,10 +17,10 @@ from govern.kernel.errors import NotFoundError
 from govern.kernel.findings import Finding
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
+from govern.services.attachments.queries import Line, lines_of, with_papers
 from govern.services.audit.queries.payloads import read_payloads
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster
-from govern.services.papers.queries import Line, lines_of, with_papers
 from govern.voting.bylaws.queries import terms_of
 from govern.voting.bylaws.rules import schedule
 from govern.voting.bylaws.rules.terms import Terms
@@ -249,7 +249,7 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]]:
     parts = [_need("answered", cast(null(), Instant)).where(undeclared, answers)]
     if actor.is_staff:
         parts += _needs_of_staff()
-    if actor.hat is Capacity.LIAISON:
+    if actor.capacity is Capacity.LIAISON:
         parts.append(_consultations(actor))
     return select(union_all(*parts).subquery())
 

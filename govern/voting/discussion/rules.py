@@ -121,7 +121,7 @@ def may_read_discussion(actor: Actor, head: Head) -> bool:
 
 def may_comment(actor: Actor, head: Head) -> bool:
     """Delegates, deputies, holders of seats, liaisons and the secretariat may comment until the vote closes."""
-    speaks = actor.is_staff or actor.hat is Capacity.LIAISON or actor.has(*VOTING_ROLES)
+    speaks = actor.is_staff or actor.capacity is Capacity.LIAISON or actor.has(*VOTING_ROLES)
     return speaks and may_read_discussion(actor, head) and head.state in {VoteState.PREPARED, VoteState.OPEN}
 
 
@@ -191,7 +191,7 @@ def window_of(
 
 def is_late(actor: Actor, state: VoteState, window: Window, now: datetime) -> bool:
     """Whether a comment written now is kept for the next review: too late, or the vote has opened."""
-    end = window.grace_at if actor.hat is Capacity.LIAISON else window.closes_at
+    end = window.grace_at if actor.capacity is Capacity.LIAISON else window.closes_at
     return state is not VoteState.PREPARED or (end is not None and now >= end)
 
 

@@ -2,10 +2,10 @@
 
 from flask import Flask
 
-from govern.desk.routes.dossiers import Before
-from govern.desk.signals import before_vote, exporting, pending
+from govern.overview.routes.dossiers import Before
+from govern.overview.signals import before_vote, exporting, pending
+from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
-from govern.services.papers.signals import holders
 from govern.voting.discussion.actions.amendments import left_in_text, settle_by_vote
 from govern.voting.discussion.actions.carrying import follow_text, reopen_amendment
 from govern.voting.discussion.actions.departments import tell_departments

@@ -77,12 +77,12 @@ class Line(Member, Protocol):
 
 def may_list_proxies(actor: Actor) -> bool:
     """Representatives of a member and the secretariat may read which proxies were given and are carried."""
-    return actor.hat is Capacity.MEMBER or actor.is_staff
+    return actor.capacity is Capacity.MEMBER or actor.is_staff
 
 
 def may_grant(actor: Actor, head: VoteHead) -> bool:
     """Delegates, and the secretariat from a paper, may give a proxy for a vote of the assembly until it closes."""
-    gives = actor.is_staff or (actor.hat is Capacity.MEMBER and actor.has(Role.DELEGATE))
+    gives = actor.is_staff or (actor.capacity is Capacity.MEMBER and actor.has(Role.DELEGATE))
     return gives and head.body_kind is BodyKind.ASSEMBLY and head.state in RUNNING
 
 

@@ -2,8 +2,8 @@
 
 from flask import Flask
 
-from govern.desk.signals import exporting, member_leaving, pending
 from govern.meetings.signals import carried_votes
+from govern.overview.signals import exporting, member_leaving, pending
 from govern.voting.proxies import queries
 from govern.voting.proxies.routes import CARRIED, bp
 from govern.voting.room_votes.signals import carriers

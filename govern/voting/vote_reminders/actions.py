@@ -13,7 +13,7 @@ from govern.kernel.actor import Role
 from govern.people.accounts.actions.sessions import make_ballot_link
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.posts import list_voting_posts
-from govern.people.accounts.queries.signed_in import hat_of
+from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules import is_deputy
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import find_cluster, get_cluster, translated_for
@@ -105,7 +105,7 @@ def _mail(cluster: Cluster, vote: Vote, elector: Elector, post: Appointment, use
         away = _("Should somebody else vote? You can name a deputy on the page of the vote.")
         small = _(
             "The link is personal and works once. Do not forward it. Later, sign in here: %(page)s",
-            page=link_to(path, hat_of(post)),
+            page=link_to(path, capacity_of(post)),
         )
         queue_mail(
             key=f"vote-{vote.id}-{stage.value}-{about:%Y%m%d%H%M%S}-{elector.id}-{user.id}",

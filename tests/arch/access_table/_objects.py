@@ -28,9 +28,9 @@ from govern.reviews.actions.answering import ask
 from govern.reviews.models import Review
 from govern.reviews.queries import pauses_of
 from govern.reviews.rules import ReviewState, state_of
+from govern.services.attachments.models import Attachment
 from govern.services.audit.actions import seal
 from govern.services.files.rules import check_upload
-from govern.services.papers.models import Paper
 from govern.standards.actions.evidence import add_evidence
 from govern.standards.models import Edition, Standard
 from govern.tasks.actions.goals import set_goal
@@ -137,7 +137,7 @@ def make_objects():
         "budget_limit": _limit(staff),
         "stay": _stay(staff, day),
         "proposal": _proposal(delegate),
-        "paper": db.session.scalars(select(Paper).where(Paper.on_kind == "agenda_item")).first(),
+        "paper": db.session.scalars(select(Attachment).where(Attachment.on_kind == "agenda_item")).first(),
         **_agreement(delegate, day),
     }
     # A decision that today's count would change.

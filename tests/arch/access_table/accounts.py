@@ -37,7 +37,7 @@ TABLE = {
     "accounts.demo_sign_in_other": ("public: Anybody may try the demonstration, on its own machine alone", None),
     "accounts.account": ("is_signed_in", EVERYBODY),
     "accounts.account_update": ("is_signed_in", EVERYBODY),
-    "accounts.switch_hat": ("is_signed_in", EVERYBODY),
+    "accounts.switch_capacity": ("is_signed_in", EVERYBODY),
     "accounts.password": ("is_signed_in", EVERYBODY),
     "accounts.session_end": ("is_signed_in", EVERYBODY),
     "accounts.second_step_start": ("is_signed_in", EVERYBODY),

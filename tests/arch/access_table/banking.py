@@ -36,6 +36,6 @@ PAST = {
 TABLE = {
     "banking.index": ("may_read_bank", READERS),
     "banking.show_import": ("may_read_bank", READERS),
-    **{f"banking.{name}": ("may_keep_bank", STAFF) for name in KEPT},
-    **{f"banking.{name}": ("may_keep_bank", STAFF, keys) for name, keys in PAST.items()},
+    **{f"banking.{name}": ("may_manage_bank", STAFF) for name in KEPT},
+    **{f"banking.{name}": ("may_manage_bank", STAFF, keys) for name, keys in PAST.items()},
 }

@@ -18,5 +18,5 @@ TABLE = {
     "direct_debits.mandates": ("may_read_ledger", READERS),
     "direct_debits.debits": ("may_read_ledger", READERS),
     "direct_debits.batch": ("may_read_ledger", READERS),
-    **{f"direct_debits.{name}": ("may_keep_dues", STAFF) for name in KEPT},
+    **{f"direct_debits.{name}": ("may_manage_dues", STAFF) for name in KEPT},
 }

@@ -55,7 +55,7 @@ TABLE = {
     "dues.ask_relief": ("may_declare_units", {"delegate", "dues_contact"}),
     "dues.withdraw_request": ("may_declare_units", {"delegate", "dues_contact"}),
     "dues.invoice": ("may_read_invoice", READERS),
-    "dues.send_year": ("may_keep_dues", STAFF, {"year_id": 2026}),
+    "dues.send_year": ("may_manage_dues", STAFF, {"year_id": 2026}),
     "dues.zip_invoices": ("may_read_ledger", READERS, {"year_id": 2026}),
     "dues.totals": ("may_read_totals", READERS | {"seat", "chair"}),
     "dues.tariffs": ("may_read_tariffs", EVERYBODY),
@@ -65,5 +65,5 @@ TABLE = {
     "dues.approve_relief": ("may_approve_relief", {"secretariat", "treasurer"}),
     "dues.refuse_relief": ("may_approve_relief", {"secretariat", "treasurer"}),
     "dues.draft": ("may_read_ledger", READERS),
-    **{f"dues.{name}": ("may_keep_dues", STAFF) for name in KEPT},
+    **{f"dues.{name}": ("may_manage_dues", STAFF) for name in KEPT},
 }

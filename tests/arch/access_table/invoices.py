@@ -6,5 +6,5 @@ TABLE = {
     "invoices.pdf": ("may_read_invoice", READERS),
     "invoices.e_invoice": ("may_read_invoice", READERS),
     "invoices.order": ("may_name_order", {"secretariat"}),
-    "invoices.billing": ("may_keep_billing", {"secretariat"}),
+    "invoices.billing": ("may_manage_billing", {"secretariat"}),
 }

@@ -86,8 +86,8 @@ TABLE = {
     "members.appeal_by_link": (LINK, None),
     "members.deputy": ("may_name_deputy", {"delegate"}, OWN),
     "members.end_deputy": ("may_end_deputy", {"delegate"}, OWN | {"appointment_id": "@deputy"}),
-    **{f"members.{name}": ("may_keep", STAFF) for name in KEPT},
-    **{f"members.{name}": ("may_keep", STAFF, WAITING) for name in ("show_import", "apply", "discard")},
-    "members.remove_person": ("may_keep", STAFF, {"contact_id": "@contact"}),
-    "members.undo": ("may_keep", STAFF, WRITTEN),
+    **{f"members.{name}": ("may_manage_members", STAFF) for name in KEPT},
+    **{f"members.{name}": ("may_manage_members", STAFF, WAITING) for name in ("show_import", "apply", "discard")},
+    "members.remove_person": ("may_manage_members", STAFF, {"contact_id": "@contact"}),
+    "members.undo": ("may_manage_members", STAFF, WRITTEN),
 }

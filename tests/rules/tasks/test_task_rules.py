@@ -18,19 +18,19 @@ LIAISON = Actor(6, "Helena", Capacity.LIAISON, "liaison:1", "Tourism", frozenset
 
 
 def test_the_owner_answers_and_nobody_else():
-    assert rules.deeds_of(DELEGATE, Owner(5)) == rules.OWNER_DEEDS
-    assert rules.deeds_of(DELEGATE, Owner(6)) == rules.deeds_of(DELEGATE, Owner()) == frozenset()
+    assert rules.actions_for(DELEGATE, Owner(5)) == rules.OWNER_DEEDS
+    assert rules.actions_for(DELEGATE, Owner(6)) == rules.actions_for(DELEGATE, Owner()) == frozenset()
     assert (
-        rules.deeds_of(DUES, Owner(5))
-        == rules.deeds_of(SEAT, Owner(5))
-        == rules.deeds_of(LIAISON, Owner(5))
+        rules.actions_for(DUES, Owner(5))
+        == rules.actions_for(SEAT, Owner(5))
+        == rules.actions_for(LIAISON, Owner(5))
         == frozenset()
     )
 
 
 def test_the_secretariat_does_not_answer_in_a_members_name():
-    assert not {TaskAction.ACCEPT, TaskAction.DECLINE} & rules.deeds_of(STAFF, Owner(5))
-    assert {TaskAction.ACCEPT, TaskAction.DECLINE} < rules.deeds_of(STAFF, Owner())
+    assert not {TaskAction.ACCEPT, TaskAction.DECLINE} & rules.actions_for(STAFF, Owner(5))
+    assert {TaskAction.ACCEPT, TaskAction.DECLINE} < rules.actions_for(STAFF, Owner())
 
 
 @pytest.mark.parametrize(

@@ -46,8 +46,8 @@ class Change:
     user_id: int = 1
 
 
-def actor(hat, *roles, **given):
-    return Actor(1, "x", hat=hat, roles=frozenset(roles), **given)
+def actor(capacity, *roles, **given):
+    return Actor(1, "x", capacity=capacity, roles=frozenset(roles), **given)
 
 
 DELEGATE = actor(Capacity.MEMBER, Role.DELEGATE, member_id=1)
@@ -139,7 +139,7 @@ def test_amendments_that_meet_are_flagged_and_the_furthest_is_decided_first():
 def test_the_mover_accepts():
     assert discussion.may_accept(STAFF, Head())
     assert not discussion.may_accept(DELEGATE, Head())
-    own = Actor(1, "x", hat=Capacity.MEMBER, label="Tarrega", roles=frozenset({Role.DELEGATE}), member_id=4)
+    own = Actor(1, "x", capacity=Capacity.MEMBER, label="Tarrega", roles=frozenset({Role.DELEGATE}), member_id=4)
     assert discussion.may_accept(own, Head(mover="Tarrega"))
     chairs = [actor(Capacity.SEAT, Role.CHAIR, seat_id=body, body_id=body) for body in (2, 3)]
     assert [discussion.may_accept(chair, Head(mover="Board")) for chair in chairs] == [True, False]

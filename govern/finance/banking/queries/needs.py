@@ -8,13 +8,13 @@ from sqlalchemy.types import String
 from govern.database import Instant
 from govern.finance.banking.models import BankLine
 from govern.finance.banking.queries.lines import is_open
-from govern.finance.banking.rules import may_keep_bank
+from govern.finance.banking.rules import may_manage_bank
 from govern.kernel.actor import Actor
 
 
 def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "bank", with the number of open lines as its title; no row when none is open."""
-    if not may_keep_bank(actor):
+    if not may_manage_bank(actor):
         return None
     number = func.count(BankLine.id)
     return (

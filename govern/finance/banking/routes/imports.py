@@ -59,7 +59,7 @@ def index() -> Response:
 def _index_page(form: StatementForm) -> Response:
     rows = list_account_rows()
     form.offer([row.account for row in rows])
-    keeps = rules.may_keep_bank(actor())
+    keeps = rules.may_manage_bank(actor())
     return page(
         "banking/index.html",
         billed="" if rows else sender_on(today_here()).iban,
@@ -73,7 +73,7 @@ def _index_page(form: StatementForm) -> Response:
 
 
 @bp.post("/imports")
-@allow(rules.may_keep_bank)
+@allow(rules.may_manage_bank)
 @reads_first
 def upload() -> Response:
     """Keep the file and go to its preview."""
@@ -100,7 +100,7 @@ def show_import(run: BankImport) -> Response:
 
 
 def _import_page(run: BankImport, form: ImportForm) -> Response:
-    keeps, warnings = rules.may_keep_bank(actor()), unpacked(json.loads(run.warnings))
+    keeps, warnings = rules.may_manage_bank(actor()), unpacked(json.loads(run.warnings))
     preview: Preview | None = None
     if run.content is not None:
         try:
@@ -116,7 +116,7 @@ def _import_page(run: BankImport, form: ImportForm) -> Response:
 
 
 @bp.get("/imports/<int:run_id>/columns")
-@allow(rules.may_keep_bank, run=get_import)
+@allow(rules.may_manage_bank, run=get_import)
 def columns(run: BankImport) -> Response:
     """Which column of a table holds which field."""
     return _columns_page(run, [])
@@ -147,7 +147,7 @@ def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | Non
 
 
 @bp.post("/imports/<int:run_id>/columns")
-@allow(rules.may_keep_bank, run=get_import)
+@allow(rules.may_manage_bank, run=get_import)
 @reads_first
 def map_import(run: BankImport) -> Response:
     """Keep what was said, and go on to the preview."""
@@ -164,7 +164,7 @@ def map_import(run: BankImport) -> Response:
 
 
 @bp.post("/imports/<int:run_id>/confirm")
-@allow(rules.may_keep_bank, run=get_import)
+@allow(rules.may_manage_bank, run=get_import)
 @reads_first
 def confirm(run: BankImport) -> Response:
     """Add what is new."""
@@ -181,7 +181,7 @@ def _confirm(run: BankImport, form: ImportForm) -> int:
 
 
 @bp.post("/imports/<int:run_id>/discard")
-@allow(rules.may_keep_bank, run=get_import)
+@allow(rules.may_manage_bank, run=get_import)
 def discard(run: BankImport) -> Response:
     """Throw an uploaded file away."""
     form = ImportForm()
@@ -192,7 +192,7 @@ def discard(run: BankImport) -> Response:
 
 
 @bp.route("/imports/<int:run_id>/undo", methods=["GET", "POST"])
-@allow(rules.may_keep_bank, run=get_import)
+@allow(rules.may_manage_bank, run=get_import)
 def undo(run: BankImport) -> Response:
     """Take the import back as a whole."""
     form = PlainForm()
@@ -202,7 +202,7 @@ def undo(run: BankImport) -> Response:
 
 
 @bp.route("/accounts/new", methods=["GET", "POST"])
-@allow(rules.may_keep_bank)
+@allow(rules.may_manage_bank)
 def new_account() -> Response:
     """Add one of the cluster's accounts, in its currency."""
     form = AccountForm()
@@ -218,7 +218,7 @@ def new_account() -> Response:
 
 
 @bp.route("/accounts/<int:account_id>/close", methods=["GET", "POST"])
-@allow(rules.may_keep_bank, account=get_account)
+@allow(rules.may_manage_bank, account=get_account)
 def close_account(account: BankAccount) -> Response:
     """Close an account as of today."""
     form = PlainForm()

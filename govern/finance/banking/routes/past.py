@@ -34,14 +34,14 @@ def _at(run: PastImport) -> Response:
 
 
 @bp.get("/past-payments")
-@allow(rules.may_keep_bank)
+@allow(rules.may_manage_bank)
 def past_imports() -> Response:
     """What was recorded so, and a form for the next table."""
     return page("banking/past_imports.html", form=PastForm(formdata=None), runs=queries.list_past_imports())
 
 
 @bp.post("/past-payments")
-@allow(rules.may_keep_bank)
+@allow(rules.may_manage_bank)
 @reads_first
 def upload_past() -> Response:
     """Keep the table and go to its check."""
@@ -57,7 +57,7 @@ def _upload(form: PastForm) -> PastImport:
 
 
 @bp.get("/past-payments/<int:run_id>")
-@allow(rules.may_keep_bank, run=queries.get_past_import)
+@allow(rules.may_manage_bank, run=queries.get_past_import)
 def show_past(run: PastImport) -> Response:
     """The check before, the result after."""
     return _past_page(run, RecordForm(formdata=None))
@@ -75,7 +75,7 @@ def _past_page(run: PastImport, form: RecordForm) -> Response:
 
 
 @bp.get("/past-payments/<int:run_id>/columns")
-@allow(rules.may_keep_bank, run=queries.get_past_import)
+@allow(rules.may_manage_bank, run=queries.get_past_import)
 def past_columns(run: PastImport) -> Response:
     """Which column holds which field."""
     return _columns_page(run, [])
@@ -102,7 +102,7 @@ def _columns_page(run: PastImport, unclear: Sequence[str], form: PlainForm | Non
 
 
 @bp.post("/past-payments/<int:run_id>/columns")
-@allow(rules.may_keep_bank, run=queries.get_past_import)
+@allow(rules.may_manage_bank, run=queries.get_past_import)
 @reads_first
 def map_past(run: PastImport) -> Response:
     """Keep what was said, and go on to the check."""
@@ -115,7 +115,7 @@ def map_past(run: PastImport) -> Response:
 
 
 @bp.post("/past-payments/<int:run_id>/record")
-@allow(rules.may_keep_bank, run=queries.get_past_import)
+@allow(rules.may_manage_bank, run=queries.get_past_import)
 @reads_first
 def record_past(run: PastImport) -> Response:
     """Record all of it, or nothing and say why."""
@@ -141,7 +141,7 @@ def _record(run: PastImport, form: RecordForm) -> PastPlan:
 
 
 @bp.post("/past-payments/<int:run_id>/discard")
-@allow(rules.may_keep_bank, run=queries.get_past_import)
+@allow(rules.may_manage_bank, run=queries.get_past_import)
 def discard_past(run: PastImport) -> Response:
     """Throw an uploaded table away."""
     form, key = RecordForm(), run.id
@@ -152,7 +152,7 @@ def discard_past(run: PastImport) -> Response:
 
 
 @bp.route("/past-payments/<int:run_id>/undo", methods=["GET", "POST"])
-@allow(rules.may_keep_bank, run=queries.get_past_import)
+@allow(rules.may_manage_bank, run=queries.get_past_import)
 def undo_past(run: PastImport) -> Response:
     """Take the payments of an import back."""
     form = PlainForm()

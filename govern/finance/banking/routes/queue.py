@@ -48,7 +48,7 @@ from govern.web.pages import page
 
 
 @bp.get("/queue")
-@allow(rules.may_keep_bank)
+@allow(rules.may_manage_bank)
 def queue() -> Response:
     """Open lines with whose money they seem to be."""
     after = request.args.get("after", 0, type=int)
@@ -71,7 +71,7 @@ def queue() -> Response:
 
 
 @bp.post("/queue")
-@allow(rules.may_keep_bank)
+@allow(rules.may_manage_bank)
 def book_certain() -> Response:
     """Book the lines that were ticked on the page, or have the worker book all that are certain."""
     if not PlainForm().validate_on_submit():
@@ -95,7 +95,7 @@ def book_certain() -> Response:
 
 
 @bp.get("/lines/next")
-@allow(rules.may_keep_bank)
+@allow(rules.may_manage_bank)
 def next_line() -> Response:
     """The open line behind the one named, or back to the list when none is left."""
     following = next_open(request.args.get("after", 0, type=int))
@@ -109,7 +109,7 @@ def _onward(line: LineRow) -> Response:
 
 
 @bp.get("/lines/<int:line_id>")
-@allow(rules.may_keep_bank, line=load_row)
+@allow(rules.may_manage_bank, line=load_row)
 def line(line: LineRow) -> Response:
     """One line: its proposal, whose money it is, or what else it is."""
     return _line_page(line)
@@ -145,7 +145,7 @@ def _filled(row: LineRow, proposal: Proposal | None, names: dict[int, Named]) ->
 
 
 @bp.post("/lines/<int:line_id>/book")
-@allow(rules.may_keep_bank, line=load_row)
+@allow(rules.may_manage_bank, line=load_row)
 def book(line: LineRow) -> Response:
     """Book it as money of the members named."""
     form = LineForm()
@@ -171,7 +171,7 @@ def _book(line: LineRow, form: LineForm) -> None:
 
 
 @bp.post("/lines/<int:line_id>/aside")
-@allow(rules.may_keep_bank, line=load_row)
+@allow(rules.may_manage_bank, line=load_row)
 def aside(line: LineRow) -> Response:
     """It is no member's money."""
     form = AsideForm()
@@ -184,7 +184,7 @@ def aside(line: LineRow) -> Response:
 
 
 @bp.route("/lines/<int:line_id>/other", methods=["GET", "POST"])
-@allow(rules.may_keep_bank, line=load_row)
+@allow(rules.may_manage_bank, line=load_row)
 def other(line: LineRow) -> Response:
     """Book a grant, a sale or a bill on an account."""
     form = OtherForm()
@@ -205,7 +205,7 @@ def other(line: LineRow) -> Response:
 
 
 @bp.post("/lines/<int:line_id>/charge")
-@allow(rules.may_keep_bank, line=load_row)
+@allow(rules.may_manage_bank, line=load_row)
 def charge(line: LineRow) -> Response:
     """It is what the bank takes for its service."""
     form = PlainForm()
@@ -216,7 +216,7 @@ def charge(line: LineRow) -> Response:
 
 
 @bp.post("/lines/<int:line_id>/return")
-@allow(rules.may_keep_bank, line=load_row)
+@allow(rules.may_manage_bank, line=load_row)
 def return_payment(line: LineRow) -> Response:
     """The bank took a payment back."""
     form = ReturnForm()
@@ -232,7 +232,7 @@ def return_payment(line: LineRow) -> Response:
 
 
 @bp.post("/lines/<int:line_id>/take-back")
-@allow(rules.may_keep_bank, line=load_row)
+@allow(rules.may_manage_bank, line=load_row)
 def take_back(line: LineRow) -> Response:
     """What was booked of it was wrong: it is open again."""
     form = PlainForm()

@@ -34,7 +34,7 @@ def check_parts(amount_minor: int, parts: list[tuple[int, int]], kept_minor: int
         raise RuleBrokenError(_("The sum of the amounts is not the whole payment."))
 
 
-def may_keep_bank(actor: Actor, *_objects: object) -> bool:
+def may_manage_bank(actor: Actor, *_objects: object) -> bool:
     """The secretariat may import bank statements and say whose money a payment is."""
     return actor.is_staff
 

@@ -19,7 +19,7 @@ from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.rules import hat_key
+from govern.people.accounts.rules import capacity_key
 from govern.people.members.models import Member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import translated_for
@@ -130,7 +130,7 @@ def tell(request: DuesRequest, text: str, *, granted: bool = False) -> None:
             to=person.email,
             subject=subject,
             text=f"{subject}. {text}",
-            button=(_("Open your dues"), link("/dues/restore", hat_key(Capacity.MEMBER, request.member_id))),
+            button=(_("Open your dues"), link("/dues/restore", capacity_key(Capacity.MEMBER, request.member_id))),
             user_id=person.id,
         )
 

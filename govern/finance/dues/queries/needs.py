@@ -24,7 +24,7 @@ from govern.extensions import db
 from govern.finance.dues.models import Assessment, Tariff
 from govern.finance.dues.queries.invoices import asked_on
 from govern.finance.dues.queries.requests import needs_of_reliefs
-from govern.finance.dues.rules import may_keep_dues
+from govern.finance.dues.rules import may_manage_dues
 from govern.finance.dues.rules.declarations import may_approve_relief
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import live_on
@@ -45,7 +45,7 @@ def pending_items(actor: Actor) -> Select[Any] | None:
     a year that is not billed (kind "year", from December on) and members admitted but never billed ("joiner").
     """
     today = today_here()
-    if may_keep_dues(actor):
+    if may_manage_dues(actor):
         years = [today.year, today.year + 1] if today.month == DECEMBER else [today.year]
         parts = [needs_of_reliefs(actor), _joiners(today), *(_year(year) for year in years)]
         return select(union_all(*parts).subquery("dues_needs"))

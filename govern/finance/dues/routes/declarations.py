@@ -45,7 +45,7 @@ def units() -> Response:
 
 
 def _form_of() -> type[UnitsForm]:
-    return RecordUnitsForm if rules.may_keep_dues(actor()) else UnitsForm
+    return RecordUnitsForm if rules.may_manage_dues(actor()) else UnitsForm
 
 
 def _offered(form: UnitsForm) -> UnitsForm:
@@ -53,7 +53,7 @@ def _offered(form: UnitsForm) -> UnitsForm:
     who, coming = actor(), first_unbilled(today_here())
     form.year.data = form.year.data if isinstance(form.year.data, int) else coming
     names: list[tuple[str, str]] = []
-    if rules.may_keep_dues(who):
+    if rules.may_manage_dues(who):
         names = queries.list_asked(coming)
     elif who.member_id is not None:
         names = queries.list_declarable(who.member_id, coming)
@@ -63,7 +63,7 @@ def _offered(form: UnitsForm) -> UnitsForm:
 
 def _units_page(form: UnitsForm, query: QueryForm) -> Response:
     who = actor()
-    keeps, declares = rules.may_keep_dues(who), may_declare_units(who)
+    keeps, declares = rules.may_manage_dues(who), may_declare_units(who)
     year = asked_year()
     return page(
         "dues/units.html",
@@ -89,7 +89,7 @@ def declare_units() -> Response:
 
 
 @bp.post("/units/record")
-@allow(rules.may_keep_dues)
+@allow(rules.may_manage_dues)
 def record_units() -> Response:
     """Record what the secretariat knows of a member; it bills at once."""
     form = RecordUnitsForm()
@@ -102,12 +102,12 @@ def record_units() -> Response:
 
 def _declare(form: UnitsForm, member: Member) -> UnitDeclaration:
     said = {"unit": text_value(form.unit), "value": text_value(form.value), "evidence": text_value(form.evidence)}
-    deed = actions.record_figure if rules.may_keep_dues(actor()) else actions.declare_units
+    deed = actions.record_figure if rules.may_manage_dues(actor()) else actions.declare_units
     return deed(actor(), member, year=int_value(form.year), on=today_here(), **said)
 
 
 @bp.post("/units/<int:declaration_id>/approve")
-@allow(rules.may_keep_dues, declaration=queries.get_declaration)
+@allow(rules.may_manage_dues, declaration=queries.get_declaration)
 def approve_units(declaration: UnitDeclaration) -> Response:
     """The figure bills from now on."""
     form = PlainForm()
@@ -121,7 +121,7 @@ def approve_units(declaration: UnitDeclaration) -> Response:
 
 
 @bp.post("/units/<int:declaration_id>/query")
-@allow(rules.may_keep_dues, declaration=queries.get_declaration)
+@allow(rules.may_manage_dues, declaration=queries.get_declaration)
 def query_units(declaration: UnitDeclaration) -> Response:
     """Ask the member about it."""
     form = QueryForm()
@@ -157,14 +157,14 @@ def _reliefs_page(form: ReliefForm) -> Response:
         kinds=KINDS,
         today=today_here(),
         currency=cluster.currency,
-        keeps=rules.may_keep_dues(who),
+        keeps=rules.may_manage_dues(who),
         approves=may_approve_relief(who),
         user_id=who.user_id,
     )
 
 
 @bp.post("/reliefs")
-@allow(rules.may_keep_dues)
+@allow(rules.may_manage_dues)
 def propose_relief() -> Response:
     """Propose a relief; a second person approves it."""
     form = _relief_form(ReliefForm())
@@ -200,7 +200,7 @@ def approve_relief(relief: Relief) -> Response:
             flash_message(
                 _("The relief is in force. Invoice %(number)s was issued without it.", number=late.number),
                 kind="warn",
-                href=url_for("dues.cancel", invoice_id=late.id) if rules.may_keep_dues(actor()) else None,
+                href=url_for("dues.cancel", invoice_id=late.id) if rules.may_manage_dues(actor()) else None,
                 href_text=_("Cancel it and issue it again"),
             )
     elif form.form_errors:

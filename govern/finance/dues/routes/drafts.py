@@ -60,7 +60,7 @@ def _beginning() -> tuple[str, int]:
 
 
 @bp.get("/tariffs/drafts/new")
-@allow(rules.may_keep_dues)
+@allow(rules.may_manage_dues)
 def new_draft() -> Response:
     """A new version as a copy of the tariff in force, part by part."""
     text, year = _beginning()
@@ -68,7 +68,7 @@ def new_draft() -> Response:
 
 
 @bp.post("/tariffs/drafts/new")
-@allow(rules.may_keep_dues)
+@allow(rules.may_manage_dues)
 def create_draft() -> Response:
     """Keep it, unless it cannot work or one category would hold too many votes."""
     return _edited(None)
@@ -116,7 +116,7 @@ def _editor_page(form: EditorForm, draft: TariffDraft | None, focus: str = "") -
 
 
 @bp.route("/tariffs/drafts/new/text", methods=["GET", "POST"])
-@allow(rules.may_keep_dues)
+@allow(rules.may_manage_dues)
 def new_draft_text() -> Response:
     """Write or paste a new version as a document."""
     form = DraftForm()
@@ -150,7 +150,7 @@ def draft(draft: TariffDraft) -> Response:
 
 
 def _draft_page(found: TariffDraft, form: DecisionForm) -> Response:
-    keeps = rules.may_keep_dues(actor()) and found.tariff_id is None and found.discarded_at is None
+    keeps = rules.may_manage_dues(actor()) and found.tariff_id is None and found.discarded_at is None
     trial = try_draft(found)
     return page(
         "dues/draft.html",
@@ -164,14 +164,14 @@ def _draft_page(found: TariffDraft, form: DecisionForm) -> Response:
 
 
 @bp.get("/tariffs/drafts/<int:draft_id>/edit")
-@allow(rules.may_keep_dues, draft=queries.get_draft)
+@allow(rules.may_manage_dues, draft=queries.get_draft)
 def edit_draft(draft: TariffDraft) -> Response:
     """The draft, part by part."""
     return _editor_page(_blank_editor(draft.document, draft.from_year).guard(texts=_stored(draft)), draft)
 
 
 @bp.post("/tariffs/drafts/<int:draft_id>/edit")
-@allow(rules.may_keep_dues, draft=queries.get_draft)
+@allow(rules.may_manage_dues, draft=queries.get_draft)
 def update_draft(draft: TariffDraft) -> Response:
     """Keep the change, or add and take away rows of the form; or put the draft away."""
     if request.form.get("do") != "discard":
@@ -182,14 +182,14 @@ def update_draft(draft: TariffDraft) -> Response:
 
 
 @bp.route("/tariffs/drafts/<int:draft_id>/text", methods=["GET", "POST"])
-@allow(rules.may_keep_dues, draft=queries.get_draft)
+@allow(rules.may_manage_dues, draft=queries.get_draft)
 def edit_draft_text(draft: TariffDraft) -> Response:
     """Change the draft as a document."""
     return _written(editing(DraftForm, from_year=draft.from_year, document=draft.document), draft)
 
 
 @bp.post("/tariffs/drafts/<int:draft_id>/adopt")
-@allow(rules.may_keep_dues, draft=queries.get_draft)
+@allow(rules.may_manage_dues, draft=queries.get_draft)
 def adopt_draft(draft: TariffDraft) -> Response:
     """Adopt the tariff by a decision taken elsewhere; a motion adopted here does it by itself."""
     form = DecisionForm()

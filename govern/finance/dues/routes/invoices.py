@@ -58,13 +58,13 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         reference=reference_of((related if related and invoice.cancels_id else invoice).number),
         cluster=get_cluster(),
         today=today,
-        keeps=rules.may_keep_dues(actor()),
+        keeps=rules.may_manage_dues(actor()),
         reads_books=may_read_books(actor()),
     )
 
 
 @bp.post("/invoices/<int:invoice_id>/send")
-@allow(rules.may_keep_dues, invoice=get_invoice)
+@allow(rules.may_manage_dues, invoice=get_invoice)
 def send_invoice(invoice: Invoice) -> Response:
     """Mail the invoice to whom the member's bills go."""
     form = PlainForm()
@@ -76,7 +76,7 @@ def send_invoice(invoice: Invoice) -> Response:
 
 
 @bp.post("/invoices/send")
-@allow(rules.may_keep_dues)
+@allow(rules.may_manage_dues)
 def send_chosen() -> Response:
     """Mail the invoices that were selected in the ledger."""
     chosen = set(request.form.getlist("invoice", type=int))
@@ -93,7 +93,7 @@ def send_chosen() -> Response:
 
 
 @bp.route("/invoices/<int:invoice_id>/cancel", methods=["GET", "POST"])
-@allow(rules.may_keep_dues, invoice=get_invoice)
+@allow(rules.may_manage_dues, invoice=get_invoice)
 def cancel(invoice: Invoice) -> Response:
     """Answer the invoice with a credit note."""
     form = prefilled(ReasonForm, on=today_here())
@@ -109,7 +109,7 @@ def cancel(invoice: Invoice) -> Response:
 
 
 @bp.route("/invoices/<int:invoice_id>/reissue", methods=["GET", "POST"])
-@allow(rules.may_keep_dues, invoice=get_invoice)
+@allow(rules.may_manage_dues, invoice=get_invoice)
 def reissue(invoice: Invoice) -> Response:
     """Assess again from what is declared now, and issue the right invoice."""
     form = prefilled(IssueForm, issued_on=today_here())
@@ -125,7 +125,7 @@ def reissue(invoice: Invoice) -> Response:
 
 
 @bp.route("/invoices/<int:invoice_id>/plan", methods=["GET", "POST"])
-@allow(rules.may_keep_dues, invoice=get_invoice)
+@allow(rules.may_manage_dues, invoice=get_invoice)
 def plan(invoice: Invoice) -> Response:
     """Propose other instalments; they let the member off what is late, so a second person approves them."""
     form = PlanForm()
@@ -144,7 +144,7 @@ def plan(invoice: Invoice) -> Response:
 
 
 @bp.route("/joiners/<int:member_id>", methods=["GET", "POST"])
-@allow(rules.may_keep_dues, member=get_card)
+@allow(rules.may_manage_dues, member=get_card)
 def joiner(member: Card) -> Response:
     """Charge first dues and joining fee."""
     form = prefilled(IssueForm, issued_on=today_here())

@@ -60,7 +60,7 @@ def index() -> Response:
         categories=list_categories(),
         more=signals.dues_links.send(),
         currency=get_cluster().currency,
-        keeps=rules.may_keep_dues(actor()),
+        keeps=rules.may_manage_dues(actor()),
     )
 
 

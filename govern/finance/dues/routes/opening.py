@@ -34,7 +34,7 @@ TITLE = _l("Opening balances")
 
 
 @bp.get("/opening")
-@allow(rules.may_keep_dues)
+@allow(rules.may_manage_dues)
 def opening() -> Response:
     """A form for the file of open items."""
     form = OpeningForm(formdata=None)
@@ -50,7 +50,7 @@ def _page(form: OpeningForm, plan: OpeningPlan | None) -> Response:
 
 
 @bp.post("/opening")
-@allow(rules.may_keep_dues)
+@allow(rules.may_manage_dues)
 @reads_first
 def opening_create() -> Response:
     """Check the file; book it once it was shown without a fault."""

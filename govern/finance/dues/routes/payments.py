@@ -23,7 +23,7 @@ from govern.web.pages import page
 
 
 @bp.route("/payments/new", methods=["GET", "POST"])
-@allow(rules.may_keep_dues)
+@allow(rules.may_manage_dues)
 def new_payment() -> Response:
     """Record money that came in; it settles the oldest first. ``?invoice=`` fills in what is open of it."""
     form = prefilled(PaymentForm, received_on=today_here())
@@ -55,7 +55,7 @@ def _row_of(number: str) -> list[InvoiceRow]:
 
 
 @bp.route("/payments/<int:payment_id>/reverse", methods=["GET", "POST"])
-@allow(rules.may_keep_dues, payment=get_payment)
+@allow(rules.may_manage_dues, payment=get_payment)
 def reverse_payment(payment: Payment) -> Response:
     """Take a payment back by a reversing entry."""
     form = prefilled(ReasonForm, on=today_here())

@@ -112,7 +112,7 @@ def withdraw_request() -> Response:
 
 
 @bp.post("/requests/<int:asked_id>/propose")
-@allow(rules.may_keep_dues, asked=get_request)
+@allow(rules.may_manage_dues, asked=get_request)
 def take_up(asked: DuesRequest) -> Response:
     """The first of two persons is for it."""
     form = PlainForm()
@@ -128,7 +128,7 @@ def _take_up(asked: DuesRequest) -> Relief:
 
 
 @bp.route("/requests/<int:asked_id>/decline", methods=["GET", "POST"])
-@allow(rules.may_keep_dues, asked=get_request)
+@allow(rules.may_manage_dues, asked=get_request)
 def decline(asked: DuesRequest) -> Response:
     """Decline a request; the member reads why."""
     form = DeclineForm()

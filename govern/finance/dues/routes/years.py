@@ -76,7 +76,7 @@ def _year_page(found: FiscalYear, form: FlaskForm, figures: FlaskForm | None = N
         figures=figures or _figures_form(found, formdata=None, data=proposed),
         found=found,
         currency=get_cluster().currency,
-        keeps=rules.may_keep_dues(actor()),
+        keeps=rules.may_manage_dues(actor()),
     )
 
 
@@ -96,7 +96,7 @@ def _figures_form(found: FiscalYear, **given: Any) -> FlaskForm:
 
 
 @bp.post("/years/<int:year_id>/figures")
-@allow(rules.may_keep_dues, year=get_fiscal_year)
+@allow(rules.may_manage_dues, year=get_fiscal_year)
 def record_figures(year: FiscalYear) -> Response:
     """Keep the figures that were missing; those left empty stay missing."""
     form = _figures_form(year)
@@ -109,7 +109,7 @@ def record_figures(year: FiscalYear) -> Response:
 
 
 @bp.post("/years/<int:year_id>/bill")
-@allow(rules.may_keep_dues, year=get_fiscal_year)
+@allow(rules.may_manage_dues, year=get_fiscal_year)
 def bill(year: FiscalYear) -> Response:
     """Assess everybody, issue every invoice and send it: the deed of the year, in the background."""
     form = _issue_form()
@@ -142,7 +142,7 @@ def _start(year: FiscalYear, form: IssueForm, kind: str, *, total: int, back: st
 
 
 @bp.post("/years/<int:year_id>/open")
-@allow(rules.may_keep_dues, year=get_fiscal_year)
+@allow(rules.may_manage_dues, year=get_fiscal_year)
 def open_year(year: FiscalYear) -> Response:
     """Assess everybody who is not assessed yet, or nobody and say whose data are missing."""
     form = PlainForm()
@@ -169,7 +169,7 @@ def few(faults: list[str]) -> list[str]:
 
 
 @bp.post("/years/<int:year_id>/invoices")
-@allow(rules.may_keep_dues, year=get_fiscal_year)
+@allow(rules.may_manage_dues, year=get_fiscal_year)
 def issue(year: FiscalYear) -> Response:
     """Issue an invoice for every assessment that has none, in the background, and send nothing."""
     form, back = _issue_form(), url_for("dues.year", year_id=year.year)
@@ -181,7 +181,7 @@ def issue(year: FiscalYear) -> Response:
 
 
 @bp.post("/years/<int:year_id>/send")
-@allow(rules.may_keep_dues, year=get_fiscal_year)
+@allow(rules.may_manage_dues, year=get_fiscal_year)
 def send_year(year: FiscalYear) -> Response:
     """Mail the open invoices that nobody has sent, in the background, and issue none."""
     form = PlainForm()
@@ -229,6 +229,6 @@ def tariffs() -> Response:
         tariffs=every,
         shown=shown,
         words=words_of(shown) if shown else None,
-        keeps=rules.may_keep_dues(actor()),
+        keeps=rules.may_manage_dues(actor()),
         drafts=list_drafts() if rules.may_read_ledger(actor()) else [],
     )

@@ -4,7 +4,7 @@ from govern.finance.dues.rules.declarations import may_declare_units
 from govern.kernel.actor import Actor, Capacity, Role
 
 
-def may_keep_dues(actor: Actor, *_objects: object) -> bool:
+def may_manage_dues(actor: Actor, *_objects: object) -> bool:
     """The secretariat may draft tariffs, issue and cancel invoices, collect debits and record payments."""
     return actor.is_staff
 
@@ -16,7 +16,7 @@ def may_read_ledger(actor: Actor, *_objects: object) -> bool:
 
 def may_read_totals(actor: Actor) -> bool:
     """Holders of seats, the secretariat, the treasurer and auditors may read sums over all members."""
-    return actor.hat is Capacity.SEAT or may_read_ledger(actor)
+    return actor.capacity is Capacity.SEAT or may_read_ledger(actor)
 
 
 def may_read_only_totals(actor: Actor) -> bool:
@@ -31,7 +31,7 @@ def may_read_units(actor: Actor) -> bool:
 
 def may_read_tariffs(actor: Actor) -> bool:
     """Everybody may read the tariff."""
-    return actor.hat is not Capacity.NONE
+    return actor.capacity is not Capacity.NONE
 
 
 def may_read_own_dues(actor: Actor) -> bool:
@@ -41,7 +41,7 @@ def may_read_own_dues(actor: Actor) -> bool:
 
 def may_restore_vote(actor: Actor) -> bool:
     """Representatives of a member may read how it gets a suspended vote back."""
-    return actor.hat is Capacity.MEMBER
+    return actor.capacity is Capacity.MEMBER
 
 
 def may_read_dues_of(actor: Actor, card: object) -> bool:

@@ -60,7 +60,11 @@ class Granted:
 
 def may_declare_units(actor: Actor, *_objects: object) -> bool:
     """Delegates and dues contacts may declare their member's figures, and ask for a relief or for instalments."""
-    return actor.hat is Capacity.MEMBER and actor.member_id is not None and actor.has(Role.DUES_CONTACT, Role.DELEGATE)
+    return (
+        actor.capacity is Capacity.MEMBER
+        and actor.member_id is not None
+        and actor.has(Role.DUES_CONTACT, Role.DELEGATE)
+    )
 
 
 def may_approve_relief(actor: Actor, *_objects: object) -> bool:

@@ -25,7 +25,7 @@ def _chart(form: AccountForm) -> Response:
         accounts=list_accounts(),
         used=used_accounts(),
         kinds=KINDS,
-        keeps=rules.may_keep_books(actor()),
+        keeps=rules.may_manage_books(actor()),
     )
 
 
@@ -37,7 +37,7 @@ def chart() -> Response:
 
 
 @bp.post("/accounts")
-@allow(rules.may_keep_books)
+@allow(rules.may_manage_books)
 def create_account() -> Response:
     """Add an account."""
     form = AccountForm().offer(KINDS)
@@ -55,7 +55,7 @@ def _add_account(form: AccountForm) -> Account:
 
 
 @bp.route("/accounts/<string:account_id>/edit", methods=["GET", "POST"])
-@allow(rules.may_keep_books, account=get_account)
+@allow(rules.may_manage_books, account=get_account)
 def edit_account(account: Account) -> Response:
     """Rename an account."""
     form, code = editing(NameForm, name=account.name), account.code
@@ -68,7 +68,7 @@ def edit_account(account: Account) -> Response:
 
 
 @bp.post("/accounts/<string:account_id>/close")
-@allow(rules.may_keep_books, account=get_account)
+@allow(rules.may_manage_books, account=get_account)
 def close_account(account: Account) -> Response:
     """Take no more entries on it."""
     code = account.code
@@ -85,7 +85,7 @@ def _funds(form: FundForm) -> Response:
         funds=list_funds(),
         departments={one.id: one.name for one in list_departments()},
         kinds=FUND_KINDS,
-        keeps=rules.may_keep_books(actor()),
+        keeps=rules.may_manage_books(actor()),
     )
 
 
@@ -97,7 +97,7 @@ def funds() -> Response:
 
 
 @bp.post("/funds")
-@allow(rules.may_keep_books)
+@allow(rules.may_manage_books)
 def create_fund() -> Response:
     """Add a fund."""
     form = FundForm().offer(FUND_KINDS, list_departments())
@@ -115,7 +115,7 @@ def _add_fund(form: FundForm) -> Fund:
 
 
 @bp.post("/funds/<string:fund_id>/close")
-@allow(rules.may_keep_books, fund=get_fund)
+@allow(rules.may_manage_books, fund=get_fund)
 def close_fund(fund: Fund) -> Response:
     """Take no more entries in it."""
     run_and_flash(

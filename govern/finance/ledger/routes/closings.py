@@ -36,7 +36,7 @@ def _page(form: CloseForm) -> Response:
         points=closing_points(last_on) if last_on else [],
         closings=closings,
         through=through,
-        keeps=rules.may_keep_books(actor()),
+        keeps=rules.may_manage_books(actor()),
         me=actor().user_id,
     )
 
@@ -51,13 +51,13 @@ def closings() -> Response:
 
 
 @bp.post("/closings")
-@allow(rules.may_keep_books)
+@allow(rules.may_manage_books)
 def close() -> Response:
     """Close the period up to the day typed; where something does not agree there, show it and ask once more."""
     form = CloseForm()
     if form.validate_on_submit() and (made := attempt(form, lambda: _close(form))):
         ended = made.last_on if made.last_on == date(made.last_on.year, 12, 31) else None
-        paper = url_for("desk.accounts_pdf", year_id=ended.year) if ended else None
+        paper = url_for("overview.accounts_pdf", year_id=ended.year) if ended else None
         told = _("%(name)s is closed.", name=made.name)
         flash_message(told, href=paper, href_text=_("The year on paper"))
         return redirect(url_for("ledger.closings"), code=303)
@@ -76,14 +76,14 @@ def _close(form: CloseForm) -> Closing:
 
 
 @bp.get("/closings/<int:closing_id>/reopen")
-@allow(rules.may_keep_books, closing=get_closing)
+@allow(rules.may_manage_books, closing=get_closing)
 def ask_reopen(closing: Closing) -> Response:
     """Why a period has to be reopened."""
     return page("ledger/reopen.html", form=AskForm(formdata=None), closing=closing)
 
 
 @bp.post("/closings/<int:closing_id>/ask")
-@allow(rules.may_keep_books, closing=get_closing)
+@allow(rules.may_manage_books, closing=get_closing)
 def ask_reopen_create(closing: Closing) -> Response:
     """Ask for it; it stays closed until another person reopens it."""
     form, key = AskForm(), closing.id
@@ -96,7 +96,7 @@ def ask_reopen_create(closing: Closing) -> Response:
 
 
 @bp.post("/closings/<int:closing_id>/reopen")
-@allow(rules.may_keep_books, closing=get_closing)
+@allow(rules.may_manage_books, closing=get_closing)
 def reopen(closing: Closing) -> Response:
     """Reopen what somebody else asked for."""
     run_and_flash(

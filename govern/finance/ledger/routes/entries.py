@@ -40,7 +40,7 @@ def _page(form: EntryForm) -> Response:
 
 
 @bp.get("/entries/new")
-@allow(rules.may_keep_books)
+@allow(rules.may_manage_books)
 def new_entry() -> Response:
     """An empty entry."""
     form = EntryForm(formdata=None)
@@ -49,7 +49,7 @@ def new_entry() -> Response:
 
 
 @bp.post("/entries")
-@allow(rules.may_keep_books)
+@allow(rules.may_manage_books)
 @reads_first
 def create_entry() -> Response:
     """Post it, or show more lines when those were asked for."""
@@ -93,7 +93,7 @@ def document(entry: Entry) -> Response:
 
 
 @bp.route("/entries/<int:entry_id>/reverse", methods=["GET", "POST"])
-@allow(rules.may_keep_books, entry=get_entry)
+@allow(rules.may_manage_books, entry=get_entry)
 def reverse(entry: Entry) -> Response:
     """Answer the entry with its opposite."""
     form = prefilled(ReasonForm, on=today_here())

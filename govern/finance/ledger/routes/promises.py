@@ -18,7 +18,7 @@ from govern.web.pages import page
 
 
 def _page(form: PromiseForm) -> Response:
-    keeps = rules.may_keep_books(actor())
+    keeps = rules.may_manage_books(actor())
     if keeps:
         form.offer(list_departments(), list_funds(usable=True))
     return page(
@@ -40,7 +40,7 @@ def promises() -> Response:
 
 
 @bp.post("/promises")
-@allow(rules.may_keep_books)
+@allow(rules.may_manage_books)
 def create_promise() -> Response:
     """Record what a department promised."""
     form = PromiseForm()
@@ -62,7 +62,7 @@ def _record(form: PromiseForm) -> list[Promise]:
 
 
 @bp.route("/promises/<int:promise_id>/deliver", methods=["GET", "POST"])
-@allow(rules.may_keep_books, promise=get_promise)
+@allow(rules.may_manage_books, promise=get_promise)
 def deliver(promise: Promise) -> Response:
     """Note on which day the promised thing came."""
     form = prefilled(ReasonForm, on=today_here())

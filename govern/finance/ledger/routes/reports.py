@@ -88,7 +88,7 @@ def index() -> Response:
         fund=fund,
         funds=list_funds(),
         closed=closed_through(),
-        keeps=rules.may_keep_books(actor()),
+        keeps=rules.may_manage_books(actor()),
     )
 
 
@@ -146,7 +146,7 @@ def account(account: Account) -> Response:
         funds=list_funds(),
         kinds=KINDS,
         currency=get_cluster().currency,
-        keeps=rules.may_keep_books(actor()),
+        keeps=rules.may_manage_books(actor()),
     )
 
 
@@ -193,6 +193,6 @@ def show(entry: Entry) -> Response:
         reversed_by=find_reversal(entry),
         voucher=find_voucher(entry),
         proof=signals.entry_proof.get()(entry.id) or _behind(entry),
-        keeps=rules.may_keep_books(actor()),
+        keeps=rules.may_manage_books(actor()),
         uses=links_of(entry) if is_cost else [],
     )

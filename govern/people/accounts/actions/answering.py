@@ -14,7 +14,7 @@ from govern.people.accounts.actions.terms import relieve
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.auth_methods import find_link
 from govern.people.accounts.queries.people import get_appointment, get_user
-from govern.people.accounts.queries.signed_in import hat_of
+from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules import AGREED_FIRST, Awaits
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
@@ -67,8 +67,8 @@ def _check_asked(appointment: Appointment) -> None:
 def accept_invitation(token: str, *, name: str, hashed: str | None) -> tuple[User, str] | None:
     """Use the link up, store name and password hash (None: signs in by links), and accept what it invites to.
 
-    Returns the person and the key of the hat it accepted ("" for none), or None when the link was used before or is
-    too old.
+    Returns the person and the key of the capacity it accepted ("" for none), or None when the link was used before or
+    is too old.
     """
     found = find_link(token, INVITATION)
     used = use_link(token, INVITATION)
@@ -86,4 +86,4 @@ def accept_invitation(token: str, *, name: str, hashed: str | None) -> tuple[Use
     appointment = get_appointment(found.SignInLink.appointment_id)
     if appointment.awaits is Awaits.PERSON:
         agree(self_actor, appointment)
-    return user, hat_of(appointment)
+    return user, capacity_of(appointment)

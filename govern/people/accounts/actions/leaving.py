@@ -13,7 +13,7 @@ from govern.people.accounts.actions.sessions import end_invitations
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.leaving import list_lost
 from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.rules import hat_key
+from govern.people.accounts.rules import capacity_key
 from govern.services.audit.actions import record
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.actions.words import day_text, link
@@ -37,7 +37,7 @@ def tell_leaving(actor: Actor, change_id: int, member_id: int, name: str, on: da
                     day=day_text(on),
                     lines="\n".join(f"- {post_text(post)}" for post in posts),
                 ),
-                button=(_("See what is owed"), link("/dues/mine", hat_key(Capacity.MEMBER, member_id))),
+                button=(_("See what is owed"), link("/dues/mine", capacity_key(Capacity.MEMBER, member_id))),
                 small=_("Votes you have cast stay valid."),
                 user_id=user.id,
             )

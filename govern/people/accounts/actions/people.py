@@ -200,7 +200,7 @@ def ask_or_tell(actor: Actor, user: User, held: Appointment) -> None:
     elif held.awaits is None:
         mails.appointed(user, held, label)
     elif _has_signed_in(user):
-        mails.new_hat(actor, user, held, label)
+        mails.new_capacity(actor, user, held, label)
     else:
         _link, token = renew_invitation(user, held.id)
         mails.invitation(actor, user, held, label, token)

@@ -26,8 +26,8 @@ LINK_JOB = "accounts.mail_sign_in_link"
 KEPT_ENDED = rules.SESSION_LIFETIME
 
 
-def open_session(user: User, *, hat_key: str = "", method: str, address: str, browser: str) -> str:
-    """A new session of ``user``; returns the token for the cookie. Without ``hat_key`` the hat worn last is taken.
+def open_session(user: User, *, capacity_key: str = "", method: str, address: str, browser: str) -> str:
+    """A new session of ``user``; returns the token for the cookie. No ``capacity_key`` means the last one.
 
     ``method``: password, link, ballot, invitation, demo; ``+code`` when a second step followed.
     """
@@ -36,7 +36,7 @@ def open_session(user: User, *, hat_key: str = "", method: str, address: str, br
     opened = SignInSession(
         token_hash=keys.token_hash(token),
         user_id=user.id,
-        hat_key=hat_key or _hat_worn_last(user.id),
+        hat_key=capacity_key or _last_capacity(user.id),
         created_at=now,
         expires_at=now + rules.SESSION_LIFETIME,
         address=address,
@@ -54,7 +54,7 @@ def _as(user: User) -> Actor:
     return Actor(user_id=user.id, name=user.name)
 
 
-def _hat_worn_last(user_id: int) -> str:
+def _last_capacity(user_id: int) -> str:
     newest = select(SignInSession.hat_key).where(SignInSession.user_id == user_id).order_by(SignInSession.id.desc())
     return db.session.scalar(newest.limit(1)) or ""
 
@@ -85,12 +85,19 @@ def end_sessions(actor: Actor, user_id: int, *, keep: int | None = None) -> int:
     return len(ended)
 
 
-def switch_hat(actor: Actor, session_id: int, hat_key: str, own: frozenset[str]) -> None:
-    """Wear another hat in this session; RuleBrokenError when it is none of the person's ``own``."""
-    if hat_key not in own:
+def switch_capacity(actor: Actor, session_id: int, capacity_key: str, own: frozenset[str]) -> None:
+    """Wear another capacity in this session; RuleBrokenError when it is none of the person's ``own``."""
+    if capacity_key not in own:
         raise RuleBrokenError(_("You cannot act for that any more. Choose one of the entries in the list."))
-    db.session.execute(update(SignInSession).where(SignInSession.id == session_id).values(hat_key=hat_key))
-    record(actor, "session.hat_changed", "session", session_id, before={"hat": actor.hat_key}, after={"hat": hat_key})
+    db.session.execute(update(SignInSession).where(SignInSession.id == session_id).values(hat_key=capacity_key))
+    record(
+        actor,
+        "session.hat_changed",
+        "session",
+        session_id,
+        before={"hat": actor.capacity_key},
+        after={"hat": capacity_key},
+    )
 
 
 def ask_for_link(email: str, *, address_of_links: str, next_url: str) -> None:
@@ -145,7 +152,7 @@ def make_link(
 
 
 def make_ballot_link(user: User, post: Appointment, *, next_url: str, expires_at: datetime) -> str:
-    """The address that signs ``user`` in once, under the hat of ``post``, and leads to ``next_url``.
+    """The address that signs ``user`` in once, in the capacity of ``post``, and leads to ``next_url``.
 
     It holds until ``expires_at`` or for a week, whichever ends first.
     """
@@ -156,7 +163,7 @@ def make_ballot_link(user: User, post: Appointment, *, next_url: str, expires_at
         user_id=user.id,
         purpose=BALLOT,
         next_url=rules.local_path(next_url),
-        hat_key=rules.hat_key(post.kind, target),
+        hat_key=rules.capacity_key(post.kind, target),
         created_at=now,
         expires_at=min(expires_at, now + rules.BALLOT_LINK_LIFETIME),
     )
@@ -166,7 +173,7 @@ def make_ballot_link(user: User, post: Appointment, *, next_url: str, expires_at
 
 
 def use_link(token: str, purpose: str) -> tuple[User, str, str] | None:
-    """Use a link up: its person, where it leads, and under which hat; None when it is unknown, used or too old."""
+    """Use a link up: its person, where it leads, and in which capacity; None when it is unknown, used or too old."""
     now = clock.now()
     statement = (
         update(SignInLink)

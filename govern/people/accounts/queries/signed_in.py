@@ -15,7 +15,7 @@ from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.accounts.queries.belonging import has_left
-from govern.people.accounts.rules import hat_key
+from govern.people.accounts.rules import capacity_key
 from govern.services.cluster.models import Cluster, Department
 from govern.services.cluster.queries import CLUSTER_COLUMNS, ClusterProfile, cluster_of
 
@@ -25,10 +25,10 @@ SEAT = table("seat", column("id"), column("label"), column("body_id"), column("m
 
 
 @dataclass(frozen=True, slots=True)
-class Hat:
+class HeldCapacity:
     """One thing a person may act as: all roles held for the same member, seat, department or post.
 
-    ``left_id``: as in Actor; such a hat has no role.
+    ``left_id``: as in Actor; such a capacity has no role.
     """
 
     key: str
@@ -45,7 +45,7 @@ class Hat:
 
     @property
     def id(self) -> str:
-        """What the form that switches hats sends back."""
+        """What the form that switches capacities sends back."""
         return self.key
 
 
@@ -53,13 +53,13 @@ class Hat:
 class SignedIn:
     """The person behind a valid session, as Flask-Login wants it (its four attributes are written out).
 
-    ``chosen``: the hat that the session wears where a page names no other.
+    ``chosen``: the capacity that the session wears where a page names no other.
     """
 
     token: str
     session_id: int
     actor: Actor
-    hats: Sequence[Hat]
+    capacities: Sequence[HeldCapacity]
     cluster: ClusterProfile
     locale: str
     theme: str
@@ -71,9 +71,9 @@ class SignedIn:
     is_active: ClassVar[bool] = True
     is_anonymous: ClassVar[bool] = False
 
-    def actor_as(self, hat: Hat) -> Actor:
-        """The person under another of its hats."""
-        return replace(self.actor, **_worn(hat))
+    def actor_as(self, capacity: HeldCapacity) -> Actor:
+        """The person under another of its capacities."""
+        return replace(self.actor, **_worn(capacity))
 
     def get_id(self) -> str:
         """What the signed cookie holds: the session's token, never the person's key."""
@@ -134,7 +134,7 @@ def _fell_vacant(day: Any, post: Any) -> ColumnElement[bool]:
 def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
     """The person whose session token this is, or None when it is unknown, expired or revoked.
 
-    ``wanted``: the hat to wear now, where the person has it; else the one that the session wears.
+    ``wanted``: the capacity to wear now, where the person has it; else the one that the session wears.
     """
     found = _read(token)
     if not found:
@@ -143,8 +143,8 @@ def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
     cluster = cluster_of(first)
     today = clock.today(cluster.zone)
     posts = [row for row in found if row.kind is not None and _holds(row, today)]
-    hats = _hats(posts, wanted, first.hat_key)
-    worn = next((hat for hat in hats if hat.current), None)
+    capacities = _capacities(posts, wanted, first.hat_key)
+    worn = next((capacity for capacity in capacities if capacity.current), None)
     actor = Actor(user_id=first.user_id, name=first.user_name)
     if worn is not None:
         actor = Actor(
@@ -158,14 +158,14 @@ def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
         token=token,
         session_id=first.session_id,
         actor=actor,
-        hats=hats,
+        capacities=capacities,
         cluster=cluster,
         locale=first.user_locale or cluster.locale,
         theme=first.theme,
         signed_in_at=first.created_at,
         method=first.method,
         has_second_step=first.has_second_step,
-        chosen=_worn_key(_hats(posts, first.hat_key)) if wanted else actor.hat_key,
+        chosen=_current_key(_capacities(posts, first.hat_key)) if wanted else actor.capacity_key,
     )
 
 
@@ -247,19 +247,19 @@ def _holds(row: Row[*tuple[Any, ...]], day: date) -> bool:
     return bool(row.valid_from <= day and (row.valid_to is None or row.valid_to >= day) and not row.vacated)
 
 
-def hat_of(appointment: Appointment | Row[*tuple[Any, ...]]) -> str:
-    """Key of the hat an appointment, or a row with its columns, belongs to."""
-    return hat_key(appointment.kind, appointment.member_id or appointment.seat_id or appointment.department_id)
+def capacity_of(appointment: Appointment | Row[*tuple[Any, ...]]) -> str:
+    """Key of the capacity an appointment, or a row with its columns, belongs to."""
+    return capacity_key(appointment.kind, appointment.member_id or appointment.seat_id or appointment.department_id)
 
 
-def _hats(rows: Sequence[Row[*tuple[Any, ...]]], *wanted: str) -> list[Hat]:
-    """Appointments to the same thing are one hat; current is the first of ``wanted`` that is held."""
+def _capacities(rows: Sequence[Row[*tuple[Any, ...]]], *wanted: str) -> list[HeldCapacity]:
+    """Appointments to the same thing are one capacity; current is the first of ``wanted`` that is held."""
     groups: dict[str, list[Row[*tuple[Any, ...]]]] = {}
     for row in rows:
-        groups.setdefault(hat_of(row), []).append(row)
+        groups.setdefault(capacity_of(row), []).append(row)
     by_itself = sorted(groups, key=lambda key: _place(groups[key][0]))
     current = next((key for key in (*wanted, *by_itself) if key in groups), "")
-    return [_hat(key, group, current=key == current) for key, group in groups.items()]
+    return [_capacity(key, group, current=key == current) for key, group in groups.items()]
 
 
 def _place(row: Row[*tuple[Any, ...]]) -> int:
@@ -267,11 +267,11 @@ def _place(row: Row[*tuple[Any, ...]]) -> int:
     return 2 if row.member_left else int(row.kind in {Capacity.STAFF, Capacity.OFFICE})
 
 
-def _hat(key: str, group: Sequence[Row[*tuple[Any, ...]]], *, current: bool) -> Hat:
+def _capacity(key: str, group: Sequence[Row[*tuple[Any, ...]]], *, current: bool) -> HeldCapacity:
     first = group[0]
     if first.member_left:
-        return Hat(key, Capacity.NONE, _label(first), frozenset(), current, left_id=first.member_id)
-    return Hat(
+        return HeldCapacity(key, Capacity.NONE, _label(first), frozenset(), current, left_id=first.member_id)
+    return HeldCapacity(
         key=key,
         kind=first.kind,
         label=_label(first),
@@ -285,14 +285,14 @@ def _hat(key: str, group: Sequence[Row[*tuple[Any, ...]]], *, current: bool) -> 
     )
 
 
-def _worn(hat: Hat) -> dict[str, Any]:
-    """What an actor takes from its hat."""
+def _worn(capacity: HeldCapacity) -> dict[str, Any]:
+    """What an actor takes from its capacity."""
     same = ("label", "roles", "member_id", "seat_id", "body_id", "department_id", "rank", "left_id")
-    return {"hat": hat.kind, "hat_key": hat.key} | {name: getattr(hat, name) for name in same}
+    return {"capacity": capacity.kind, "capacity_key": capacity.key} | {name: getattr(capacity, name) for name in same}
 
 
-def _worn_key(hats: Sequence[Hat]) -> str:
-    return next((hat.key for hat in hats if hat.current), "")
+def _current_key(capacities: Sequence[HeldCapacity]) -> str:
+    return next((capacity.key for capacity in capacities if capacity.current), "")
 
 
 def _label(row: Row[*tuple[Any, ...]]) -> str:

@@ -15,8 +15,8 @@ people_bp = Blueprint("people", __name__)
 def load_person(token: str) -> SignedIn | None:
     """Whose session this is, in the role that the page is for."""
     found = load_signed_in(token, acting.asked()) if reaches(request.path) else None
-    if found is not None and found.actor.hat_key != found.chosen:
-        acting.keep(found.actor.hat_key)
+    if found is not None and found.actor.capacity_key != found.chosen:
+        acting.keep(found.actor.capacity_key)
     return found
 
 

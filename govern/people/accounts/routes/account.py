@@ -46,7 +46,7 @@ def _account(form: ProfileForm) -> Response:
         "accounts/account.html",
         form=form,
         user=get_user(me.user_id),
-        hats=current_user.hats,
+        capacities=current_user.capacities,
         asked=list_asked(me.user_id),
         sessions=list_sessions(me),
         this_session=current_user.session_id,
@@ -78,10 +78,10 @@ def account_update() -> Response:
 
 @bp.post("/switch-hat")
 @allow(rules.is_signed_in)
-def switch_hat() -> Response:
+def switch_capacity() -> Response:
     """Act for somebody else from the next page on."""
-    own = frozenset(hat.key for hat in current_user.hats)
-    sessions.switch_hat(actor(), current_user.session_id, request.form.get("hat", ""), own)
+    own = frozenset(capacity.key for capacity in current_user.capacities)
+    sessions.switch_capacity(actor(), current_user.session_id, request.form.get("hat", ""), own)
     acting.forget()
     return onward(request.form.get("next"))
 

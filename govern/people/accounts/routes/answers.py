@@ -8,11 +8,11 @@ from werkzeug.wrappers import Response
 from govern.people.accounts import rules
 from govern.people.accounts.actions.answering import agree, refuse
 from govern.people.accounts.actions.mails import ROLE_NAMES
-from govern.people.accounts.actions.sessions import switch_hat
+from govern.people.accounts.actions.sessions import switch_capacity
 from govern.people.accounts.forms import RefusalForm
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.asked import Question, get_question
-from govern.people.accounts.queries.signed_in import hat_of
+from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.routes import people_bp
 from govern.people.accounts.routes.login import home
 from govern.people.accounts.rules import Awaits
@@ -46,8 +46,8 @@ def answer(appointment: Question) -> Response:
     if given == "yes":
         agree(actor(), post)
         if asked is Awaits.PERSON and not _is_coming(post):
-            hat = hat_of(post)
-            switch_hat(actor(), current_user.session_id, hat, frozenset({hat}))
+            capacity = capacity_of(post)
+            switch_capacity(actor(), current_user.session_id, capacity, frozenset({capacity}))
             acting.forget()
         flash_message(_agreed(appointment))
     elif given == "no":

@@ -40,7 +40,7 @@ def _is_here(user: User) -> bool:
 @bp.post("/ballot-link/<token>")
 @public("Whoever holds the link from a mail may do what it offers")
 def ballot_link_use(token: str) -> Response:
-    """Open the ballot under the hat that votes, and nothing else; works once.
+    """Open the ballot in the capacity that votes, and nothing else; works once.
 
     Whoever is signed in here already stays so: what other tabs hold is not lost. Where others read the mailbox too,
     whoever has a password or an authenticator proves who it is: the ballot is one person's.
@@ -54,10 +54,10 @@ def ballot_link_use(token: str) -> Response:
     used = use_link(token, BALLOT)
     if used is None:
         return _page("", form)
-    user, next_url, hat_key = used
+    user, next_url, capacity_key = used
     if _is_here(user):
         reach_also(next_url)
-        return redirect(under(next_url, hat_key), code=303)
+        return redirect(under(next_url, capacity_key), code=303)
     candidate, by = proven or (candidate_of(user), "")
     method = "ballot+code" if by == "code" else "ballot"
-    return first_step_done(candidate, method=method, next_url=next_url, hat_key=hat_key)
+    return first_step_done(candidate, method=method, next_url=next_url, capacity_key=capacity_key)

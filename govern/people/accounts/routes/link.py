@@ -53,7 +53,7 @@ def link_use(token: str) -> Response:
     used = use_link(token, SIGN_IN)
     if used is None:
         return _page("", None)
-    user, next_url, _hat = used
+    user, next_url, _capacity = used
     if proven is None:
         return first_step_done(candidate_of(user), method="link", next_url=next_url)
     candidate, by = proven

@@ -22,7 +22,7 @@ HALF_WAY, ONLY = "half_way", "only"
 
 def home() -> str:
     """The page to start from."""
-    return url_for("desk.home") if "desk.home" in current_app.view_functions else "/"
+    return url_for("overview.home") if "overview.home" in current_app.view_functions else "/"
 
 
 def onward(next_url: str | None) -> Response:
@@ -46,12 +46,12 @@ def _end_present_session() -> None:
         end_session(here.actor, get_session(here.actor, here.session_id))
 
 
-def let_in(user: User, *, method: str, next_url: str | None = "", hat_key: str = "") -> Response:
+def let_in(user: User, *, method: str, next_url: str | None = "", capacity_key: str = "") -> Response:
     """A new session for this browser; the one it had ends, and with it everything the old cookie held."""
     _end_present_session()
     token = open_session(
         user,
-        hat_key=hat_key,
+        capacity_key=capacity_key,
         method=method,
         address=remote_address(),
         browser=rules.browser_name(request.user_agent.string),
@@ -78,11 +78,11 @@ def reach_also(vote: str) -> None:
         session[ONLY] = [*session[ONLY], vote]
 
 
-def first_step_done(candidate: Candidate, *, method: str, next_url: str | None, hat_key: str = "") -> Response:
+def first_step_done(candidate: Candidate, *, method: str, next_url: str | None, capacity_key: str = "") -> Response:
     """Let the person in, or ask for the second step where it is set up and not to be taken away by now."""
     user = get_user(candidate.user_id)
     if not candidate.second_step or rescue(user):
-        return let_in(user, method=method, next_url=next_url, hat_key=hat_key)
+        return let_in(user, method=method, next_url=next_url, capacity_key=capacity_key)
     _end_present_session()
     session.clear()
     session[HALF_WAY] = {
@@ -91,7 +91,7 @@ def first_step_done(candidate: Candidate, *, method: str, next_url: str | None, 
         "until": (clock.now() + rules.SECOND_STEP_LIFETIME).timestamp(),
         "method": method,
         "next": rules.local_path(next_url),
-        "hat": hat_key,
+        "hat": capacity_key,
     }
     return redirect(url_for("accounts.second_step"), code=303)
 

@@ -70,7 +70,7 @@ def _invitation() -> InvitationForm:
 
 
 def _targets() -> dict[str, str]:
-    return {rules.hat_key(kind, key): name for kind, key, name in list_targets(actor())}
+    return {rules.capacity_key(kind, key): name for kind, key, name in list_targets(actor())}
 
 
 @people_bp.route("/people/invite", methods=["GET", "POST"])
@@ -168,8 +168,8 @@ def invitation_accept(token: str) -> Response:
     used = accept_invitation(token, name=text_value(form.name), hashed=hashed)
     if used is None:
         return _invitation_page(token, None)
-    user, hat_key = used
-    return first_step_done(candidate_of(user), method="invitation", next_url="", hat_key=hat_key)
+    user, capacity_key = used
+    return first_step_done(candidate_of(user), method="invitation", next_url="", capacity_key=capacity_key)
 
 
 def _chosen_hash(form: AcceptForm, token: str) -> str | None:

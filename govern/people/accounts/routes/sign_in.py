@@ -14,7 +14,7 @@ from govern.people.accounts.actions.sessions import ask_for_link, end_session
 from govern.people.accounts.forms import CodeForm, LinkForm, SignInForm, secret
 from govern.people.accounts.queries.auth_methods import get_session
 from govern.people.accounts.queries.people import get_appointment, get_user, list_demo_appointments, list_demo_people
-from govern.people.accounts.queries.signed_in import hat_of
+from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.routes import bp
 from govern.people.accounts.routes.device import visitor
 from govern.people.accounts.routes.login import (
@@ -128,7 +128,7 @@ def second_step_create() -> Response:
             user = get_user(state["user"])
             if still_sealed(user, state):
                 method = f"{state['method']}+code"
-                return let_in(user, method=method, next_url=state["next"], hat_key=state.get("hat", ""))
+                return let_in(user, method=method, next_url=state["next"], capacity_key=state.get("hat", ""))
         form.code.errors = [_("This code is not right, or was used before. Type the one your authenticator shows now.")]
     return page("accounts/second_step.html", form=form)
 
@@ -152,7 +152,7 @@ def _demo_let_in(appointment_id: int) -> Response:
     appointment = get_appointment(appointment_id)
     user = get_user(appointment.user_id)
     next_url = request.form.get("next")
-    return let_in(user, method="demo", next_url=next_url or home(), hat_key=hat_of(appointment))
+    return let_in(user, method="demo", next_url=next_url or home(), capacity_key=capacity_of(appointment))
 
 
 @bp.post("/demo-sign-in/<int:appointment_id>")

@@ -38,9 +38,9 @@ def terms_shown(found: Sequence[Term]) -> dict[str, Any]:
 def show(user: User) -> Response:
     """What somebody holds and held."""
     keeps, terms = actor().is_staff, list_terms(user_id=user.id)
-    roles = [actor()] if keeps else [current_user.actor_as(role) for role in current_user.hats]
+    roles = [actor()] if keeps else [current_user.actor_as(role) for role in current_user.capacities]
     opened = {
-        term.post.id: under(url_for("desk.hand_over", appointment_id=term.post.id), role.hat_key)
+        term.post.id: under(url_for("overview.hand_over", appointment_id=term.post.id), role.capacity_key)
         for term in terms
         for role in roles
         if keeps or rules.holds(role, term.post)

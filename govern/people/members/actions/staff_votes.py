@@ -11,7 +11,7 @@ from govern.kernel.actor import Capacity
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.asked import list_staff
 from govern.people.accounts.queries.people import list_representatives
-from govern.people.accounts.rules import CASTS_VOTES, hat_key
+from govern.people.accounts.rules import CASTS_VOTES, capacity_key
 from govern.people.members.models import Member
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
@@ -45,7 +45,10 @@ def _tell(member: Member, voting: list[str], people: Mapping[int, User]) -> None
                     voting=", ".join(voting),
                     member=member.name,
                 ),
-                button=(_("See who acts for you"), link(f"/members/{member.id}", hat_key(Capacity.MEMBER, member.id))),
+                button=(
+                    _("See who acts for you"),
+                    link(f"/members/{member.id}", capacity_key(Capacity.MEMBER, member.id)),
+                ),
                 more=_(
                     "The appointment stays until somebody ends it. New ones of this kind need your confirmation.\n\n"
                     "Is this wrong? Write to the secretariat: %(help)s",

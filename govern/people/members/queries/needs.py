@@ -41,10 +41,10 @@ LOOKS_AHEAD, STAFF_LOOKS_AHEAD = timedelta(days=WARN_DAYS[0]), timedelta(days=WA
 
 
 def pending_items(actor: Actor) -> Select[Any] | None:
-    """Kinds "composition", "application", "guest" and "licence"; None when nothing can concern this hat."""
+    """Kinds "composition", "application", "guest" and "licence"; None when nothing can concern this capacity."""
     today = today_here()
     parts: list[Select[Any]] = []
-    if actor.is_staff or actor.hat in {Capacity.SEAT, Capacity.LIAISON}:
+    if actor.is_staff or actor.capacity in {Capacity.SEAT, Capacity.LIAISON}:
         parts.append(_composition())
     if actor.is_staff:
         parts += [_applications(), _guests(today), _licences(today + STAFF_LOOKS_AHEAD)]

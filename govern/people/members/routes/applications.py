@@ -39,7 +39,7 @@ from govern.web.pages import page
 
 
 @bp.get("/applications")
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def applications() -> Response:
     """What waits for a step, or everything that ever came in."""
     everything = request.args.get("show") == "all"
@@ -54,7 +54,7 @@ def applications() -> Response:
 
 
 @bp.get("/applications/<int:application_id>")
-@allow(rules.may_keep, application=load)
+@allow(rules.may_manage_members, application=load)
 def application(application: Application) -> Response:
     """One application: what is asked, what was found, whom it touches, what comes next."""
     return _page(application)
@@ -89,7 +89,7 @@ def _page(found: Application, form: Any = None) -> Response:
 
 
 @bp.get("/applications/new")
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def new_application() -> Response:
     """Choose the category, then enter the application that came on paper."""
     code = request.args.get("category", "")
@@ -101,7 +101,7 @@ def new_application() -> Response:
 
 
 @bp.post("/applications/new")
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def create_application() -> Response:
     """Receive it."""
     category = get_category(request.args.get("category", ""))
@@ -124,7 +124,7 @@ def _at(application_id: int) -> Response:
 
 
 @bp.post("/applications/<int:application_id>/examine")
-@allow(rules.may_keep, application=load)
+@allow(rules.may_manage_members, application=load)
 def examine(application: Application) -> Response:
     """Keep what was found."""
     answers = list_answers(application.id)
@@ -145,35 +145,35 @@ def _step(application: Application, deed: Any, said: str) -> Response:
 
 
 @bp.post("/applications/<int:application_id>/complete")
-@allow(rules.may_keep, application=load)
+@allow(rules.may_manage_members, application=load)
 def complete_application(application: Application) -> Response:
     """Everything asked for is there."""
     return _step(application, deeds.complete, _("The application is complete."))
 
 
 @bp.post("/applications/<int:application_id>/propose")
-@allow(rules.may_keep, application=load)
+@allow(rules.may_manage_members, application=load)
 def propose_application(application: Application) -> Response:
     """Make motion and vote."""
     return _step(application, deeds.propose, _("The motion is drafted and its vote prepared."))
 
 
 @bp.post("/applications/<int:application_id>/propose-appeal")
-@allow(rules.may_keep, application=load)
+@allow(rules.may_manage_members, application=load)
 def propose_appeal(application: Application) -> Response:
     """Put the appeal to the assembly."""
     return _step(application, deeds.propose_appeal, _("The appeal is put to the assembly."))
 
 
 @bp.post("/applications/<int:application_id>/withdraw")
-@allow(rules.may_keep, application=load)
+@allow(rules.may_manage_members, application=load)
 def withdraw_application(application: Application) -> Response:
     """The applicant took it back."""
     return _step(application, deeds.withdraw, _("The application is withdrawn."))
 
 
 @bp.route("/applications/<int:application_id>/answer", methods=["GET", "POST"])
-@allow(rules.may_keep, application=load)
+@allow(rules.may_manage_members, application=load)
 def answer_application(application: Application) -> Response:
     """Write the answer that the applicant gets, and send it."""
     form = AnswerForm()
@@ -195,7 +195,7 @@ def answer_application(application: Application) -> Response:
 
 
 @bp.route("/applications/<int:application_id>/appeal", methods=["GET", "POST"])
-@allow(rules.may_keep, application=load)
+@allow(rules.may_manage_members, application=load)
 def appeal_application(application: Application) -> Response:
     """Enter an appeal that came on paper."""
     form = AppealForm()
@@ -207,7 +207,7 @@ def appeal_application(application: Application) -> Response:
 
 
 @bp.route("/criteria", methods=["GET", "POST"])
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def criteria() -> Response:
     """List the published questions, and add one."""
     categories = list_categories()
@@ -226,7 +226,7 @@ def criteria() -> Response:
 
 
 @bp.post("/criteria/<int:criterion_id>/retire")
-@allow(rules.may_keep, criterion=get_criterion)
+@allow(rules.may_manage_members, criterion=get_criterion)
 def retire_criterion(criterion: Criterion) -> Response:
     """Ask it no longer."""
     form = PlainForm()

@@ -31,12 +31,12 @@ def composition() -> Response:
         share=share_inside(today),
         laws=get_by_laws(),
         today=today,
-        keeps=rules.may_keep(actor()),
+        keeps=rules.may_manage_members(actor()),
     )
 
 
 @bp.route("/composition/new", methods=["GET", "POST"])
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def new_minimum() -> Response:
     """Add a minimum that holds from now on."""
     form = MinimumForm().offer(list_categories())
@@ -49,7 +49,7 @@ def new_minimum() -> Response:
     if submitted(form, act, _("The minimum is added.")):
         return redirect(url_for("members.composition"), code=303)
     return page(
-        "members/deed.html",
+        "layouts/form.html",
         form=form,
         crumbs=[(_("Members"), url_for("members.index")), (_("Composition"), url_for("members.composition"))],
         back=url_for("members.composition"),
@@ -60,7 +60,7 @@ def new_minimum() -> Response:
 
 
 @bp.post("/composition/<int:minimum_id>/remove")
-@allow(rules.may_keep, minimum=get_minimum)
+@allow(rules.may_manage_members, minimum=get_minimum)
 def remove_minimum(minimum: CompositionMinimum) -> Response:
     """No longer ask for it."""
     if PlainForm().validate_on_submit():
@@ -70,7 +70,7 @@ def remove_minimum(minimum: CompositionMinimum) -> Response:
 
 
 @bp.get("/licences")
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def licences() -> Response:
     """Licences that end soon or ended without a renewal, the earliest first."""
     today = today_here()

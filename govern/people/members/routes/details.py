@@ -26,7 +26,7 @@ def to_member(member_id: int, place: str | None = None) -> Response:
 
 
 @bp.route("/<int:member_id>/units/new", methods=["GET", "POST"])
-@allow(rules.may_keep, member=get_card)
+@allow(rules.may_manage_members, member=get_card)
 def new_units(member: Card) -> Response:
     """Record or correct the figure of a year."""
     today = today_here()
@@ -42,7 +42,7 @@ def new_units(member: Card) -> Response:
 
 
 @bp.route("/<int:member_id>/licences/new", methods=["GET", "POST"])
-@allow(rules.may_keep, member=get_member)
+@allow(rules.may_manage_members, member=get_member)
 def new_licence(member: Member) -> Response:
     """Add a licence."""
     form = LicenceForm().offer()
@@ -52,7 +52,7 @@ def new_licence(member: Member) -> Response:
 
 
 @bp.route("/licences/<int:licence_id>/renew", methods=["GET", "POST"])
-@allow(rules.may_keep, licence=get_licence)
+@allow(rules.may_manage_members, licence=get_licence)
 def renew_licence(licence: Licence) -> Response:
     """Add the licence that takes its place; the old one stays as it was."""
     form, member = prefilled(LicenceForm, obj=licence).offer(), get_member(licence.member_id)
@@ -69,7 +69,7 @@ def renew_licence(licence: Licence) -> Response:
 
 
 @bp.route("/licences/<int:licence_id>/end", methods=["GET", "POST"])
-@allow(rules.may_keep, licence=get_licence)
+@allow(rules.may_manage_members, licence=get_licence)
 def end_licence(licence: Licence) -> Response:
     """Set the last day of a licence."""
     form = editing(LicenceEndForm, obj=licence)
@@ -85,7 +85,7 @@ def end_licence(licence: Licence) -> Response:
 
 
 @bp.route("/<int:member_id>/sites/new", methods=["GET", "POST"])
-@allow(rules.may_keep, member=get_member)
+@allow(rules.may_manage_members, member=get_member)
 def new_site(member: Member) -> Response:
     """Add a site."""
     form = SiteForm()
@@ -101,14 +101,14 @@ def new_site(member: Member) -> Response:
 
 
 @bp.get("/sites/<int:site_id>/remove")
-@allow(rules.may_keep, site=get_site)
+@allow(rules.may_manage_members, site=get_site)
 def remove_site(site: Site) -> Response:
     """Ask once more."""
     return page("members/remove_site.html", site=site, member=get_member(site.member_id))
 
 
 @bp.post("/sites/<int:site_id>/remove")
-@allow(rules.may_keep, site=get_site)
+@allow(rules.may_manage_members, site=get_site)
 def remove_site_create(site: Site) -> Response:
     """The member no longer works there."""
     if PlainForm().validate_on_submit():

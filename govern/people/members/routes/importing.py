@@ -43,14 +43,14 @@ def _at(run: ImportRun) -> Response:
 
 
 @bp.get("/imports")
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def imports() -> Response:
     """What was imported, and a form for the next file."""
     return page("members/imports.html", form=UploadForm(formdata=None), runs=list_runs())
 
 
 @bp.post("/imports")
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 @reads_first
 def upload() -> Response:
     """Keep the file and go to its check."""
@@ -67,7 +67,7 @@ def _upload(form: UploadForm) -> ImportRun:
 
 
 @bp.get("/imports/<int:run_id>")
-@allow(rules.may_keep, run=get_run)
+@allow(rules.may_manage_members, run=get_run)
 def show_import(run: ImportRun) -> Response:
     """The check before, the result after."""
     return _import_page(run, ApplyForm(formdata=None))
@@ -94,7 +94,7 @@ def _import_page(run: ImportRun, form: ApplyForm) -> Response:
 
 
 @bp.get("/imports/<int:run_id>/columns")
-@allow(rules.may_keep, run=get_run)
+@allow(rules.may_manage_members, run=get_run)
 def columns(run: ImportRun) -> Response:
     """Which column holds which field."""
     return _columns_page(run, [])
@@ -121,7 +121,7 @@ def _columns_page(run: ImportRun, unclear: Sequence[str], form: PlainForm | None
 
 
 @bp.post("/imports/<int:run_id>/columns")
-@allow(rules.may_keep, run=get_run)
+@allow(rules.may_manage_members, run=get_run)
 @reads_first
 def map_import(run: ImportRun) -> Response:
     """Keep what was said, and go on to the check."""
@@ -132,7 +132,7 @@ def map_import(run: ImportRun) -> Response:
 
 
 @bp.post("/imports/<int:run_id>/apply")
-@allow(rules.may_keep, run=get_run)
+@allow(rules.may_manage_members, run=get_run)
 @reads_first
 def apply(run: ImportRun) -> Response:
     """Write it all, or nothing and say why; a large file is written by the worker."""
@@ -173,7 +173,7 @@ def _apply(run: ImportRun, form: ApplyForm) -> Plan:
 
 
 @bp.post("/imports/<int:run_id>/discard")
-@allow(rules.may_keep, run=get_run)
+@allow(rules.may_manage_members, run=get_run)
 def discard(run: ImportRun) -> Response:
     """Throw an uploaded file away."""
     if PlainForm().validate_on_submit():
@@ -183,7 +183,7 @@ def discard(run: ImportRun) -> Response:
 
 
 @bp.route("/imports/<int:run_id>/undo", methods=["GET", "POST"])
-@allow(rules.may_keep, run=get_run)
+@allow(rules.may_manage_members, run=get_run)
 def undo(run: ImportRun) -> Response:
     """Take the import back as a whole."""
     form = PlainForm()

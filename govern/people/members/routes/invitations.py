@@ -23,7 +23,7 @@ from govern.web.pages import page
 
 
 @bp.get("/invitations")
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def invitations() -> Response:
     """Whom member lists name and nobody has invited yet."""
     people = list_invitees(today_here())
@@ -48,7 +48,7 @@ def _show(form: InvitationsForm, people: Sequence[Invitee]) -> Response:
 
 
 @bp.post("/invitations")
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def invite_all() -> Response:
     """Invite everybody who is ticked, or has an address now."""
     form = InvitationsForm()
@@ -71,7 +71,7 @@ def invite_all() -> Response:
 
 
 @bp.post("/contacts/<int:contact_id>/remove")
-@allow(rules.may_keep, contact=get_contact)
+@allow(rules.may_manage_members, contact=get_contact)
 def remove_person(contact: Contact) -> Response:
     """Forget somebody whom a list named."""
     key = contact.member_id

@@ -24,7 +24,7 @@ def _member_page(member: Member, form: Any, **words: Any) -> Response:
     """A form about one member; ``words``: title, lead, submit."""
     back = url_for("members.show", member_id=member.id)
     crumbs = [(_("Members"), url_for("members.index")), (member.name, back)]
-    return page("members/deed.html", form=form, crumbs=crumbs, back=back, **words)
+    return page("layouts/form.html", form=form, crumbs=crumbs, back=back, **words)
 
 
 def _back(member_id: int) -> Response:
@@ -32,7 +32,7 @@ def _back(member_id: int) -> Response:
 
 
 @bp.route("/<int:member_id>/class", methods=["GET", "POST"])
-@allow(rules.may_keep, member=get_member)
+@allow(rules.may_manage_members, member=get_member)
 def assign_class(member: Member) -> Response:
     """Give the member another class."""
     form = prefilled(AssignForm, valid_from=today_here()).offer(row[0] for row in membership.list_classes())
@@ -60,7 +60,7 @@ def assign_class(member: Member) -> Response:
 
 
 @bp.route("/<int:member_id>/restrict", methods=["GET", "POST"])
-@allow(rules.may_keep, member=get_member)
+@allow(rules.may_manage_members, member=get_member)
 def restrict(member: Member) -> Response:
     """Take the vote for a while, by a decision."""
     form = prefilled(RestrictForm, valid_from=today_here())
@@ -82,7 +82,7 @@ def restrict(member: Member) -> Response:
 
 
 @bp.route("/restrictions/<int:restriction_id>/lift", methods=["GET", "POST"])
-@allow(rules.may_keep, restriction=membership.get_restriction)
+@allow(rules.may_manage_members, restriction=membership.get_restriction)
 def lift(restriction: Restriction) -> Response:
     """Give the vote back early."""
     form, member = prefilled(LiftForm, on=today_here()), get_member(restriction.member_id)
@@ -97,14 +97,14 @@ def lift(restriction: Restriction) -> Response:
 
 
 @bp.get("/<int:member_id>/merge")
-@allow(rules.may_keep, member=get_member)
+@allow(rules.may_manage_members, member=get_member)
 def merge(member: Member) -> Response:
     """Joining another member is one of the ways to leave."""
-    return redirect(url_for("desk.leaving", member_id=member.id, how="merged"), code=303)
+    return redirect(url_for("overview.leaving", member_id=member.id, how="merged"), code=303)
 
 
 @bp.get("/classes")
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def classes() -> Response:
     """Every class with its rights."""
     return page("members/classes.html", rows=membership.list_classes())
@@ -112,7 +112,7 @@ def classes() -> Response:
 
 def _class_form_page(form: ClassForm, found: MembershipClass | None) -> Response:
     return page(
-        "members/deed.html",
+        "layouts/form.html",
         form=form,
         crumbs=[(_("Members"), url_for("members.index")), (_("Classes"), url_for("members.classes"))],
         back=url_for("members.classes"),
@@ -123,7 +123,7 @@ def _class_form_page(form: ClassForm, found: MembershipClass | None) -> Response
 
 
 @bp.route("/classes/new", methods=["GET", "POST"])
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def new_class() -> Response:
     """Add a class."""
     form = prefilled(ClassForm, guest_months=0)
@@ -133,7 +133,7 @@ def new_class() -> Response:
 
 
 @bp.route("/classes/<int:found_id>", methods=["GET", "POST"])
-@allow(rules.may_keep, found=membership.get_class)
+@allow(rules.may_manage_members, found=membership.get_class)
 def edit_class(found: MembershipClass) -> Response:
     """Change a class."""
     form = editing(ClassForm, obj=found)
@@ -143,14 +143,14 @@ def edit_class(found: MembershipClass) -> Response:
 
 
 @bp.route("/rules", methods=["GET", "POST"])
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def by_laws() -> Response:
     """Set the by-laws' figures about membership from now on."""
     form = editing(ByLawsForm, obj=membership.get_by_laws())
     if submitted(form, lambda: set_by_laws(actor(), form.figures()), _("The figures are recorded.")):
         return redirect(url_for("members.by_laws"), code=303)
     return page(
-        "members/deed.html",
+        "layouts/form.html",
         form=form,
         crumbs=[(_("Members"), url_for("members.index"))],
         back=url_for("members.index"),

@@ -42,7 +42,7 @@ def person_of(email: str, name: str) -> User:
 
 
 @bp.route("/<int:member_id>/representatives/new", methods=["GET", "POST"])
-@allow(rules.may_keep, member=get_member)
+@allow(rules.may_manage_members, member=get_member)
 def new_representative(member: Member) -> Response:
     """Appoint a person; ``?role=`` and ``?contact=`` fill in the form."""
     form = prefilled(RepresentativeForm, valid_from=today_here()).offer()
@@ -76,7 +76,7 @@ def new_representative(member: Member) -> Response:
 
 
 @bp.route("/<int:member_id>/representatives/<int:appointment_id>/replace", methods=["GET", "POST"])
-@allow(rules.may_keep, member=get_member, appointment=get_appointment)
+@allow(rules.may_manage_members, member=get_member, appointment=get_appointment)
 def replace_representative(member: Member, appointment: Appointment) -> Response:
     """End the old appointment and begin the new one, in one act."""
     others = _others(appointment)
@@ -125,7 +125,7 @@ def _warn_when_late(changed_on: date) -> None:
 
 
 @bp.route("/<int:member_id>/representatives/<int:appointment_id>/end", methods=["GET", "POST"])
-@allow(rules.may_keep, member=get_member, appointment=get_appointment)
+@allow(rules.may_manage_members, member=get_member, appointment=get_appointment)
 def end_representative(member: Member, appointment: Appointment) -> Response:
     """End an appointment now, by a document."""
     form = EndForm()

@@ -73,7 +73,7 @@ def index() -> Response:
         categories=list_categories(),
         colleges=list_colleges(),
         status_names=STATUS_NAMES,
-        keeps=rules.may_keep(actor()),
+        keeps=rules.may_manage_members(actor()),
         query={name: request.args.get(name, "") for name in FILTERS},
     )
 
@@ -120,7 +120,7 @@ def history(member: Card) -> Response:
         successions=membership.list_successions(key),
         status_names=STATUS_NAMES,
         sees_reasons=sees_reasons,
-        keeps=rules.may_keep(who),
+        keeps=rules.may_manage_members(who),
         today=today_here(),
         **terms_shown(list_terms(member_id=key)) | {"role_names": ROLE_NAMES},
     )
@@ -129,7 +129,7 @@ def history(member: Card) -> Response:
 @bp.get("/<int:member_id>")
 @allow(rules.may_read, member=get_card)
 def show(member: Card) -> Response:
-    """Everything about one member that this hat may see."""
+    """Everything about one member that this capacity may see."""
     today, who, key = today_here(), actor(), member.member.id
     own = who.member_id == key
     dues = signals.dues_reader.get() if rules.may_see_state(who) or own else None
@@ -147,10 +147,10 @@ def show(member: Card) -> Response:
         sees_money=sees_money,
         sees_reasons=rules.may_see_reasons(who, key),
         currency=get_cluster().currency,
-        people=sorted(list_representatives(key, today, awaited=own or rules.may_keep(who)), key=_place),
+        people=sorted(list_representatives(key, today, awaited=own or rules.may_manage_members(who)), key=_place),
         role_names=ROLE_NAMES,
         status_names=STATUS_NAMES,
-        keeps=rules.may_keep(who),
+        keeps=rules.may_manage_members(who),
         awaited=AWAITED,
         names_deputy=may_name_deputy(who, member.member),
         no_vote=rules.why_no_vote(_on_roll(member)),
@@ -190,7 +190,7 @@ def _place(row: Any) -> tuple[int, int]:
 
 
 @bp.route("/new", methods=["GET", "POST"])
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def new() -> Response:
     """Add a member."""
     form = NewMemberForm()
@@ -209,7 +209,7 @@ def new() -> Response:
 
 
 @bp.route("/<int:member_id>/edit", methods=["GET", "POST"])
-@allow(rules.may_keep, member=get_card)
+@allow(rules.may_manage_members, member=get_card)
 def edit(member: Card) -> Response:
     """Change the member's fields."""
     form = editing(MemberForm, obj=member.member, category=member.category.code)

@@ -27,7 +27,7 @@ def _back() -> Response:
 
 
 @bp.get("/categories")
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def categories() -> Response:
     """Categories with their colleges and how many members they have."""
     colleges = list_colleges()
@@ -41,7 +41,7 @@ def categories() -> Response:
 
 
 @bp.route("/categories/new", methods=["GET", "POST"])
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def new_category() -> Response:
     """Add a category."""
     form = CategoryForm().offer(list_colleges())
@@ -58,7 +58,7 @@ def new_category() -> Response:
 
 
 @bp.route("/categories/<int:category_id>/edit", methods=["GET", "POST"])
-@allow(rules.may_keep, category=get_category_by_id)
+@allow(rules.may_manage_members, category=get_category_by_id)
 def edit_category(category: Category) -> Response:
     """Change the category; its code stays."""
     colleges = list_colleges()
@@ -75,7 +75,7 @@ def edit_category(category: Category) -> Response:
 
 
 @bp.route("/colleges/new", methods=["GET", "POST"])
-@allow(rules.may_keep)
+@allow(rules.may_manage_members)
 def new_college() -> Response:
     """Add a college."""
     form = CollegeForm()
@@ -89,7 +89,7 @@ def new_college() -> Response:
 
 
 @bp.route("/colleges/<int:college_id>/edit", methods=["GET", "POST"])
-@allow(rules.may_keep, college=get_college_by_id)
+@allow(rules.may_manage_members, college=get_college_by_id)
 def edit_college(college: College) -> Response:
     """Change the name of a college; its code stays."""
     form = editing(CollegeForm, obj=college)

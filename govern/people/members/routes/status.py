@@ -1,4 +1,4 @@
-"""Another status of a member: suspended, active again, back after it had left. Leaving has a page of its own (desk)."""
+"""Another status of a member: suspended, active again, back after it had left. Leaving has a page of its own."""
 
 from collections.abc import Sequence
 
@@ -25,7 +25,7 @@ from govern.web.pages import page
 
 
 @bp.get("/<int:member_id>/status")
-@allow(rules.may_keep, member=get_card)
+@allow(rules.may_manage_members, member=get_card)
 def status(member: Card) -> Response:
     """Where the member can go from where it stands."""
     return _status_page(member, StatusForm(formdata=None))
@@ -78,7 +78,7 @@ def _acted(card: Card) -> list[Appointment]:
 
 
 @bp.post("/<int:member_id>/status")
-@allow(rules.may_keep, member=get_card)
+@allow(rules.may_manage_members, member=get_card)
 def move(member: Card) -> Response:
     """Move the member to another status."""
     form, key = StatusForm(), member.member.id

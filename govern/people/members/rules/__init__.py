@@ -104,17 +104,17 @@ def check_period(start: date | None, end: date | None) -> None:
 def may_read(actor: Actor, *_objects: object) -> bool:
     """Everybody may read the register of members (why something changed only the member, the secretariat and
     auditors)."""
-    return actor.hat is not Capacity.NONE
+    return actor.capacity is not Capacity.NONE
 
 
-def may_keep(actor: Actor, *_objects: object) -> bool:
+def may_manage_members(actor: Actor, *_objects: object) -> bool:
     """The secretariat may write the register of members, examine applications, and name who acts for a member."""
     return actor.is_staff
 
 
 def may_see_state(actor: Actor) -> bool:
     """Who sees whether a member's vote is suspended: members, board, staff, auditors; no liaison."""
-    return actor.hat in {Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF} or actor.has(Role.AUDITOR, Role.TREASURER)
+    return actor.capacity in {Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF} or actor.has(Role.AUDITOR, Role.TREASURER)
 
 
 def may_see_money(actor: Actor, member_id: int) -> bool:

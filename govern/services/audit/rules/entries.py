@@ -46,7 +46,7 @@ def payload_of(  # noqa: PLR0913 - the fields of an entry
         {
             "action": action,
             "at": at,
-            "hat": actor.hat_key,
+            "hat": actor.capacity_key,
             "name": actor.name,
             "object": [object_kind, str(object_id)],
             "user": actor.user_id,

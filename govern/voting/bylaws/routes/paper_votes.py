@@ -9,8 +9,8 @@ from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.declarations import get_draft
 from govern.kernel import messages
 from govern.kernel.errors import InputError
-from govern.services.papers.queries import papers_of
-from govern.services.papers.rules import Holder
+from govern.services.attachments.queries import papers_of
+from govern.services.attachments.rules import Holder
 from govern.voting.bylaws import actions
 from govern.voting.bylaws.actions import minutes_mark
 from govern.voting.bylaws.models import PaperVote

@@ -5,7 +5,7 @@ from govern.kernel.actor import Actor, Capacity, Role
 
 def may_read(actor: Actor, *_objects: object) -> bool:
     """Everybody may read the by-laws, with every version."""
-    return actor.hat is not Capacity.NONE
+    return actor.capacity is not Capacity.NONE
 
 
 def may_write(actor: Actor, *_objects: object) -> bool:

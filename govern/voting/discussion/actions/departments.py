@@ -8,7 +8,7 @@ from flask_babel import ngettext
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.queries.people import list_holders
-from govern.people.accounts.rules import hat_key
+from govern.people.accounts.rules import capacity_key
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.notifications.actions.words import closing_text
 from govern.voting.bylaws.queries import get_profile, terms_of
@@ -38,7 +38,7 @@ def tell_departments(vote: Vote, by_mail: bool) -> None:  # noqa: FBT001 - the s
         return
     for department_id, name, codes in list_concerned(vote.motion_id):
         liaisons = list_holders({Role.LIAISON}, today_here(), department_id=department_id)
-        readers = [(user, hat_key(Capacity.LIAISON, department_id)) for user in liaisons]
+        readers = [(user, capacity_key(Capacity.LIAISON, department_id)) for user in liaisons]
         readers = readers or [(user, Capacity.STAFF.value) for user in list_holders({Role.SECRETARIAT}, today_here())]
         until = "" if end is None else closing_text(end, get_cluster().zone)
         key = f"vote-{vote.id}-consulted-{department_id}-{vote.announced_at:%Y%m%d%H%M%S}"

@@ -1,4 +1,4 @@
-"""Papers of comments and replies, as govern.services.papers asks about them."""
+"""Papers of comments and replies, as govern.services.attachments asks about them."""
 
 from typing import NamedTuple
 
@@ -6,7 +6,7 @@ from flask import url_for
 
 from govern.database import fetch
 from govern.kernel.messages import gettext as _
-from govern.services.papers.rules import Holder
+from govern.services.attachments.rules import Holder
 from govern.voting.discussion import rules
 from govern.voting.discussion.models import Comment
 from govern.voting.discussion.queries import Forum, get_forum

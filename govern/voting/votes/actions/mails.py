@@ -14,7 +14,7 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import get_user, list_held
 from govern.people.accounts.queries.posts import list_voting_posts
-from govern.people.accounts.queries.signed_in import hat_of
+from govern.people.accounts.queries.signed_in import capacity_of
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
@@ -106,7 +106,7 @@ def tell_delegate(arguments: Mapping[str, Any]) -> None:
     # Below nought: minus the key of the proxy it was cast under.
     name = get_user(caster).name if caster > 0 else name_of_carrier(-caster)
     posts = list_voting_posts([elector.member_id or 0], [], today_here())
-    delegates = [(user, hat_of(post)) for post, user in posts if post.role is Role.DELEGATE and user.id != caster]
+    delegates = [(user, capacity_of(post)) for post, user in posts if post.role is Role.DELEGATE and user.id != caster]
 
     def write() -> Letter:
         said = _("%(name)s has cast the vote of %(member)s.", name=name, member=elector.label)
@@ -121,13 +121,13 @@ def _people(electors: Iterable[Any]) -> Sequence[Reader]:
     for member_id, seat_id in electors:
         (seats if seat_id else members).add(seat_id or member_id)
     posts = list_voting_posts(members, seats, today_here())
-    return list({user.id: (user, hat_of(post)) for post, user in reversed(posts)}.values())
+    return list({user.id: (user, capacity_of(post)) for post, user in reversed(posts)}.values())
 
 
 def reader(user_id: int, label: str = "") -> Reader:
     """One person in the role with this label, or else in the first in which it acts for a member."""
     held = list_held(user_id, today_here())
-    fitting = [hat_of(post) for post, name in held if (name == label if label else post.kind is Capacity.MEMBER)]
+    fitting = [capacity_of(post) for post, name in held if (name == label if label else post.kind is Capacity.MEMBER)]
     return get_user(user_id), next(iter(fitting), "")
 
 

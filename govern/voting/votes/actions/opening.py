@@ -12,8 +12,8 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, digest, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.services.attachments.queries import tell_papers
 from govern.services.audit.actions import record
-from govern.services.papers.queries import tell_papers
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import get_profile
 from govern.voting.bylaws.rules.roll import FROZEN, Block, RollLine, block_of

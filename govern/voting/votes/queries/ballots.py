@@ -154,7 +154,7 @@ _PAPER_OF_SEAT = _compiled(Elector.seat_id == bindparam("holder"))
 
 def find_voter(actor: Actor, vote_id: int, work: Work | None = None) -> Any:
     """The vote's dates and the actor's place on its roll (null where there is none); None for an unknown vote."""
-    by_member = actor.hat is Capacity.MEMBER
+    by_member = actor.capacity is Capacity.MEMBER
     values = {
         "vote_id": vote_id,
         "user_id": actor.user_id,

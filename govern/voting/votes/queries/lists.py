@@ -80,7 +80,7 @@ def outside(actor: Actor, body_id: Any) -> ColumnElement[bool]:
     """Condition: what this body keeps to itself is not for the actor; rules.belongs_to and keeps_record, negated."""
     if keeps_record(actor):
         return false()
-    if actor.hat not in {Capacity.MEMBER, Capacity.SEAT}:
+    if actor.capacity not in {Capacity.MEMBER, Capacity.SEAT}:
         return true()
     assembly = select(Body.id).where(Body.kind == BodyKind.ASSEMBLY).correlate(None)
     return and_(body_id.not_in(assembly), body_id != (actor.body_id or 0))
@@ -93,11 +93,11 @@ def closed_to(actor: Actor) -> ColumnElement[bool]:
 
 def visible(actor: Actor) -> ColumnElement[bool]:
     """rules.may_see as a condition."""
-    if actor.hat is Capacity.NONE:
+    if actor.capacity is Capacity.NONE:
         return false()
     if sees_everything(actor):
         return ~closed_to(actor)
-    if actor.hat is Capacity.MEMBER:
+    if actor.capacity is Capacity.MEMBER:
         electorate: ColumnElement[bool] = Body.kind == BodyKind.ASSEMBLY
     elif actor.body_id is not None:
         electorate = Vote.body_id == actor.body_id
@@ -109,11 +109,11 @@ def visible(actor: Actor) -> ColumnElement[bool]:
 
 def _taking_part(actor: Actor) -> ColumnElement[bool]:
     """rules.takes_part as a condition, for those who do not see everything."""
-    if actor.hat is Capacity.LIAISON:
+    if actor.capacity is Capacity.LIAISON:
         return true()
-    if actor.hat is Capacity.MEMBER:
+    if actor.capacity is Capacity.MEMBER:
         return Body.kind == BodyKind.ASSEMBLY
-    if actor.hat is Capacity.SEAT:
+    if actor.capacity is Capacity.SEAT:
         return or_(Vote.body_id == actor.body_id, Body.kind == BodyKind.ASSEMBLY)
     return false()
 
@@ -191,7 +191,7 @@ def need(kind: str, detail: InstrumentedAttribute[str]) -> Select[*tuple[Any, ..
 
 
 def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
-    """Votes that wait for this hat: "vote" = cast a ballot, "declare" = closed and not declared yet; more.
+    """Votes that wait for this capacity: "vote" = cast a ballot, "declare" = closed and not declared yet; more.
 
     "call" = a further call that could not open by itself.
     """

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from govern.services.papers.queries import Line, list_papers
+from govern.services.attachments.queries import Line, list_papers
 from govern.voting.votes.queries.chains import Step, list_chain
 from govern.voting.votes.queries.records import SubjectLine, get_motion, list_subject_lines
 

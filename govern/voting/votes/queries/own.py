@@ -20,7 +20,7 @@ TOOK_PART = or_(
 
 def own(actor: Actor) -> ColumnElement[bool]:
     """Condition: the elector is the one this actor may vote for."""
-    if actor.hat is Capacity.MEMBER:
+    if actor.capacity is Capacity.MEMBER:
         return and_(Elector.member_id == actor.member_id, Elector.kind == ElectorKind.MEMBER)
     if actor.seat_id is not None:
         return Elector.seat_id == actor.seat_id

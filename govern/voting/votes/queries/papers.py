@@ -1,7 +1,7 @@
 """Who may not read which matter: ``barred_for`` answers for every page, list, search, mail and export.
 
 A conflict of interest: whoever acts for the member or the seat sees the title of the vote, the ground and the result,
-and nothing else of the matter, whatever hat is worn, on the roll or not. Until the vote opens it goes for conflicts
+and nothing else of the matter, in any capacity, on the roll or not. Until the vote opens it goes for conflicts
 that follow from the interests of today, or from the vote that this one follows, unless the chair has lifted them.
 
 A confidential vote: whoever does not belong to its body sees that a decision with this number exists.
@@ -57,7 +57,7 @@ from govern.voting.votes.rules.course import SubjectDraft
 from govern.voting.votes.rules.recusals import Holder, Tie
 
 MEMBERS, OWN_SEATS = (bindparam(name, type_=Integer, expanding=True) for name in ("members", "seats"))
-"""Whom the reader acts for under any of its hats."""
+"""Whom the reader acts for under any of its capacities."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,7 +20,7 @@ from govern.services.audit.queries.payloads import read_afterwards
 from govern.voting.votes.models import Decision, Motion, Recount, RegisterAct, Vote
 from govern.voting.votes.queries.records import VoteDetail
 from govern.voting.votes.queries.verdicts import verdict_of
-from govern.voting.votes.rules.register import BY_DECISION, may_keep_register
+from govern.voting.votes.rules.register import BY_DECISION, may_manage_register
 from govern.voting.votes.rules.results import correction, count_of, recountable
 
 
@@ -127,7 +127,7 @@ def with_corrections(statement: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, 
 
 def needs_of_recounts(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "recount": a decision whose result today's count would change."""
-    if not may_keep_register(actor):
+    if not may_manage_register(actor):
         return None
     return (
         select(

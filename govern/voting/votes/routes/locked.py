@@ -42,7 +42,7 @@ def locked(vote: VoteDetail, own: OwnLine) -> Locked | None:
             _("You may not vote: conflict of interest"), f"{cause} {way_out}", ask, _("Write to the secretariat")
         )
     assembly = vote.body_kind is BodyKind.ASSEMBLY
-    if not (actor().hat is Capacity.MEMBER if assembly else actor().body_id == vote.body_id):
+    if not (actor().capacity is Capacity.MEMBER if assembly else actor().body_id == vote.body_id):
         return None
     if own.elector is None:
         cause = _("Your organisation could not vote on the day this vote opened.")

@@ -311,14 +311,14 @@ def fill_words(elector: Elector, ballot: object) -> str:
 
 def decision_href(number: str) -> str | None:
     """The page of a decision in the register, where there is one."""
-    known = "desk.decision" in current_app.view_functions
-    return url_for("desk.decision", decision_id=number) if known else None
+    known = "overview.decision" in current_app.view_functions
+    return url_for("overview.decision", decision_id=number) if known else None
 
 
 def certificate_href(number: str) -> str | None:
     """The certificate of a decision as PDF, where there is a register."""
-    known = "desk.certificate_pdf" in current_app.view_functions
-    return url_for("desk.certificate_pdf", decision_id=number) if known else None
+    known = "overview.certificate_pdf" in current_app.view_functions
+    return url_for("overview.certificate_pdf", decision_id=number) if known else None
 
 
 def closing(instant: datetime) -> Markup:

@@ -57,7 +57,7 @@ class Sealable(VoteHead, Protocol):
 
 def may_read(actor: Actor) -> bool:
     """Everybody may list the votes that they may see."""
-    return actor.hat is not Capacity.NONE
+    return actor.capacity is not Capacity.NONE
 
 
 def may_cast(actor: Actor) -> bool:
@@ -150,8 +150,8 @@ def keeps_record(actor: Actor) -> bool:
 def belongs_to(actor: Actor, body_id: int, kind: BodyKind) -> bool:
     """People of the body: every representative and seat holder for the assembly, the holders of its seats elsewhere."""
     if kind is BodyKind.ASSEMBLY:
-        return actor.hat in {Capacity.MEMBER, Capacity.SEAT}
-    return actor.hat is Capacity.SEAT and actor.body_id == body_id
+        return actor.capacity in {Capacity.MEMBER, Capacity.SEAT}
+    return actor.capacity is Capacity.SEAT and actor.body_id == body_id
 
 
 def is_closed_to(actor: Actor, sheet: VoteHead) -> bool:
@@ -161,34 +161,38 @@ def is_closed_to(actor: Actor, sheet: VoteHead) -> bool:
 
 def reads_grounds(actor: Actor) -> bool:
     """Why somebody is recused tells of its business: departments, observers and the treasurer read only that it is."""
-    return actor.hat in {Capacity.MEMBER, Capacity.SEAT} or keeps_record(actor)
+    return actor.capacity in {Capacity.MEMBER, Capacity.SEAT} or keeps_record(actor)
 
 
 def takes_part(actor: Actor, sheet: VoteHead) -> bool:
     """In a discussion: members and board on what the assembly decides, a body's seats on its own, liaisons on all."""
     if is_closed_to(actor, sheet):
         return False
-    return sees_everything(actor) or actor.hat is Capacity.LIAISON or belongs_to(actor, sheet.body_id, sheet.body_kind)
+    return (
+        sees_everything(actor)
+        or actor.capacity is Capacity.LIAISON
+        or belongs_to(actor, sheet.body_id, sheet.body_kind)
+    )
 
 
 def may_see(actor: Actor, sheet: VoteHead) -> bool:
     """Everybody may see votes that have closed (open ones those who vote, announced ones those who discuss them, all of
     them chairs; one that is closed to others only its body, the secretariat and auditors)."""
-    if actor.hat is Capacity.NONE or is_closed_to(actor, sheet):
+    if actor.capacity is Capacity.NONE or is_closed_to(actor, sheet):
         return False
     if sees_everything(actor) or sheet.state in {VoteState.CLOSED, VoteState.DECLARED}:
         return True
     if not sheet.opened:
         return sheet.announced and takes_part(actor, sheet)
     if sheet.body_kind is BodyKind.ASSEMBLY:
-        return actor.hat is Capacity.MEMBER
+        return actor.capacity is Capacity.MEMBER
     return actor.body_id == sheet.body_id
 
 
 def may_see_roll(actor: Actor, sheet: VoteHead) -> bool:
     """Representatives of members, holders of seats, the secretariat and auditors may read the roll of a vote that they
     may see, once it has opened."""
-    inside = actor.hat in {Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF} or actor.has(Role.AUDITOR)
+    inside = actor.capacity in {Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF} or actor.has(Role.AUDITOR)
     return inside and sheet.opened and may_see(actor, sheet)
 
 

@@ -44,7 +44,7 @@ class Gates(Protocol):
 
 def rank_of(actor: Actor) -> int:
     """The rank the actor casts at for the member or seat it acts for: as it is appointed today."""
-    if actor.hat is not Capacity.MEMBER or actor.has(Role.DELEGATE):
+    if actor.capacity is not Capacity.MEMBER or actor.has(Role.DELEGATE):
         return FIRST
     return 1 + min(max(actor.rank, 0), PROXY - 2)
 

@@ -78,7 +78,7 @@ class Proposal:
         return self.member_id is not None and self.member_id == actor.member_id
 
     def keeps_out(self, actor: Actor) -> bool:
-        """Whether its papers are hidden from the person, who acts for this elector under one of its hats."""
+        """Whether its papers are hidden from the person, who acts for this elector under one of its capacities."""
         return self.is_of(actor) or self.seat_id in actor.seats or self.member_id in actor.members
 
 
@@ -222,7 +222,7 @@ def may_contest(actor: Actor, head: VoteHead, proposal: Proposal) -> bool:
 def may_rule(actor: Actor, head: VoteHead, proposal: Proposal) -> bool:
     """The chair on objections of others, before opening; the secretariat writes down what the chair has ruled.
 
-    An objection is the chair's own also where it acts for the elector under another hat.
+    An objection is the chair's own also where it acts for the elector in another capacity.
     """
     own = proposal.is_of(actor) or (not actor.is_staff and proposal.keeps_out(actor))
     return may_declare(actor, head) and not own and head.state is VoteState.PREPARED and proposal.contested

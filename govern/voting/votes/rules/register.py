@@ -58,7 +58,7 @@ def standing_act(acts: Iterable[A], day: date) -> A | None:
     return min(standing, key=lambda act: (PRECEDENCE.index(act.kind), -act.id), default=None)
 
 
-def may_keep_register(actor: Actor, *_: object) -> bool:
+def may_manage_register(actor: Actor, *_: object) -> bool:
     """The secretariat may enter what became of a decision, and confirm or correct it after a recount."""
     return actor.is_staff
 

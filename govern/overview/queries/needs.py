@@ -1,0 +1,210 @@
+"""Home's union."""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from functools import lru_cache
+from typing import Any
+
+from sqlalchemy import Integer, Select, bindparam, func, literal, nulls_last, select, union_all
+from sqlalchemy.sql.visitors import iterate
+
+from govern.extensions import db
+from govern.finance.banking.queries.needs import pending_items as bank_needs
+from govern.finance.dues.queries.needs import pending_items as dues_needs
+from govern.kernel.actor import Actor
+from govern.meetings.queries.lists import pending_items as meeting_needs
+from govern.overview import signals
+from govern.people.accounts.queries.asked import pending_items as appointment_needs
+from govern.people.bodies.queries import pending_items as body_needs
+from govern.people.installation.queries import pending_items as alarm_needs
+from govern.people.interests.queries import pending_items as interest_needs
+from govern.people.members.queries.needs import pending_items as member_needs
+from govern.reviews.queries import pending_items as review_needs
+from govern.services.cluster.queries import today_here
+from govern.services.notifications.queries import pending_items as mail_needs
+from govern.services.notifications.queries import pending_pause as pause_needs
+from govern.tasks.queries import list_kept
+from govern.tasks.queries import pending_goals as goal_needs
+from govern.tasks.queries import pending_items as task_needs
+from govern.voting.bylaws.queries import pending_items as paper_vote_needs
+from govern.voting.elections.queries import pending_items as nomination_needs
+from govern.voting.secret_ballots.queries import pending_items as key_needs
+from govern.voting.votes.queries.lists import pending_items as vote_needs
+from govern.voting.votes.queries.recounts import needs_of_recounts
+
+Source = Callable[[Actor], Select[Any] | None]
+SOURCES: tuple[Source, ...] = (
+    vote_needs,
+    key_needs,
+    paper_vote_needs,
+    nomination_needs,
+    review_needs,
+    task_needs,
+    goal_needs,
+    meeting_needs,
+    dues_needs,
+    bank_needs,
+    member_needs,
+    body_needs,
+    interest_needs,
+    appointment_needs,
+    mail_needs,
+    pause_needs,
+    alarm_needs,
+    needs_of_recounts,
+)
+KEYS = ("user_id", "member_id", "seat_id", "body_id", "department_id", "left_id")
+"""What an actor is known by in the database."""
+PERSONAL = frozenset({"appointment", "proxy", "carry", "key", "unseal", "nomination", "interests", "answered"})
+"""Kinds that wait for the person, whatever it acts as: they are told once."""
+MOST = 200
+"""More than anybody has to do; the badges of home are counted from the same rows."""
+
+
+@dataclass(frozen=True, slots=True)
+class PendingItem:
+    """One thing that waits for this person; due at an instant or on a day, or without a date.
+
+    ``role``: the place of the role it waits for among those that were asked.
+    """
+
+    kind: str
+    object_id: int
+    title: str
+    detail: str
+    due_at: datetime | None
+    due_on: date | None
+    role: int
+
+
+def list_pending(*roles: Actor) -> Sequence[PendingItem]:
+    """What needs a person under these roles, the most urgent first. One statement, and some for tasks of bodies."""
+    found: dict[tuple[str, int, int], PendingItem] = {}
+    for row in _ask(roles, counting=False):
+        need = PendingItem(row.kind, row.object_id, row.title, row.detail, row.due_at, row.due_on, row.role)
+        found.setdefault((need.kind, need.object_id, 0 if need.kind in PERSONAL else need.role), need)
+    seat = next((role for role in roles if role.body_id is not None), None)
+    of_bodies = [need for need in found.values() if need.kind == "task" and roles[need.role].body_id is not None]
+    kept = list_kept(seat, [need.object_id for need in of_bodies]) if seat else set()
+    return [need for need in found.values() if not (need in of_bodies and need.object_id in kept)]
+
+
+def count_pending(actor: Actor) -> dict[str, int]:
+    """How many of each kind; ``{"vote": 2, "task": 1}``."""
+    return {str(kind): int(count) for kind, count in _ask([actor], counting=True)}
+
+
+def _ask(roles: Sequence[Actor], *, counting: bool) -> Sequence[Any]:
+    keys = {f"{name}_{at}": getattr(role, name) for at, role in enumerate(roles) for name in KEYS}
+    sources = (*SOURCES, *signals.pending.receivers())
+    statement = _statement(sources, tuple(map(_like, roles)), today_here(), counting=counting)
+    return [] if statement is None else db.session.connection().execute(statement, keys).all()
+
+
+def _like(actor: Actor) -> Actor:
+    """Everybody who is asked the same: of the keys only whether there is one."""
+    held: dict[str, Any] = {name: None if getattr(actor, name) is None else 0 for name in KEYS}
+    return replace(actor, name="", label="", capacity_key="", rank=0, members=frozenset(), seats=frozenset(), **held)
+
+
+@lru_cache(maxsize=64)
+def _statement(sources: Sequence[Source], likes: Sequence[Actor], _day: date, *, counting: bool) -> Select[Any] | None:
+    """What everybody like these asks on one day: every page asks it, and composing it costs ten times the answer.
+
+    The values are the roles' ``KEYS``. RuntimeError when a source asks for an instant of its own, which would stand
+    still from now on: ``at_this_instant`` moves.
+    """
+    parts = [part for at, like in enumerate(likes) for part in _parts(sources, like, at)]
+    if not parts:
+        return None
+    rows = (union_all(*parts) if len(parts) > 1 else parts[0]).subquery()
+    if any(isinstance(getattr(part, "value", None), datetime) for part in iterate(rows)):
+        raise RuntimeError("a need asks for an instant that would stand still: take govern.database.at_this_instant")
+    if counting:
+        return select(rows.c.kind, func.count()).group_by(rows.c.kind).order_by(rows.c.kind)
+    due = nulls_last(func.coalesce(func.date(rows.c.due_at), rows.c.due_on))
+    return select(rows).order_by(due, nulls_last(rows.c.due_at), rows.c.kind, rows.c.object_id, rows.c.role).limit(MOST)
+
+
+def _parts(sources: Sequence[Source], like: Actor, at: int) -> list[Select[Any]]:
+    """What each source asks for the role of this place."""
+    # Places stand where the keys do: sources write conditions with them, and look only whether there is one.
+    keys: dict[str, Any] = {
+        name: bindparam(f"{name}_{at}", type_=Integer()) for name in KEYS if getattr(like, name) is not None
+    }
+    found = [part.subquery() for source in sources if (part := source(replace(like, **keys))) is not None]
+    return [select(part, literal(at).label("role")) for part in found]
+
+
+BADGES = {
+    "appointment": "people",
+    "name": "people",
+    "vote": "votes",
+    "proxy": "votes",
+    "carry": "votes",
+    "declare": "votes",
+    "call": "votes",
+    "comment": "votes",
+    "amendment": "votes",
+    "consultation": "votes",
+    "answered": "votes",
+    "key": "votes",
+    "paper_vote": "votes",
+    "nomination": "votes",
+    "unseal": "votes",
+    "recount": "decisions",
+    "review": "reviews",
+    "question": "reviews",
+    "deputy": "reviews",
+    "objection": "reviews",
+    "task": "tasks",
+    "goal": "tasks",
+    "task_declined": "tasks",
+    "task_longer": "tasks",
+    "meeting": "meetings",
+    "minutes": "meetings",
+    "held": "meetings",
+    "held_cost": "budgets",
+    "proposal": "meetings",
+    "signature": "meetings",
+    "invoice": "dues",
+    "bank": "bank",
+    "relief": "dues",
+    "year": "dues",
+    "joiner": "dues",
+    "application": "members",
+    "composition": "members",
+    "guest": "members",
+    "licence": "members",
+    "vacancy": "bodies",
+    "term": "bodies",
+    "interests": "interests",
+    "mail": "people",
+    "mail_paused": "people",
+    "alarm": "settings",
+    "commitments": "standards",
+    "agreement": "standards",
+    "law": "standards",
+    "engagement": "insights",
+}
+"""Which badge of the navigation counts a kind of need."""
+
+
+def badge_counts(actor: Actor) -> dict[str, int]:
+    """What the navigation's badges show."""
+    if actor.body_id is not None:  # some tasks of its body may be kept from it
+        return badges_of(list_pending(actor))
+    return _by_badge(count_pending(actor).items())
+
+
+def badges_of(needs: Iterable[PendingItem]) -> dict[str, int]:
+    """The same out of needs that were read already."""
+    return _by_badge((need.kind, 1) for need in needs)
+
+
+def _by_badge(kinds: Iterable[tuple[str, int]]) -> dict[str, int]:
+    counts: dict[str, int] = {}
+    for kind, count in kinds:
+        counts[BADGES[kind]] = counts.get(BADGES[kind], 0) + count
+    return counts

@@ -1,0 +1,85 @@
+"""The pack of a meeting: which papers somebody reads, and the PDF that was made of exactly these."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import closing
+from typing import Any, NamedTuple
+
+from govern.kernel.actor import Actor
+from govern.kernel.canonical import digest
+from govern.kernel.errors import NotFoundError
+from govern.kernel.messages import gettext as _
+from govern.kernel.writing import MEGABYTE
+from govern.meetings.models import AgendaItem
+from govern.meetings.queries.sheets import MeetingDetail, get_sheet, list_item_lines, list_items
+from govern.services.attachments.models import Attachment
+from govern.services.attachments.queries import get_papers, papers_of
+from govern.services.attachments.rules.merging import Joined
+from govern.services.attachments.rules.renderer import Renderer
+from govern.services.cluster.queries import get_cluster
+from govern.services.files.queries import content_of, get_file
+from govern.services.files.rules import JPEG, PDF, PNG
+from govern.voting.votes.rules.access import may_see
+
+MOST_BYTES = 150 * MEGABYTE
+"""Of the papers in one pack; what comes behind them is named with its address, as what cannot be joined is."""
+DRAWING = 2
+"""Raised when papers are drawn in another way, so that no pack of the earlier way is handed out."""
+
+
+class Bound(NamedTuple):
+    """A paper as it stands in a pack: ``joined`` is None where it can only be named."""
+
+    paper: Attachment
+    joined: Joined | None
+
+
+class Chapter(NamedTuple):
+    """An item with its papers; ``shown``: its purpose may be read."""
+
+    item: AgendaItem
+    shown: bool
+    papers: Sequence[Bound]
+
+
+def ask_pack(actor: Actor, meeting: MeetingDetail) -> dict[str, Any]:
+    """What the pack of this reader holds, as arguments of its making: equal for all who may read the same.
+
+    Another paper, title or time makes other arguments, and so another pack.
+    """
+    lines = [line for line in list_item_lines(actor, meeting.id) if not line.closed]
+    motions = {line.item.id: line.vote for line in lines if line.vote and not line.hidden}
+    items = []
+    for line in lines:
+        papers = [each.paper.id for each in line.papers if each.shown]
+        if (vote := motions.get(line.item.id)) is not None and may_see(actor, vote):
+            papers += [paper.id for paper in papers_of("motion", vote.motion.id)]
+        items.append([line.item.id, not line.hidden, papers])
+    held = meeting.meeting
+    told = [held.title, held.starts_at, held.ends_at, held.shown_place, get_cluster().locale]
+    told += [[line.item.position, line.item.title, "" if line.hidden else line.item.purpose] for line in lines]
+    return {"meeting": meeting.id, "items": items, "told": digest(told), "drawing": DRAWING}
+
+
+def read_pack(asked: Mapping[str, Any]) -> tuple[MeetingDetail, list[Chapter]]:
+    """The meeting and its items with the content of their papers, for the worker."""
+    items = {item.id: item for item in list_items(asked["meeting"])}
+    if any(key not in items for key, _shown, _papers in asked["items"]):
+        raise NotFoundError(_("The agenda has changed meanwhile. Ask for the papers again."))
+    found = get_papers([key for _item, _shown, papers in asked["items"] for key in papers])
+    chapters, left = [], MOST_BYTES
+    with closing(Renderer()) as renderer:
+        for key, shown, papers in asked["items"]:
+            bound = []
+            for paper in (found[each] for each in papers if each in found):
+                joined = _prepare(paper, renderer) if paper.size <= left else None
+                size = len(joined.content) + sum(map(len, joined.pictures.values())) if joined else 0
+                bound.append(Bound(paper, joined if size <= left else None))
+                left -= size if size <= left else 0
+            chapters.append(Chapter(items[key], shown, bound))
+    return get_sheet(asked["meeting"]), chapters
+
+
+def _prepare(paper: Attachment, renderer: Renderer) -> Joined | None:
+    if paper.file_id is None or paper.media_type not in {PDF, PNG, JPEG}:
+        return None
+    return renderer.prepare(content_of(get_file(paper.file_id)))

@@ -1,0 +1,200 @@
+"""One search over everything this person may see: of each kind the newest first."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from flask_babel import gettext as _
+from sqlalchemy import (
+    ColumnElement,
+    Date,
+    Float,
+    Integer,
+    Select,
+    String,
+    and_,
+    case,
+    cast,
+    func,
+    literal,
+    null,
+    nulls_last,
+    or_,
+    select,
+    union_all,
+)
+
+from govern.database import Instant, in_year
+from govern.extensions import db
+from govern.kernel.actor import Actor
+from govern.meetings.models import Meeting
+from govern.meetings.queries.lists import readable_items, readable_meetings
+from govern.overview.queries.objects import open_objects
+from govern.people.bodies.models import Body
+from govern.people.members.queries.register import member_card
+from govern.services.attachments.models import Attachment
+from govern.services.cluster.queries import get_cluster
+from govern.services.search.queries import DOCUMENT, hits
+from govern.services.search.rules import excerpt, words_of
+from govern.tasks.queries import found_tasks
+from govern.texts import plain
+from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.papers import Barred, barred_for
+from govern.voting.votes.queries.register import readable_votes
+
+SHORTEST = 2
+EACH, MOST = 10, 200
+"""How many hits of each kind are shown, and how many of one kind alone."""
+
+
+@dataclass(frozen=True, slots=True)
+class Search:
+    """What is asked for: ``words``, all years or one, every ``kind`` or one."""
+
+    words: str
+    year: int | None = None
+    kind: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Found:
+    """One hit: ``kind`` says which page ``key`` opens. ``on``: its day, an instant for some, None for members.
+
+    ``place``: the body, meeting, owner or category it belongs to; ``total``: how many of its kind were found.
+    """
+
+    kind: str
+    key: str
+    title: str
+    place: str
+    detail: str
+    on: date | None
+    total: int
+
+
+def readable(actor: Actor, barred: Barred) -> list[ColumnElement[bool]]:
+    """Which texts the actor may find: one condition for each kind, one of them must hold."""
+    open_to, items = DOCUMENT.vote_id.in_(readable_votes(actor)), readable_items(actor, barred)
+    minutes = DOCUMENT.meeting_id.in_(readable_meetings(actor, minutes=True))
+    papers = select(Attachment.id).where(Attachment.on_kind == "agenda_item", Attachment.on_id.in_(items))
+    return [
+        and_(DOCUMENT.kind == "vote", open_to),
+        and_(DOCUMENT.kind == "papers", open_to, DOCUMENT.vote_id.not_in(barred.votes)),
+        and_(DOCUMENT.kind == "item", DOCUMENT.source_id.in_(items)),
+        and_(DOCUMENT.kind == "minute", DOCUMENT.source_id.in_(items), minutes),
+        and_(DOCUMENT.kind == "paper", DOCUMENT.source_id.in_(papers)),
+    ]
+
+
+def search_everything(actor: Actor, asked: Search) -> Sequence[Found]:
+    """Members, decisions, votes, minutes, meetings and tasks that hold the words; empty below two letters."""
+    if len(asked.words) < SHORTEST:
+        return []
+    words, barred = words_of(asked.words), barred_for(actor)
+    parts = [
+        *([_texts(words, readable(actor, barred))] if words else []),
+        _numbers(asked.words, barred),
+        _members(asked.words),
+        _meetings(actor, asked.words),
+        _tasks(actor, asked.words, barred),
+    ]
+    rows = db.session.execute(_newest(union_all(*parts).subquery("found"), asked)).all()
+    return [_found(row, words) for row in rows]
+
+
+def _found(row: Any, words: list[str]) -> Found:
+    detail = excerpt(plain(row.body), words) if row.body else ""
+    return Found(row.kind, row.key, row.title, row.place or "", detail, row.at or row.day, row.total)
+
+
+def _newest(found: Any, asked: Search) -> Select[*tuple[Any, ...]]:
+    """Each object once, with its best text; of each kind the newest."""
+    best = func.row_number().over(partition_by=[found.c.kind, found.c.key], order_by=found.c.worse).label("best")
+    once = select(found, best).subquery("once")
+    day = func.coalesce(func.date(once.c.at), once.c.day)
+    newest = func.row_number().over(
+        partition_by=once.c.kind, order_by=[nulls_last(day.desc()), once.c.title, once.c.key]
+    )
+    total = func.count().over(partition_by=once.c.kind)
+    ranked = select(once, newest.label("nth"), total.label("total")).where(once.c.best == 1)
+    if asked.kind:
+        ranked = ranked.where(once.c.kind == asked.kind)
+    if asked.year:
+        zone = get_cluster().zone
+        ranked = ranked.where(or_(in_year(once.c.at, asked.year, zone), in_year(once.c.day, asked.year, zone)))
+    rows = ranked.subquery("ranked")
+    return (
+        select(rows, DOCUMENT.body)
+        .outerjoin(DOCUMENT.id.table, DOCUMENT.id == rows.c.document_id)
+        .where(rows.c.nth <= (MOST if asked.kind else EACH))
+        .order_by(rows.c.kind, rows.c.nth)
+    )
+
+
+def _hit(kind: Any, key: Any, title: Any, place: Any, **more: Any) -> Select[*tuple[Any, ...]]:
+    """A part of the union; ``at`` an instant or ``day``, ``document`` the text that holds the words."""
+    return select(
+        cast(kind, String).label("kind"),
+        cast(key, String).label("key"),
+        cast(title, String).label("title"),
+        cast(place, String).label("place"),
+        more.get("at", cast(null(), Instant)).label("at"),
+        more.get("day", cast(null(), Date)).label("day"),
+        cast(more.get("document", null()), Integer).label("document_id"),
+        cast(more.get("worse", literal(0)), Float).label("worse"),
+    )
+
+
+def _texts(words: list[str], open_to: Sequence[ColumnElement[bool]]) -> Select[*tuple[Any, ...]]:
+    """Texts of votes lead to the decision once there is one, the others to their meeting."""
+    hit, of_vote = hits(words), DOCUMENT.kind.in_(["vote", "papers"])
+    kind = case((and_(of_vote, Decision.id.is_not(None)), "decision"), (of_vote, "vote"), else_=DOCUMENT.kind)
+    key = case(
+        (and_(of_vote, Decision.id.is_not(None)), Decision.number),
+        (of_vote, cast(DOCUMENT.vote_id, String)),
+        else_=cast(DOCUMENT.source_id, String),
+    )
+    title = case((of_vote, func.coalesce(Decision.title, DOCUMENT.title)), else_=DOCUMENT.title)
+    at = case((of_vote, func.coalesce(Decision.decided_at, Vote.closes_at)), else_=Meeting.starts_at)
+    place = case((of_vote, Body.name), else_=Meeting.title)
+    return (
+        _hit(kind, key, title, place, at=at, document=DOCUMENT.id, worse=hit.c.worse)
+        .select_from(DOCUMENT.id.table)
+        .join(hit, hit.c.document_id == DOCUMENT.id)
+        .outerjoin(Vote, Vote.id == DOCUMENT.vote_id)
+        .outerjoin(Body, Body.id == Vote.body_id)
+        .outerjoin(Decision, Decision.vote_id == DOCUMENT.vote_id)
+        .outerjoin(Meeting, Meeting.id == DOCUMENT.meeting_id)
+        .where(or_(*open_to))
+    )
+
+
+def _numbers(words: str, barred: Barred) -> Select[*tuple[Any, ...]]:
+    title = case((Decision.vote_id.in_(barred.closed), str(_("Closed to others"))), else_=Decision.title)
+    found = _hit(literal("decision"), Decision.number, title, Body.name, at=Decision.decided_at)
+    return (
+        found.join_from(Decision, Vote, Vote.id == Decision.vote_id)
+        .join(Body, Body.id == Vote.body_id)
+        .where(Decision.number.contains(words, autoescape=True))
+    )
+
+
+def _members(words: str) -> Select[*tuple[Any, ...]]:
+    card = member_card.c
+    named = or_(card.name.icontains(words, autoescape=True), card.code.icontains(words, autoescape=True))
+    return _hit(literal("member"), card.id, card.name, card.category_name).where(named)
+
+
+def _meetings(actor: Actor, words: str) -> Select[*tuple[Any, ...]]:
+    named = or_(Meeting.title.icontains(words, autoescape=True), Body.name.icontains(words, autoescape=True))
+    return (
+        _hit(literal("meeting"), Meeting.id, Meeting.title, Body.name, at=Meeting.starts_at)
+        .join_from(Meeting, Body, Body.id == Meeting.body_id)
+        .where(named, Meeting.id.in_(readable_meetings(actor)))
+    )
+
+
+def _tasks(actor: Actor, words: str, barred: Barred) -> Select[*tuple[Any, ...]]:
+    task = found_tasks(actor, words, open_objects(actor, barred)).subquery("found_task")
+    return _hit(literal("task"), task.c.id, task.c.title, task.c.owner, day=task.c.due_on)

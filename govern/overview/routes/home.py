@@ -1,0 +1,335 @@
+"""Home: what needs this person, by when."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+from typing import Any, NamedTuple
+
+from flask import Response, url_for
+from flask_babel import gettext as _
+from flask_babel import lazy_gettext as lazy
+from flask_babel import ngettext
+from flask_login import current_user
+
+from govern.finance.invoices.rules import title_of
+from govern.kernel import clock
+from govern.kernel.actor import AS, Capacity, Role
+from govern.overview import rules
+from govern.overview.queries.cards import find_figures, home_cards
+from govern.overview.queries.needs import PendingItem, badges_of, list_pending
+from govern.overview.routes import bp
+from govern.overview.routes.office import daily_work, share_bars
+from govern.overview.routes.setup import setup_lines
+from govern.overview.routes.words import decision_rows
+from govern.people.accounts.queries.people import list_held
+from govern.people.installation.rules import ALARMS, Event
+from govern.services.cluster.queries import today_here
+from govern.web import formats
+from govern.web.access import actor, allow
+from govern.web.pages import page
+
+NOON, EVENING = 12, 18
+
+
+def _with_day(said: str) -> str:
+    """``2026-11-20: Hospitals`` with the day as pages write it."""
+    day, colon, label = said.partition(":")
+    return f"{formats.current().day(date.fromisoformat(day))}{colon}{label}"
+
+
+class Kind(NamedTuple):
+    """How a need of one kind is shown: its headline, where it leads, its icon, the deed in words.
+
+    ``headline``: the sentence that the title of the need stands in, or what writes one.
+    """
+
+    headline: Any
+    endpoint: str
+    argument: str
+    icon: str
+    go: Any
+
+    def told(self, title: str) -> str:
+        """The headline of one need."""
+        said = self.headline
+        return str(said(title) if callable(said) else said % {"title": title, "name": title, "year": title})
+
+
+KINDS = {
+    "vote": Kind(lazy("Vote: %(title)s"), "votes.show", "vote_id", "vote", lazy("Vote now")),
+    "declare": Kind(lazy("Declare the result: %(title)s"), "votes.show", "vote_id", "stamp", lazy("See the result")),
+    "call": Kind(lazy("This vote could not open: %(title)s"), "votes.show", "vote_id", "vote", lazy("See why")),
+    "key": Kind(
+        lazy("Set your passphrase: %(title)s"),
+        "secret_ballots.passphrase",
+        "vote_id",
+        "key-round",
+        lazy("Set passphrase"),
+    ),
+    "unseal": Kind(
+        lazy("Open the ballots: %(title)s"), "secret_ballots.ceremony", "vote_id", "lock-open", lazy("Open ballots")
+    ),
+    "nomination": Kind(
+        lazy("You are nominated: %(title)s"),
+        "elections.nomination",
+        "option_id",
+        "user-plus",
+        lazy("Accept or decline"),
+    ),
+    "comment": Kind(
+        lazy("Answer the comments: %(title)s"), "discussion.index", "vote_id", "message-square", lazy("Answer")
+    ),
+    "consultation": Kind(
+        lazy("Comment: %(title)s"), "discussion.index", "vote_id", "message-square", lazy("Read the text")
+    ),
+    "answered": Kind(
+        lazy("Answer to your comment: %(title)s"),
+        "discussion.index",
+        "vote_id",
+        "message-square",
+        lazy("Read the answer"),
+    ),
+    "amendment": Kind(
+        lazy("Amendments to decide: %(title)s"), "discussion.index", "vote_id", "git-compare", lazy("See amendments")
+    ),
+    "appointment": Kind(
+        lazy("Appointment to confirm: %(name)s"), "people.question", "appointment_id", "users", lazy("Read it")
+    ),
+    "review": Kind(lazy("Review: %(title)s"), "reviews.show", "review_id", "hourglass", lazy("Answer")),
+    "question": Kind(lazy("Reply: %(title)s"), "reviews.show", "review_id", "message-square", lazy("Reply")),
+    "deputy": Kind(
+        lazy("Nobody can answer for the department: %(title)s"),
+        "reviews.show",
+        "review_id",
+        "user-plus",
+        lazy("See why"),
+    ),
+    "objection": Kind(lazy("Objection: %(title)s"), "reviews.show", "review_id", "shield-alert", lazy("Read it")),
+    "task": Kind(lazy("Task: %(title)s"), "tasks.show", "task_id", "list-checks", lazy("Open task")),
+    "goal": Kind(lazy("Goal to judge: %(title)s"), "tasks.show", "task_id", "target", lazy("Judge it")),
+    "meeting": Kind(lazy("Meeting: %(title)s"), "meetings.show", "meeting_id", "calendar", lazy("See the agenda")),
+    "minutes": Kind(lazy("Minutes: %(title)s"), "meetings.minutes", "meeting_id", "file-text", lazy("Read minutes")),
+    "signature": Kind(
+        lazy("Sign the minutes: %(title)s"), "meetings.minutes", "meeting_id", "stamp", lazy("Sign them")
+    ),
+    "held": Kind(
+        lazy("Agenda item on hold: %(title)s"),
+        "meetings.release",
+        "agenda_item_id",
+        "shield-alert",
+        lazy("See why"),
+    ),
+    "held_cost": Kind(
+        lazy("Paid while on hold: %(title)s"), "budgets.held", "cost_id", "triangle-alert", lazy("See the payment")
+    ),
+    "proposal": Kind(
+        lazy("Proposed for an agenda: %(title)s"), "meetings.proposals", "", "message-square", lazy("Add to an agenda")
+    ),
+    "task_declined": Kind(
+        lazy("Task declined: %(title)s"), "tasks.show", "task_id", "list-checks", lazy("Find another owner")
+    ),
+    "task_longer": Kind(lazy("More time requested: %(title)s"), "tasks.show", "task_id", "hourglass", lazy("Answer")),
+    "invoice": Kind(
+        lambda minor: _("Pay %(amount)s", amount=formats.current().money(int(minor), current_user.cluster.currency)),
+        "dues.mine",
+        "",
+        "wallet",
+        lazy("See how to pay"),
+    ),
+    "bank": Kind(
+        lambda number: ngettext("%(num)s bank transaction to match", "%(num)s bank transactions to match", int(number)),
+        "banking.queue",
+        "",
+        "banknote",
+        lazy("Match"),
+    ),
+    "mail": Kind(
+        lambda number: ngettext(
+            "%(num)s e-mail address does not work", "%(num)s e-mail addresses do not work", int(number)
+        ),
+        "overview.undelivered",
+        "",
+        "mail",
+        lazy("See what to do"),
+    ),
+    "mail_paused": Kind(
+        lambda number: ngettext(
+            "No mail goes out: %(num)s mail waits", "No mail goes out: %(num)s mails wait", int(number)
+        ),
+        "overview.undelivered",
+        "",
+        "mail",
+        lazy("See why"),
+    ),
+    "alarm": Kind(
+        lambda event: ALARMS[Event(event)][0], "installation.alarms", "", "triangle-alert", lazy("See what to do")
+    ),
+    "recount": Kind(
+        lazy("A new count gives another result: %(title)s"),
+        "overview.recount",
+        "corrected_id",
+        "scale",
+        lazy("Compare"),
+    ),
+    "paper_vote": Kind(
+        lazy("Confirm a vote on paper: %(title)s"), "paper_votes.show", "paper_vote_id", "scale", lazy("Compare")
+    ),
+    "year": Kind(lazy("Send the invoices of %(year)s"), "dues.year", "year_id", "receipt-text", lazy("See them")),
+    "joiner": Kind(
+        lazy("First invoice for %(name)s"), "dues.joiner", "member_id", "receipt-text", lazy("Create invoice")
+    ),
+    "relief": Kind(lazy("%(name)s asks to pay less or later"), "dues.reliefs", "", "handshake", lazy("Answer")),
+    "application": Kind(
+        lazy("Application: %(title)s"), "members.application", "application_id", "mail", lazy("Next step")
+    ),
+    "composition": Kind(
+        lambda said: _("Composition below minimum since %(title)s", title=_with_day(said)),
+        "members.composition",
+        "",
+        "triangle-alert",
+        lazy("See the minimum"),
+    ),
+    "guest": Kind(
+        lazy("Guest membership ends: %(title)s"), "members.history", "member_id", "users", lazy("Choose a class")
+    ),
+    "proxy": Kind(
+        lazy("%(name)s asks you to vote by proxy"), "proxies.index", "", "handshake", lazy("Accept or decline")
+    ),
+    "carry": Kind(lazy("Vote by proxy: %(title)s"), "votes.show", "vote_id", "handshake", lazy("Vote now")),
+    "interests": Kind(
+        lazy("Confirm your interests"), "interests.confirmation", "", "handshake", lazy("See and confirm")
+    ),
+    "name": Kind(lazy("New name for %(title)s"), "people.privacy", "user_id", "users", lazy("Answer")),
+    "vacancy": Kind(lazy("Vacant seat: %(title)s"), "bodies.edit_seat", "seat_id", "landmark", lazy("Fill it")),
+    "term": Kind(lazy("Term of office ends: %(title)s"), "bodies.show", "body_id", "landmark", lazy("See the seats")),
+    "licence": Kind(lazy("Licence ends: %(title)s"), "members.show", "member_id", "stamp", lazy("See the licence")),
+    "commitments": Kind(
+        lambda number: ngettext(
+            "%(num)s clause of our standards to answer", "%(num)s clauses of our standards to answer", int(number)
+        ),
+        "standards.commitments",
+        "member_id",
+        "badge-check",
+        lazy("Answer"),
+    ),
+    "agreement": Kind(
+        lazy("Confirm an agreement with %(name)s"), "standards.evidence", "evidence_id", "handshake", lazy("Answer")
+    ),
+    "engagement": Kind(
+        lambda number: ngettext(
+            "%(num)s member takes part less than before", "%(num)s members take part less than before", int(number)
+        ),
+        "insights.members",
+        "",
+        "users",
+        lazy("See whom to call"),
+    ),
+    "law": Kind(lazy("A law used in our standards changes: %(name)s"), "standards.laws", "", "scale", lazy("See it")),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """A need as the template shows it."""
+
+    headline: str
+    href: str
+    sub: str
+    icon: str
+    tone: str
+    go: str
+
+
+@bp.get("/")
+@allow(rules.may_open_home)
+def home() -> Response:
+    """What needs this person, by when: under every role, each line naming for whom."""
+    today, worn = today_here(), actor()
+    others = [capacity for capacity in current_user.capacities if not capacity.current]
+    cards, needs = home_cards(worn, today), list_pending(worn, *map(current_user.actor_as, others))
+    needs = sorted(needs, key=lambda need: need.kind != "alarm")  # it has no deadline, and cannot wait
+    return page(
+        "overview/home.html",
+        greeting=_greeting(),
+        badges=badges_of(need for need in needs if need.role == 0),
+        needs=[_line(need, [worn, *others]) for need in needs if not _is_old(need)],
+        old=[_line(need, [worn, *others]) for need in needs if _is_old(need)],
+        cards=cards,
+        coming=list_held(worn.user_id, today) if worn.capacity is Capacity.NONE else [],
+        deputy_of=worn.member_id if worn.has(Role.DELEGATE) else None,
+        setup=setup_lines(),
+        recent=decision_rows(cards.decisions, cards.effects),
+        currency=current_user.cluster.currency,
+        daily=daily_work(worn),
+        shares=share_bars(worn, find_figures(worn, today), current_user.cluster.currency),
+    )
+
+
+def _greeting() -> str:
+    hour = clock.now().astimezone(clock.zone_of(current_user.cluster.zone)).hour
+    name = actor().name
+    if hour < NOON:
+        return str(_("Good morning, %(name)s", name=name))
+    return str(_("Good afternoon, %(name)s", name=name) if hour < EVENING else _("Good evening, %(name)s", name=name))
+
+
+def _line(need: PendingItem, roles: Sequence[Any]) -> Line:
+    """``roles``: the one worn now, then the others of this person."""
+    kind, role = KINDS[need.kind], roles[need.role]
+    arguments: dict[str, Any] = {kind.argument: need.object_id} if kind.argument else {}
+    if need.role:
+        arguments[AS] = role.key
+    whom = _("for %(name)s", name=role.label) if len(roles) > 1 else ""
+    detail = str(title_of(need.detail)) if need.kind == "invoice" else need.detail
+    if whom and detail == role.label:
+        detail = ""
+    return Line(
+        kind.told(need.title),
+        url_for(kind.endpoint, **arguments),
+        " · ".join(part for part in (whom, _when(need), detail) if part),
+        kind.icon,
+        _tone(need),
+        str(kind.go),
+    )
+
+
+def _when(need: PendingItem) -> str:
+    written, now = formats.current(), clock.now()
+    if need.kind == "vote" and need.due_at is not None and need.due_at <= now:
+        return str(_("now, in the meeting"))
+    if need.due_at is not None:
+        distance = written.until(need.due_at, now)
+        if need.kind == "meeting":
+            return str(_("begins %(moment)s, %(distance)s", moment=written.moment_text(need.due_at), distance=distance))
+        return str(_("until %(moment)s, %(distance)s", moment=written.closing_text(need.due_at), distance=distance))
+    if need.due_on is not None and need.kind == "invoice":
+        distance = written.until(need.due_on, now)
+        return str(_("until %(moment)s, %(distance)s", moment=written.day(need.due_on), distance=distance))
+    if need.due_on is not None:
+        return str(
+            _("due %(day)s, %(distance)s", day=written.day(need.due_on), distance=written.until(need.due_on, now))
+        )
+    return ""
+
+
+def _days_left(need: PendingItem) -> int | None:
+    last = need.due_at - timedelta(microseconds=1) if need.due_at else None  # midnight belongs to the day that ends
+    due = need.due_on or (clock.local_day(last, current_user.cluster.zone) if last else None)
+    return None if due is None else (due - today_here()).days
+
+
+def _is_old(need: PendingItem) -> bool:
+    days = _days_left(need)
+    return days is not None and days < -rules.OLD_DAYS
+
+
+def _tone(need: PendingItem) -> str:
+    days = _days_left(need)
+    if days is None:
+        return "bad" if need.kind == "alarm" else ""
+    return "bad" if days < 0 else "warn" if days <= rules.SOON_DAYS else ""
+
+
+def lines_of(needs: Sequence[PendingItem], role: Any) -> list[Line]:
+    """What waits for one role, as home shows it."""
+    return [_line(need, [role]) for need in needs]

@@ -1,0 +1,36 @@
+"""A result that today's count would change: what both say, and confirming the declared one."""
+
+from flask import Response, redirect, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response as Redirect
+
+from govern.overview.forms import ConfirmationForm
+from govern.overview.routes import bp
+from govern.voting.votes.actions.recounts import confirm_result
+from govern.voting.votes.queries.recounts import Corrected, get_corrected
+from govern.voting.votes.routes.words import result_words
+from govern.voting.votes.rules.register import may_manage_register
+from govern.voting.votes.rules.results import steps_of
+from govern.web.access import actor, allow
+from govern.web.forms import submitted
+from govern.web.pages import page
+
+
+@bp.route("/recounts/<int:corrected_id>", methods=["GET", "POST"])
+@allow(may_manage_register, corrected=get_corrected)
+def recount(corrected: Corrected) -> Response | Redirect:
+    """Show both results with their arithmetic, and confirm that the declared one stands."""
+    form = ConfirmationForm()
+    if submitted(
+        form, lambda: confirm_result(actor(), corrected, reason=form.reason.data or ""), _("The result is confirmed.")
+    ):
+        return redirect(url_for(".decision", decision_id=corrected.decision.number), code=303)
+    told = [(_("Declared"), corrected.before), (_("Counted by today's method"), corrected.now)]
+    return page(
+        "overview/recount.html",
+        form=form,
+        decision=corrected.decision,
+        recount=corrected.recount,
+        waits=corrected.waits,
+        results=[(label, result_words(result), steps_of(result)) for label, result in told],
+    )

@@ -1,0 +1,142 @@
+"""What a new installation needs next: the card on the home of whoever keeps the settings."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from flask import redirect, url_for
+from flask_babel import gettext as _
+from flask_babel import ngettext
+from werkzeug.wrappers import Response
+
+from govern.kernel.errors import NotFoundError
+from govern.overview.queries.setup import list_steps
+from govern.overview.routes import bp
+from govern.overview.rules.setup import SKIPPABLE, Step, StepState, is_over
+from govern.services.cluster.actions import skip_step
+from govern.services.cluster.queries import today_here
+from govern.services.cluster.rules import may_administer
+from govern.web.access import actor, allow
+from govern.web.forms import flash_message
+
+
+class Way(NamedTuple):
+    """How a step is said and where it is done."""
+
+    title: Callable[[], str]
+    why: Callable[[], str]
+    endpoint: str
+    icon: str
+
+
+WAYS = {
+    Step.PROFILE: Way(
+        lambda: _("Complete the profile"),
+        lambda: _("legal form and territory"),
+        "cluster.edit",
+        "building-2",
+    ),
+    Step.HOLIDAYS: Way(
+        lambda: _("Add holidays"),
+        lambda: _("deadlines in working days skip them"),
+        "cluster.holidays",
+        "calendar",
+    ),
+    Step.CATEGORIES: Way(
+        lambda: _("Set up categories"),
+        lambda: _("a college is a group of members that votes apart; members without one have no vote"),
+        "members.categories",
+        "folder",
+    ),
+    Step.MEMBERS: Way(
+        lambda: _("Add members"),
+        lambda: _("from a CSV or XLSX file, or one by one"),
+        "members.imports",
+        "upload",
+    ),
+    Step.PEOPLE: Way(
+        lambda: _("Invite delegates"),
+        lambda: _("they vote for their members"),
+        "members.invitations",
+        "user-plus",
+    ),
+    Step.TARIFF: Way(
+        lambda: _("Choose dues"),
+        lambda: _("what members pay, and how many votes they get for it"),
+        "dues.new_draft",
+        "coins",
+    ),
+    Step.BILLING: Way(
+        lambda: _("Enter bank account and address"),
+        lambda: _("every invoice shows where to pay"),
+        "invoices.billing",
+        "banknote",
+    ),
+    Step.RULES: Way(
+        lambda: _("Choose rules"),
+        lambda: _("who votes, with which majority and quorum"),
+        "bylaws.index",
+        "scale",
+    ),
+    Step.DEPARTMENTS: Way(
+        lambda: _("Add departments"),
+        lambda: _("with the people who answer for them"),
+        "cluster.departments",
+        "landmark",
+    ),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """A step as the template shows it; ``skip``: where to say that it is not needed, or ""."""
+
+    title: str
+    sub: str
+    href: str
+    icon: str
+    done: bool
+    skipped: bool
+    skip: str
+
+
+def setup_lines() -> list[Line]:
+    """The set-up list, or nothing when it is over or somebody else's."""
+    if not may_administer(actor()):
+        return []
+    states = list_steps(today_here())
+    return [] if is_over(states) else [_line(state) for state in states]
+
+
+def _line(state: StepState) -> Line:
+    way = WAYS[state.step]
+    skippable = state.step in SKIPPABLE and not state.done
+    first_a_body = state.step is Step.RULES and state.left
+    return Line(
+        _("Add the assembly") if first_a_body else way.title(),
+        _left(state) or way.why(),
+        url_for("bodies.index" if first_a_body else way.endpoint),
+        way.icon,
+        state.done,
+        state.skipped,
+        url_for("overview.skip_step", step=state.step.value) if skippable else "",
+    )
+
+
+def _left(state: StepState) -> str:
+    if state.left and state.step is Step.CATEGORIES:
+        return str(ngettext("%(num)s category has no college", "%(num)s categories have no college", state.left))
+    if state.left and state.step is Step.PEOPLE:
+        return str(ngettext("%(num)s member has no delegate", "%(num)s members have no delegate", state.left))
+    return ""
+
+
+@bp.post("/set-up/<string:step>/skip", endpoint="skip_step")
+@allow(may_administer)
+def leave_out(step: str) -> Response:
+    """Say that this cluster does not need a step."""
+    if step not in SKIPPABLE:
+        raise NotFoundError
+    skip_step(actor(), step)
+    flash_message(_("The step is skipped. You find it under Settings later."))
+    return redirect(url_for("overview.home"), code=303)

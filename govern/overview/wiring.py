@@ -1,0 +1,35 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+
+from govern.finance.dues.handlers import adopt_tariffs, withdraw_tariffs
+from govern.finance.dunning.signals import exclusions_proposed
+from govern.overview.handlers import answer_shortfall, end_tasks, propose_admission, propose_exclusions
+from govern.overview.queries.objects import open_objects, open_with_tasks
+from govern.overview.queries.register_checks import check_register
+from govern.overview.routes import accounts, bp, packs
+from govern.overview.routes.dossiers import decision_href
+from govern.overview.routes.holders import HOLDERS
+from govern.people.members.handlers import decide_application
+from govern.people.members.signals import admission_proposer, shortfall
+from govern.services.attachments.signals import holders
+from govern.services.audit.signals import checks, readable_objects
+from govern.services.files.signals import makers
+from govern.tasks.signals import readable_sources, source_links
+from govern.voting.votes.signals import annulled, declared
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    makers.fill(app, accounts.MAKERS | packs.MAKERS)
+    holders.fill(app, HOLDERS)
+    readable_objects.fill(app, open_with_tasks)
+    readable_sources.fill(app, open_objects)
+    source_links.fill(app, {"decision": decision_href})
+    admission_proposer.fill(app, propose_admission)
+    shortfall.connect(app, answer_shortfall)
+    exclusions_proposed.connect(app, propose_exclusions)
+    # Dues and members stand below votes, and cannot connect to its signals themselves.
+    declared.connect(app, adopt_tariffs, decide_application)
+    annulled.connect(app, withdraw_tariffs, end_tasks)
+    checks.connect(app, check_register)

@@ -1,0 +1,34 @@
+"""Forms of papers: shape of the input only."""
+
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from flask_wtf.file import FileField, FileRequired, MultipleFileField
+from werkzeug.datastructures import FileStorage
+from wtforms import StringField, TextAreaField
+
+from govern.services.attachments.actions import Upload
+
+
+class PapersForm(FlaskForm):
+    """One or several files."""
+
+    files = MultipleFileField(_l("Files"), [FileRequired(_l("Choose at least one file."))])
+    title = StringField(_l("Title"))
+
+
+class VersionForm(FlaskForm):
+    """The newer file of a paper, or another title."""
+
+    file = FileField(_l("New file"))
+    title = StringField(_l("Title"))
+
+
+class TakeAwayForm(FlaskForm):
+    """Why a paper is taken away."""
+
+    reason = TextAreaField(_l("Reason"))
+
+
+def uploads(files: list[FileStorage | str]) -> list[Upload]:
+    """The files that were really chosen, each read and checked."""
+    return [Upload(one.filename or "", one.read()) for one in files if isinstance(one, FileStorage) and one.filename]

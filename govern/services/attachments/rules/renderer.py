@@ -1,0 +1,64 @@
+"""Runs ``rendering`` in a process beside this one: a paper that crashes it or fills its memory harms no other."""
+
+import pickle
+import subprocess
+import sys
+import time
+from contextlib import suppress
+from pathlib import Path
+
+import structlog
+
+import govern
+from govern.services.attachments.rules.merging import Joined
+
+log = structlog.get_logger()
+SECONDS_EACH, SECONDS_IN_ALL = 120, 240
+"""For the papers of one pack; with its own pages it must be ready while the worker holds the job."""
+
+
+class Renderer:
+    """Prepares the papers of one pack, until ``close``."""
+
+    def __init__(self) -> None:
+        """Nothing runs yet."""
+        self._process: subprocess.Popen[bytes] | None = None
+        self._ends_at = time.monotonic() + SECONDS_IN_ALL
+
+    def prepare(self, content: bytes) -> Joined | None:
+        """A PDF, PNG or JPEG ready to be joined; None where it cannot be shown as it looks alone."""
+        seconds = min(SECONDS_EACH, int(self._ends_at - time.monotonic()))
+        answer = self._ask(content, seconds) if seconds > 0 else "no time is left"
+        if isinstance(answer, Joined):
+            return answer
+        log.warning("a paper is only named in a pack", why=answer)
+        return None
+
+    def _ask(self, content: bytes, seconds: int) -> Joined | str:
+        self._process = process = self._process or _start()
+        assert process.stdin and process.stdout  # noqa: S101, PT018 - both are pipes
+        try:
+            pickle.dump((content, seconds), process.stdin)
+            process.stdin.flush()
+            answer: Joined | str = pickle.load(process.stdout)  # noqa: S301 - from a program of ours
+        except (OSError, EOFError, pickle.UnpicklingError):
+            self.close()
+            return f"the renderer ended with {process.returncode}"
+        return answer
+
+    def close(self) -> None:
+        """End the process; another paper would start a new one."""
+        process, self._process = self._process, None
+        if process is not None:
+            with suppress(BrokenPipeError), process:
+                process.kill()
+
+
+def _start() -> subprocess.Popen[bytes]:
+    return subprocess.Popen(
+        [sys.executable, "-m", "govern.services.attachments.rules.rendering"],
+        cwd=Path(govern.__file__).parent.parent,  # this very Govern, whatever lies in the worker's folder
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.DEVNULL,
+    )

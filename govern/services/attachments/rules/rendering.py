@@ -1,0 +1,152 @@
+"""Make a paper look in the pack as it looks alone. A program of its own, started by ``renderer``.
+
+PDFium, which shows PDF files in Chrome, draws each page alone and as it would be merged. A page goes in as a picture
+where the two differ, and where something may lie hidden in it: under a stamp, a box or a field, or in a layer that is
+switched off. What PDFium would not draw either is refused.
+"""
+
+import pickle
+import resource
+import signal
+import sys
+from contextlib import suppress
+from io import BytesIO
+from typing import Any
+
+from PIL import Image, ImageChops, ImageOps
+from pypdf import PageObject, PdfReader, PdfWriter
+from pypdf.errors import PyPdfError
+from pypdf.generic import BooleanObject
+from pypdfium2 import PdfDocument, PdfPage
+from pypdfium2.raw import FPDF_PAGEOBJ_IMAGE
+
+from govern.kernel.writing import MEGABYTE
+from govern.services.attachments.rules.merging import Joined, draw, links_of, notes_of, open_pdf
+
+MEMORY = 512 * MEGABYTE
+PICTURE_SIDE, COMPARED_SIDE = 2340, 842
+"""Pixels of the longer side: A4 at 200 and at 72 dots an inch."""
+MOST_PIXELS = 80_000_000
+"""Of a picture in a page; PDFium leaves out without a word what it has no memory for."""
+SAME = 64
+"""By how much, of 255, a pixel may differ: edges are smoothed differently."""
+NOT_SHOWN = 2 | 32
+"""Flags of an annotation: Hidden, NoView."""
+DRAWN_UNAIDED = {"/Circle", "/Highlight", "/Ink", "/Square", "/Squiggly", "/StrikeOut", "/Text", "/Underline"}
+"""Annotations that PDFium draws where the file does not say how they look."""
+
+
+class NotDrawableError(Exception):
+    """Readers see something in this paper that the renderer would leave out."""
+
+
+def prepare(content: bytes) -> Joined:
+    """A PDF, PNG or JPEG ready to be joined; any error means that it cannot be."""
+    if not content.startswith(b"%PDF"):
+        picture = _read_picture(content)
+        return Joined(_as_pdf(picture), [picture.width > picture.height], {})
+    reader = open_pdf(content)
+    if "/Collection" in reader.root_object or reader.root_object.get("/NeedsRendering") == BooleanObject(value=True):
+        raise NotDrawableError  # a form or a portfolio that Acrobat alone shows; the pages only say so
+    with PdfDocument(content) as alone:
+        alone.init_forms()
+        trial, failed = _merged(reader, alone)
+        with PdfDocument(trial) as merged:
+            wide, pictures = [], {}
+            for number, page in enumerate(reader.pages):
+                shown, copy = alone[number], merged[number]
+                wide.append(shown.get_width() > shown.get_height())
+                if number in failed or _has_layers_off(reader) or _marks_of(page) or not _look_alike(shown, copy):
+                    _check_drawable(page, shown)
+                    pictures[number] = _as_pdf(_render(shown, PICTURE_SIDE))
+                shown.close()
+                copy.close()
+    return Joined(content, wide, pictures)
+
+
+def _merged(reader: PdfReader, alone: PdfDocument) -> tuple[bytes, set[int]]:
+    """Each page merged onto an empty one of its own size, and those that could not be: joining is tried here first."""
+    writer, out, failed = PdfWriter(), BytesIO(), set()
+    for page, number in zip(reader.pages, range(len(alone)), strict=True):
+        onto = writer.add_blank_page(*alone.get_page_size(number))
+        links_of(page, onto.mediabox)
+        try:
+            draw(writer, onto, page, onto.mediabox)
+        except (PyPdfError, ValueError, KeyError, TypeError, AttributeError, NotImplementedError, ZeroDivisionError):
+            failed.add(number)
+    writer.write(out)
+    return out.getvalue(), failed
+
+
+def _has_layers_off(reader: PdfReader) -> bool:
+    """Whether some layer is off at first, or on the screen; in the pack all would be on."""
+    root: Any = reader.root_object
+    state = root["/OCProperties"]["/D"] if "/OCProperties" in root else {}
+    return any(name in state and state[name] not in ([], "/ON") for name in ("/OFF", "/AS", "/BaseState"))
+
+
+def _marks_of(page: PageObject) -> list[Any]:
+    """The annotations that a reader sees on the page."""
+    shown = [note for note in notes_of(page) if not ("/F" in note and note["/F"] & NOT_SHOWN)]
+    return [note for note in shown if "/AP" in note or note["/Subtype"] not in {"/Link", "/Popup"}]
+
+
+def _check_drawable(page: PageObject, shown: PdfPage) -> None:
+    known = DRAWN_UNAIDED | ({"/Widget"} if shown.formenv else set())
+    if any("/AP" not in note and note["/Subtype"] not in known for note in _marks_of(page)):
+        raise NotDrawableError
+    sizes = [image.get_px_size() for image in shown.get_objects([FPDF_PAGEOBJ_IMAGE])]
+    if sum(width * height for width, height in sizes) > MOST_PIXELS:
+        raise NotDrawableError
+
+
+def _look_alike(one: PdfPage, other: PdfPage) -> bool:
+    first, second = _render(one, COMPARED_SIDE), _render(other, COMPARED_SIDE)
+    return first.size == second.size and not any(
+        any(band.histogram()[SAME:]) for band in ImageChops.difference(first, second).split()
+    )
+
+
+def _render(page: PdfPage, side: int) -> Image.Image:
+    picture: Image.Image = page.render(scale=side / max(page.get_size())).to_pil()
+    return picture
+
+
+def _read_picture(content: bytes) -> Image.Image:
+    """Upright as the camera meant it, on white, and no larger than a page can show."""
+    picture: Image.Image = Image.open(BytesIO(content), formats=["PNG", "JPEG"])
+    picture.draft("RGB", (PICTURE_SIDE, PICTURE_SIDE))
+    if picture.mode == "I;16":  # converting would cut all greys off to white
+        picture = picture.point(lambda grey: grey / 256)
+    if picture.mode not in {"RGB", "RGBA", "L"} or "transparency" in picture.info:
+        picture = picture.convert("RGBA")
+    picture.thumbnail((PICTURE_SIDE, PICTURE_SIDE))
+    picture = ImageOps.exif_transpose(picture).convert("RGBA")
+    return Image.alpha_composite(Image.new("RGBA", picture.size, "white"), picture)
+
+
+def _as_pdf(picture: Image.Image) -> bytes:
+    out = BytesIO()
+    picture.convert("RGB").save(out, "PDF", resolution=96, quality=85)
+    return out.getvalue()
+
+
+def main() -> None:
+    """Answer each (paper, seconds) on standard input; a paper that takes longer ends the program."""
+    with suppress(ValueError):  # macOS knows no such limit
+        resource.setrlimit(resource.RLIMIT_AS, (MEMORY, MEMORY))
+    while True:
+        content, seconds = pickle.load(sys.stdin.buffer)  # noqa: S301 - from the process that started this one
+        signal.alarm(seconds)
+        answer: Joined | str
+        try:
+            answer = prepare(content)
+        except Exception as error:  # its kind alone: its words may be the paper's
+            answer = type(error).__name__
+        pickle.dump(answer, sys.stdout.buffer)
+        sys.stdout.buffer.flush()
+        signal.alarm(0)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,14 @@
+"""Doors of papers: who reads and adds is decided by what they hang on, here an item of an assembly that was called."""
+
+from tests.arch.access_table.meetings import APPROVING, EVERYBODY
+
+PAPER = {"paper_id": "@paper"}
+ITEM = {"place_id": "agenda_item-1"}
+TABLE = {
+    "attachments.index": ("may_read", EVERYBODY, ITEM),
+    "attachments.add": ("may_add", APPROVING, ITEM),
+    "attachments.show": ("may_read", EVERYBODY, PAPER),
+    "attachments.edit": ("may_add", APPROVING, PAPER),
+    "attachments.update": ("may_add", APPROVING, PAPER),
+    "attachments.take_away": ("may_add", APPROVING, PAPER),
+}
