@@ -6,6 +6,7 @@ from govern.cli.locks import mark_running
 from govern.kernel import memory
 
 memory.one_arena()
+memory.collect_rarely()
 app = create_app(config.load_production())
 lock = mark_running(app)
 memory.give_back()

@@ -6,7 +6,10 @@ with the settings, the engine and the keys of that test alone; one that a test c
 again. And nothing of these tests has to survive a power cut; servers of their own keep the settings they always have.
 """
 
+import gc
 import io
+import os
+import sys
 
 from flask import Flask
 from jinja2.bccache import BytecodeCache
@@ -39,12 +42,16 @@ class Compiled(BytecodeCache):
 
 def install():
     """From here on, for every application made in this process."""
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # as run.py does, for who calls pytest directly
+    sys.dont_write_bytecode = False
+    gc.freeze()  # modules stay, and so do most statements: looking for garbage among them took a fifth of the time
+    gc.set_threshold(100_000, 20, 20)
     GovernApp.jinja_options = {**GovernApp.jinja_options, "bytecode_cache": Compiled()}
     Rule._compile_builder = _once(Rule._compile_builder)
     # What was compiled for one engine serves all of its kind.
     DefaultDialect.__hash__ = lambda self: hash(type(self))
     DefaultDialect.__eq__ = lambda self, other: type(self) is type(other)
-    database.prepare = _sharing(database.prepare, LRUCache(3000))
+    database.prepare = _sharing(database.prepare, LRUCache(6000))
     pdf.IDLE_SECONDS = 600  # starting the program that makes them costs as much as ten documents
     database.PRAGMAS = tuple("synchronous=OFF" if p == "synchronous=FULL" else p for p in database.PRAGMAS)
 

@@ -10,6 +10,7 @@ import click
 
 from govern import __version__
 from govern.cli.commands import Commands
+from govern.kernel import memory
 from govern.kernel.errors import GovernError, InputError
 
 
@@ -21,6 +22,7 @@ def govern() -> None:
 
 def main() -> None:
     """Run the command line; expected failures become one sentence each, never a traceback."""
+    memory.collect_rarely()
     try:
         govern(standalone_mode=True)
     except InputError as error:

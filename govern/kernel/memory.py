@@ -1,4 +1,4 @@
-"""How little memory a server can do with: two requests to the C library, ignored where it is another one than glibc."""
+"""How a process gives memory back. Requests to the C library are ignored where it is another one than glibc."""
 
 import ctypes
 import gc
@@ -15,9 +15,15 @@ def one_arena() -> None:
     _library("mallopt", _ARENA_MAX, 1)
 
 
+def collect_rarely() -> None:
+    """Look for garbage less often: modules and statements are many objects that stay, and each look walks them all."""
+    gc.set_threshold(50_000, 10, 10)
+
+
 def give_back() -> None:
-    """Return what starting left over; after everything is loaded."""
+    """Return what starting left over, and never search the rest again; after everything is loaded."""
     gc.collect()
+    gc.freeze()
     _library("malloc_trim", 0)
 
 

@@ -1,13 +1,12 @@
 """Home's union."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from functools import lru_cache
 from typing import Any
 
-from sqlalchemy import Integer, Select, bindparam, func, literal, nulls_last, select, union_all
-from sqlalchemy.sql.visitors import iterate
+from sqlalchemy import ClauseElement, Integer, Select, bindparam, func, literal, nulls_last, select, union_all
 
 from govern.extensions import db
 from govern.finance.banking.queries.needs import pending_items as bank_needs
@@ -119,12 +118,24 @@ def _statement(sources: Sequence[Source], likes: Sequence[Actor], _day: date, *,
     if not parts:
         return None
     rows = (union_all(*parts) if len(parts) > 1 else parts[0]).subquery()
-    if any(isinstance(getattr(part, "value", None), datetime) for part in iterate(rows)):
+    if any(isinstance(getattr(part, "value", None), datetime) for part in _elements(rows)):
         raise RuntimeError("a need asks for an instant that would stand still: take govern.database.at_this_instant")
     if counting:
         return select(rows.c.kind, func.count()).group_by(rows.c.kind).order_by(rows.c.kind)
     due = nulls_last(func.coalesce(func.date(rows.c.due_at), rows.c.due_on))
     return select(rows).order_by(due, nulls_last(rows.c.due_at), rows.c.kind, rows.c.object_id, rows.c.role).limit(MOST)
+
+
+def _elements(statement: ClauseElement) -> Iterator[object]:
+    """All that it is made of, each once: SQLAlchemy's ``iterate`` enters a subquery again for each of its columns."""
+    waiting: list[Any] = [statement]
+    seen: dict[int, object] = {}
+    while waiting:
+        element = waiting.pop()
+        if id(element) not in seen:
+            seen[id(element)] = element
+            waiting += element.get_children()
+            yield element
 
 
 def _parts(sources: Sequence[Source], like: Actor, at: int) -> list[Select[Any]]:
