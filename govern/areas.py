@@ -15,7 +15,7 @@ from govern.meetings import wiring as meetings
 from govern.navigation import GROUPS, with_entries
 from govern.overview import wiring as overview
 from govern.overview.handlers import end_exclusions
-from govern.overview.queries.needs import badge_counts
+from govern.overview.queries.pending import badge_counts
 from govern.people.accounts import wiring as accounts
 from govern.people.bodies import wiring as bodies
 from govern.people.installation import wiring as installation

@@ -8,12 +8,21 @@ from typing import Any
 from sqlalchemy import select, update
 
 from govern.budgets.models import Booking, Budget, Limit, Notice, Order, Statement, StatementBooking
-from govern.budgets.queries.held import TREASURER
-from govern.budgets.queries.limits import breaches_of
-from govern.budgets.queries.lines import BUDGET_LINE, Line
-from govern.budgets.queries.spending import ORDER, Place, get_place, list_usage
-from govern.budgets.queries.statements import Account, Claim, list_claims, was_told
-from govern.budgets.queries.years import year_of
+from govern.budgets.queries import (
+    BUDGET_LINE,
+    ORDER,
+    TREASURER,
+    Account,
+    Claim,
+    Line,
+    Place,
+    breaches_of,
+    get_place,
+    list_claims,
+    list_usage,
+    was_told,
+    year_of,
+)
 from govern.budgets.rules import read_share
 from govern.extensions import db
 from govern.finance.ledger.models import Entry
@@ -32,7 +41,7 @@ from govern.reviews.rules import EffectState
 from govern.services.attachments.queries import LARGEST_KEY
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
-from govern.services.notifications.actions.words import link
+from govern.services.notifications.actions.queue import link
 from govern.services.notifications.rules import Words
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.motions import REVISED, draft_motion, revise_motion

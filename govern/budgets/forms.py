@@ -13,7 +13,7 @@ from wtforms import IntegerField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange
 
-from govern.budgets.queries.lines import BUDGET_LINE
+from govern.budgets.queries import BUDGET_LINE
 from govern.budgets.rules import PROOFS, USUAL
 from govern.finance.ledger.forms import LONG
 from govern.kernel.currency import grouped

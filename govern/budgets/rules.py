@@ -48,7 +48,7 @@ class Costed(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
-class Limit:
+class AgreedLimit:
     """What the department ``payer`` may pay, or all of them together where there is none.
 
     ``cost``: of lines of this kind, "" for every line; ``on_total``: of all of them together, not of each.
@@ -83,7 +83,7 @@ class Limit:
 class Use:
     """A limit beside what is paid: ``paid`` of ``whole``, in minor units. ``code``: the line, "" for all together."""
 
-    limit: Limit
+    limit: AgreedLimit
     code: str
     paid: int
     whole: int
@@ -111,12 +111,12 @@ class Use:
         )
 
 
-def find_breaches(lines: Sequence[Costed], limits: Sequence[Limit]) -> list[Use]:
+def find_breaches(lines: Sequence[Costed], limits: Sequence[AgreedLimit]) -> list[Use]:
     """Every limit that these lines of a year break."""
     return [use for use in measure(lines, limits) if use.is_broken]
 
 
-def measure(lines: Sequence[Costed], limits: Sequence[Limit]) -> Iterator[Use]:
+def measure(lines: Sequence[Costed], limits: Sequence[AgreedLimit]) -> Iterator[Use]:
     """Every limit beside what is paid of each line, or of all lines, that it holds for."""
     for limit in limits:
         held = [line for line in lines if not limit.cost or same_cost(line.cost, limit.cost)]

@@ -3,14 +3,12 @@
 from flask import Flask
 from flask_babel import gettext as _
 
+from govern.budgets import queries
 from govern.budgets.actions import enter_lines, follow_entry
-from govern.budgets.queries import held, spending
-from govern.budgets.queries.limits import check_opening, check_subjects
-from govern.budgets.queries.lines import list_planned
-from govern.budgets.queries.spending_checks import check_spending
+from govern.budgets.queries import check_opening, check_spending, check_subjects, list_planned
 from govern.budgets.routes import bp
 from govern.budgets.routes.shares import tell_kept, tell_public
-from govern.budgets.routes.statements import PROOFS
+from govern.budgets.routes.spending import PROOF_HOLDER
 from govern.budgets.rules import may_read
 from govern.finance.ledger.queries.uses import Uses
 from govern.finance.ledger.signals import cost_uses
@@ -35,7 +33,7 @@ def register(app: Flask) -> None:
     subject_notes.connect(app, tell_public)
     share_limits.connect(app, tell_kept)
     budget_lines.fill(app, list_planned)
-    holders.fill(app, {"proof": PROOFS})
-    cost_uses.fill(app, Uses(spending.offer_lines, follow_entry, spending.list_links))
-    pending.connect(app, held.pending_items)
+    holders.fill(app, {"proof": PROOF_HOLDER})
+    cost_uses.fill(app, Uses(queries.offer_lines, follow_entry, queries.list_links))
+    pending.connect(app, queries.pending_items)
     checks.connect(app, check_spending)

@@ -25,7 +25,7 @@ def export(number: str | None, out: Path, *, everything: bool) -> None:
         raise click.UsageError("Say either --decision NUMBER or --all.")
     from govern.extensions import db
     from govern.kernel.errors import NotFoundError
-    from govern.overview.queries.bundle import bundle
+    from govern.overview.queries.dossier import bundle
     from govern.overview.routes.dossiers import Press
     from govern.services.audit.actions import SEALED_AT_ONCE, seal
     from govern.voting.votes.queries.decisions import get_decision_by_number, list_decisions

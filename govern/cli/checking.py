@@ -83,8 +83,8 @@ def run_checks(witness: Head | None = None) -> list[Finding]:
     """
     from govern import database
     from govern.extensions import db
-    from govern.services.audit.queries import find_last_entry, invariants
-    from govern.services.audit.queries.known_keys import find_wrong_keys
+    from govern.services.audit.queries import find_last_entry, verification
+    from govern.services.audit.queries.verification import find_wrong_keys
     from govern.services.audit.signals import checks
     from govern.services.cluster.queries import find_cluster
 
@@ -92,8 +92,8 @@ def run_checks(witness: Head | None = None) -> list[Finding]:
     try:
         if wrong := find_wrong_keys():
             return [Finding("keys of the audit log", len(wrong), list(wrong.values()))]
-        chosen = checks.receivers() if find_cluster() or find_last_entry("cluster.founded") else invariants.CHECKS
-        return [_run(partial(one, witness) if one is invariants.check_log else one) for one in chosen]
+        chosen = checks.receivers() if find_cluster() or find_last_entry("cluster.founded") else verification.CHECKS
+        return [_run(partial(one, witness) if one is verification.check_log else one) for one in chosen]
     finally:
         db.session.rollback()
 
@@ -137,7 +137,7 @@ def require_database() -> None:
     """GovernError unless the database is there, is of this version, and knows the keys of this machine."""
     from govern import database
     from govern.extensions import db
-    from govern.services.audit.queries.known_keys import check_keys
+    from govern.services.audit.queries.verification import check_keys
 
     require_version()
     try:

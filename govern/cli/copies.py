@@ -94,7 +94,7 @@ def write_copy(name: Callable[[Verdict | None], Path]) -> tuple[Path, Verdict | 
     """
     from govern import database as modes
     from govern.extensions import db
-    from govern.services.audit.queries.known_keys import find_wrong_keys
+    from govern.services.audit.queries.verification import find_wrong_keys
 
     there, needed = revisions()
     if there is None:

@@ -94,7 +94,7 @@ def postgresql_sign(major: int, minor: int, today: date) -> Sign:
 
 
 def _keys() -> list[Sign]:
-    from govern.services.audit.queries.known_keys import find_wrong_keys
+    from govern.services.audit.queries.verification import find_wrong_keys
 
     wrong = [Sign(BAD, "keys", told) for told in find_wrong_keys().values()]
     return wrong or [Sign(OK, "keys", "both are those of the database")]

@@ -94,8 +94,7 @@ def _mail(given: str | None, sender: str | None, domain: str) -> dict[str, str]:
     """The settings of the mail server; none when it is to be set later."""
     from dataclasses import replace
 
-    from govern.services.notifications.actions.composing import read_sender
-    from govern.services.notifications.actions.sending import guess_server, read_server, server_url
+    from govern.services.notifications.actions.sending import guess_server, read_sender, read_server, server_url
 
     question = "Mail server, such as mail.example.org (empty: set it later in the browser)"
     text = answer("--mail", question, given, str, "")

@@ -49,7 +49,7 @@ def _draft(read: "Reading") -> str:
     from govern.cli.running import make_app, opened
     from govern.extensions import db
     from govern.kernel.actor import SYSTEM
-    from govern.standards.actions.importing import import_edition
+    from govern.standards.actions.editions import import_edition
 
     with opened(make_app()):
         require_database()

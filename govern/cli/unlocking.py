@@ -18,7 +18,7 @@ def unlock(email: str, name: str) -> None:
     from govern.cli.checking import require_database
     from govern.extensions import db
     from govern.people.accounts.actions.auth_methods import stop_second_step
-    from govern.people.accounts.queries.mailboxes import list_people_at
+    from govern.people.accounts.queries.people import list_people_at
     from govern.people.accounts.rules import same_name
 
     with opened(make_app()):

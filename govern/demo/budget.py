@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING, NamedTuple
 
 from govern.budgets.actions import add_limit, save_draft
-from govern.budgets.queries.years import find_draft
+from govern.budgets.queries import find_draft
 from govern.budgets.rules import PROOFS, USUAL
 from govern.demo.people import RECORDS
 from govern.demo.texts import flow

@@ -8,8 +8,7 @@ from govern.demo.people import ORGANISATIONS
 from govern.services.attachments.actions import Upload
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.commitments import answer_clause
-from govern.standards.actions.evidence import add_evidence, confirm
-from govern.standards.actions.following import follow_commitments
+from govern.standards.actions.evidence import add_evidence, confirm, follow_commitments
 from govern.standards.queries import Line, get_by_code, open_book
 from govern.standards.rules import Choice, State
 

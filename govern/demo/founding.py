@@ -27,7 +27,7 @@ from govern.demo.timeline import HOLIDAYS, ZONE, Timeline
 from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.people.accounts.actions.people import add_user, appoint
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.mailboxes import find_person
+from govern.people.accounts.queries.people import find_person
 from govern.people.bodies.actions import add_body, add_seat
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind

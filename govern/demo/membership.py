@@ -13,8 +13,7 @@ from govern.people.members.actions.applications import (
     submit_application,
     tell_applicant,
 )
-from govern.people.members.actions.composition import add_minimum
-from govern.people.members.actions.register import add_licence
+from govern.people.members.actions.register import add_licence, add_minimum
 from govern.people.members.actions.status import save_class
 from govern.people.members.models import Application
 from govern.people.members.queries.applications import list_answers, list_applications, list_criteria

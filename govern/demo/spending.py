@@ -4,8 +4,7 @@ from pathlib import Path
 
 from govern.budgets.actions import place_order, send_statement
 from govern.budgets.models import Booking
-from govern.budgets.queries.spending import get_place
-from govern.budgets.queries.statements import get_account, list_claims
+from govern.budgets.queries import get_account, get_place, list_claims
 from govern.budgets.rules import PROOFS, proof_key
 from govern.demo.books import GRANT, treasurer
 from govern.demo.founding import World

@@ -7,8 +7,7 @@ from govern.config import ROOT
 from govern.demo.founding import World
 from govern.demo.people import HEALTH_LIAISON, RECORDS
 from govern.kernel.actor import SYSTEM
-from govern.standards.actions.editions import draft_edition, found_standard, move_edition
-from govern.standards.actions.sources import add_instrument, record_change
+from govern.standards.actions.editions import add_instrument, draft_edition, found_standard, move_edition, record_change
 from govern.standards.models import Standard
 from govern.standards.queries import list_instruments
 from govern.standards.rules import Reach

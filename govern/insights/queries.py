@@ -53,8 +53,8 @@ from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.rules.course import CAME, Presence
-from govern.overview.queries.accounts import list_budget_lines
-from govern.overview.queries.objects import open_with_tasks
+from govern.overview.queries.search import open_with_tasks
+from govern.overview.queries.year import list_budget_lines
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import valid_on
 from govern.people.bodies.models import Body, Seat

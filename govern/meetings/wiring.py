@@ -11,7 +11,7 @@ from govern.meetings.queries.guard import check_unheld
 from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.routes import bp
 from govern.meetings.routes.papers import PAPERS
-from govern.people.accounts.actions.days import CHANGED_JOB
+from govern.people.accounts.actions.appointments import CHANGED_JOB
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs

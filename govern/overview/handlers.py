@@ -15,11 +15,10 @@ from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.bodies.queries import list_bodies, list_seats
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.applications import Proposal
-from govern.people.members.actions.composition import Alert
+from govern.people.members.actions.register import Alert
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules import GONE
-from govern.people.members.rules.admission import SUBJECT
-from govern.people.members.rules.composition import told
+from govern.people.members.rules.admission import SUBJECT, told
 from govern.reviews.queries import lines_of
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail

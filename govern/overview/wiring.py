@@ -5,11 +5,11 @@ from flask import Flask
 from govern.finance.dues.handlers import adopt_tariffs, withdraw_tariffs
 from govern.finance.dunning.signals import exclusions_proposed
 from govern.overview.handlers import answer_shortfall, end_tasks, propose_admission, propose_exclusions
-from govern.overview.queries.objects import open_objects, open_with_tasks
-from govern.overview.queries.register_checks import check_register
-from govern.overview.routes import accounts, bp, packs
+from govern.overview.queries.register import check_register
+from govern.overview.queries.search import open_objects, open_with_tasks
+from govern.overview.routes import attachments, bp, year
+from govern.overview.routes.attachments import HOLDERS
 from govern.overview.routes.dossiers import decision_href
-from govern.overview.routes.holders import HOLDERS
 from govern.people.members.handlers import decide_application
 from govern.people.members.signals import admission_proposer, shortfall
 from govern.services.attachments.signals import holders
@@ -21,7 +21,7 @@ from govern.voting.votes.signals import annulled, declared
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
-    makers.fill(app, accounts.MAKERS | packs.MAKERS)
+    makers.fill(app, year.MAKERS | attachments.MAKERS)
     holders.fill(app, HOLDERS)
     readable_objects.fill(app, open_with_tasks)
     readable_sources.fill(app, open_objects)

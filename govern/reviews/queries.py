@@ -35,13 +35,13 @@ from govern.kernel.canonical import canonical_text, digest
 from govern.kernel.errors import NotFoundError
 from govern.kernel.findings import Finding
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.posts import liaisons
+from govern.people.accounts.queries.terms import liaisons
 from govern.people.interests.queries import tied_to
 from govern.reviews import rules
 from govern.reviews.models import LateReaction, Review, ReviewPause
 from govern.reviews.rules import ACTIONS, Answer, Clock, Effect, EffectState, Entry, ReviewState, differences
 from govern.services.attachments.queries import count_on
-from govern.services.audit.queries.payloads import read_payloads
+from govern.services.audit.queries import read_payloads
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.voting.votes.models import Decision

@@ -32,12 +32,11 @@ from govern.kernel.canonical import sha256_hex
 from govern.kernel.clock import local_day
 from govern.kernel.errors import NotFoundError
 from govern.kernel.findings import Finding
-from govern.people.accounts.queries.belonging import has_left
-from govern.people.members.queries.details import LICENCES
-from govern.people.members.queries.register import list_categories, member_card
+from govern.people.accounts.queries.signed_in import has_left
+from govern.people.members.queries.register import LICENCES, list_categories, member_card
 from govern.reviews.queries import states_of
 from govern.reviews.rules import Effect, EffectState
-from govern.services.audit.queries.payloads import compare_with_entries
+from govern.services.audit.queries import compare_with_entries
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.standards.models import (
     Answer,

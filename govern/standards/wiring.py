@@ -8,10 +8,10 @@ from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs
 from govern.standards.actions.editions import enter_adopted
-from govern.standards.actions.following import follow_commitments
+from govern.standards.actions.evidence import follow_commitments
 from govern.standards.queries import CHANGED, check_editions, inspect, pending_items
 from govern.standards.routes import bp
-from govern.standards.routes.evidence import PAPERS
+from govern.standards.routes.commitments import PAPERS
 from govern.standards.rules import may_read
 from govern.tasks.signals import source_links
 from govern.voting.votes.signals import before_notice, declared

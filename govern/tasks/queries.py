@@ -28,7 +28,7 @@ from govern.database import Instant, fetch, in_year
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import NotFoundError
-from govern.people.accounts.queries.belonging import has_left
+from govern.people.accounts.queries.signed_in import has_left
 from govern.people.bodies.models import Body
 from govern.people.members.models import Member
 from govern.people.members.queries.register import list_roll, member_card

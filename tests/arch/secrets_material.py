@@ -21,7 +21,7 @@ from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.actions.minuting import write_minute
 from govern.meetings.models import AgendaItem
 from govern.meetings.rules.course import ItemKind, MinutesState
-from govern.people.accounts.actions.privacy import request_erasure
+from govern.people.accounts.actions.closing import request_erasure
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.bodies.actions import add_body, add_seat
 from govern.people.bodies.models import Body

@@ -19,7 +19,7 @@ from govern.kernel.errors import GovernError
 from govern.services.audit.handlers import enter_as_found
 from govern.services.audit.models import AuditEntry, certified_tables, facts_of
 from govern.services.audit.queries.facts import check_facts
-from govern.services.audit.queries.invariants import check_references
+from govern.services.audit.queries.verification import check_references
 from govern.services.cluster.models import Holiday
 from govern.voting.secret_ballots.queries import CHECKS
 from govern.voting.votes.queries import invariants as vote_checks

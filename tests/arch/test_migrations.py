@@ -18,7 +18,7 @@ from govern.extensions import Model, db
 from govern.finance.dues.models import Relief
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.kernel import clock
-from govern.services.audit.queries.invariants import check_triggers
+from govern.services.audit.queries.verification import check_triggers
 from tests import factories
 
 ROOT = Path(__file__).resolve().parents[2]

@@ -7,7 +7,7 @@ import pytest
 from openpyxl import Workbook
 
 from govern.budgets.actions import add_limit, save_draft
-from govern.budgets.queries.years import find_draft
+from govern.budgets.queries import find_draft
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError

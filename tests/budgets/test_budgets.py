@@ -5,8 +5,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from govern.budgets.queries.lines import list_lines
-from govern.budgets.queries.years import year_of
+from govern.budgets.queries import list_lines, year_of
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role

@@ -5,8 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from govern.budgets.queries.lines import list_lines
-from govern.budgets.queries.spending import list_usage, offer_lines
+from govern.budgets.queries import list_lines, list_usage, offer_lines
 from govern.extensions import db
 from govern.kernel import clock
 from govern.services.notifications.models import Mail

@@ -7,7 +7,7 @@ import pytest
 from pypdf import PdfReader
 
 from govern.budgets.actions import add_limit
-from govern.budgets.queries.spending_checks import check_spending
+from govern.budgets.queries import check_spending
 from govern.extensions import db
 from govern.finance.ledger.actions import note_delivery, record_promise
 from govern.kernel.actor import SYSTEM

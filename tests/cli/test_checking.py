@@ -16,7 +16,7 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.installation.actions import note_round
 from govern.services.audit.actions import record, seal
-from govern.services.audit.queries.invariants import check_references
+from govern.services.audit.queries.verification import check_references
 from govern.services.audit.signals import checks
 from govern.services.cluster.models import Cluster
 from tests import factories

@@ -6,7 +6,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
-from govern.overview.queries.contributions import get_contribution
+from govern.overview.queries.year import get_contribution
 from govern.people.accounts.models import Appointment
 from govern.people.members.models import Member
 from tests.finance.test_documents import needs_pdf, pdf_text  # noqa: F401 - a fixture

@@ -43,7 +43,7 @@ from govern.people.members.actions.register import change_member
 from govern.people.members.models import Member
 from govern.services.audit.rules.names import name_of
 from govern.services.files.queries import content_of, get_file
-from govern.services.notifications.actions.words import day_text
+from govern.services.notifications.actions.queue import day_text
 from govern.services.notifications.models import Mail
 from tests.finance.test_documents import SENDER
 from tests.finance.test_dues_pages import TODAY, billed, browse

@@ -12,9 +12,9 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.models import SignInLink, User
-from govern.services.notifications.actions import preferences
-from govern.services.notifications.actions.composing import Letterhead, compose
+from govern.services.notifications.actions import queue
 from govern.services.notifications.actions.queue import claim
+from govern.services.notifications.actions.sending import Letterhead, compose
 from govern.services.notifications.models import Mail
 from govern.services.notifications.rules import MailKind
 from govern.voting.vote_reminders.actions import remind_due
@@ -124,7 +124,7 @@ def test_an_extension_is_reminded_of_anew_and_a_closed_vote_never(house, vote):
 
 def test_who_wants_no_reminders_still_gets_the_notice(house, vote):
     person = house.delegates["M03"]
-    preferences.choose_mails(person.id, {MailKind.TASKS})
+    queue.choose_mails(person.id, {MailKind.TASKS})
     db.session.commit()
     remind_due()
     with clock.frozen_at(morning_before(vote, 3)):
@@ -183,12 +183,12 @@ def test_a_link_dies_with_the_vote(app, house, vote):
 def test_one_click_ends_reminders_without_signing_in(app, house):
     person = house.delegates["M01"].id
     db.session.commit()
-    path = "/unsubscribe/" + preferences.unsubscribe_address(person, MailKind.VOTES).rpartition("/")[2]
+    path = "/unsubscribe/" + queue.unsubscribe_address(person, MailKind.VOTES).rpartition("/")[2]
     client = app.test_client()
     assert client.get(path).status_code == 200
-    assert preferences.list_unwanted(person) == set()
+    assert queue.list_unwanted(person) == set()
     assert client.post(path, data={"List-Unsubscribe": "One-Click"}).status_code == 200
-    assert preferences.list_unwanted(person) == {MailKind.VOTES}
+    assert queue.list_unwanted(person) == {MailKind.VOTES}
     assert client.get(path + "x").status_code == 404
 
 
@@ -197,7 +197,7 @@ def test_a_link_from_the_time_of_one_switch_ends_all_reminders(app, house):
     db.session.commit()
     old = URLSafeSerializer(app.config["GOVERN"].secret_key, salt="unsubscribe").dumps(person)
     assert app.test_client().post(f"/unsubscribe/{old}").status_code == 200
-    assert preferences.list_unwanted(person) == {MailKind.VOTES, MailKind.TASKS}
+    assert queue.list_unwanted(person) == {MailKind.VOTES, MailKind.TASKS}
 
 
 def test_somebody_chooses_mails_by_kind_on_its_page(app, house):
@@ -206,7 +206,7 @@ def test_somebody_chooses_mails_by_kind_on_its_page(app, house):
     db.session.commit()
     assert "the law demand" in client.get("/reminders").text
     assert client.post("/reminders", data={"kinds": "tasks"}).status_code == 303
-    assert preferences.list_unwanted(person) == {MailKind.VOTES}
+    assert queue.list_unwanted(person) == {MailKind.VOTES}
     page = client.get("/reminders").text
     assert re.search(r'<input checked[^>]* value="tasks"', page)
     assert not re.search(r'<input checked[^>]* value="votes"', page)
@@ -219,7 +219,7 @@ def test_the_private_calendar_holds_the_own_closings_until_its_address_is_stoppe
     db.session.commit()
     assert "Make a calendar address" in client.get("/reminders").get_data(as_text=True)
     client.post("/reminders/calendar", data={"feed": "new"})
-    path = "/calendar/" + preferences.feed_address(person).rpartition("/")[2]
+    path = "/calendar/" + queue.feed_address(person).rpartition("/")[2]
     found = app.test_client().get(path)
     assert found.mimetype == "text/calendar"
     text = found.get_data(as_text=True)
@@ -240,10 +240,10 @@ def entry(client, path):
 
 def test_a_calendar_follows_a_vote_that_is_extended_and_withdrawn(app, house, vote):
     user = house.delegates["M02"]
-    preferences.renew_feed(user.id)
+    queue.renew_feed(user.id)
     db.session.commit()
     client = app.test_client().as_user(user, f"member:{house.members['M02'].id}")
-    paths = f"/votes/{vote.id}/closing.ics", "/calendar/" + preferences.feed_address(user.id).rpartition("/")[2]
+    paths = f"/votes/{vote.id}/closing.ics", "/calendar/" + queue.feed_address(user.id).rpartition("/")[2]
     staff, key, later = house.staff, vote.id, vote.closes_at + timedelta(days=2)
     first = [entry(client, path) for path in paths]
     with clock.frozen_at(clock.now() + timedelta(hours=1)):

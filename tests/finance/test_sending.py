@@ -16,7 +16,7 @@ from govern.finance.invoices.actions import send_invoice, send_invoices
 from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
-from govern.people.accounts.actions.privacy import confirm_erasure, request_erasure
+from govern.people.accounts.actions.closing import confirm_erasure, request_erasure
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.privacy import collect
 from govern.people.members.models import Member

@@ -6,7 +6,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError
-from govern.overview.queries.bundle import bundle
+from govern.overview.queries.dossier import bundle
 from govern.overview.rules.verification import verify
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.discussion import queries as read

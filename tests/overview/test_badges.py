@@ -8,7 +8,7 @@ from sqlalchemy import DateTime, String, cast, literal, null, select
 
 from govern.kernel import clock
 from govern.meetings.actions.calling import call_meeting
-from govern.overview.queries import needs
+from govern.overview.queries import pending
 from govern.tasks.actions.life import assign_task
 from tests.support.meetings import START, found, plan
 
@@ -23,13 +23,13 @@ def test_the_clock_and_the_person_move_on(house, at_d):
     due = at_d.date() + timedelta(days=40)
     assign_task(house["staff"], title="Send the report", due_on=due, member_id=house.members["M02"])
     with clock.frozen_at(START - timedelta(minutes=1)):
-        assert needs.badge_counts(house["hana"]) == {"meetings": 1}
-        assert needs.badge_counts(house["owen"]) == {"meetings": 1, "tasks": 1}
-        assert [need.kind for need in needs.list_pending(house["owen"])] == ["meeting", "task"]
+        assert pending.badge_counts(house["hana"]) == {"meetings": 1}
+        assert pending.badge_counts(house["owen"]) == {"meetings": 1, "tasks": 1}
+        assert [need.kind for need in pending.list_pending(house["owen"])] == ["meeting", "task"]
     with clock.frozen_at(START + timedelta(minutes=1)):
-        assert needs.badge_counts(house["hana"]) == {}
-        assert needs.badge_counts(house["owen"]) == {"tasks": 1}
-        assert [need.kind for need in needs.list_pending(house["owen"])] == ["task"]
+        assert pending.badge_counts(house["hana"]) == {}
+        assert pending.badge_counts(house["owen"]) == {"tasks": 1}
+        assert [need.kind for need in pending.list_pending(house["owen"])] == ["task"]
 
 
 def test_an_instant_that_would_stand_still_is_refused(house, monkeypatch):
@@ -37,20 +37,20 @@ def test_an_instant_that_would_stand_still_is_refused(house, monkeypatch):
         kind = cast(literal("task"), String).label("kind")
         return select(kind, cast(null(), DateTime).label("due_at")).where(literal(clock.now()).is_not(None))
 
-    monkeypatch.setattr(needs, "SOURCES", (still,))
-    needs._statement.cache_clear()
+    monkeypatch.setattr(pending, "SOURCES", (still,))
+    pending._pending_statement.cache_clear()
     with pytest.raises(RuntimeError, match="stand still"):
-        needs.count_pending(house["hana"])
+        pending.count_pending(house["hana"])
 
 
 def test_people_of_one_kind_ask_one_kept_statement(house):
-    needs._statement.cache_clear()
+    pending._pending_statement.cache_clear()
     for name in ("hana", "owen"):
         signed_in = replace(house[name], members=frozenset({house[name].member_id}))
-        needs.count_pending(signed_in)
-    assert needs._statement.cache_info().misses == 1
+        pending.count_pending(signed_in)
+    assert pending._pending_statement.cache_info().misses == 1
 
 
 def test_what_home_counts_has_a_badge_beside_its_page(app):
     beside = {entry.count_key for entry in app.extensions["govern_frame"].nav}
-    assert {badge for badge in needs.BADGES.values() if badge not in beside} == set()
+    assert {badge for badge in pending.BADGES.values() if badge not in beside} == set()

@@ -9,9 +9,8 @@ import pytest
 from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.overview.queries.bundle import bundle
-from govern.overview.rules.archive import pack, unpack
-from govern.overview.rules.verification import verify
+from govern.overview.queries.dossier import bundle
+from govern.overview.rules.verification import pack, unpack, verify
 from govern.people.accounts.models import User
 from govern.services.audit.actions import seal
 from govern.services.audit.queries import find_latest_head

@@ -10,11 +10,9 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.overview.queries.bundle import bundle
-from govern.overview.queries.dossier import get_declared_sheet
+from govern.overview.queries.dossier import bundle, get_declared_sheet
 from govern.overview.routes.dossiers import Press
-from govern.overview.rules.archive import unpack
-from govern.overview.rules.verification import verify
+from govern.overview.rules.verification import unpack, verify
 from govern.services.audit.actions import seal
 from govern.services.cluster.models import Cluster, Department
 from govern.tasks.actions.life import assign_task

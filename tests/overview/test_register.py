@@ -12,7 +12,7 @@ from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.overview.queries.register import list_register, register, states_on
 from govern.overview.queries.search import Search, search_everything
-from govern.overview.rules.register import DecisionState
+from govern.overview.rules import DecisionState
 from govern.services.search.rules import excerpt, words_of
 from govern.voting.elections.actions.contests import answer_nomination
 from govern.voting.elections.queries import list_options

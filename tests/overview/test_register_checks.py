@@ -7,7 +7,7 @@ from sqlalchemy import delete, update
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.overview.queries.register_checks import check_register
+from govern.overview.queries.register import check_register
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.actions.annulling import annul_decision
 from govern.voting.votes.actions.declaring import declare

@@ -13,7 +13,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts import rules
-from govern.people.accounts.actions.sessions import forget_expired
+from govern.people.accounts.actions.login import forget_expired
 from govern.people.accounts.models import Appointment, SignInLink, SignInSession, User
 from govern.services.notifications.models import Mail
 from tests import factories

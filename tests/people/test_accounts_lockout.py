@@ -12,7 +12,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import TooManyError
 from govern.people.accounts import rules
-from govern.people.accounts.actions.guards import Visitor, check_password
+from govern.people.accounts.actions.login import Visitor, check_password
 from govern.people.accounts.models import SignInLink, User
 from govern.people.accounts.routes.login import let_in
 from govern.services.notifications.models import Mail

@@ -12,9 +12,8 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts import rules
-from govern.people.accounts.actions.guards import count_attempt
+from govern.people.accounts.actions.login import count_attempt, forget_expired, mail_sign_in_link
 from govern.people.accounts.actions.people import add_user, appoint, end_appointment
-from govern.people.accounts.actions.sessions import forget_expired, mail_sign_in_link
 from govern.people.accounts.models import Appointment, RateWindow, SignInLink, SignInSession, User
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.accounts.queries.signed_in import load_signed_in

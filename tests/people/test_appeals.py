@@ -11,7 +11,7 @@ from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.applications import appeal, conclude, propose_appeal, tell_applicant
-from govern.people.members.actions.retention import forget_contacts
+from govern.people.members.actions.invitations import forget_contacts
 from govern.people.members.actions.status import move_member
 from govern.people.members.models import Application, Member
 from govern.people.members.rules import MemberStatus

@@ -20,7 +20,7 @@ from govern.people.members.actions.people import appoint_representative
 from govern.people.members.actions.register import add_category, add_member, change_member
 from govern.people.members.models import Category, ImportRun, Member, UnitReport
 from govern.people.members.queries.imports import last_run, plan_of
-from govern.people.members.queries.payers import list_payers
+from govern.people.members.queries.membership import list_payers
 from govern.services.cluster.queries import get_cluster
 from tests import factories
 

@@ -15,7 +15,7 @@ from govern.meetings.actions.calling import call_meeting
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.sheets import list_attendance
 from govern.meetings.rules.course import ItemKind
-from govern.overview.queries.needs import list_pending
+from govern.overview.queries.pending import list_pending
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_user, list_seat_holders
 from govern.people.bodies.rules import BodyKind

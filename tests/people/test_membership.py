@@ -14,8 +14,7 @@ from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.applications import add_criterion, conclude
-from govern.people.members.actions.composition import add_minimum
-from govern.people.members.actions.register import add_licence, add_site
+from govern.people.members.actions.register import add_licence, add_minimum, add_site
 from govern.people.members.actions.status import (
     apply_due_changes,
     assign_class,
@@ -25,11 +24,10 @@ from govern.people.members.actions.status import (
     set_by_laws,
 )
 from govern.people.members.models import Application, Category, Member
-from govern.people.members.queries.needs import pending_items
+from govern.people.members.queries.composition import pending_items
 from govern.people.members.queries.register import list_roll
-from govern.people.members.rules import MemberStatus, why_no_vote
-from govern.people.members.rules.rights import ByLaws
-from govern.services.notifications.actions.words import day_text
+from govern.people.members.rules import ByLaws, MemberStatus, why_no_vote
+from govern.services.notifications.actions.queue import day_text
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.votes.actions.casting import cast_ballot

@@ -9,13 +9,12 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
+from govern.people.members.actions.mails import warn_of_licences
 from govern.people.members.actions.register import add_licence, add_site, end_licence
 from govern.people.members.actions.status import assign_class, merge_member, move_member, save_class
-from govern.people.members.actions.warnings import warn_of_licences
 from govern.people.members.models import Licence, Member, Site
-from govern.people.members.queries.composition import list_expiring
+from govern.people.members.queries.composition import list_expiring, pending_items
 from govern.people.members.queries.membership import list_heirs
-from govern.people.members.queries.needs import pending_items
 from govern.people.members.queries.register import list_roll
 from govern.people.members.rules import MemberStatus
 from govern.services.notifications.models import Mail

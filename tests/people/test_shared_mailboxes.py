@@ -14,7 +14,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.people.accounts import keys
-from govern.people.accounts.actions.sessions import make_ballot_link
+from govern.people.accounts.actions.login import make_ballot_link
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.routes.login import find_present
 from govern.services.notifications.models import Mail

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from govern.budgets.rules import Limit, find_breaches, percent, read_share
+from govern.budgets.rules import AgreedLimit, find_breaches, percent, read_share
 from govern.kernel.errors import InputError
 from govern.voting.votes.rules.course import SubjectDraft
 
@@ -17,7 +17,7 @@ HALF = Fraction(1, 2)
 
 def limit(payer=TOURISM, share=None, ceiling=None, cost="", *, on_total=False):
     name = {TOURISM: "Tourism", HEALTH: "Health", None: "Public money"}[payer]
-    return Limit(1, payer, name, cost, on_total, share, ceiling and ceiling * 100, "Agreement 7")
+    return AgreedLimit(1, payer, name, cost, on_total, share, ceiling and ceiling * 100, "Agreement 7")
 
 
 def line(code, own, tourism=0, health=0, cost="promotion"):

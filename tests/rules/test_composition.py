@@ -5,11 +5,27 @@ from datetime import date
 import pytest
 
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.people.members.rules import MemberStatus, day_left
-from govern.people.members.rules.admission import Finding, Share, check_appeal, check_findings, check_reasons
-from govern.people.members.rules.calendar import last_day
-from govern.people.members.rules.composition import Span, both, scope_fits, shortfall_on
-from govern.people.members.rules.rights import Rights, check_notice, late_notice, warning_due, why_no_vote
+from govern.people.members.rules import (
+    MemberStatus,
+    Rights,
+    check_notice,
+    day_left,
+    last_day,
+    late_notice,
+    warning_due,
+    why_no_vote_by_rights,
+)
+from govern.people.members.rules.admission import (
+    Finding,
+    Share,
+    Span,
+    both,
+    check_appeal,
+    check_findings,
+    check_reasons,
+    scope_fits,
+    shortfall_on,
+)
 from govern.tariffs.years import add_months
 
 BEGIN = date(2019, 1, 1)
@@ -117,9 +133,9 @@ def test_appeal_is_in_time_on_the_last_day():
 
 
 def test_guest_members_have_no_vote():
-    said = why_no_vote(Rights("Guest member", votes=False), suspended=False, college="I", category="Clinics")
+    said = why_no_vote_by_rights(Rights("Guest member", votes=False), suspended=False, college="I", category="Clinics")
     assert said.startswith("Members of the class Guest")
-    assert why_no_vote(Rights(), suspended=False, college="I", category="Clinics") == ""
+    assert why_no_vote_by_rights(Rights(), suspended=False, college="I", category="Clinics") == ""
 
 
 def test_notice_and_lateness():

@@ -4,8 +4,7 @@ from datetime import date
 
 import pytest
 
-from govern.people.members.rules.cells import columns_of, understood
-from govern.people.members.rules.intake import Known, plan_import
+from govern.people.members.rules.importing import Known, columns_of, plan_import, understood
 from govern.tables.sheet import read_sheet
 
 TODAY = date(2026, 12, 18)

@@ -10,7 +10,7 @@ from govern.extensions import db
 from govern.finance.dues.actions.tariffs import adopt_tariff
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.overview.rules.setup import Counts, is_over, steps_of
+from govern.overview.rules import Counts, is_over, steps_of
 from govern.people.accounts.models import Appointment
 from govern.people.members.models import Member
 from govern.services.audit.models import AuditEntry

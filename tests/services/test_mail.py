@@ -20,9 +20,8 @@ from govern.config import SettingsError
 from govern.extensions import db
 from govern.kernel import clock
 from govern.services.jobs.rules import wait_before_next
-from govern.services.notifications.actions.composing import Letterhead, compose
 from govern.services.notifications.actions.queue import claim, mark_failed, queue_mail
-from govern.services.notifications.actions.sending import read_server, send_due
+from govern.services.notifications.actions.sending import Letterhead, compose, read_server, send_due
 from govern.services.notifications.models import Mail
 from govern.services.notifications.rules import LEASE, MOST_TRIES, WIPED
 

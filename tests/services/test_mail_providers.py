@@ -22,7 +22,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.services.audit.models import AuditEntry
-from govern.services.notifications.actions import signing_in
+from govern.services.notifications.actions import sending
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
@@ -102,8 +102,8 @@ def provider(request, monkeypatch):
     with HTTPServer(("127.0.0.1", 0), Tokens) as tokens:
         tokens.provider = found
         monkeypatch.setenv("no_proxy", "127.0.0.1")
-        monkeypatch.setattr(signing_in, "MICROSOFT_SERVER", f"127.0.0.1:{found.port}")
-        monkeypatch.setattr(signing_in, "TOKEN_URL", f"http://127.0.0.1:{tokens.server_port}/{{tenant}}/token")
+        monkeypatch.setattr(sending, "MICROSOFT_SERVER", f"127.0.0.1:{found.port}")
+        monkeypatch.setattr(sending, "TOKEN_URL", f"http://127.0.0.1:{tokens.server_port}/{{tenant}}/token")
         threading.Thread(target=tokens.serve_forever, args=[0.01]).start()
         mails.start()
         yield found

@@ -17,7 +17,7 @@ from govern import areas
 from govern.cli import work
 from govern.extensions import db
 from govern.kernel import clock
-from govern.people.accounts.actions.sessions import mail_sign_in_link
+from govern.people.accounts.actions.login import mail_sign_in_link
 from govern.people.accounts.models import User
 from govern.people.installation.queries import list_signs
 from govern.services.notifications.actions import sending

@@ -16,9 +16,8 @@ from govern.meetings.actions.agenda import add_item, attach_vote
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.queries.sheets import get_meeting, list_items
 from govern.meetings.rules.course import ItemKind
-from govern.overview.queries.bundle import bundle
-from govern.overview.rules.archive import pack, unpack
-from govern.overview.rules.verification import verify
+from govern.overview.queries.dossier import bundle
+from govern.overview.rules.verification import pack, unpack, verify
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.queries import check_papers, find_place

@@ -10,7 +10,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import Mail
-from govern.standards.actions.following import follow_commitments
+from govern.standards.actions.evidence import follow_commitments
 from govern.standards.models import Standard
 from tests import factories as make
 from tests.standards.test_evidence import add, file

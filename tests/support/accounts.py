@@ -7,7 +7,7 @@ from argon2 import PasswordHasher
 
 from govern.extensions import db
 from govern.people.accounts import keys
-from govern.people.accounts.actions.sessions import open_session
+from govern.people.accounts.actions.login import open_session
 from tests import factories
 
 PASSWORD = "seven quiet harbours"

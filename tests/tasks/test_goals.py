@@ -13,7 +13,7 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.meetings.actions.agenda import plan_meeting
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.queries.sheets import list_items
-from govern.overview.queries.needs import list_pending
+from govern.overview.queries.pending import list_pending
 from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import Mail
 from govern.tasks.actions import goals

@@ -9,11 +9,10 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.overview.queries.bundle import bundle
+from govern.overview.queries.dossier import bundle
 from govern.overview.queries.register import states_on
-from govern.overview.rules.archive import pack, unpack
-from govern.overview.rules.register import DecisionState
-from govern.overview.rules.verification import verify
+from govern.overview.rules import DecisionState
+from govern.overview.rules.verification import pack, unpack, verify
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.reviews import queries as reviews
 from govern.reviews.actions.answering import answer, ask, reply

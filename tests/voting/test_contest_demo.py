@@ -9,9 +9,8 @@ from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes, sha256_hex
 from govern.kernel.errors import InputError
 from govern.kernel.texts import in_fours
-from govern.overview.queries.bundle import bundle
-from govern.overview.rules.archive import pack, unpack
-from govern.overview.rules.verification import verify
+from govern.overview.queries.dossier import bundle
+from govern.overview.rules.verification import pack, unpack, verify
 from govern.services.audit.actions import seal
 from govern.voting.elections.queries import get_contest, plan_seats, tally_of
 from govern.voting.secret_ballots.queries import list_receipts

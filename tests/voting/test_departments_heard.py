@@ -9,7 +9,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
-from govern.overview.queries.needs import list_pending
+from govern.overview.queries.pending import list_pending
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.discussion.actions import comments as discussion

@@ -13,11 +13,9 @@ from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
 from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.rules.course import ItemKind
-from govern.overview.queries.bundle import bundle
-from govern.overview.queries.needs import list_pending
-from govern.overview.rules.archive import unpack
-from govern.overview.rules.proxy_verification import proxy_faults
-from govern.overview.rules.verification import verify
+from govern.overview.queries.dossier import bundle
+from govern.overview.queries.pending import list_pending
+from govern.overview.rules.verification import proxy_faults, unpack, verify
 from govern.people.accounts.models import Appointment
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import seal

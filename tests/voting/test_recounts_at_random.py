@@ -9,9 +9,8 @@ from hypothesis import strategies as st
 
 from govern.counting.command import run
 from govern.extensions import db
-from govern.overview.queries.bundle import bundle
-from govern.overview.rules.archive import unpack
-from govern.overview.rules.verification import verify
+from govern.overview.queries.dossier import bundle
+from govern.overview.rules.verification import unpack, verify
 from govern.services.audit.actions import seal
 from govern.voting.bylaws.rules.choices import ONE_SEAT
 from govern.voting.elections.actions.marking import cast_content

@@ -15,10 +15,9 @@ from govern.meetings.actions.outcomes import note_outcome
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.sheets import list_items
 from govern.meetings.rules.course import Mark, Outcome
-from govern.overview.queries.bundle import bundle
-from govern.overview.rules.archive import unpack
-from govern.overview.rules.room_verification import room_faults
-from govern.overview.rules.verification import verify
+from govern.overview.queries.dossier import bundle
+from govern.overview.rules.verification import unpack, verify
+from govern.overview.rules.vote_verification import room_faults
 from govern.people.accounts.models import User
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.actions import ask_yearly, confirm

@@ -13,7 +13,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
-from govern.services.audit.queries.payloads import read_afterwards
+from govern.services.audit.queries import read_afterwards
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.queries import get_profile
 from govern.voting.bylaws.rules.terms import SecondCall, Terms

@@ -15,7 +15,7 @@ from govern.finance.dues.models import Tariff, TariffDraft
 from govern.finance.dues.queries.payers import document_of
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
-from govern.people.accounts.actions.privacy import confirm_erasure, request_erasure
+from govern.people.accounts.actions.closing import confirm_erasure, request_erasure
 from govern.people.members.actions.applications import complete, propose
 from govern.people.members.models import Application, Member
 from govern.services.attachments.models import Attachment

@@ -4,8 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 from fractions import Fraction
 
-from govern.budgets.queries.limits import find_public_limit, measure_reviewed
-from govern.budgets.queries.lines import BUDGET_LINE
+from govern.budgets.queries import BUDGET_LINE, find_public_limit, measure_reviewed
 from govern.budgets.rules import percent
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _

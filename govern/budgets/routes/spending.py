@@ -1,33 +1,53 @@
-"""A line with its orders and costs, what a cost was for, and payments on held lines."""
+"""What was spent: orders, costs, payments on held lines, and the statements of departments."""
 
+from datetime import date
+from json import loads
 from typing import Any
 
-from flask import redirect, url_for
+from flask import make_response, redirect, request, url_for
 from flask_babel import gettext as _
 from sqlalchemy import Row
 from werkzeug.wrappers import Response
 
 from govern.budgets import actions, rules
-from govern.budgets.actions import why_held
+from govern.budgets import queries as budgets_queries
+from govern.budgets.actions import send_statement, why_held
 from govern.budgets.forms import PROOF_NAMES, CostForm, OrderForm
-from govern.budgets.models import Booking, Order
-from govern.budgets.queries import spending as queries
-from govern.budgets.queries.held import Held, find_notice, get_held
-from govern.budgets.queries.spending import Place
+from govern.budgets.models import Booking, Order, Statement
+from govern.budgets.queries import (
+    Account,
+    Held,
+    Place,
+    find_notice,
+    get_account,
+    get_held,
+    get_proof,
+    get_statement,
+    list_claims,
+    was_told,
+)
 from govern.budgets.routes import bp
-from govern.budgets.rules import PROOFS, may_read_held, proof_key
+from govern.budgets.rules import PROOFS, may_read_account, may_read_held, proof_key
+from govern.finance.invoices.queries.billing import sender_on
 from govern.finance.ledger.forms import offer_use
 from govern.finance.ledger.rules import Use, may_read_books
-from govern.services.attachments.queries import list_papers
-from govern.services.cluster.queries import get_cluster
+from govern.services.attachments.queries import list_papers, papers_of
+from govern.services.attachments.rules import Holder
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.queries import content_of, get_file
+from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
+from govern.web.documents import render_document, render_print
 from govern.web.forms import PlainForm, attempt, flash_message, run_and_flash, text_value
 from govern.web.pages import page
+from govern.web.pdf import Attachment, Document
+
+# --- A line with its orders and costs, what a cost was for, and payments on held lines.
 
 
 @bp.get("/lines/<string:line_id>")
-@allow(may_read_books, line=queries.get_place)
+@allow(may_read_books, line=budgets_queries.get_place)
 def line(line: Place) -> Response:
     """Planned, ordered, spent and left, with every order and cost."""
     return _line(line, OrderForm(formdata=None))
@@ -38,9 +58,9 @@ def _line(place: Place, form: OrderForm) -> Response:
         "budgets/line.html",
         form=form,
         place=place,
-        usage=queries.list_usage(place.year, [place.line])[place.line.code],
-        orders=queries.list_orders(place.year, place.line.code),
-        costs=queries.list_costs(place),
+        usage=budgets_queries.list_usage(place.year, [place.line])[place.line.code],
+        orders=budgets_queries.list_orders(place.year, place.line.code),
+        costs=budgets_queries.list_costs(place),
         held=why_held(place.line),
         currency=get_cluster().currency,
         manages=rules.may_manage(actor()),
@@ -48,14 +68,14 @@ def _line(place: Place, form: OrderForm) -> Response:
 
 
 @bp.post("/lines/<string:line_id>/orders")
-@allow(rules.may_manage, line=queries.get_place)
+@allow(rules.may_manage, line=budgets_queries.get_place)
 def place_order(line: Place) -> Response:
     """Record an order on it."""
     form = OrderForm()
     if form.validate_on_submit() and attempt(form, lambda: _order(line, form)):
         flash_message(_("The order is recorded. Choose it when you book the bill."))
         return redirect(url_for(".line", line_id=line.id), code=303)
-    return _line(queries.get_place(line.id), form)
+    return _line(budgets_queries.get_place(line.id), form)
 
 
 def _order(place: Place, form: OrderForm) -> Order:
@@ -66,7 +86,7 @@ def _order(place: Place, form: OrderForm) -> Order:
 
 
 @bp.post("/orders/<int:order_id>/end")
-@allow(rules.may_manage, order=queries.get_order)
+@allow(rules.may_manage, order=budgets_queries.get_order)
 def end_order(order: Order) -> Response:
     """What nobody billed of it is free again."""
     place = f"{order.year}-{order.line}"
@@ -77,12 +97,12 @@ def end_order(order: Order) -> Response:
 
 
 @bp.get("/costs/<int:cost_id>")
-@allow(may_read_books, cost=queries.get_cost)
+@allow(may_read_books, cost=budgets_queries.get_cost)
 def cost(cost: Row[Any]) -> Response:
     """What a cost was for."""
     if not (booking := cost.Booking):
         return _cost(cost, CostForm(formdata=None))
-    line, order = f"{queries.LINE}:{booking.year}-{booking.line}", f"{queries.ORDER}:{booking.order_id}"
+    line, order = f"{budgets_queries.LINE}:{booking.year}-{booking.line}", f"{budgets_queries.ORDER}:{booking.order_id}"
     return _cost(cost, CostForm(formdata=None, obj=booking, use=order if booking.order_id else line))
 
 
@@ -90,19 +110,19 @@ def _cost(cost: Row[Any], form: CostForm) -> Response:
     manages, keys = rules.may_manage(actor()), {proof: proof_key(cost.id, proof) for proof in PROOFS}
     papers = list_papers("proof", list(keys.values()))
     proofs = [(PROOF_NAMES[proof], key, papers.get(key, [])) for proof, key in keys.items()]
-    form.use.choices = offer_use(queries.offer_lines() if manages else [])
+    form.use.choices = offer_use(budgets_queries.offer_lines() if manages else [])
     return page("budgets/cost.html", form=form, cost=cost, manages=manages, proofs=proofs)
 
 
 @bp.post("/costs/<int:cost_id>")
-@allow(rules.may_manage, cost=queries.get_cost)
+@allow(rules.may_manage, cost=budgets_queries.get_cost)
 def assign_cost(cost: Row[Any]) -> Response:
     """Give it a line, or another one."""
     form, key = CostForm(), cost.id
     if form.validate_on_submit() and attempt(form, lambda: _assign(key, form)):
         flash_message(_("The cost belongs to this line now."))
         return redirect(url_for(".cost", cost_id=key), code=303)
-    return _cost(queries.get_cost(key), form)
+    return _cost(budgets_queries.get_cost(key), form)
 
 
 def _assign(leg_id: int, form: CostForm) -> Booking:
@@ -126,3 +146,84 @@ def note_held(cost: Held) -> Response:
         actions.note_held(actor(), notice)
         flash_message(_("Saved."))
     return redirect(url_for("overview.home"), code=303)
+
+
+# --- What a department has used, owes and paid.
+
+TEMPLATE = "budgets/statement.html"
+
+
+@bp.get("/departments/<int:department_id>")
+@allow(may_read_account, department=get_account)
+def account(department: Account) -> Response:
+    """Promised, paid, used and owed, with every statement."""
+    manages = rules.may_manage(actor())
+    return page("budgets/account.html", account=department, manages=manages, currency=get_cluster().currency)
+
+
+@bp.get("/departments/<int:department_id>/next")
+@allow(rules.may_manage)
+def next_statement(department_id: int) -> Response:
+    """The costs the department was not told of yet; those that are in doubt are left out."""
+    return _next(department_id, PlainForm(formdata=None))
+
+
+def _next(department_id: int, form: PlainForm) -> Response:
+    claims = list_claims(department_id, today_here())
+    return page("budgets/next_statement.html", form=form, claims=claims, department_id=department_id, names=PROOF_NAMES)
+
+
+@bp.post("/departments/<int:department_id>/next")
+@allow(rules.may_manage, department=get_account)
+def send(department: Account) -> Response:
+    """Tell it of those that were chosen."""
+    form, key = PlainForm(), department.department_id
+    chosen = {int(cost) for cost in request.form.getlist("cost") if cost.isdecimal()}
+    if form.validate_on_submit() and attempt(
+        form, lambda: send_statement(actor(), department, until=today_here(), chosen=chosen)
+    ):
+        flash_message(_("The statement is sent. Costs you left out are proposed again next time."))
+        return redirect(url_for(".account", department_id=key), code=303)
+    return _next(key, form)
+
+
+def _context(statement: Statement) -> dict[str, Any]:
+    cluster = get_cluster()
+    context = {"told": loads(statement.content), "sender": sender_on(statement.to_on), "statement": statement}
+    context |= {"names": PROOF_NAMES, "read_day": date.fromisoformat}
+    return context | {"language": cluster.locale, "currency": cluster.currency}
+
+
+@bp.get("/statements/<int:statement_id>")
+@allow(may_read_account, statement=get_statement)
+def statement(statement: Statement) -> Response:
+    """The statement as it was sent, to be read and printed."""
+    return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **_context(statement)))
+
+
+@bp.get("/statements/<int:statement_id>/pdf")
+@allow(may_read_account, statement=get_statement)
+def statement_pdf(statement: Statement) -> Response:
+    """The same as one PDF that holds the proofs."""
+    context = _context(statement)
+    files = [get_file(key) for key in sorted({key for cost in context["told"]["costs"] for key in cost["files"]})]
+    proofs = [Attachment(f"{file.id}-{file.name}", content_of(file), file.name, "Supplement") for file in files]
+    document = Document(render_document(TEMPLATE, **context), proofs)
+    return send_pdf(document, f"statement-{statement.id}", url_for(".statement", statement_id=statement.id))
+
+
+def _why_fixed(found: Any) -> str:
+    fixed = was_told(found[0].id) and papers_of("proof", proof_key(found[0].id, found[1]))
+    return _("This proof is part of a statement to a department. It cannot be removed.") if fixed else ""
+
+
+PROOF_HOLDER = Holder(
+    find=get_proof,
+    lock=get_proof,
+    reads=lambda actor, _found: may_read_books(actor),
+    adds=lambda actor, _found: rules.may_manage(actor),
+    fixed=_why_fixed,
+    name=lambda found: str(found[0].text),
+    href=lambda found: url_for("budgets.cost", cost_id=found[0].id),
+)
+"""Papers that prove a cost, as govern.services.attachments asks about them."""

@@ -29,8 +29,7 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules import DirectDebit
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
-from govern.people.members.queries.addresses import member_address
-from govern.people.members.queries.register import member_card
+from govern.people.members.queries.register import member_address, member_card
 
 LONGEST_CODE = 30
 """So much of a member's code fits into the reference of a mandate."""

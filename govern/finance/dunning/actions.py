@@ -53,8 +53,7 @@ from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, get_cluster, in_cluster_language
 from govern.services.jobs.actions import enqueue
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import link
+from govern.services.notifications.actions.queue import link, queue_mail
 
 SEND_JOB = "dunning.send"
 LONGEST = 200

@@ -47,12 +47,11 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.texts import in_fours
 from govern.people.accounts.rules import capacity_key
-from govern.people.members.queries.addresses import member_address
+from govern.people.members.queries.register import member_address
 from govern.services.audit.actions import record
 from govern.services.cluster.actions import draw_number
 from govern.services.cluster.queries import translated_for
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import link
+from govern.services.notifications.actions.queue import link, queue_mail
 
 # --- Who bills: what stands on invoices about the cluster.
 

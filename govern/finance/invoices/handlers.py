@@ -15,7 +15,7 @@ from govern.finance.invoices.rules import FILE_NAME, Sender, facturx_metadata, m
 from govern.kernel.errors import RuleBrokenError
 from govern.services.cluster.queries import get_cluster, translated_for
 from govern.services.files.actions import Maker, Part, Step
-from govern.services.notifications.actions.composing import Enclosure
+from govern.services.notifications.actions.sending import Enclosure
 from govern.web import formats, pdf
 from govern.web.documents import render_document, render_print
 

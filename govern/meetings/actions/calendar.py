@@ -11,7 +11,7 @@ from govern.meetings.models import Meeting
 from govern.meetings.queries.sheets import get_meeting
 from govern.people.bodies.queries import get_body_by_id
 from govern.services.cluster.queries import get_cluster
-from govern.services.notifications.actions.composing import Enclosure
+from govern.services.notifications.actions.sending import Enclosure
 
 if TYPE_CHECKING:
     from icalendar import Event

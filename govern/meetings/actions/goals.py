@@ -17,7 +17,7 @@ from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.queries import papers_of
 from govern.services.cluster.queries import translated_for
-from govern.services.notifications.actions.words import day_text
+from govern.services.notifications.actions.queue import day_text
 from govern.tasks.models import Task
 from govern.tasks.queries import list_missed
 

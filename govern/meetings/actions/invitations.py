@@ -17,8 +17,7 @@ from govern.meetings.rules.quorum import Needed
 from govern.people.accounts.queries.people import list_holders
 from govern.services.attachments.queries import papers_of
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import day_text, link, zone_text
+from govern.services.notifications.actions.queue import day_text, link, queue_mail, zone_text
 from govern.services.notifications.rules import Words
 
 Letter = Callable[[Participant], Words]

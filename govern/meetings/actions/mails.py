@@ -15,8 +15,7 @@ from govern.meetings.rules.course import Participant
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_holders
 from govern.services.cluster.queries import today_here, translated_for
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import day_text, link
+from govern.services.notifications.actions.queue import day_text, link, queue_mail
 from govern.services.notifications.rules import Words
 from govern.tasks.queries import list_kept
 from govern.voting.votes.queries.papers import seat_holder

@@ -15,8 +15,7 @@ from govern.people.accounts.queries.people import get_user
 from govern.people.bodies.models import Body
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import translated_for
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import link
+from govern.services.notifications.actions.queue import link, queue_mail
 
 
 def propose_item(actor: Actor, body: Body, *, title: str, purpose: str) -> Proposal:

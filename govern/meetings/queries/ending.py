@@ -11,7 +11,7 @@ from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.sheets import MeetingDetail, get_sheet, list_attendance
 from govern.meetings.rules.course import MinutesState
 from govern.meetings.rules.ending import who_presided
-from govern.people.accounts.queries.posts import list_posts_of
+from govern.people.accounts.queries.terms import list_posts_of
 from govern.services.cluster.queries import today_here
 
 

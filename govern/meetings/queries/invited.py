@@ -14,7 +14,7 @@ from govern.meetings.queries.register import vote_of
 from govern.meetings.queries.sheets import MeetingDetail, list_attendance
 from govern.meetings.rules.course import Answer, Participant
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.posts import list_voting_posts
+from govern.people.accounts.queries.terms import list_voting_posts
 from govern.people.accounts.rules import capacity_key
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind

@@ -19,7 +19,7 @@ from govern.meetings.queries.sheets import (
 )
 from govern.meetings.rules.course import MinutesState, Outcome
 from govern.meetings.rules.minutes import minutes_hash
-from govern.services.audit.queries.payloads import compare_with_entries
+from govern.services.audit.queries import compare_with_entries
 from govern.voting.votes.queries.embedding import list_embedded
 from govern.voting.votes.queries.records import VoteDetail
 from govern.voting.votes.rules.course import VoteState

@@ -16,7 +16,7 @@ from govern.meetings.queries.sheets import MeetingDetail
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.course import ItemKind, MeetingState, MinutesState, Outcome
 from govern.services.cluster.queries import get_cluster, translated_for
-from govern.services.notifications.actions.words import day_text
+from govern.services.notifications.actions.queue import day_text
 from govern.tasks.models import Task
 from govern.tasks.queries import came_from, list_readable, list_told
 from govern.tasks.rules import TaskState

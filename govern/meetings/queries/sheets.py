@@ -18,7 +18,7 @@ from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correctio
 from govern.meetings.queries.guard import objections_of
 from govern.meetings.queries.reading import SOURCE, closed_items, hidden_items
 from govern.meetings.rules.course import MeetingState, MinutesState, Presence, state_of
-from govern.people.accounts.queries.belonging import has_left
+from govern.people.accounts.queries.signed_in import has_left
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.queries import Line as PaperLine

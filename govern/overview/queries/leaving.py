@@ -9,7 +9,7 @@ from sqlalchemy import nulls_last, select, union_all
 from govern.extensions import db
 from govern.meetings.queries.lists import held_by as meetings_held_by
 from govern.overview import signals
-from govern.people.accounts.queries.leaving import people_of
+from govern.people.accounts.queries.terms import people_of
 from govern.people.bodies.queries import held_by as seats_held_by
 from govern.tasks.queries import held_by as tasks_held_by
 from govern.voting.elections.queries import held_by as elections_held_by

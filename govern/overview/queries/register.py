@@ -1,25 +1,37 @@
 """The register of decisions with the state of each, as its reader may search it."""
 
-from collections.abc import Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
+from json import loads
 from typing import Any
 
 from sqlalchemy import ColumnElement, Row, Select, or_, select
 
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.kernel.canonical import canonical_text, sha256_hex
+from govern.kernel.findings import Finding
 from govern.overview.queries.search import readable
-from govern.overview.rules.register import BY_ACT, BY_REVIEW, DecisionState, state_of
+from govern.overview.rules import BY_ACT, BY_REVIEW, DecisionState, state_of
+from govern.overview.rules.verification import signs
+from govern.overview.rules.vote_verification import REGISTER_ACTIONS, Entered, register_faults
 from govern.reviews.queries import effect_is, states_of
 from govern.reviews.rules import Effect
+from govern.services.audit.queries import read_payloads
+from govern.services.cluster.queries import get_cluster
 from govern.services.search.queries import DOCUMENT, hits
 from govern.services.search.rules import words_of
+from govern.voting.bylaws.rules.schedule import last_moment
 from govern.voting.votes.models import Decision
+from govern.voting.votes.queries.life import find_annulment, find_certificate
 from govern.voting.votes.queries.papers import Barred, barred_for
+from govern.voting.votes.queries.records import VoteDetail, sheet_statement
 from govern.voting.votes.queries.recounts import with_corrections
 from govern.voting.votes.queries.register import (
     Mark,
     RegisterFilter,
+    acts_of,
     is_annulled,
     list_newest,
     marks_of,
@@ -107,3 +119,74 @@ def _states(decisions: Sequence[Decision], marks: Mapping[int, Mark]) -> Mapping
         )
         for decision in decisions
     }
+
+
+# --- What became of a decision, as an export holds it.
+
+
+def register_told(decision: Decision) -> dict[str, object]:
+    """What became of the decision since: its annulment, and the entries of the register about it."""
+    annulment = find_annulment(decision.id)
+    acts = [
+        {
+            "id": line.act.id,
+            "decision": line.number,
+            "kind": line.act.kind,
+            "by": line.by_number,
+            "ends": line.act.ends_id,
+            "effective_on": line.act.effective_on,
+            "ends_on": line.act.ends_on,
+            "reason": line.act.reason,
+            "recorded_at": line.act.recorded_at,
+            "recorded_by": line.act.recorded_by,
+        }
+        for line in acts_of(decision.id)
+    ]
+    if annulment is None:
+        return {"annulment": None, "acts": acts}
+    told = {name: getattr(annulment, name) for name in ("annulled_at", "annulled_by", "reason")}
+    return {"annulment": told | {"effects": annulment.effects.splitlines()}, "acts": acts}
+
+
+# --- Self-check that ``govern check`` runs over what the register says of decisions.
+
+CERTIFIED = "decision.certified"
+
+
+def check_register() -> Finding:
+    """Each decision is what was certified; its annulment, and what it became, are in the audit log."""
+    logged: defaultdict[int, list[Entered]] = defaultdict(list)
+    for entry in read_payloads((CERTIFIED, *REGISTER_ACTIONS)):
+        logged[int(entry["object"][1])].append((entry["action"], entry["with"]["after"]))
+    statement = sheet_statement().where(Decision.id.is_not(None)).order_by(Decision.id)
+    sheets = [VoteDetail.of(row) for row in db.session.execute(statement)]
+    faults = [fault for sheet in sheets if sheet.decision for fault in _faults(sheet, sheet.decision, logged)]
+    return Finding("decisions: certificate and register as in the audit log", len(sheets), faults)
+
+
+def _faults(sheet: VoteDetail, decision: Decision, logged: Mapping[int, list[Entered]]) -> Iterator[str]:
+    entries = logged.get(decision.id, [])
+    if not _is_certified(sheet, decision, dict(entries).get(CERTIFIED)):
+        yield f"Decision {decision.number}: it is not what its certificate in the audit log says."
+    told = loads(canonical_text(register_told(decision)))
+    yield from (f"Decision {decision.number}: {fault}" for fault in register_faults(told, decision.number, entries))
+    closed = sheet.vote.closes_at
+    if closed is None or decision.decided_at not in {closed, last_moment(closed, get_cluster().zone)}:
+        yield f"Decision {decision.number}: it is not dated by the end of its vote."
+    if (sheet.vote.annulled_at is None) != (told["annulment"] is None):
+        yield f"Decision {decision.number}: its vote and the register do not agree on whether it was annulled."
+
+
+def _is_certified(sheet: VoteDetail, decision: Decision, entry: Mapping[str, Any] | None) -> bool:
+    """Whether its certificate is the one in the log, signed, and says the same. Decisions of old may have none."""
+    kept = find_certificate(decision.id)
+    if kept is None or entry is None:
+        return kept is None and entry is None
+    data, document = kept.document.encode(), loads(kept.document)
+    same = {name: getattr(decision, name) for name in ("number", "title", "outcome", "result_hash", "declared_by")}
+    same |= {"declared_at": decision.declared_at, "closed_at": sheet.vote.closes_at, "vote": sheet.vote.id}
+    return (
+        sha256_hex(data) == entry["certificate_hash"]
+        and signs(bytes.fromhex(kept.public_key), bytes.fromhex(kept.signature), data)
+        and all(document[name] == value for name, value in loads(canonical_text(same)).items())
+    )

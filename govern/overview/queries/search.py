@@ -1,6 +1,6 @@
 """One search over everything this person may see: of each kind the newest first."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -28,20 +28,59 @@ from sqlalchemy import (
 from govern.database import Instant, in_year
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.meetings.models import Meeting
+from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.lists import readable_items, readable_meetings
-from govern.overview.queries.objects import open_objects
-from govern.people.bodies.models import Body
+from govern.meetings.queries.reading import conflicted_items
+from govern.people.bodies.models import Body, Seat
 from govern.people.members.queries.register import member_card
+from govern.reviews.models import Review
+from govern.reviews.queries import readable_reviews
 from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import get_cluster
 from govern.services.search.queries import DOCUMENT, hits
 from govern.services.search.rules import excerpt, words_of
-from govern.tasks.queries import found_tasks
+from govern.tasks.queries import Sources, found_tasks, readable_tasks
 from govern.texts import plain
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.papers import Barred, barred_for
 from govern.voting.votes.queries.register import readable_votes
+
+# --- Which objects somebody may open, by kind: what the pages show, for the log and for all that hangs on them.
+
+
+def open_objects(actor: Actor, barred: Barred | None = None) -> Sources:
+    """Kind -> keys of the objects that the actor may open, and of those in which it has a conflict of interest.
+
+    Kinds that are missing here are open to nobody but the secretariat and the auditor.
+    """
+    barred = barred or barred_for(actor)
+    conflicts = sorted(barred.grounds)
+    return Sources(
+        open={
+            "vote": readable_votes(actor).where(Vote.id.not_in(barred.votes)),
+            "decision": select(Decision.id).where(Decision.vote_id.not_in(barred.votes)),
+            "review": readable_reviews(actor, barred),
+            "meeting": readable_meetings(actor),
+            "agenda_item": readable_items(actor, barred),
+            "body": select(Body.id),
+            "seat": select(Seat.id),
+        },
+        conflicts={
+            "vote": select(Vote.id).where(Vote.id.in_(conflicts)),
+            "decision": select(Decision.id).where(Decision.vote_id.in_(conflicts)),
+            "review": select(Review.id).join(Decision).where(Decision.vote_id.in_(conflicts)),
+            "agenda_item": select(AgendaItem.id).where(conflicted_items(barred)),
+        },
+    )
+
+
+def open_with_tasks(actor: Actor) -> Mapping[str, Select[int]]:
+    """What the actor may open, with the tasks that came from it."""
+    found = open_objects(actor)
+    return {**found.open, "task": readable_tasks(actor, found)}
+
+
+# --- One search over everything this person may see: of each kind the newest first.
 
 SHORTEST = 2
 EACH, MOST = 10, 200

@@ -1,14 +1,16 @@
-"""One person's calendar: its meetings, the closings of its votes, and the days on which its tasks are due."""
+"""What somebody is sent: reminders and the private calendar."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import UTC, timedelta
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
-from flask import Response, url_for
+from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
+from werkzeug.wrappers import Response as Redirect
 
 from govern.config import address
+from govern.extensions import csrf
 from govern.kernel import clock
 from govern.kernel.actor import VOTING_ROLES, Role
 from govern.kernel.errors import NotFoundError
@@ -16,10 +18,13 @@ from govern.meetings.actions.calendar import event_of
 from govern.meetings.queries.invited import list_own_meetings
 from govern.overview.routes import bp
 from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.queries.posts import list_posts_of
+from govern.people.accounts.queries.terms import list_posts_of
+from govern.people.accounts.rules import is_signed_in
 from govern.people.bodies.queries import get_seat
 from govern.services.cluster.queries import get_cluster, translated_for
-from govern.services.notifications.actions import preferences
+from govern.services.notifications.actions import queue
+from govern.services.notifications.forms import MEANINGS, NAMES, MailsForm
+from govern.services.notifications.rules import MailKind
 from govern.tasks.models import Task
 from govern.tasks.queries import list_kept, list_owed
 from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, Owner
@@ -27,7 +32,11 @@ from govern.voting.vote_reminders.queries import count_extensions, list_closings
 from govern.voting.votes.queries.papers import seat_holder
 from govern.voting.votes.queries.records import VoteDetail, get_sheet
 from govern.voting.votes.rules.access import may_see
-from govern.web.access import allow, public
+from govern.web.access import actor, allow, public
+from govern.web.forms import flash_message
+from govern.web.pages import page
+
+# --- One person's calendar: its meetings, the closings of its votes, and the days on which its tasks are due.
 
 if TYPE_CHECKING:
     from icalendar import Event
@@ -50,7 +59,7 @@ def closing(vote: VoteDetail) -> Response:
 @public("Whoever holds a person's private calendar address may read its days")
 def calendar(token: str) -> Response:
     """What its owner is called to; what is withdrawn or cancelled is struck out."""
-    cluster, owner = get_cluster(), get_user(preferences.feed_owner(token))
+    cluster, owner = get_cluster(), get_user(queue.feed_owner(token))
     posts = list_posts_of(owner.id, clock.today(cluster.zone), tuple(Role))
     voting = [post for post in posts if post.role in VOTING_ROLES]
     members, seats = ([key for post in voting if (key := getattr(post, name))] for name in ("member_id", "seat_id"))
@@ -138,3 +147,63 @@ def _calendar(events: "Iterable[Event]", name: str) -> Response:
     response = Response(bytes(found.to_ical()), mimetype="text/calendar")
     response.headers["Content-Disposition"] = f"attachment; filename={name}"
     return response
+
+
+# --- What somebody is sent: reminders, the private calendar, and the way out of both without signing in.
+
+
+@bp.get("/reminders")
+@allow(is_signed_in)
+def reminders() -> Response:
+    """What is sent to this person, and its calendar."""
+    me = actor().user_id
+    feed = queue.feed_address(me)
+    form = MailsForm(kinds=[kind.value for kind in set(MailKind) - queue.list_unwanted(me)])
+    return page("overview/reminders.html", form=form, meanings=MEANINGS, feed=feed)
+
+
+@bp.post("/reminders")
+@allow(is_signed_in)
+def reminders_update() -> Redirect:
+    """Choose the kinds of mails."""
+    queue.choose_mails(actor().user_id, {kind for kind in MailKind if kind.value in (MailsForm().kinds.data or ())})
+    flash_message(_("Saved."))
+    return redirect(url_for(".reminders"), code=303)
+
+
+@bp.post("/reminders/calendar")
+@allow(is_signed_in)
+def feed_update() -> Redirect:
+    """A new calendar address, or none."""
+    if request.form.get("feed") == "off":
+        queue.end_feed(actor().user_id)
+        flash_message(_("The calendar address does not work any more."))
+    else:
+        queue.renew_feed(actor().user_id)
+        flash_message(_("Your calendar address is ready. An earlier one does not work any more."))
+    return redirect(url_for(".reminders"), code=303)
+
+
+@bp.get("/unsubscribe/<token>")
+@public("Whoever holds the link from a mail may do what it offers")
+def unsubscribe(token: str) -> Response:
+    """One button."""
+    user_id, kinds = queue.unsubscriber(token)
+    return page("overview/unsubscribe.html", token=token, kinds=_names(kinds - queue.list_unwanted(user_id)))
+
+
+@bp.post("/unsubscribe/<token>")
+@public("Whoever holds the link from a mail may do what it offers")
+def unsubscribe_create(token: str) -> Response:
+    """No more mails of this kind for the person the address was made for."""
+    user_id, kinds = queue.unsubscriber(token)
+    queue.choose_mails(user_id, set(MailKind) - queue.list_unwanted(user_id) - kinds)
+    return page("overview/unsubscribe.html", token=token, kinds=[])
+
+
+def _names(kinds: Collection[MailKind]) -> list[str]:
+    return [str(name) for kind, name in NAMES.items() if kind in kinds]
+
+
+# Mail programs send this by themselves (RFC 8058) and know no token of ours; the signed address says for whom.
+csrf.exempt(unsubscribe_create)

@@ -1,5 +1,6 @@
 """One decision with everything around it: as a page, on paper, and as the PDF that exports hold."""
 
+import json
 from collections.abc import Callable, Sequence
 from json import loads
 from typing import Any, NamedTuple
@@ -13,16 +14,24 @@ from govern.extensions import db
 from govern.finance.invoices.queries.billing import sender_on
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.errors import NotFoundError
 from govern.overview import rules, signals
-from govern.overview.queries.dossier import Declared, Dossier, decision_of, get_declared, load_dossier
+from govern.overview.queries.dossier import (
+    Declared,
+    Dossier,
+    bundle,
+    decision_of,
+    get_declared,
+    get_declared_sheet,
+    load_dossier,
+)
 from govern.overview.routes import bp
-from govern.overview.routes.acts import ACTS
-from govern.overview.routes.words import EFFECTS, OUTCOMES, effect_tag
-from govern.overview.rules.register import BY_REVIEW, DecisionState
+from govern.overview.routes.register import ACTS, EFFECTS, OUTCOMES, effect_tag
+from govern.overview.rules import BY_REVIEW, DecisionState
 from govern.reviews.rules import ReviewState
 from govern.reviews.rules import may_read as may_read_reviews
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
-from govern.services.files.routes import send_pdf, why_no_pdf
+from govern.services.files.routes import send, send_pdf, why_no_pdf
 from govern.tasks.rules import is_overdue
 from govern.voting.bylaws.queries import noun_of
 from govern.voting.elections.models import Contest
@@ -33,6 +42,7 @@ from govern.voting.votes.models import RegisterAct
 from govern.voting.votes.queries.certificates import in_words
 from govern.voting.votes.queries.decisions import get_decision
 from govern.voting.votes.queries.dossiers import Papers, RollEntry
+from govern.voting.votes.queries.life import find_annulment, find_certificate
 from govern.voting.votes.queries.records import VoteDetail
 from govern.voting.votes.queries.register import ActLine
 from govern.voting.votes.routes.results import glance_at, own_vote
@@ -44,7 +54,7 @@ from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.documents import render_document, render_print
 from govern.web.pages import page
-from govern.web.pdf import Document, PdfMissingError, render
+from govern.web.pdf import Attachment, Document, PdfMissingError, render
 
 PAPER = "overview/dossier.html"
 ON_PAPER = 1000
@@ -224,3 +234,60 @@ def _said(entry: RollEntry, sheet: VoteDetail, frozen: dict[str, Any], reader: A
     if entry.content is not None:
         return "", contest_words.in_a_row(entry.content, labels_of(frozen)), ""
     return (VOTED[entry.choice][0], str(VOTED[entry.choice][1]), "") if entry.choice else ("", _("Did not vote"), "")
+
+
+# --- The bundle of a decision to take away: what `govern export` writes, for whoever has no command line.
+
+
+@bp.get("/decisions/<string:decision_id>/bundle.zip")
+@allow(rules.may_export, decision=get_declared_sheet)
+def bundle_file(decision: VoteDetail) -> Answer:
+    """Everything the decision rests on, as one file that `govern verify` recomputes offline."""
+    found = decision_of(decision)
+    data = bundle([found], in_folders=False, paper=Press().dossier)
+    return send(f"decision-{found.number}.zip", "application/zip", data)
+
+
+# --- The certificate of a decision on paper and as PDF, with the signed document inside, so that anybody can check it.
+
+TEMPLATE = "overview/certificate.html"
+
+
+def _context(sheet: VoteDetail) -> dict[str, Any]:
+    """What the template wants; NotFoundError for a decision that was never certified."""
+    decision = decision_of(sheet)
+    if (found := find_certificate(decision.id)) is None:
+        raise NotFoundError
+    document, cluster = json.loads(found.document), get_cluster()
+    with translated_for():
+        document |= {part: in_words(sheet, document[part]) for part in ("sentences", "steps") if part in document}
+    return {
+        "found": found,
+        "document": document,
+        "sheet": sheet,
+        "outcome": OUTCOMES[decision.outcome][1],
+        "annulment": find_annulment(decision.id) if sheet.vote.annulled_at else None,
+        "sender": sender_on(today_here()),
+        "language": cluster.locale,
+        "say": contest_words,
+        "currency": cluster.currency,
+    }
+
+
+@bp.get("/decisions/<string:decision_id>/certificate")
+@allow(rules.may_read_dossier, decision=get_declared)
+def certificate(decision: Declared) -> Response:
+    """The certificate as a page to be printed."""
+    return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **_context(decision.sheet)))
+
+
+@bp.get("/decisions/<string:decision_id>/certificate.pdf")
+@allow(rules.may_read_dossier, decision=get_declared)
+def certificate_pdf(decision: Declared) -> Answer:
+    """The same as PDF; the signed document, its signature and key are attached."""
+    context = _context(decision.sheet)
+    found, number = context["found"], context["document"]["number"]
+    kept = {name: getattr(found, name) for name in ("document", "document_hash", "public_key", "signature")}
+    signed = Attachment("certificate.json", json.dumps(kept).encode(), "The signed certificate", "Source")
+    instead = url_for("overview.certificate", decision_id=number)
+    return send_pdf(Document(render_document(TEMPLATE, **context), [signed]), f"certificate-{number}", instead)

@@ -1,32 +1,127 @@
 """Home: what needs this person, by when."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from typing import Any, NamedTuple
 
-from flask import Response, url_for
+from flask import Response, current_app, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 from flask_login import current_user
+from werkzeug.wrappers import Response as Redirect
 
+from govern.finance.dues.queries.totals import YearTotals
+from govern.finance.dues.rules import may_manage_dues, may_read_ledger, may_read_totals
 from govern.finance.invoices.rules import title_of
 from govern.kernel import clock
-from govern.kernel.actor import AS, Capacity, Role
+from govern.kernel.actor import AS, Actor, Capacity, Role
+from govern.meetings.queries.lists import MeetingFilter, View, list_meetings
+from govern.meetings.rules.access import may_manage as may_manage_meetings
 from govern.overview import rules
-from govern.overview.queries.cards import find_figures, home_cards
-from govern.overview.queries.needs import PendingItem, badges_of, list_pending
+from govern.overview.queries.pending import Figures, PendingItem, badges_of, find_figures, home_cards, list_pending
 from govern.overview.routes import bp
-from govern.overview.routes.office import daily_work, share_bars
+from govern.overview.routes.register import decision_rows
 from govern.overview.routes.setup import setup_lines
-from govern.overview.routes.words import decision_rows
-from govern.people.accounts.queries.people import list_held
+from govern.people.accounts.actions.mails import ROLE_NAMES
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.people import get_appointment, get_appointment_label, get_user, list_held
+from govern.people.accounts.queries.terms import Term, list_terms
+from govern.people.accounts.rules import may_read_person
+from govern.people.bodies.queries import get_seat
 from govern.people.installation.rules import ALARMS, Event
 from govern.services.cluster.queries import today_here
+from govern.services.notifications.actions.queue import send_again, settle
+from govern.services.notifications.queries import find_pause, list_undelivered
+from govern.voting.votes.rules.access import may_manage as may_manage_votes
 from govern.web import formats
 from govern.web.access import actor, allow
+from govern.web.forms import flash_message
 from govern.web.pages import page
+
+# --- What home offers to those who run the cluster: their daily work, and how the cluster does.
+
+
+class Daily(NamedTuple):
+    """A page that an office opens most days, as a button."""
+
+    label: Callable[[], str]
+    endpoint: str
+    icon: str
+    rule: Callable[[Actor], bool]
+
+
+DAILY = (
+    Daily(lambda: _("Record a payment"), "dues.new_payment", "banknote", may_manage_dues),
+    Daily(lambda: _("New vote"), "votes.new", "vote", may_manage_votes),
+    Daily(lambda: _("New meeting"), "meetings.new", "calendar", may_manage_meetings),
+    Daily(lambda: _("Record an expense"), "ledger.new_entry", "receipt-text", lambda actor: actor.has(Role.TREASURER)),
+    Daily(lambda: _("Income and expense"), "ledger.income", "chart-column", lambda actor: actor.has(Role.TREASURER)),
+    Daily(lambda: _("Propose an item"), "meetings.proposals", "message-square", lambda actor: actor.has(Role.CHAIR)),
+)
+
+
+class Share(NamedTuple):
+    """A bar with its words; ``href``: the list behind it."""
+
+    title: str
+    href: str
+    said: str
+    part: int
+    whole: int
+
+
+def daily_work(actor: Actor) -> list[Daily]:
+    """The buttons of this role."""
+    return [each for each in DAILY if each.rule(actor)]
+
+
+def share_bars(actor: Actor, found: Figures | None, currency: str) -> list[Share]:
+    """Dues, tasks and turnout; what there is nothing to tell of is left out."""
+    if found is None:
+        return []
+    tasks = ngettext(
+        "%(late)s of %(num)s open task overdue",
+        "%(late)s of %(num)s open tasks overdue",
+        found.to_do,
+        late=found.late,
+    )
+    votes = ngettext(
+        "%(share)s voted in the last vote",
+        "%(share)s voted in the last %(num)s votes",
+        found.votes,
+        share=f"{100 * found.took_part // max(1, found.could)}%",
+    )
+    bars = [
+        Share(_("Overdue tasks"), url_for("tasks.index", owner="all", show="overdue"), tasks, found.late, found.to_do),
+        Share(_("Turnout"), url_for("votes.index", view="closed"), votes, found.took_part, found.could),
+    ]
+    dues = [_dues(actor, found.dues, currency)] if found.dues else []
+    return [bar for bar in (*dues, *bars) if bar.whole]
+
+
+def _dues(actor: Actor, year: YearTotals, currency: str) -> Share:
+    def money(minor: int) -> str:
+        return formats.current().money(minor, currency)
+
+    whole = money(year.invoiced_minor)
+    if year.received_minor is None:
+        said = _("%(all)s invoiced", all=whole)
+    elif year.overdue_minor:
+        said = _(
+            "%(part)s of %(all)s paid, %(late)s overdue",
+            part=money(year.received_minor),
+            late=money(year.overdue_minor),
+            all=whole,
+        )
+    else:
+        said = _("%(part)s of %(all)s paid", part=money(year.received_minor), all=whole)
+    href = url_for("dues.index", year=year.year) if may_read_ledger(actor) else url_for("dues.totals")
+    return Share(_("Dues %(year)s", year=year.year), href, said, year.received_minor or 0, year.invoiced_minor)
+
+
+# --- Home: what needs this person, by when.
 
 NOON, EVENING = 12, 18
 
@@ -333,3 +428,92 @@ def _tone(need: PendingItem) -> str:
 def lines_of(needs: Sequence[PendingItem], role: Any) -> list[Line]:
     """What waits for one role, as home shows it."""
     return [_line(need, [role]) for need in needs]
+
+
+# --- What the next one in an office takes over: read from the record, nobody has to write it.
+
+
+@bp.get("/appointments/<int:appointment_id>/hand-over")
+@allow(rules.may_read_handover, appointment=get_appointment)
+def hand_over(appointment: Appointment) -> Response:
+    """What waits in the office, which meetings come, and who had it before."""
+    terms = _holders(appointment)
+    known = next((term for term in terms if term.user.id == appointment.user_id), None)
+    user = known.user if known else get_user(appointment.user_id)
+    label = known.label if known else get_appointment_label(appointment)
+    like = _acting(appointment, user.name, label)
+    return page(
+        "overview/handover.html",
+        person=user,
+        label=label,
+        role=ROLE_NAMES[appointment.role],
+        needs=lines_of(list_pending(like), like),
+        meetings=list_meetings(like, chosen=MeetingFilter(View.COMING)),
+        terms=terms,
+        links=may_read_person(actor()),
+        role_names=ROLE_NAMES,
+        promises=_promises(appointment),
+        opens_year=may_read_totals(actor()),
+    )
+
+
+def _promises(post: Appointment) -> list[tuple[str, str]]:
+    """(what, address) of the pages with what was promised in this office."""
+    found = []
+    if post.member_id and "standards.commitments" in current_app.view_functions:  # standards can be left out
+        found.append((_("Answers to our standards"), url_for("standards.commitments", member_id=post.member_id)))
+    if post.department_id or post.kind is Capacity.STAFF:
+        found.append((_("Funds of departments"), url_for("ledger.promises")))
+    return found
+
+
+def _acting(post: Appointment, name: str, label: str) -> Actor:
+    """Whoever has the office, as its pages see it."""
+    seat = get_seat(post.seat_id) if post.seat_id else None
+    like = Actor(user_id=post.user_id, name=name, capacity=post.kind, label=label, roles=frozenset({post.role}))
+    return replace(
+        like,
+        member_id=post.member_id,
+        department_id=post.department_id,
+        seat_id=post.seat_id,
+        body_id=seat.body_id if seat else None,
+        members=actor().members,
+        seats=actor().seats,
+    )
+
+
+def _holders(post: Appointment) -> list[Term]:
+    """Everybody who has or had the same office, the newest first."""
+    if post.kind is Capacity.SEAT:
+        seat = get_seat(post.seat_id or 0)
+        return [term for term in list_terms(body_id=seat.body_id) if term.post.seat_id == seat.id]
+    return list_terms(member_id=post.member_id, department_id=post.department_id, role=post.role)
+
+
+# --- Mails that did not arrive: which address, why, and what to do.
+
+
+@bp.get("/undelivered")
+@allow(rules.may_see_undelivered)
+def undelivered() -> Response:
+    """Every address that takes no mail, or why none goes out."""
+    return page("overview/undelivered.html", lines=list_undelivered(), pause=find_pause())
+
+
+@bp.post("/undelivered")
+@allow(rules.may_see_undelivered)
+def undelivered_update() -> Redirect:
+    """Send the mails to one address again, or take them off the list."""
+    to = request.form.get("to", "")
+    if request.form.get("deed") == "settle":
+        settle(to)
+        flash_message(_("Removed from the list. The mails to %(address)s are not sent.", address=to))
+    else:
+        send_again(to)
+        flash_message(
+            _(
+                "The mails to %(address)s are sent again. If the server refuses one, it is listed here again.",
+                address=to,
+            )
+        )
+    return redirect(url_for(".undelivered"), code=303)

@@ -1,26 +1,133 @@
-"""The decision register."""
+"""The decision register and its entries."""
 
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from typing import Any
 
-from flask import Response, request, url_for
+from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
+from flask_babel import lazy_gettext as lazy
 from werkzeug.wrappers import Response as File
+from werkzeug.wrappers import Response as Redirect
 
 from govern.kernel.clock import local_day
 from govern.overview import rules
+from govern.overview.forms import ActForm, ConfirmationForm, EndForm
+from govern.overview.queries.dossier import decision_of, get_declared_sheet
 from govern.overview.queries.register import list_register, register, states_on
 from govern.overview.routes import bp
-from govern.overview.routes.words import EFFECTS, OUTCOMES, decision_rows
-from govern.overview.rules.register import DecisionState
+from govern.overview.rules import DecisionState
 from govern.people.bodies.queries import list_bodies
+from govern.reviews.rules import Effect
 from govern.services.cluster.queries import get_cluster, list_departments, today_here
 from govern.services.files.routes import send_table
-from govern.voting.votes.queries.decisions import DECISION_KEY
-from govern.voting.votes.queries.register import RegisterFilter, list_years
+from govern.voting.votes.actions.recounts import confirm_result
+from govern.voting.votes.actions.register import end_act, enter_act
+from govern.voting.votes.models import Decision, RegisterAct
+from govern.voting.votes.queries.decisions import DECISION_KEY, get_decision
+from govern.voting.votes.queries.records import VoteDetail
+from govern.voting.votes.queries.recounts import Corrected, get_corrected
+from govern.voting.votes.queries.register import RegisterFilter, get_act, list_years
+from govern.voting.votes.routes import words as votes
+from govern.voting.votes.routes.words import result_words
+from govern.voting.votes.rules.register import ActKind, may_manage_register
+from govern.voting.votes.rules.results import steps_of
+from govern.web import formats
 from govern.web.access import LARGEST_KEY, actor, allow
+from govern.web.forms import prefilled, submitted
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
 from govern.web.sheets import Cell
+
+# --- How decisions and their effect are said in lists.
+
+OUTCOMES = {outcome: (tone, word) for outcome, (tone, word, _icon) in votes.OUTCOMES.items()}
+EFFECTS = {
+    DecisionState.IN_FORCE: ("ok", lazy("In force")),
+    DecisionState.UNDER_REVIEW: ("info", lazy("Under review")),
+    DecisionState.OBJECTED: ("bad", lazy("Objected")),
+    DecisionState.STAYED: ("warn", lazy("Suspended")),
+    DecisionState.SUPERSEDED: ("mute", lazy("Replaced")),
+    DecisionState.RESCINDED: ("mute", lazy("Revoked")),
+    DecisionState.ANNULLED: ("bad", lazy("Annulled")),
+    DecisionState.NONE: ("mute", lazy("No effect")),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class DecisionRow:
+    """A decision as lists show it."""
+
+    number: str
+    title: str
+    href: str
+    body: str
+    outcome: str
+    tone: str
+    word: str
+    effect_tone: str
+    effect: str
+    decided_at: Any
+    sub: str
+
+
+def effect_tag(state: DecisionState, effect: Effect) -> tuple[str, str]:
+    """(tone, words) of what a decision may be used for; of one whose parts stand differently, how many are in force."""
+    if state in {DecisionState.UNDER_REVIEW, DecisionState.OBJECTED} and effect.in_force:
+        said = _("%(num)s of %(all)s lines in force", num=effect.in_force, all=effect.total)
+        return EFFECTS[state][0] if state is DecisionState.UNDER_REVIEW else "warn", said
+    return EFFECTS[state][0], str(EFFECTS[state][1])
+
+
+def decision_rows(rows: Sequence[Any], states: Mapping[int, tuple[DecisionState, Effect]]) -> list[DecisionRow]:
+    """``rows`` of the register with the state of each."""
+    return [
+        _closed_row(row.Decision, row.body_name)
+        if row.closed
+        else decision_row(row.Decision, row.body_name, *states[row.Decision.id])
+        for row in rows
+    ]
+
+
+def _closed_row(decision: Any, body: str) -> DecisionRow:
+    """What others know of a decision that stays with its body."""
+    return DecisionRow(
+        number=decision.number,
+        title=_("Closed to others"),
+        href=url_for("overview.decision", decision_id=decision.number),
+        body=body,
+        outcome="",
+        tone="",
+        word="",
+        effect_tone="",
+        effect="",
+        decided_at=decision.decided_at,
+        sub=f"{formats.current().day(decision.decided_at)}, {body}",
+    )
+
+
+def decision_row(decision: Any, body: str, state: DecisionState, effect: Effect) -> DecisionRow:
+    """One decision as lists and its own page show it."""
+    tone, word = OUTCOMES[decision.outcome][0], str(OUTCOMES[decision.outcome][1])
+    effect_tone, effect_word = effect_tag(state, effect)
+    decided = formats.current().day(decision.decided_at)
+    return DecisionRow(
+        number=decision.number,
+        title=decision.title,
+        href=url_for("overview.decision", decision_id=decision.number),
+        body=body,
+        outcome=decision.outcome,
+        tone=tone,
+        word=word,
+        effect_tone=effect_tone,
+        effect=effect_word,
+        decided_at=decision.decided_at,
+        sub=_("%(outcome)s %(day)s, %(body)s", outcome=word, day=decided, body=body)
+        + (f" · {effect_word}" if state is not DecisionState.NONE else ""),
+    )
+
+
+# --- The decision register.
 
 
 @bp.get("/decisions")
@@ -89,3 +196,74 @@ def _choices() -> dict[str, list[tuple[Any, str]]]:
         "body": [("", _("All bodies")), *((body.id, body.name) for body in list_bodies())],
         "department": [("", _("All departments")), *((each.id, each.name) for each in list_departments())],
     }
+
+
+# --- Entries of the register: a decision superseded, rescinded or stayed, and what ends an entry.
+
+ACTS = {
+    ActKind.SUPERSEDED: lazy("Replaced"),
+    ActKind.RESCINDED: lazy("Revoked"),
+    ActKind.STAYED: lazy("Suspended"),
+    ActKind.ENDED: lazy("Entry ended"),
+}
+
+
+@bp.route("/decisions/<string:decision_id>/acts/new", methods=["GET", "POST"])
+@allow(may_manage_register, decision=get_declared_sheet)
+def new_act(decision: VoteDetail) -> Response | Redirect:
+    """Make an entry about a decision in the register."""
+    form = prefilled(ActForm, effective_on=today_here())
+    if submitted(form, lambda: _enter(form, decision_of(decision)), _("The entry is saved.")):
+        return redirect(url_for(".decision", decision_id=decision_of(decision).number), code=303)
+    return page("overview/new_act.html", form=form, decision=decision_of(decision))
+
+
+@bp.route("/register-acts/<int:act_id>/end", methods=["GET", "POST"])
+@allow(may_manage_register, act=get_act)
+def end_entry(act: RegisterAct) -> Response | Redirect:
+    """Lift a stay or take an entry back."""
+    form = prefilled(EndForm, effective_on=today_here())
+    if submitted(form, lambda: _end(form, act), _("The entry has ended. It stays in the register with its reason.")):
+        return redirect(url_for(".decision", decision_id=get_decision(act.decision_id).number), code=303)
+    return page(
+        "overview/end_act.html", form=form, act=act, decision=get_decision(act.decision_id), word=ACTS[act.kind]
+    )
+
+
+def _enter(form: ActForm, decision: Decision) -> RegisterAct:
+    return enter_act(
+        actor(),
+        decision,
+        ActKind(form.kind.data),
+        reason=form.reason.data or "",
+        effective_on=form.effective_on.data or today_here(),
+        by=form.by.data or "",
+        ends_on=form.ends_on.data,
+    )
+
+
+def _end(form: EndForm, act: RegisterAct) -> RegisterAct:
+    return end_act(actor(), act, reason=form.reason.data or "", effective_on=form.effective_on.data or today_here())
+
+
+# --- A result that today's count would change: what both say, and confirming the declared one.
+
+
+@bp.route("/recounts/<int:corrected_id>", methods=["GET", "POST"])
+@allow(may_manage_register, corrected=get_corrected)
+def recount(corrected: Corrected) -> Response | Redirect:
+    """Show both results with their arithmetic, and confirm that the declared one stands."""
+    form = ConfirmationForm()
+    if submitted(
+        form, lambda: confirm_result(actor(), corrected, reason=form.reason.data or ""), _("The result is confirmed.")
+    ):
+        return redirect(url_for(".decision", decision_id=corrected.decision.number), code=303)
+    told = [(_("Declared"), corrected.before), (_("Counted by today's method"), corrected.now)]
+    return page(
+        "overview/recount.html",
+        form=form,
+        decision=corrected.decision,
+        recount=corrected.recount,
+        waits=corrected.waits,
+        results=[(label, result_words(result), steps_of(result)) for label, result in told],
+    )

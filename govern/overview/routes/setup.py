@@ -10,9 +10,9 @@ from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotFoundError
-from govern.overview.queries.setup import list_steps
+from govern.overview.queries.pending import list_steps
 from govern.overview.routes import bp
-from govern.overview.rules.setup import SKIPPABLE, Step, StepState, is_over
+from govern.overview.rules import SKIPPABLE, Step, StepState, is_over
 from govern.services.cluster.actions import skip_step
 from govern.services.cluster.queries import today_here
 from govern.services.cluster.rules import may_administer

@@ -1,25 +1,38 @@
-"""The page of a year: what is due when, how far it is, and where it is done."""
+"""The year: what is due when, the annual accounts, and each member's statement."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from flask import Response, current_app, url_for
+from flask import Response, current_app, make_response, redirect, url_for
+from flask_babel import force_locale, ngettext
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
-from flask_babel import ngettext
+from werkzeug.wrappers import Response as Answer
 
-from govern.finance.dues.rules import may_manage_dues, may_read_ledger, may_read_totals
+from govern.finance.dues.rules import may_manage_dues, may_read_dues_of, may_read_ledger, may_read_totals
+from govern.finance.ledger.queries.years import count_lines
 from govern.finance.ledger.rules import may_read_books
+from govern.kernel import messages
 from govern.kernel.actor import Actor
+from govern.kernel.errors import NotFoundError
 from govern.meetings.rules.access import may_manage
-from govern.overview.queries.year import list_parts
+from govern.overview.queries.year import get_contribution, list_parts, read_year
 from govern.overview.routes import bp
-from govern.overview.rules.year import Part, PartState, Topic
-from govern.services.cluster.queries import today_here
+from govern.overview.rules import PartState, Topic, YearPart
+from govern.people.members.queries.register import Card, get_card
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.actions import Maker, Part, Step, start_making
+from govern.services.files.models import ExportJob
+from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import actor, allow
+from govern.web.documents import render_document, render_print
+from govern.web.forms import PlainForm, attempt
 from govern.web.pages import page
-from govern.web.years import asked_year
+from govern.web.pdf import Document, render
+from govern.web.years import FIRST_YEAR, asked_year
+
+# --- The page of a year: what is due when, how far it is, and where it is done.
 
 STATES = {
     PartState.DONE: ("ok", lazy("Done")),
@@ -75,13 +88,13 @@ def year() -> Response:
     return page("overview/year.html", year=chosen, lines=lines)
 
 
-def _line(part: Part, chosen: int, reader: Actor) -> Line:
+def _line(part: YearPart, chosen: int, reader: Actor) -> Line:
     tone, word = STATES[part.state(today_here())]
     title, detail = _words(part, chosen)
     return Line(title, _href(part, chosen, reader), detail, part.due_on, tone, str(word))
 
 
-def _href(part: Part, chosen: int, reader: Actor) -> str:
+def _href(part: YearPart, chosen: int, reader: Actor) -> str:
     if part.key is not None:
         return url_for("meetings.show", meeting_id=part.key)
     for way in WAYS[part.topic]:
@@ -91,7 +104,7 @@ def _href(part: Part, chosen: int, reader: Actor) -> str:
     return ""
 
 
-def _words(part: Part, chosen: int) -> tuple[str, str]:
+def _words(part: YearPart, chosen: int) -> tuple[str, str]:
     """(title, how far it is)."""
     done, all_ = part.count, part.whole
     if part.topic is Topic.ASSEMBLY:
@@ -127,7 +140,7 @@ def _words(part: Part, chosen: int) -> tuple[str, str]:
     return words[part.topic]()
 
 
-def _assembly(part: Part) -> str:
+def _assembly(part: YearPart) -> str:
     if part.key is None:
         return str(_("No meeting is planned"))
     if part.done:
@@ -135,3 +148,98 @@ def _assembly(part: Part) -> str:
     if not part.count:
         return str(_("Send the notice"))
     return str(_("Members are invited") if part.on and part.on >= today_here() else _("Approve the minutes"))
+
+
+# --- The year on paper: the annual accounts for the assembly and its auditors.
+
+ACCOUNTS_TEMPLATE = "overview/accounts.html"
+AT_ONCE = 2000
+"""Lines of entries that are printed while somebody waits; more take longer than a browser does."""
+MOST_SECONDS = 500
+MAKING = "overview.accounts"
+
+
+def _year(year_id: int) -> int:
+    """A year that has begun, or NotFoundError."""
+    if not FIRST_YEAR <= year_id <= today_here().year:
+        raise NotFoundError
+    return year_id
+
+
+def _context(year: int) -> dict[str, Any]:
+    language = get_cluster().locale
+    with force_locale(language):
+        found = read_year(year, today_here(), str(_("Result of %(year)s", year=year)))
+    return {"language": language, "found": found, "sender": found.sender}
+
+
+@bp.get("/ledger/years/<int:year_id>")
+@allow(may_read_books, year=_year)
+def accounts(year: int) -> Response:
+    """The accounts of the year as a page to be printed."""
+    return make_response(render_print(ACCOUNTS_TEMPLATE, notice=why_no_pdf(), **_context(year)))
+
+
+@bp.get("/ledger/years/<int:year_id>/pdf")
+@allow(may_read_books, year=_year)
+def accounts_pdf(year: int) -> Answer:
+    """The same as one PDF; a long one is offered to be made in the background."""
+    lines = count_lines(year)
+    if lines > AT_ONCE:
+        return page("overview/long_accounts.html", year=year, lines=lines, form=PlainForm(formdata=None))
+    document = Document(render_document(ACCOUNTS_TEMPLATE, **_context(year)))
+    return send_pdf(document, f"accounts-{year}", url_for("overview.accounts", year_id=year))
+
+
+@bp.post("/ledger/years/<int:year_id>/pdf")
+@allow(may_read_books, year=_year)
+def make_accounts(year: int) -> Answer:
+    """Make the PDF in the background."""
+    form = PlainForm()
+    making = attempt(form, lambda: _start(year)) if form.validate_on_submit() else None
+    if making is None:
+        return page("overview/long_accounts.html", year=year, lines=count_lines(year), form=form)
+    return redirect(url_for("files.show", making_id=making.id), code=303)
+
+
+def _start(year: int) -> ExportJob:
+    title = messages.gettext("Annual accounts %(year)s", year=str(year))
+    back = url_for("ledger.index")
+    return start_making(actor(), MAKING, title, arguments={"year": year}, total=1, back=back)
+
+
+def make_document(step: Step) -> list[Part]:
+    """The PDF, for a making of kind ``MAKING``."""
+    year = step.arguments["year"]
+    document = Document(render_document(ACCOUNTS_TEMPLATE, **_context(year)), seconds=MOST_SECONDS)
+    return [Part(f"accounts-{year}.pdf", render(document))]
+
+
+MAKERS = {MAKING: Maker(make=make_document, alone=True)}
+"""What the worker makes."""
+
+
+# --- The yearly statement of what a member gave and had, to be printed and shown to its owners.
+
+CONTRIBUTION_TEMPLATE = "overview/contribution.html"
+
+
+@bp.get("/members/<int:member_id>/contribution")
+@allow(may_read_dues_of, member=get_card)
+def contribution(member: Card) -> Response:
+    """The statement as a page to be printed."""
+    found, language = get_contribution(member.member, asked_year() or today_here().year), get_cluster().locale
+    sender = found.statement.sender
+    return make_response(
+        render_print(CONTRIBUTION_TEMPLATE, language=language, notice=why_no_pdf(), found=found, sender=sender)
+    )
+
+
+@bp.get("/members/<int:member_id>/contribution/pdf")
+@allow(may_read_dues_of, member=get_card)
+def contribution_pdf(member: Card) -> Answer:
+    """The same as PDF."""
+    found, language = get_contribution(member.member, asked_year() or today_here().year), get_cluster().locale
+    html = render_document(CONTRIBUTION_TEMPLATE, language=language, found=found, sender=found.statement.sender)
+    instead = url_for("overview.contribution", member_id=member.member.id, year=found.year)
+    return send_pdf(Document(html), f"contribution-{found.statement.party.code}-{found.year}", instead)

@@ -1,10 +1,15 @@
 """Who may open the overview's pages. Pure."""
 
+from dataclasses import dataclass
+from datetime import date, timedelta
+from enum import StrEnum
 from typing import Protocol
 
 from govern.kernel.actor import Actor, Capacity
 from govern.people.accounts.rules import holds
+from govern.reviews.rules import EffectState
 from govern.voting.votes.rules.access import VoteHead, keeps_record, may_see
+from govern.voting.votes.rules.register import TAKES_EFFECT, ActKind
 
 
 def may_open_home(_actor: Actor) -> bool:
@@ -52,3 +57,179 @@ SOON_DAYS = 3
 
 OLD_DAYS = 60
 """One that is late by more days is folded: what is due now comes first."""
+
+
+# --- The state of a decision, out of its outcome, its annulment, the acts of the register and its reviews.
+
+
+class DecisionState(StrEnum):
+    """What a decision may be used for now; NONE: nothing was adopted or chosen."""
+
+    IN_FORCE = "effective"
+    UNDER_REVIEW = "under_review"
+    OBJECTED = "objected"
+    STAYED = "stayed"
+    SUPERSEDED = "superseded"
+    RESCINDED = "rescinded"
+    ANNULLED = "annulled"
+    NONE = "none"
+
+
+BY_ACT = {
+    ActKind.RESCINDED: DecisionState.RESCINDED,
+    ActKind.SUPERSEDED: DecisionState.SUPERSEDED,
+    ActKind.STAYED: DecisionState.STAYED,
+}
+BY_REVIEW = {
+    EffectState.EFFECTIVE: DecisionState.IN_FORCE,
+    EffectState.UNDER_REVIEW: DecisionState.UNDER_REVIEW,
+    EffectState.OBJECTED: DecisionState.OBJECTED,
+    EffectState.VOID: DecisionState.ANNULLED,
+}
+
+
+def state_of(outcome: str, *, annulled: bool, act: ActKind | None, effect: EffectState) -> DecisionState:
+    """Annulled before any act of the register, acts before what reviews say."""
+    if annulled:
+        return DecisionState.ANNULLED
+    if outcome not in TAKES_EFFECT:
+        return DecisionState.NONE
+    return BY_ACT[act] if act in BY_ACT else BY_REVIEW[effect]
+
+
+# --- What a new installation needs before it can work, in the order in which it is done.
+
+
+class Step(StrEnum):
+    """One step of the set-up list."""
+
+    PROFILE = "profile"
+    HOLIDAYS = "holidays"
+    CATEGORIES = "categories"
+    MEMBERS = "members"
+    PEOPLE = "people"
+    TARIFF = "tariff"
+    BILLING = "billing"
+    RULES = "rules"
+    DEPARTMENTS = "departments"
+
+
+SKIPPABLE = frozenset({Step.HOLIDAYS, Step.TARIFF, Step.DEPARTMENTS})
+"""Steps a cluster may not need: no working-day deadlines, no dues, no public department."""
+
+
+@dataclass(frozen=True, slots=True)
+class Counts:
+    """What there is. ``vacant``: active members without a delegate.
+
+    ``loose``: categories without a college, where the members vote in colleges.
+    """
+
+    described: bool
+    holidays: int
+    categories: int
+    loose: int
+    members: int
+    vacant: int
+    tariffs: int
+    senders: int
+    bodies: int
+    profiles: int
+    departments: int
+
+
+@dataclass(frozen=True, slots=True)
+class StepState:
+    """A step and whether it is done (or said not to be needed); ``left``: how many things stand in the way, if known.
+
+    These are categories without a college, members without a delegate, or the body that a rule needs first.
+    """
+
+    step: Step
+    done: bool
+    skipped: bool
+    left: int = 0
+
+
+def steps_of(counts: Counts, skipped: frozenset[str]) -> list[StepState]:
+    """All steps with their state, derived from what there is. Without dues no invoice needs a bank account."""
+    skipped |= {Step.BILLING} if Step.TARIFF in skipped else set()
+    done = {
+        Step.PROFILE: counts.described,
+        Step.HOLIDAYS: counts.holidays > 0,
+        Step.CATEGORIES: counts.categories > 0 and counts.loose == 0,
+        Step.MEMBERS: counts.members > 0,
+        Step.PEOPLE: counts.members > 0 and counts.vacant == 0,
+        Step.TARIFF: counts.tariffs > 0,
+        Step.BILLING: counts.senders > 0,
+        Step.RULES: counts.bodies > 0 and counts.profiles > 0,
+        Step.DEPARTMENTS: counts.departments > 0,
+    }
+    left = {Step.CATEGORIES: counts.loose, Step.PEOPLE: counts.vacant, Step.RULES: int(counts.bodies == 0)}
+    return [
+        StepState(step, done[step] or step in skipped, step in skipped and not done[step], left.get(step, 0))
+        for step in Step
+    ]
+
+
+def is_over(states: list[StepState]) -> bool:
+    """Nothing is left to do, so the list goes."""
+    return all(state.done for state in states)
+
+
+# --- What a year of the cluster consists of, and how far each part is.
+
+AHEAD = timedelta(days=60)
+"""How long before its day a part is to do."""
+PAST = timedelta(days=365)
+"""What is late by more has not happened, and nobody is asked for it any more."""
+
+
+class Topic(StrEnum):
+    """A part of the year."""
+
+    BUDGET = "budget"
+    FIGURES = "figures"
+    INVOICES = "invoices"
+    ACCOUNTS = "accounts"
+    ASSEMBLY = "assembly"
+    TERMS = "terms"
+    INTERESTS = "interests"
+
+
+class PartState(StrEnum):
+    """How far a part is."""
+
+    DONE = "done"
+    LATE = "late"
+    TO_DO = "to_do"
+    LATER = "later"
+    MISSED = "missed"
+
+
+@dataclass(frozen=True, slots=True)
+class YearPart:
+    """A part of a year with its day; ``count`` of ``whole`` are done.
+
+    ``on``, ``key``, ``title``: day and meeting of an assembly; ``count`` says then whether it is called.
+    """
+
+    topic: Topic
+    due_on: date
+    done: bool
+    count: int = 0
+    whole: int = 0
+    on: date | None = None
+    key: int | None = None
+    title: str = ""
+
+    def state(self, today: date) -> PartState:
+        """What it is on ``today``."""
+        if self.done:
+            return PartState.DONE
+        if self.due_on < today - PAST:
+            return PartState.MISSED
+        called = self.topic is Topic.ASSEMBLY and self.count  # its minutes wait for corrections, or for the next one
+        if self.due_on < today and not called:
+            return PartState.LATE
+        return PartState.TO_DO if self.due_on <= today + AHEAD else PartState.LATER

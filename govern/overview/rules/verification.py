@@ -4,9 +4,12 @@ What it trusts: the signing key, unless a fingerprint is pinned or a witness (a 
 report says so plainly.
 """
 
+import io
 import json
+import zipfile
 from base64 import b64decode
-from collections.abc import Callable, Iterator, Mapping
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Any
@@ -18,17 +21,207 @@ from govern.counting.rule import parse_rule
 from govern.counting.versions import NOW
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError
-from govern.overview.rules.archive import unpack
-from govern.overview.rules.certificate_verification import check_certificate
-from govern.overview.rules.contest_verification import OPTIONS, faults_of, opened_by, recounted
-from govern.overview.rules.papers_verification import ROLL, paper_faults
-from govern.overview.rules.proxy_verification import proxy_faults
-from govern.overview.rules.review_verification import review_faults
-from govern.overview.rules.room_verification import is_unnamed, room_faults
-from govern.overview.rules.secret_verification import SEALED, answer_faults, secret_faults
+from govern.overview.rules.vote_verification import (
+    OPTIONS,
+    ROLL,
+    SEALED,
+    answer_faults,
+    faults_of,
+    is_unnamed,
+    opened_by,
+    paper_faults,
+    recounted,
+    room_faults,
+    secret_faults,
+)
+from govern.reviews.rules import STARTED, differences
 from govern.services.audit.rules.heads import Head, fingerprint, parse_head
 from govern.services.audit.rules.merkle import extends, includes, leaf_hash
-from govern.voting.votes.rules.results import correction, count_of, recountable
+from govern.voting.elections.rules import contest_told
+from govern.voting.votes.rules.results import correction, count_of, recountable, steps_of
+
+# --- The canonical zip of an export: the same content always gives the same bytes. Pure.
+#
+# Names are sorted, times are fixed, everything is stored uncompressed, and nothing stands between or behind the
+# members; so a reader can build the file again from its content and find every byte that differs.
+
+FIXED_TIME = (1980, 1, 1, 0, 0, 0)
+REGULAR_FILE = 0o100644 << 16
+LARGEST = 512 * 1024 * 1024
+
+
+def pack(files: Mapping[str, bytes]) -> bytes:
+    """The archive holding ``files`` (name -> content)."""
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_STORED) as archive:
+        for name in sorted(files):
+            member = zipfile.ZipInfo(name, FIXED_TIME)
+            member.external_attr = REGULAR_FILE
+            member.create_system = 3
+            archive.writestr(member, files[name])
+    return buffer.getvalue()
+
+
+def unpack(data: bytes) -> dict[str, bytes]:
+    """The files of an archive ``pack`` made; InputError naming the file where a byte differs from that."""
+    try:
+        with zipfile.ZipFile(io.BytesIO(data)) as archive:
+            members = archive.infolist()
+            if sum(member.file_size for member in members) > LARGEST:
+                raise InputError("The bundle is larger than 512 MiB; this is not an export of Govern.")
+            files = {member.filename: _content(archive, member) for member in members}
+            starts = [(member.header_offset, member.filename) for member in members]
+    except (zipfile.BadZipFile, NotImplementedError, EOFError, ValueError, RuntimeError) as error:
+        raise InputError(f"The bundle is damaged or no export of Govern: {error}.") from None
+    _check_bytes(data, pack(files), starts)
+    return files
+
+
+def _content(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> bytes:
+    try:
+        return archive.read(member)
+    except zipfile.BadZipFile:
+        raise InputError(f"{member.filename}: its content was altered (checksum).") from None
+
+
+def _check_bytes(data: bytes, canonical: bytes, starts: list[tuple[int, str]]) -> None:
+    if data == canonical:
+        return
+    shorter = min(len(data), len(canonical))
+    place = next((at for at in range(shorter) if data[at] != canonical[at]), shorter)
+    before = [name for start, name in sorted(starts) if start <= place]
+    name = before[-1] if before and place < _directory_of(canonical) else "the archive's directory"
+    raise InputError(f"{name}: byte {place} of the bundle was altered; it is not the canonical archive of its content.")
+
+
+def _directory_of(canonical: bytes) -> int:
+    return canonical.find(b"PK\x01\x02")
+
+
+# --- Check the certificate of an exported decision: its signature, its hash in the log, what it says.
+
+SAME = ("number", "title", "outcome", "body", "rule_hash", "text_hash", "result_hash", "declared_by")
+Signs = Callable[[bytes, bytes, bytes], bool]
+
+
+def check_certificate(
+    files: Mapping[str, bytes],
+    folder: str,
+    decision: Mapping[str, Any],
+    logged: Sequence[Mapping[str, Any]],
+    signs: Signs,
+) -> tuple[list[str], list[str]]:
+    """(what was checked, what does not hold); a decision whose log names no certificate needs none.
+
+    ``logged``: the entries of the audit log; ``signs(public_key, signature, data)``.
+    """
+    name, told = f"{folder}certificate.json", _hash_in_log(logged, decision)
+    if told is None and name not in files:
+        return [], []
+    if told is None or name not in files:
+        return [], [f"{name}: the log and the bundle do not both hold a certificate of decision {decision['number']}."]
+    kept = json.loads(files[name])
+    document = json.loads(kept["document"])
+    data = kept["document"].encode()
+    key = bytes.fromhex(kept["public_key"])
+    terms = sha256_hex(files.get(f"{folder}terms.json", b"{}"))
+    checks = {
+        f"{name}: its document is not the one in the log.": sha256_hex(data) == told,
+        f"{name}: its signature does not fit its document.": signs(key, bytes.fromhex(kept["signature"]), data),
+        f"{name}: it does not say what decision.json says.": all(document[key] == decision[key] for key in SAME),
+        f"{name}: its arithmetic is not that of the result.": document["steps"] == _steps(document, decision),
+        f"{name}: it does not say what was chosen.": _says_contest(files, folder, document, decision),
+        f"{name}: its document is not in its canonical form.": canonical_text(document) == kept["document"],
+        f"{folder}terms.json: they are not the terms the certificate names.": document["terms_hash"] == terms,
+    }
+    said = f"Decision {decision['number']} is certified by {kept['certified_by']}, signed with {fingerprint(key)}."
+    faults = [fault for fault, holds in checks.items() if not holds]
+    return ([] if faults else [said]), faults
+
+
+def _steps(document: Mapping[str, Any], decision: Mapping[str, Any]) -> object:
+    """Certificates written before votes between options had their own wording hold no steps of them."""
+    result = decision["result"]
+    return [] if "criteria" not in result and "contest" not in document else list(steps_of(result))
+
+
+def _says_contest(files: Mapping[str, bytes], folder: str, document: Mapping[str, Any], decision: Any) -> bool:
+    """Winners, vacant seats, figures and lot are those of the frozen question, the result and the published lot."""
+    if "contest" not in document:
+        return True
+    frozen, lot = json.loads(files[folder + OPTIONS]), json.loads(files[f"{folder}contest.json"])
+    return canonical_text(contest_told(frozen, decision["result"], lot)) == canonical_text(document["contest"])
+
+
+def _hash_in_log(logged: Sequence[Mapping[str, Any]], decision: Mapping[str, Any]) -> str | None:
+    for entry in logged:
+        if entry["action"] == "decision.certified" and entry["object"][1] == str(decision["id"]):
+            return str(entry["with"]["after"]["certificate_hash"])
+    return None
+
+
+# --- Check the reviews of an exported decision: every answer, question and reply is the one in the audit log.
+
+REVIEWS = "review.json"
+
+
+def review_faults(
+    files: Mapping[str, bytes], folder: str, decision: Mapping[str, Any], logged: Sequence[Mapping[str, Any]]
+) -> Iterator[str]:
+    """What does not hold, naming the file. ``logged``: the entries of the audit log, oldest first."""
+    told = json.loads(files[folder + REVIEWS])["reviews"]
+    entries: defaultdict[int, list[Mapping[str, Any]]] = defaultdict(list)
+    names: dict[int, str] = {}
+    for entry in logged:
+        kind, key = entry["object"]
+        if kind == "review":
+            entries[int(key)].append(entry)
+        elif kind == "department" and "name" in (after := entry["with"]["after"] or {}):
+            names[int(key)] = after["name"]
+    begun = [
+        entries[key]
+        for key in sorted(entries)
+        if entries[key][0]["action"] == STARTED and entries[key][0]["with"]["after"]["decision"] == decision["number"]
+    ]
+    if len(told) != len(begun):
+        yield f"{folder}{REVIEWS}: it holds {len(told)} reviews, and the audit log {len(begun)}."
+    for review, own in zip(told, begun, strict=False):
+        wrong = differences(review, own)
+        if names.get(own[0]["with"]["after"]["department"], review["department"]) != review["department"]:
+            wrong.append("department")
+        if wrong:
+            place = f"{review['subject']}, {review['department']}"
+            yield f"{folder}{REVIEWS}: the review of {place} is not as the audit log recorded it: {', '.join(wrong)}."
+
+
+# --- Check which ballots of an exported decision were cast by proxy: the log names the proxy of each.
+
+PROXIES = "proxies.json"
+CASTING = frozenset(
+    {f"{kind}.{done}" for kind in ("ballot", "marks", "sealed_ballot") for done in ("cast", "replaced")}
+)
+
+
+def proxy_faults(
+    files: Mapping[str, bytes], folder: str, vote_id: object, logged: Sequence[Mapping[str, Any]]
+) -> Iterator[str]:
+    """What does not hold between ``proxies.json`` and the last entry of each elector; older bundles have none."""
+    if folder + PROXIES not in files:
+        return
+    last: dict[str, int | None] = {}
+    for entry in logged:
+        if entry["action"] in CASTING and entry["object"] == ["vote", str(vote_id)]:
+            after = entry["with"]["after"]
+            last[after["elector"]] = after.get("proxy")
+    told = {each["elector"]: each["proxy"] for each in json.loads(files[folder + PROXIES])["proxies"]}
+    if told != {elector: proxy for elector, proxy in last.items() if proxy is not None}:
+        yield f"{folder}{PROXIES}: its ballots are not those that the log says were cast by proxy."
+
+
+# --- Recompute an exported decision from its bundle alone: hashes, proofs, signatures, the result. Pure.
+#
+# What it trusts: the signing key, unless a fingerprint is pinned or a witness (a signed head kept earlier) is given;
+# the report says so plainly.
 
 FORMAT = "govern-bundle/1"
 Recount = Callable[[int], Mapping[str, Any]]

@@ -12,9 +12,7 @@ from wtforms.validators import InputRequired, Length, Optional, Regexp, Validati
 from govern.kernel.actor import Actor
 from govern.people.accounts import rules
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.asked import acts_for
-from govern.people.accounts.queries.mailboxes import find_person, list_people_at
-from govern.people.accounts.queries.people import list_held
+from govern.people.accounts.queries.people import acts_for, find_person, list_held, list_people_at
 from govern.services.cluster.forms import DayToCome
 from govern.services.cluster.queries import today_here
 from govern.web.forms import text_value

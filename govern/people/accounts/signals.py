@@ -13,7 +13,7 @@ from govern.people.accounts.models import Appointment, User
 
 if TYPE_CHECKING:
     from govern.people.accounts.actions.people import Days
-    from govern.people.accounts.queries.closing import Duty
+    from govern.people.accounts.queries.terms import Duty
 
 waiting_ballots: Slot[Callable[[User, Appointment], str]] = Slot()
 """Names the votes that wait for a person by an appointment, for a mail about it."""

@@ -2,8 +2,8 @@
 
 from flask import Flask
 
-from govern.people.accounts.actions.days import AFTER_JOB, FIRST_DAY_JOB, tell_after_deputy, tell_first_day
-from govern.people.accounts.actions.sessions import LINK_JOB, forget_expired, mail_sign_in_link
+from govern.people.accounts.actions.appointments import AFTER_JOB, FIRST_DAY_JOB, tell_after_deputy, tell_first_day
+from govern.people.accounts.actions.login import LINK_JOB, forget_expired, mail_sign_in_link
 from govern.people.accounts.routes import bp, people_bp
 from govern.services.jobs.signals import daily_jobs, jobs
 

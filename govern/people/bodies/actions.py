@@ -9,11 +9,11 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.mails import appointed as tell_appointed
 from govern.people.accounts.actions.people import Days, appoint
 from govern.people.accounts.queries.people import get_user, list_seat_holders
-from govern.people.accounts.queries.posts import list_members_of
+from govern.people.accounts.queries.terms import list_members_of
 from govern.people.bodies import queries, rules, signals
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind, Stored
-from govern.people.members.rules.calendar import last_day
+from govern.people.members.rules import last_day
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 

@@ -26,10 +26,9 @@ from govern.database import Instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.belonging import has_left
 from govern.people.accounts.queries.people import list_seat_holders
-from govern.people.accounts.queries.posts import sitting
-from govern.people.accounts.queries.signed_in import agreed_on, stands_on, valid_on
+from govern.people.accounts.queries.signed_in import agreed_on, has_left, stands_on, valid_on
+from govern.people.accounts.queries.terms import sitting
 from govern.people.accounts.rules import seat_label
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import SOON, BodyKind

@@ -7,7 +7,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
 from govern.people.accounts.queries.terms import list_terms
-from govern.people.accounts.routes.terms import day_asked
+from govern.people.accounts.routes.people import day_asked
 from govern.people.accounts.rules import may_read_person
 from govern.people.bodies import actions, queries, rules
 from govern.people.bodies.forms import KINDS, BodyForm, NewSeatForm, RenewalForm, RulesForm, SeatForm

@@ -18,10 +18,8 @@ from govern.people.installation.queries import find_instant, find_server
 from govern.people.installation.rules import ALARMS, ROUND_NOTED, Event, explain
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, today_here, translated_for
-from govern.services.notifications.actions.composing import SenderError
-from govern.services.notifications.actions.queue import end_pause, queue_mail
-from govern.services.notifications.actions.sending import guess_server, send_now, told
-from govern.services.notifications.actions.words import link
+from govern.services.notifications.actions.queue import end_pause, link, queue_mail
+from govern.services.notifications.actions.sending import SenderError, guess_server, send_now, told
 from govern.services.notifications.rules import Server
 
 

@@ -13,7 +13,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.queries.people import get_user
 from govern.people.installation import actions, queries, rules
 from govern.people.installation.forms import MailForm, MicrosoftForm
-from govern.services.notifications.actions import signing_in
+from govern.services.notifications.actions import sending
 from govern.services.notifications.actions.sending import server_url
 from govern.services.notifications.queries import find_pause
 from govern.services.notifications.rules import Server
@@ -142,7 +142,7 @@ def microsoft() -> Response | Redirect:
 
 def _set_microsoft(form: MicrosoftForm) -> None:
     mailbox, tenant, client = text_value(form.mailbox), text_value(form.tenant), text_value(form.client)
-    place = signing_in.MICROSOFT_SERVER
+    place = sending.MICROSOFT_SERVER
     _use(actions.choose_server(place, mailbox, text_value(form.secret), tenant=tenant, client=client), mailbox)
 
 

@@ -24,10 +24,9 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from govern.kernel.actor import Role
 from govern.people.accounts.forms import WhoseForm
 from govern.people.accounts.rules import MEMBER_ROLES, looks_like_email
-from govern.people.members.rules import MemberStatus
+from govern.people.members.rules import ByLaws, MemberStatus
 from govern.people.members.rules.admission import ApplicationState, Finding
 from govern.people.members.rules.persons import mailboxes
-from govern.people.members.rules.rights import ByLaws
 from govern.web.forms import EditForm, countries, text_value
 
 SHORT, LONG = 40, 300

@@ -10,7 +10,7 @@ from govern.kernel.actor import Actor
 
 if TYPE_CHECKING:
     from govern.people.members.actions.applications import Proposal
-    from govern.people.members.actions.composition import Alert
+    from govern.people.members.actions.register import Alert
     from govern.people.members.handlers import DuesReader
 
 admission_proposer: Slot[Callable[[Actor, Proposal], int]] = Slot()

@@ -3,10 +3,9 @@
 from flask import Flask
 
 from govern.people.members.actions.importing import JOB, apply_in_worker
-from govern.people.members.actions.retention import forget_contacts
-from govern.people.members.actions.staff_votes import tell_of_staff_votes
+from govern.people.members.actions.invitations import forget_contacts
+from govern.people.members.actions.mails import tell_of_staff_votes, warn_of_licences
 from govern.people.members.actions.status import apply_due_changes
-from govern.people.members.actions.warnings import warn_of_licences
 from govern.people.members.routes import bp
 from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
 

@@ -14,8 +14,7 @@ from govern.people.accounts.rules import capacity_key
 from govern.reviews.models import ReviewPause
 from govern.reviews.queries import ReviewLine, list_liaisons
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import day_text, link
+from govern.services.notifications.actions.queue import day_text, link, queue_mail
 from govern.services.notifications.rules import Words
 
 Letter = Callable[[str], Words]

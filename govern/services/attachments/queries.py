@@ -13,7 +13,7 @@ from govern.kernel.findings import Finding
 from govern.services.attachments import signals
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.rules import Place
-from govern.services.audit.queries.payloads import read_afterwards
+from govern.services.audit.queries import read_afterwards
 from govern.services.files.queries import get_file
 
 LARGEST_KEY = 2**31 - 1

@@ -17,8 +17,8 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.services.audit import queries
 from govern.services.audit.keys import AUDIT, SIGNING, VARIABLES, key_digest, mac_key, signing_key
 from govern.services.audit.models import AuditEntry, AuditHead, AuditKey, AuditSeal
-from govern.services.audit.queries.known_keys import check_keys, find_wrong_keys
-from govern.services.audit.rules.entries import code_of, payload_of
+from govern.services.audit.queries.verification import check_keys, find_wrong_keys
+from govern.services.audit.rules import code_of, payload_of
 from govern.services.audit.rules.heads import fingerprint, public_bytes, sign_head
 from govern.services.audit.rules.merkle import HASH_BYTES, Frontier, leaf_hash
 

@@ -16,7 +16,7 @@ from govern.extensions import Model, db
 from govern.kernel.actor import SYSTEM
 from govern.services.audit.actions import SALT_BYTES, record
 from govern.services.audit.models import certified_tables, facts_of
-from govern.services.audit.queries import in_chunks
+from govern.services.audit.queries import in_chunks, read_afterwards
 from govern.services.audit.queries.facts import (
     OBJECT_KIND,
     UNREADABLE,
@@ -27,7 +27,6 @@ from govern.services.audit.queries.facts import (
     select_facts,
     split,
 )
-from govern.services.audit.queries.payloads import read_afterwards
 from govern.services.audit.rules.names import FACTS_CHANGED, FACTS_DECLARED, FACTS_FOUND
 
 WRITTEN = "certified rows"

@@ -11,10 +11,9 @@ from govern.kernel.errors import NotFoundError
 from govern.services.audit import queries, rules
 from govern.services.audit.forms import offered_actions, read_filters
 from govern.services.audit.models import AuditEntry
-from govern.services.audit.queries.reading import is_open, list_for
+from govern.services.audit.queries import is_open, list_for
 from govern.services.audit.queries.verification import fault_texts, verify_log
-from govern.services.audit.rules.entries import details_of
-from govern.services.audit.rules.fields import field_name
+from govern.services.audit.rules import details_of, field_name
 from govern.services.audit.rules.heads import head_text
 from govern.services.audit.rules.names import name_of
 from govern.web.access import actor, allow

@@ -3,7 +3,7 @@
 from flask import Flask
 
 from govern.services.audit.queries.facts import check_facts
-from govern.services.audit.queries.invariants import CHECKS
+from govern.services.audit.queries.verification import CHECKS
 from govern.services.audit.routes import bp
 from govern.services.audit.signals import checks
 

@@ -6,8 +6,8 @@ from babel import Locale
 from markupsafe import Markup, escape
 
 from govern.config import address
-from govern.services.notifications.actions.composing import LOGO, Letterhead
 from govern.services.notifications.actions.queue import Due
+from govern.services.notifications.actions.sending import LOGO, Letterhead
 from govern.services.notifications.rules import paragraphs_of
 from govern.web.documents import render_document
 

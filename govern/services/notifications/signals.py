@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 from govern.hooks import KeyedSlot, Slot
 
 if TYPE_CHECKING:
-    from govern.services.notifications.actions.composing import Enclosure, Letterhead
     from govern.services.notifications.actions.queue import Due
+    from govern.services.notifications.actions.sending import Enclosure, Letterhead
 
 html_writer: Slot[Callable[[Due, Letterhead], str]] = Slot()
 """Writes the HTML of every mail."""

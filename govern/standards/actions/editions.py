@@ -18,9 +18,20 @@ from govern.people.members.queries.register import list_categories
 from govern.services.audit.actions import record
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_department_by_id, in_cluster_language, today_here
-from govern.standards.models import Edition, Standard, StandardReviewer
-from govern.standards.queries import list_courses, list_instruments
-from govern.standards.rules import Clause, check_code, parts_of, read_clauses, spell_out, write_clause
+from govern.standards.models import Edition, Instrument, SourceChange, Standard, StandardReviewer
+from govern.standards.queries import CHANGED, in_force, list_courses, list_instruments
+from govern.standards.rules import (
+    Clause,
+    Reach,
+    Reading,
+    check_code,
+    comes_from,
+    parts_of,
+    read_clauses,
+    spell_out,
+    write_clause,
+)
+from govern.tasks.actions.life import assign_task
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_for, find_profile_in_force
 from govern.voting.votes.actions.motions import draft_motion
@@ -177,3 +188,83 @@ def enter_adopted(decision: Decision, vote: Vote, _profile: RuleProfile, subject
         standard = found_standard(SYSTEM, code=code, title=subject.title, reviewers=reviewers)
     label, text = f"{label}-{vote.id}" if there else label, get_motion(vote.motion_id).text
     draft_edition(SYSTEM, standard, label=label, text=text).motion_id = vote.motion_id
+
+
+# --- A standard from a file, as a draft.
+
+LONGEST_CODE = 12
+
+
+def import_edition(actor: Actor, read: Reading) -> Edition:
+    """The next edition of the standard with this code or title, which is founded where there is none."""
+    if read.refused:
+        raise InputError([_("Line %(line)s: %(why)s", line=each["line"], why=each["why"]) for each in read.refused])
+    if not read.title:
+        raise InputError(_("The standard has no title. Write it in the first line, for example: # Care Standard"))
+    same = Standard.code == read.code if read.code else Standard.title == read.title
+    there = db.session.scalar(db.select(Standard).where(same).order_by(Standard.id).limit(1))
+    standard = there or found_standard(actor, code=read.code or _code_of(read.title), title=read.title)
+    return draft_edition(actor, standard, label=read.edition, text=read.text)
+
+
+def _code_of(title: str) -> str:
+    """The initials of the title, or its only word."""
+    words = re.findall(r"[A-Z0-9]+", title.upper())
+    return "".join(word[0] for word in words)[:LONGEST_CODE] if len(words) > 1 else "".join(words)[:LONGEST_CODE]
+
+
+# --- The laws that duties come from, and what changes in them.
+
+
+def add_instrument(actor: Actor, *, code: str, title: str, level: Reach, link: str = "") -> Instrument:
+    """A law that clauses can name by its code; InputError where the code is taken."""
+    code = code.strip().upper()
+    if db.session.scalar(db.select(Instrument.id).where(Instrument.code == code)) is not None:
+        raise InputError(_("%(code)s is already used. Choose another code.", code=code))
+    instrument = Instrument(code=code, title=" ".join(title.split()), level=level, link=link.strip())
+    db.session.add(instrument)
+    db.session.flush()
+    after = {"code": code, "title": instrument.title, "level": level, "link": instrument.link}
+    record(actor, "instrument.added", "instrument", instrument.id, after=after)
+    return instrument
+
+
+def record_change(actor: Actor, instrument: Instrument, *, article: str, from_on: date, note: str) -> SourceChange:
+    """An article says something else from ``from_on``: who drafts the standards that rest on it has a task until then.
+
+    InputError where no clause in force comes from it.
+    """
+    today, name = today_here(), f"{instrument.code} {' '.join(article.split())}"
+    touched = {each: [one for one in each.clauses if comes_from(one, name)] for each in in_force(today)}
+    clauses = [clause for found in touched.values() for clause in found]
+    if not clauses:
+        raise InputError(_("No clause in force is based on %(name)s. Write it as in the clauses.", name=name))
+    bound = (
+        [] if any(not clause.binds for clause in clauses) else sorted({one for each in clauses for one in each.binds})
+    )
+    change = SourceChange(
+        instrument_id=instrument.id,
+        article=name.partition(" ")[2],
+        from_on=from_on,
+        note=note.strip(),
+        binds=f",{','.join(bound)}," if bound else "",
+        recorded_at=clock.now(),
+        recorded_by=actor.signature,
+    )
+    db.session.add(change)
+    db.session.flush()
+    after = {"source": name, "from_on": from_on, "note": change.note}
+    record(actor, "law.changed", "source_change", change.id, after=after)
+    for held, found in touched.items():
+        if found:
+            assign_task(
+                actor,
+                title=_("Decide on %(clauses)s: %(law)s changes", clauses=[each.code for each in found], law=name),
+                detail=change.note,
+                due_on=max(from_on, today),
+                body_id=held.standard.body_id,
+                source_kind=CHANGED,
+                source_id=change.id,
+                source_label=name,
+            )
+    return change

@@ -13,8 +13,7 @@ from govern.people.accounts.queries.people import get_user, list_holders, list_r
 from govern.people.accounts.rules import capacity_key
 from govern.people.bodies.queries import list_seats
 from govern.services.cluster.queries import today_here, translated_for
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import day_text, link
+from govern.services.notifications.actions.queue import day_text, link, queue_mail
 from govern.services.notifications.rules import MailKind
 from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.queries import list_kept

@@ -15,7 +15,7 @@ from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import canonical_text, digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.queries.posts import list_voting_posts
+from govern.people.accounts.queries.terms import list_voting_posts
 from govern.people.bodies.models import Body
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
@@ -24,8 +24,7 @@ from govern.people.members.queries.register import on_the_roll
 from govern.services.attachments.queries import tell_papers
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import link
+from govern.services.notifications.actions.queue import link, queue_mail
 from govern.voting.bylaws.models import PaperVote, RuleDraft, RuleProfile
 from govern.voting.bylaws.queries import (
     check_shares,

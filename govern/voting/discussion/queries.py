@@ -18,7 +18,7 @@ from govern.kernel.findings import Finding
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.queries import Line, lines_of, with_papers
-from govern.services.audit.queries.payloads import read_payloads
+from govern.services.audit.queries import read_payloads
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.queries import terms_of

@@ -24,16 +24,14 @@ from govern.kernel.findings import Finding
 from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.closing import Duty
-from govern.people.accounts.queries.leaving import list_acting
 from govern.people.accounts.queries.people import list_seat_holders
-from govern.people.accounts.queries.posts import list_members_of
 from govern.people.accounts.queries.signed_in import valid_on
+from govern.people.accounts.queries.terms import Duty, list_acting, list_members_of
 from govern.people.bodies.models import Seat
 from govern.people.bodies.queries import list_seats
 from govern.people.bodies.rules import SOON
 from govern.people.members.queries.register import list_colleges
-from govern.services.audit.queries.payloads import read_afterwards
+from govern.services.audit.queries import read_afterwards
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import members_on, terms_of

@@ -30,8 +30,7 @@ from govern.database import at_this_instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor, Role
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.belonging import has_left
-from govern.people.accounts.queries.signed_in import valid_on
+from govern.people.accounts.queries.signed_in import has_left, valid_on
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries import terms_of

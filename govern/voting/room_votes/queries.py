@@ -16,7 +16,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import User
 from govern.people.interests.models import InterestConfirmation, InterestDuty
 from govern.people.interests.rules import is_due
-from govern.services.audit.queries.payloads import read_afterwards
+from govern.services.audit.queries import read_afterwards
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.room_votes import signals
 from govern.voting.room_votes.models import HandCount, InRoom

@@ -17,9 +17,8 @@ from govern.kernel.actor import Actor
 from govern.kernel.findings import Finding
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.closing import Duty
-from govern.services.audit.queries import Filters, Inclusion, list_entries, list_instants, prove, run
-from govern.services.audit.queries.payloads import read_afterwards
+from govern.people.accounts.queries.terms import Duty
+from govern.services.audit.queries import Filters, Inclusion, list_entries, list_instants, prove, read_afterwards, run
 from govern.services.audit.rules.heads import Head, head_document
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.secret_ballots import rules as secrecy

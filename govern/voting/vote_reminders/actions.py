@@ -10,17 +10,16 @@ from sqlalchemy import Row
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
-from govern.people.accounts.actions.sessions import make_ballot_link
+from govern.people.accounts.actions.login import make_ballot_link
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.queries.terms import list_voting_posts
 from govern.people.accounts.rules import is_deputy
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import find_cluster, get_cluster, translated_for
 from govern.services.jobs.actions import do_each
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import closing_text, zone_text
-from govern.services.notifications.actions.words import link as link_to
+from govern.services.notifications.actions.queue import closing_text, queue_mail, zone_text
+from govern.services.notifications.actions.queue import link as link_to
 from govern.services.notifications.rules import MailKind
 from govern.voting.vote_reminders.models import VoteReminder
 from govern.voting.vote_reminders.queries import list_open_votes, list_reminded, list_silent

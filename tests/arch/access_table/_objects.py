@@ -17,12 +17,11 @@ from govern.insights.models import Engagement
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.models import Proposal
+from govern.people.accounts.actions.closing import request_erasure
 from govern.people.accounts.actions.people import add_user
-from govern.people.accounts.actions.privacy import request_erasure
 from govern.people.accounts.models import Appointment, Rescue, User
-from govern.people.members.actions.deputies import name_deputy
 from govern.people.members.actions.importing import apply_import, upload_import
-from govern.people.members.actions.people import appoint_representative
+from govern.people.members.actions.people import appoint_representative, name_deputy
 from govern.people.members.models import Contact, Member
 from govern.reviews.actions.answering import ask
 from govern.reviews.models import Review

@@ -15,7 +15,7 @@ from govern.finance.invoices.models import Invoice
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import list_names
-from govern.people.members.rules.naming import by_text
+from govern.people.members.rules import by_text
 from govern.services.cluster.queries import get_cluster
 from govern.tables.sheet import Sheet, read_sheet, written_in
 

@@ -23,8 +23,7 @@ from govern.people.accounts.rules import capacity_key
 from govern.people.members.models import Member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import translated_for
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import link
+from govern.services.notifications.actions.queue import link, queue_mail
 
 ANSWERS = {
     (ReliefKind.PLAN, True): _("Your request to pay in instalments is granted"),

@@ -10,7 +10,7 @@ from govern.extensions import db
 from govern.finance.dues.models import UnitDeclaration
 from govern.finance.dues.rules.declarations import DeclarationState, Granted
 from govern.finance.dues.rules.running import is_spared
-from govern.people.members.queries.payers import select_units
+from govern.people.members.queries.membership import select_units
 
 
 @dataclass(frozen=True, slots=True)

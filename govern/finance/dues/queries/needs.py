@@ -31,7 +31,7 @@ from govern.finance.invoices.queries import live_on
 from govern.finance.invoices.rules import DUES
 from govern.kernel.actor import Actor, Role
 from govern.people.members.models import Member
-from govern.people.members.queries.payers import belongs_in
+from govern.people.members.queries.membership import belongs_in
 from govern.people.members.rules import MemberStatus
 from govern.services.cluster.queries import today_here
 

@@ -16,7 +16,7 @@ from govern.finance.dues.models import Relief, Tariff, TariffDocument, TariffRul
 from govern.finance.dues.rules.assessment import Band, Scale, Terms
 from govern.finance.dues.rules.declarations import AT_ASSESSMENT, DeclarationState, Granted
 from govern.finance.dues.rules.scales import document_of_scales
-from govern.people.members.queries.payers import get_payer, list_payers
+from govern.people.members.queries.membership import get_payer, list_payers
 from govern.people.members.queries.register import list_categories
 
 

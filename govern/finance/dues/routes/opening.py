@@ -18,7 +18,7 @@ from govern.finance.dues.rules.opening import HEADINGS, OpeningPlan, plan_openin
 from govern.finance.invoices.models import Invoice
 from govern.kernel.errors import InputError
 from govern.people.members.queries.register import list_members
-from govern.people.members.rules.naming import by_text
+from govern.people.members.rules import by_text
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.tables.headings import check_map, columns_by
 from govern.tables.sheet import Sheet, read_sheet, text_of

@@ -13,7 +13,7 @@ from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import agreed_on
-from govern.people.members.queries.addresses import member_address
+from govern.people.members.queries.register import member_address
 
 
 @dataclass(frozen=True, slots=True)

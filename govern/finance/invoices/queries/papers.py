@@ -25,7 +25,7 @@ from govern.finance.invoices.rules import (
     reference_of,
     title_of,
 )
-from govern.people.members.queries.addresses import member_address
+from govern.people.members.queries.register import member_address
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,7 @@ from govern.finance.invoices.models import Invoice
 from govern.kernel.errors import InputError
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member, list_names
-from govern.people.members.rules.naming import by_text
+from govern.people.members.rules import by_text
 from govern.tables.headings import key_of
 
 MOST_NAMED = 5

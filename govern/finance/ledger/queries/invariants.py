@@ -10,7 +10,7 @@ from govern.finance.ledger.queries.balances import trial_balance
 from govern.finance.ledger.queries.closing import digest_of
 from govern.finance.ledger.rules import FEWEST_LEGS, LATER_DUES
 from govern.kernel.findings import Finding
-from govern.services.audit.queries.invariants import missing_triggers
+from govern.services.audit.queries.verification import missing_triggers
 
 TRIGGERS_SQLITE = (
     "entry_begins_unposted",

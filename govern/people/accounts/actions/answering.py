@@ -4,16 +4,12 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.asking import awaited_then, tell_refused
-from govern.people.accounts.actions.changes import tell_others
-from govern.people.accounts.actions.days import note_change
+from govern.people.accounts.actions.appointments import awaited_then, note_change, relieve, tell_others, tell_refused
 from govern.people.accounts.actions.identity import rename
+from govern.people.accounts.actions.login import INVITATION, use_link
 from govern.people.accounts.actions.people import ask_or_tell, dismiss, end_appointment
-from govern.people.accounts.actions.sessions import INVITATION, use_link
-from govern.people.accounts.actions.terms import relieve
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.auth_methods import find_link
-from govern.people.accounts.queries.people import get_appointment, get_user
+from govern.people.accounts.queries.people import find_link, get_appointment, get_user
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules import AGREED_FIRST, Awaits
 from govern.services.audit.actions import record

@@ -9,11 +9,10 @@ from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts import rules
 from govern.people.accounts.actions import mails
+from govern.people.accounts.actions.login import end_links
 from govern.people.accounts.actions.mailboxes import tell_apart
-from govern.people.accounts.actions.sessions import end_links
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.mailboxes import find_person
-from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.queries.people import find_person, get_user
 from govern.services.audit.actions import record
 from govern.services.notifications.actions.queue import queue_mail
 

@@ -15,8 +15,7 @@ from govern.people.accounts.models import Appointment, SignInLink, User
 from govern.people.accounts.queries.people import get_appointment_label
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import day_text
+from govern.services.notifications.actions.queue import day_text, queue_mail
 
 ROLE_NAMES = {
     Role.DELEGATE: lazy("delegate"),

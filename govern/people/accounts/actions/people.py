@@ -11,17 +11,28 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts import rules, signals
 from govern.people.accounts.actions import mails
-from govern.people.accounts.actions.asking import ask_member, ask_secretariat, awaited
-from govern.people.accounts.actions.changes import tell_ended, tell_others
-from govern.people.accounts.actions.days import note_change, plan_days
+from govern.people.accounts.actions.appointments import (
+    ask_member,
+    ask_secretariat,
+    awaited,
+    note_change,
+    plan_days,
+    relieve,
+    tell_ended,
+    tell_others,
+)
+from govern.people.accounts.actions.login import INVITATION, end_invitations, make_link
 from govern.people.accounts.actions.mailboxes import tell_apart
-from govern.people.accounts.actions.sessions import INVITATION, end_invitations, make_link
-from govern.people.accounts.actions.terms import relieve
 from govern.people.accounts.models import Appointment, SignInLink, SignInSession, User
-from govern.people.accounts.queries.mailboxes import find_person
-from govern.people.accounts.queries.people import get_appointment_label, get_user, list_holders, list_mandates
-from govern.people.accounts.queries.posts import list_deputies, list_members_of
+from govern.people.accounts.queries.people import (
+    find_person,
+    get_appointment_label,
+    get_user,
+    list_holders,
+    list_mandates,
+)
 from govern.people.accounts.queries.signed_in import MEMBER, SEAT, stands_on
+from govern.people.accounts.queries.terms import list_deputies, list_members_of
 from govern.people.accounts.rules import AGREED_FIRST, Awaits
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here

@@ -1,20 +1,41 @@
-"""People and their appointments."""
+"""People: their appointments, their ways to sign in, and what waits for somebody's agreement."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, Select, and_, case, func, literal, or_, select
+from sqlalchemy import (
+    ColumnElement,
+    Date,
+    Row,
+    Select,
+    String,
+    and_,
+    case,
+    cast,
+    exists,
+    func,
+    literal,
+    null,
+    or_,
+    select,
+    union_all,
+)
 
-from govern.database import fetch
+from govern.database import Instant, fetch
 from govern.extensions import db
-from govern.kernel.actor import Actor, Capacity, Role
-from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.belonging import has_left
-from govern.people.accounts.queries.signed_in import MEMBER, SEAT, stands_on, valid_on
+from govern.kernel import clock
+from govern.kernel.actor import STAFF_ROLES, Actor, Capacity, Role
+from govern.kernel.errors import NotFoundError
+from govern.people.accounts.keys import token_hash
+from govern.people.accounts.models import Appointment, RecoveryCode, Rescue, SignInLink, SignInSession, User
+from govern.people.accounts.queries.signed_in import MEMBER, SEAT, has_left, stands_on, valid_on
+from govern.people.accounts.rules import CONFIRMS, Awaits, plain_words, same_name
 from govern.services.cluster.models import Department
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, today_here
+
+# --- People and their appointments.
 
 
 @dataclass(frozen=True, slots=True)
@@ -208,3 +229,193 @@ def list_demo_appointments(day: date) -> list[DemoPerson]:
     )
     rows = db.session.execute(statement.where(valid_on(day)).order_by(User.name, Appointment.id))
     return [DemoPerson(*row) for row in rows]
+
+
+# --- Several people may share a mailbox: an address says where somebody is reached, and its name who of them it is.
+
+
+def list_people_at(email: str) -> Sequence[User]:
+    """Everybody with this address (case does not matter), by key."""
+    return db.session.scalars(select(User).where(User.email == email.strip().lower()).order_by(User.id)).all()
+
+
+def find_person(email: str, name: str) -> User | None:
+    """The person with this address and name; None when nobody has both, or several people could be meant."""
+    fitting = [user for user in list_people_at(email) if same_name(user.name, name)]
+    exact = [user for user in fitting if plain_words(user.name) == plain_words(name)]
+    found = exact or fitting
+    return found[0] if len(found) == 1 else None
+
+
+def list_sharing(user: User) -> list[User]:
+    """Everybody who signs in with this person's mailbox, itself among them, by name."""
+    return list(db.session.scalars(select(User).where(or_(User.id == user.id, _others(user))).order_by(User.name)))
+
+
+def shares_mailbox(user: User) -> bool:
+    """Whether others sign in with the same mailbox: then what arrives there does not prove who reads it."""
+    return bool(db.session.scalar(select(func.count()).where(_others(user))))
+
+
+def _others(user: User) -> Any:
+    """Who was invited by mistake and never came is nobody to be told apart from."""
+    acts = exists().where(Appointment.user_id == User.id, Appointment.ended_at.is_(None))
+    can_come = or_(User.password_hash.is_not(None), User.totp_secret.is_not(None), acts)
+    return and_(User.email == user.email, User.active.is_(True), User.id != user.id, can_come)
+
+
+def has_own_proof(user: User) -> bool:
+    """Whether the person has a password or an authenticator."""
+    return user.password_hash is not None or user.totp_secret is not None
+
+
+# --- Sessions, links and codes of a person.
+
+
+def list_sessions(actor: Actor) -> Sequence[SignInSession]:
+    """The actor's own sessions that still hold, newest first."""
+    statement = select(SignInSession).where(
+        SignInSession.user_id == actor.user_id,
+        SignInSession.revoked_at.is_(None),
+        SignInSession.expires_at > clock.now(),
+    )
+    return db.session.scalars(statement.order_by(SignInSession.id.desc())).all()
+
+
+def get_session(actor: Actor, session_id: int) -> SignInSession:
+    """One of the actor's own sessions that was not ended yet; NotFoundError for every other."""
+    found = db.session.get(SignInSession, session_id)
+    if found is None or found.user_id != actor.user_id or found.revoked_at is not None:
+        raise NotFoundError
+    return found
+
+
+def find_link(token: str, purpose: str) -> Row[SignInLink, User] | None:
+    """The link and its person while it can be used; reading it does not use it up."""
+    statement = (
+        select(SignInLink, User)
+        .join(User, User.id == SignInLink.user_id)
+        .where(
+            SignInLink.token_hash == token_hash(token),
+            SignInLink.purpose == purpose,
+            SignInLink.used_at.is_(None),
+            SignInLink.expires_at > clock.now(),
+            User.active.is_(True),
+        )
+    )
+    return db.session.execute(statement).first()
+
+
+def count_recovery_codes(user_id: int) -> int:
+    """How many recovery codes are left."""
+    statement = select(func.count()).where(RecoveryCode.user_id == user_id, RecoveryCode.used_at.is_(None))
+    return db.session.scalar(statement) or 0
+
+
+# --- Appointments that somebody has yet to agree to, and who may.
+
+
+@dataclass(frozen=True, slots=True)
+class Question:
+    """An appointment with its person, for whom or what it is, and the people who may agree to it."""
+
+    appointment: Appointment
+    person: User
+    label: str
+    answerers: frozenset[int]
+
+
+def get_question(appointment_id: int) -> Question:
+    """The question behind an appointment, answered or not; NotFoundError when there is none."""
+    appointment = get_appointment(appointment_id)
+    person = {appointment.user_id}
+    confirmers = {user.id for user in list_confirmers(appointment.member_id or 0)}
+    askable = {Awaits.PERSON: person, Awaits.MEMBER: confirmers, Awaits.SECRETARIAT: list_staff() - person}
+    # What is answered may be looked at by all of them.
+    answerers = askable[appointment.awaits] if appointment.awaits else person.union(*askable.values())
+    label = get_appointment_label(appointment)
+    return Question(appointment, get_user(appointment.user_id), label, frozenset(answerers))
+
+
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]]:
+    """Kind "appointment": one to accept, to confirm for the member, or whose document the secretariat has to see.
+
+    Kind "name": somebody wants to be called otherwise, which the secretariat confirms.
+    """
+    asked = [and_(Appointment.awaits == Awaits.PERSON, Appointment.user_id == actor.user_id)]
+    if actor.has(*CONFIRMS):
+        asked.append(and_(Appointment.awaits == Awaits.MEMBER, Appointment.member_id == actor.member_id))
+    if actor.is_staff:
+        asked.append(and_(Appointment.awaits == Awaits.SECRETARIAT, Appointment.user_id != actor.user_id))
+    stands = stands_on(today_here())
+    posts = _need("appointment", Appointment.id).join(Appointment, User.id == Appointment.user_id)
+    waiting = posts.where(stands, or_(*asked))
+    if not actor.is_staff:
+        return waiting
+    names = _need("name", User.id).where(User.asked_name != "", User.active.is_(True))
+    return select(union_all(select(waiting.subquery()), select(names.subquery())).subquery())
+
+
+def _need(kind: str, key: Any) -> Select[*tuple[Any, ...]]:
+    return select(
+        cast(literal(kind), String).label("kind"),
+        key.label("object_id"),
+        User.name.label("title"),
+        cast(literal(""), String).label("detail"),
+        cast(null(), Instant).label("due_at"),
+        cast(null(), Date).label("due_on"),
+    ).select_from(User)
+
+
+def list_asked(user_id: int) -> list[tuple[Appointment, str]]:
+    """What the person is asked to act as, and for whom or what."""
+    held = list_held(user_id, today_here())
+    return [(appointment, label) for appointment, label in held if appointment.awaits is Awaits.PERSON]
+
+
+def acts_for(user_id: int, member_id: int) -> bool:
+    """Whether the person acts for this member today."""
+    return any(user.id == user_id for _post, user in list_representatives(member_id, today_here()))
+
+
+def list_staff() -> set[int]:
+    """Keys of everybody of the secretariat today."""
+    return {user.id for user in list_holders(STAFF_ROLES, today_here())}
+
+
+def list_confirmers(member_id: int) -> list[User]:
+    """Who speaks for the member about its own people: delegate and administrators, none of the secretariat."""
+    staff = list_staff()
+    found = {
+        user.id: user
+        for post, user in list_representatives(member_id, today_here())
+        if post.role in CONFIRMS and user.active and user.id not in staff
+    }
+    return list(found.values())
+
+
+# --- Second steps that are to be taken away because phone and codes are lost.
+
+PEOPLE_NEEDED = 2
+
+
+def get_rescue(rescue_id: int) -> Rescue:
+    """The request, or NotFoundError."""
+    return fetch(Rescue, rescue_id)
+
+
+def find_rescue(user_id: int) -> Rescue | None:
+    """What is asked for or agreed for this person, and neither stopped nor done."""
+    statement = select(Rescue).where(Rescue.user_id == user_id, Rescue.done_at.is_(None), Rescue.refused_at.is_(None))
+    return db.session.scalar(statement)
+
+
+def list_rescuers(user_id: int) -> list[User]:
+    """Everybody of the secretariat but the person itself."""
+    others = list_staff() - {user_id}
+    return list(db.session.scalars(select(User).where(User.id.in_(others)).order_by(User.id)))
+
+
+def has_two_rescuers(user_id: int) -> bool:
+    """Whether one can ask and another confirm."""
+    return len(list_staff() - {user_id}) >= PEOPLE_NEEDED

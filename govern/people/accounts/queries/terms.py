@@ -1,22 +1,54 @@
-"""Who held which office and seat, from when to when: read from the appointments, whatever became of them since."""
+"""Terms of office: who holds and held what, who may vote for whom, and what ends when somebody leaves."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import ColumnElement, Integer, Row, String, and_, case, column, func, or_, select, table
+from sqlalchemy import (
+    ColumnElement,
+    Date,
+    Integer,
+    Row,
+    Select,
+    String,
+    and_,
+    case,
+    cast,
+    column,
+    exists,
+    func,
+    literal,
+    null,
+    or_,
+    select,
+    table,
+)
 from sqlalchemy.orm import aliased
 
+from govern.database import Instant
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Role
-from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.belonging import CHANGES, GONE, has_left
-from govern.people.accounts.queries.signed_in import MEMBER, SEAT
-from govern.people.accounts.rules import seat_label
+from govern.kernel.actor import VOTING_ROLES, Actor, Capacity, Role
+from govern.people.accounts import signals
+from govern.people.accounts.models import Appointment, SignInSession, User
+from govern.people.accounts.queries.people import get_user, list_held
+from govern.people.accounts.queries.signed_in import (
+    CHANGES,
+    GONE,
+    MEMBER,
+    SEAT,
+    agreed_on,
+    has_left,
+    lost_by,
+    stands_on,
+    valid_on,
+)
+from govern.people.accounts.rules import is_deputy, may_end_appointment, may_sign_out, seat_label
 from govern.services.cluster.models import Department
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, today_here
+
+# --- Who held which office and seat, from when to when: read from the appointments, whatever became of them since.
 
 _BODY = table("body", column("id", Integer), column("name", String))
 
@@ -134,3 +166,182 @@ def _each_once(rows: Iterable[Row[*tuple[Any, ...]]]) -> Iterator[Term]:
             if post.seat_id:
                 name = seat_label(label, belongs=belongs or "", sits=acted_for or "")
             yield Term(post, user, name, body or "", post.valid_from, last)
+
+
+# --- Who may vote for whom.
+
+
+def list_voting_posts(members: Collection[int], seats: Collection[int], day: date) -> Sequence[Row[Appointment, User]]:
+    """Appointments that vote for one of these members or seats on ``day``: delegates first, deputies by rank."""
+    of_member = and_(Appointment.kind == Capacity.MEMBER, Appointment.member_id.in_(members))
+    statement = (
+        select(Appointment, User)
+        .join(User, User.id == Appointment.user_id)
+        .where(Appointment.role.in_(VOTING_ROLES), or_(of_member, Appointment.seat_id.in_(seats)), valid_on(day))
+        .where(User.active.is_(True))
+        .order_by((Appointment.role != Role.DELEGATE), Appointment.rank, Appointment.id)
+    )
+    return db.session.execute(statement).all()
+
+
+def list_deputies(member_id: int, day: date) -> list[tuple[Appointment, User]]:
+    """Who has the delegate's place for a short time, on ``day`` or later, by first day; agreed to or not."""
+    statement = (
+        select(Appointment, User)
+        .join(User, User.id == Appointment.user_id)
+        .where(Appointment.member_id == member_id, Appointment.role == Role.ALTERNATE, stands_on(day))
+        .order_by(Appointment.valid_from, Appointment.id)
+    )
+    return [(post, user) for post, user in db.session.execute(statement) if is_deputy(post)]
+
+
+def list_members_of(people: Collection[int], day: date) -> Sequence[Row[int, int | None]]:
+    """(person, member) of everybody among ``people`` who acts for a member on ``day``, by appointment."""
+    statement = (
+        select(Appointment.user_id, Appointment.member_id)
+        .where(Appointment.user_id.in_(people), Appointment.member_id.is_not(None), valid_on(day))
+        .order_by(Appointment.id)
+    )
+    return db.session.execute(statement).all()
+
+
+def sitting(day: date) -> Select[int, int | None]:
+    """(seat_id, member_id) of every seat: for whom the people who hold it on ``day`` act elsewhere.
+
+    Who acts for no member sits for the one the seat belongs to; a vacant seat stands for that one too. Somebody who
+    acts for several members gives a row for each.
+    """
+    post = aliased(Appointment)
+    statement = (
+        select(SEAT.c.id.label("seat_id"), func.coalesce(post.member_id, SEAT.c.member_id).label("member_id"))
+        .select_from(SEAT)
+        .outerjoin(Appointment, and_(Appointment.seat_id == SEAT.c.id, valid_on(day)))
+        .outerjoin(post, and_(post.user_id == Appointment.user_id, post.member_id.is_not(None), valid_on(day, post)))
+    )
+    return statement.distinct()
+
+
+def liaisons(day: date) -> Select[int, int | None]:
+    """(user_id, department_id) of everybody who answers for a department on ``day``."""
+    return (
+        select(Appointment.user_id, Appointment.department_id)
+        .join(User, User.id == Appointment.user_id)
+        .where(Appointment.role == Role.LIAISON, valid_on(day), User.active.is_(True))
+    )
+
+
+def list_posts_of(user_id: int, day: date, roles: Collection[Role] = VOTING_ROLES) -> Sequence[Appointment]:
+    """The person's appointments with one of these roles, on ``day``; none while the account is closed."""
+    statement = (
+        select(Appointment)
+        .join(User, User.id == Appointment.user_id)
+        .where(Appointment.user_id == user_id, Appointment.role.in_(roles), valid_on(day))
+        .where(User.active.is_(True))
+        .order_by(Appointment.id)
+    )
+    return db.session.scalars(statement).all()
+
+
+# --- What ends for people when the member they act for leaves the cluster.
+
+
+def list_lost(member_id: int, day: date) -> Sequence[Appointment]:
+    """Appointments that give no right on ``day`` because this member has left: its own people's, and their seats."""
+    people = select(Appointment.user_id).where(Appointment.member_id == member_id, stands_on(day))
+    seats = select(SEAT.c.id).where(SEAT.c.member_id == member_id)
+    sits = and_(Appointment.seat_id.is_not(None), or_(Appointment.user_id.in_(people), Appointment.seat_id.in_(seats)))
+    theirs = or_(Appointment.member_id == member_id, sits)
+    statement = select(Appointment).where(stands_on(day), theirs, lost_by(day))
+    return db.session.scalars(statement.order_by(Appointment.user_id, Appointment.id)).all()
+
+
+def people_of(member_id: int, day: date) -> Select[*tuple[Any, ...]]:
+    """Kind "person", as a need is told: who acts for the member on ``day``; ``detail`` is the role."""
+    return (
+        select(
+            cast(literal("person"), String).label("kind"),
+            User.id.label("object_id"),
+            User.name.label("title"),
+            cast(Appointment.role, String).label("detail"),
+            cast(null(), Instant).label("due_at"),
+            cast(null(), Date).label("due_on"),
+        )
+        .join(Appointment, Appointment.user_id == User.id)
+        .where(Appointment.member_id == member_id, valid_on(day))
+    )
+
+
+def list_acting(people: Collection[int], day: date) -> Sequence[Row[int, int, str, bool]]:
+    """(person, member, its name, whether it has left by ``day``) of everybody among ``people``, by appointment."""
+    statement = (
+        select(Appointment.user_id, MEMBER.c.id, MEMBER.c.name, has_left(MEMBER.c.id, day))
+        .join(MEMBER, MEMBER.c.id == Appointment.member_id)
+        .where(Appointment.user_id.in_(people), agreed_on(day))
+    )
+    return db.session.execute(statement.order_by(Appointment.id)).all()
+
+
+# --- Who leaves: a person with all that it acts as.
+
+MOST_IDLE = 100
+
+
+@dataclass(frozen=True, slots=True)
+class Duty:
+    """What a person has outside its appointments, in a sentence. ``binds``: its account must stay open for it."""
+
+    text: str
+    binds: bool = False
+
+
+def list_duties(user_id: int) -> list[Duty]:
+    """Return what would be left undone if the person went."""
+    return [duty for duties in signals.duties.send(user_id) for duty in duties]
+
+
+@dataclass(frozen=True, slots=True)
+class Person:
+    """Somebody with every appointment that stands, and for whom or what each is."""
+
+    user: User
+    held: Sequence[tuple[Appointment, str]]
+
+    @property
+    def id(self) -> int:
+        """Of the person."""
+        return self.user.id
+
+    @property
+    def posts(self) -> list[Appointment]:
+        """The appointments alone."""
+        return [post for post, _label in self.held]
+
+    def ended_by(self, actor: Actor) -> list[tuple[Appointment, str]]:
+        """What ends when ``actor`` sees the person off: one's own all, of others what one may end."""
+        own = actor.user_id == self.user.id
+        return [(post, label) for post, label in self.held if own or may_end_appointment(actor, post)]
+
+    def is_closed_by(self, actor: Actor) -> bool:
+        """Whether its account closes with that: nothing else is held, and ``actor`` may end its sessions."""
+        free = not any(duty.binds for duty in list_duties(self.id))
+        return free and len(self.ended_by(actor)) == len(self.held) and may_sign_out(actor, self)
+
+
+def get_person(user_id: int) -> Person:
+    """The person, or NotFoundError."""
+    rows = list_held(user_id, today_here())
+    return Person(get_user(user_id), [(post, label or get_cluster().name) for post, label in rows])
+
+
+def count_devices(user_id: int) -> int:
+    """On how many devices somebody is signed in."""
+    open_now = (SignInSession.revoked_at.is_(None), SignInSession.expires_at > clock.now())
+    return db.session.scalar(select(func.count()).where(SignInSession.user_id == user_id, *open_now)) or 0
+
+
+def list_idle() -> Sequence[User]:
+    """Who can sign in and acts for nobody, by name; the first hundred."""
+    acts = exists().where(Appointment.user_id == User.id, stands_on(today_here()))
+    return db.session.scalars(
+        select(User).where(User.active.is_(True), ~acts).order_by(User.name).limit(MOST_IDLE)
+    ).all()

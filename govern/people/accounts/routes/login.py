@@ -1,21 +1,106 @@
-"""What every way in shares: the half-way state between two steps, the new session, and where to go then."""
+"""Signing in and out: by password, second step and mailed link."""
 
+from datetime import timedelta
+from secrets import token_hex
 from typing import Any
 
 from flask import current_app, redirect, request, session, url_for
-from flask_login import login_user
+from flask_babel import gettext as _
+from flask_login import current_user, login_user, logout_user
+from flask_wtf import FlaskForm
+from itsdangerous import BadSignature, URLSafeSerializer
 from werkzeug.wrappers import Response
 
+from govern import config
+from govern.extensions import login_manager
 from govern.kernel import clock
+from govern.kernel.actor import under
+from govern.kernel.errors import NotFoundError, TooManyError
 from govern.people.accounts import keys, rules
-from govern.people.accounts.actions.guards import Candidate
-from govern.people.accounts.actions.rescue import rescue
-from govern.people.accounts.actions.sessions import end_session, open_session
+from govern.people.accounts.actions.auth_methods import rescue
+from govern.people.accounts.actions.login import (
+    BALLOT,
+    SIGN_IN,
+    Candidate,
+    Visitor,
+    ask_for_link,
+    check_code,
+    check_own,
+    check_password,
+    count_link,
+    end_session,
+    open_session,
+    use_link,
+)
+from govern.people.accounts.actions.mails import ROLE_NAMES
+from govern.people.accounts.forms import CodeForm, LinkForm, OwnForm, ProofForm, SignInForm, secret
 from govern.people.accounts.models import User
-from govern.people.accounts.queries.auth_methods import get_session
-from govern.people.accounts.queries.people import get_user
-from govern.people.accounts.queries.signed_in import SignedIn, load_signed_in
-from govern.people.accounts.routes.device import remember
+from govern.people.accounts.queries.people import (
+    find_link,
+    get_appointment,
+    get_session,
+    get_user,
+    has_own_proof,
+    list_demo_appointments,
+    list_demo_people,
+    list_sharing,
+    shares_mailbox,
+)
+from govern.people.accounts.queries.signed_in import SignedIn, capacity_of, load_signed_in
+from govern.people.accounts.routes import bp
+from govern.services.cluster.queries import find_cluster
+from govern.web import acting
+from govern.web.access import public
+from govern.web.forms import PlainForm, flash_message, text_value
+from govern.web.pages import page
+from govern.web.transaction import release
+
+# --- The browser remembers who has signed in with it: such people keep their way in, whatever strangers try elsewhere.
+
+KEPT = timedelta(days=400)
+"""The longest that browsers keep a cookie."""
+MOST_PEOPLE = 20
+
+
+def _name() -> str:
+    return f"{current_app.config['SESSION_COOKIE_NAME']}-device"
+
+
+def _signer() -> URLSafeSerializer:
+    return URLSafeSerializer(config.secret(), salt="device")
+
+
+def _remembered() -> tuple[str, list[int]]:
+    """The device's own name and the keys of its people, the newest first; "" and nobody for a browser not seen yet."""
+    try:
+        device, people = _signer().loads(request.cookies.get(_name(), ""))
+    except BadSignature:
+        return "", []
+    return device, people
+
+
+def visitor() -> Visitor:
+    """Where this request comes from, as far as it counts for attempts to sign in."""
+    device, people = _remembered()
+    return Visitor(request.remote_addr or "", device, frozenset(people))
+
+
+def remember(response: Response, user_id: int) -> Response:
+    """Note in the browser that this person has signed in with it. It proves nothing else, and opens nothing."""
+    device, people = _remembered()
+    newest = [user_id, *(other for other in people if other != user_id)][:MOST_PEOPLE]
+    response.set_cookie(
+        _name(),
+        str(_signer().dumps([device or token_hex(8), newest])),
+        max_age=KEPT,
+        httponly=True,
+        secure=current_app.config["SESSION_COOKIE_SECURE"],
+        samesite="Lax",
+    )
+    return response
+
+
+# --- What every way in shares: the half-way state between two steps, the new session, and where to go then.
 
 HALF_WAY, ONLY = "half_way", "only"
 
@@ -110,3 +195,257 @@ def still_sealed(user: User, state: dict[str, Any]) -> bool:
 def candidate_of(user: User) -> Candidate:
     """``user`` after a first step other than the password."""
     return Candidate(user.id, user.totp_secret is not None, keys.seal_of(user.password_hash, user.totp_secret))
+
+
+# --- Signing in and out.
+
+
+def _demo_here() -> bool:
+    here = rules.is_this_machine(remote_address(), request.host)
+    return bool(current_app.config["GOVERN"].is_demo and here)
+
+
+def _door(form: SignInForm, *, status: int = 200) -> Response:
+    people, others = [], []
+    if _demo_here() and (cluster := find_cluster()):
+        people = list_demo_people(clock.today(cluster.zone))
+        shown = {person.appointment_id for person in people}
+        everybody = list_demo_appointments(clock.today(cluster.zone))
+        others = [person for person in everybody if person.appointment_id not in shown]
+    return page("accounts/sign_in.html", status=status, form=form, people=people, others=others, role_names=ROLE_NAMES)
+
+
+@bp.get("/sign-in")
+@public("Anybody may sign in")
+def sign_in() -> Response:
+    """Ask who it is."""
+    next_url = rules.local_path(request.args.get("next"))
+    if current_user.is_authenticated:
+        return onward(next_url)
+    return _door(SignInForm(formdata=None, next=next_url))
+
+
+@bp.post("/sign-in")
+@public("Anybody may sign in")
+def sign_in_create() -> Response:
+    """Check address and password."""
+    form = SignInForm()
+    if not form.validate_on_submit():
+        return _door(form)
+    release()
+    try:
+        found = check_password(text_value(form.email), secret(form.password), visitor=visitor())
+    except TooManyError as locked:  # on the page with the other way in
+        form.form_errors.append(str(locked))
+        answer = _door(form, status=429)
+        answer.headers["Retry-After"] = str(locked.seconds)
+        return answer
+    if len(found) > 1:
+        form.form_errors.append(_("Several people with this mailbox have this password. Ask for a link by e-mail."))
+    elif not found:
+        form.form_errors.append(_("The address or the password is not right. Try again, or ask for a link by e-mail."))
+    else:
+        return first_step_done(found[0], method="password", next_url=form.next.data)
+    return _door(form)
+
+
+@bp.post("/sign-in/link")
+@public("Anybody may sign in")
+def link_create() -> Response:
+    """Send a link. Known and unknown addresses get the same answer after the same work."""
+    form = LinkForm()
+    if not form.validate_on_submit():
+        filled = SignInForm(formdata=None, email=text_value(form.email), next=text_value(form.next))
+        filled.email.errors = form.email.errors
+        return _door(filled)
+    release()
+    count_link(text_value(form.email), visitor=visitor())
+    base = current_app.config["GOVERN"].origin + url_for("accounts.link", token="")
+    ask_for_link(text_value(form.email), address_of_links=base, next_url=rules.local_path(form.next.data))
+    return redirect(url_for("accounts.link_sent"), code=303)
+
+
+@bp.get("/sign-in/link-sent")
+@public("Anybody may sign in")
+def link_sent() -> Response:
+    """What to do now."""
+    return page("accounts/link_sent.html", minutes=int(rules.LINK_LIFETIME.total_seconds() // 60))
+
+
+@bp.get("/sign-in/second-step")
+@public("Anybody may sign in")
+def second_step() -> Response:
+    """Ask for the code."""
+    if half_way() is None:
+        return redirect(url_for("accounts.sign_in"), code=303)
+    return page("accounts/second_step.html", form=CodeForm(formdata=None))
+
+
+@bp.post("/sign-in/second-step")
+@public("Anybody may sign in")
+def second_step_create() -> Response:
+    """Check the code."""
+    form, state = CodeForm(), half_way()
+    if state is None:
+        flash_message(_("Signing in took too long. Start again."), kind="warn")
+        return redirect(url_for("accounts.sign_in"), code=303)
+    if form.validate_on_submit():
+        release()
+        if check_code(state["user"], text_value(form.code), visitor=visitor()):
+            user = get_user(state["user"])
+            if still_sealed(user, state):
+                method = f"{state['method']}+code"
+                return let_in(user, method=method, next_url=state["next"], capacity_key=state.get("hat", ""))
+        form.code.errors = [_("This code is not right, or was used before. Type the one your authenticator shows now.")]
+    return page("accounts/second_step.html", form=form)
+
+
+@bp.post("/sign-out")
+@public("Anybody may sign out")
+def sign_out() -> Response:
+    """End this session."""
+    if PlainForm().validate_on_submit() and current_user.is_authenticated:
+        me = current_user.actor
+        end_session(me, get_session(me, current_user.session_id))
+        logout_user()
+        session.clear()
+        flash_message(_("You are signed out."))
+    return redirect(url_for("accounts.sign_in"), code=303)
+
+
+def _demo_let_in(appointment_id: int) -> Response:
+    if not _demo_here():
+        raise NotFoundError
+    appointment = get_appointment(appointment_id)
+    user = get_user(appointment.user_id)
+    next_url = request.form.get("next")
+    return let_in(user, method="demo", next_url=next_url or home(), capacity_key=capacity_of(appointment))
+
+
+@bp.post("/demo-sign-in/<int:appointment_id>")
+@public("Anybody may try the demonstration, on its own machine alone")
+def demo_sign_in(appointment_id: int) -> Response:
+    """Sign in as somebody of the story."""
+    return _demo_let_in(appointment_id)
+
+
+@bp.post("/demo-sign-in")
+@public("Anybody may try the demonstration, on its own machine alone")
+def demo_sign_in_other() -> Response:
+    """Sign in as the person chosen in the list."""
+    return _demo_let_in(request.form.get("appointment", 0, type=int))
+
+
+# --- The link that signs in. Where several people share the mailbox, it asks who it is and for something of the own.
+
+
+@bp.get("/sign-in/link/", defaults={"token": ""})
+@bp.get("/sign-in/link/<token>")
+@public("Whoever holds the link from a mail may do what it offers")
+def link(token: str) -> Response:
+    """One button: mail programs open links by themselves, so opening one must not use it up."""
+    return _link_page(token, None)
+
+
+def _link_page(token: str, form: ProofForm | None) -> Response:
+    people = _people(token)
+    if not people:
+        return page("accounts/link.html", status=410, token=token, people=people)
+    form = form or ProofForm(formdata=None)
+    return page("accounts/link.html", token=token, people=people, form=form.offer(people))
+
+
+def _people(token: str) -> list[User]:
+    """Who may sign in with this link; nobody when it was used or is too old."""
+    found = find_link(token, SIGN_IN)
+    return list_sharing(found.User) if found else []
+
+
+@bp.post("/sign-in/link/<token>")
+@public("Whoever holds the link from a mail may do what it offers")
+def link_use(token: str) -> Response:
+    """Sign in by the link; it works once."""
+    people, proven = _people(token), None
+    if len(people) > 1:
+        form = ProofForm().offer(people)
+        proven = prove(form, form.person.data, people[0].email) if form.validate_on_submit() else None
+        if proven is None:
+            return _link_page(token, form)
+    used = use_link(token, SIGN_IN)
+    if used is None:
+        return _link_page("", None)
+    user, next_url, _capacity = used
+    if proven is None:
+        return first_step_done(candidate_of(user), method="link", next_url=next_url)
+    candidate, by = proven
+    return first_step_done(candidate, method="password" if by == "password" else "link+code", next_url=next_url)
+
+
+def prove(form: FlaskForm, user_id: int, email: str) -> tuple[Candidate, str] | None:
+    """The person by its own password or a code, and by which of them; None with the reason on the form."""
+    release()
+    proven = check_own(user_id, email, secret(form.proof), visitor=visitor())
+    if proven is None:
+        form.proof.errors = [_("This is not the password of this person, nor the code its authenticator shows now.")]
+    return proven
+
+
+# --- The link of a mail about a vote: it signs in once and leads to the ballot. It never votes.
+
+
+@bp.get("/ballot-link/<token>")
+@public("Whoever holds the link from a mail may do what it offers")
+def ballot_link(token: str) -> Response:
+    """One button: mail programs open links by themselves, so opening one must not use it up."""
+    return _ballot_link_page(token, OwnForm(formdata=None))
+
+
+def _ballot_link_page(token: str, form: OwnForm) -> Response:
+    found = find_link(token, BALLOT)
+    if found is None:
+        return page("accounts/ballot_link.html", status=410, token=token, person=None)
+    shared = shares_mailbox(found.User)
+    asks = shared and has_own_proof(found.User) and not _is_here(found.User)
+    return page("accounts/ballot_link.html", token=token, person=found.User, shared=shared, asks=asks, form=form)
+
+
+def _is_here(user: User) -> bool:
+    here = find_present()
+    return here is not None and here.actor.user_id == user.id
+
+
+@bp.post("/ballot-link/<token>")
+@public("Whoever holds the link from a mail may do what it offers")
+def ballot_link_use(token: str) -> Response:
+    """Open the ballot in the capacity that votes, and nothing else; works once.
+
+    Whoever is signed in here already stays so: what other tabs hold is not lost. Where others read the mailbox too,
+    whoever has a password or an authenticator proves who it is: the ballot is one person's.
+    """
+    found, form, proven = find_link(token, BALLOT), OwnForm(), None
+    if found and not _is_here(found.User) and has_own_proof(found.User) and shares_mailbox(found.User):
+        key, email = found.User.id, found.User.email
+        proven = prove(form, key, email) if form.validate_on_submit() else None
+        if proven is None:
+            return _ballot_link_page(token, form)
+    used = use_link(token, BALLOT)
+    if used is None:
+        return _ballot_link_page("", form)
+    user, next_url, capacity_key = used
+    if _is_here(user):
+        reach_also(next_url)
+        return redirect(under(next_url, capacity_key), code=303)
+    candidate, by = proven or (candidate_of(user), "")
+    method = "ballot+code" if by == "code" else "ballot"
+    return first_step_done(candidate, method=method, next_url=next_url, capacity_key=capacity_key)
+
+
+def load_person(token: str) -> SignedIn | None:
+    """Whose session this is, in the role that the page is for."""
+    found = load_signed_in(token, acting.asked()) if reaches(request.path) else None
+    if found is not None and found.actor.capacity_key != found.chosen:
+        acting.keep(found.actor.capacity_key)
+    return found
+
+
+login_manager.user_loader(load_person)

@@ -1,39 +1,77 @@
-"""People of the cluster or of one member: who acts as what, inviting, ending; and accepting an invitation."""
+"""People of the cluster or of one member: appointments, terms, closing an account, personal data."""
 
+from collections.abc import Sequence
+from datetime import date
+from functools import partial
+from json import dumps
+from typing import Any
+
+from flask import Response as Answer
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
+from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.extensions import db
-from govern.kernel.actor import Capacity, Role
+from govern.kernel.actor import Capacity, Role, under
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts import keys, rules
-from govern.people.accounts.actions.answering import accept_invitation
-from govern.people.accounts.actions.asking import AWAITED, told_after
+from govern.people.accounts.actions import closing
+from govern.people.accounts.actions import closing as deeds
+from govern.people.accounts.actions.answering import accept_invitation, agree, refuse
+from govern.people.accounts.actions.appointments import AWAITED, told_after
+from govern.people.accounts.actions.login import INVITATION, switch_capacity
 from govern.people.accounts.actions.mails import ROLE_NAMES, post_text
 from govern.people.accounts.actions.people import dismiss, invite
-from govern.people.accounts.actions.sessions import INVITATION
-from govern.people.accounts.forms import AcceptForm, EndForm, InvitationForm, knows_whose, secret
-from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.auth_methods import find_link
-from govern.people.accounts.queries.closing import list_idle
-from govern.people.accounts.queries.mailboxes import shares_mailbox
+from govern.people.accounts.forms import (
+    AcceptForm,
+    EndForm,
+    ErasureForm,
+    InvitationForm,
+    RefusalForm,
+    knows_whose,
+    secret,
+)
+from govern.people.accounts.models import Appointment, Erasure, User
 from govern.people.accounts.queries.people import (
+    Question,
+    find_link,
     get_appointment,
     get_appointment_label,
+    get_question,
     get_user,
+    list_representatives,
     list_targets,
     people_statement,
+    shares_mailbox,
+)
+from govern.people.accounts.queries.privacy import collect, get_erasure, list_erasures
+from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.queries.terms import (
+    Person,
+    Term,
+    count_devices,
+    get_person,
+    list_duties,
+    list_idle,
+    list_terms,
 )
 from govern.people.accounts.routes import bp, people_bp
-from govern.people.accounts.routes.login import candidate_of, first_step_done
+from govern.people.accounts.routes.login import candidate_of, first_step_done, home
+from govern.people.accounts.rules import Awaits
 from govern.services.cluster.queries import today_here
+from govern.services.files.routes import send_table
+from govern.services.notifications.actions.queue import day_text
 from govern.services.notifications.queries import list_undelivered
+from govern.web import acting
 from govern.web.access import actor, allow, public
-from govern.web.forms import attempt, flash_message, submitted, text_value
+from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
+from govern.web.sheets import Cell
 from govern.web.transaction import release
+
+# --- People of the cluster or of one member: who acts as what, inviting, ending; and accepting an invitation.
 
 
 @people_bp.get("/people")
@@ -187,3 +225,264 @@ def _chosen_hash(form: AcceptForm, token: str) -> str | None:
         form.password.errors = [str(broken)]
         return None
     return keys.hash_password(secret(form.password))
+
+
+# --- Whoever has to agree to an appointment says yes or no.
+
+
+@people_bp.get("/appointments/<int:appointment_id>")
+@allow(rules.may_answer, appointment=get_question)
+def question(appointment: Question) -> Response:
+    """Who shall act as what, by which document."""
+    return _question_page(appointment, RefusalForm(formdata=None))
+
+
+def _question_page(asked: Question, form: RefusalForm) -> Response:
+    return page("accounts/question.html", question=asked, form=form, role_name=ROLE_NAMES[asked.appointment.role])
+
+
+@people_bp.post("/appointments/<int:appointment_id>")
+@allow(rules.may_answer, appointment=get_question)
+def answer(appointment: Question) -> Response:
+    """Agree, or end what has not begun."""
+    given, form, post = request.form.get("answer"), RefusalForm(), appointment.appointment
+    asked = post.awaits
+    if given == "no" and asked is Awaits.SECRETARIAT and not form.validate_on_submit():
+        return _question_page(appointment, form)
+    if given == "yes":
+        agree(actor(), post)
+        if asked is Awaits.PERSON and not _is_coming(post):
+            capacity = capacity_of(post)
+            switch_capacity(actor(), current_user.session_id, capacity, frozenset({capacity}))
+            acting.forget()
+        flash_message(_agreed(appointment))
+    elif given == "no":
+        refuse(actor(), post, text_value(form.reason))
+        names = {"name": appointment.person.name, "label": appointment.label}
+        flash_message(_("%(name)s does not act for %(label)s. Everybody concerned gets an e-mail.", **names))
+    else:
+        return redirect(url_for("people.question", appointment_id=post.id), code=303)
+    return redirect(home(), code=303)
+
+
+def _is_coming(post: Appointment) -> bool:
+    return bool(post.valid_from > today_here())
+
+
+def _agreed(answered: Question) -> str:
+    post, names = answered.appointment, {"name": answered.person.name, "label": answered.label}
+    if post.awaits is Awaits.PERSON:
+        return str(_("Thank you. %(name)s gets an e-mail and acts for %(label)s after accepting.", **names))
+    if _is_coming(post):
+        return str(_("%(name)s acts for %(label)s from %(day)s on.", day=day_text(post.valid_from), **names))
+    return str(_("%(name)s acts for %(label)s from now on.", **names))
+
+
+# --- The list of people as a table for spreadsheets.
+
+
+@people_bp.get("/people/export")
+@allow(rules.may_invite)
+def export() -> Response:
+    """All pages of the list as it is filtered, with its columns."""
+    words = request.args.get("q", "").strip()
+    found = people_statement(actor(), today_here(), words=words, awaited=True)
+    head = [_("Name"), _("E-mail"), _("Role"), _("Acts for"), _("Since"), _("Until"), _("Document")]
+    rows: list[list[Cell]] = [
+        [
+            row.User.name,
+            row.User.email,
+            str(ROLE_NAMES[row.Appointment.role]),
+            row.label or "",
+            row.Appointment.valid_from,
+            row.Appointment.valid_to or "",
+            row.Appointment.document,
+        ]
+        for row in db.session.execute(found.order_by(Appointment.id.desc()))
+    ]
+    return send_table(f"people-{today_here()}", head, rows)
+
+
+# --- Who held what when: the table on the pages of a person, a member and a body, for one day or for all time.
+
+
+def day_asked() -> date | None:
+    """The day in the address (``?on=2029-03-01``)."""
+    try:
+        return date.fromisoformat(request.args.get("on", ""))
+    except ValueError:
+        return None
+
+
+def terms_shown(found: Sequence[Term]) -> dict[str, Any]:
+    """What accounts/terms.html needs: those of the day in the address, or all of them without one."""
+    on = day_asked()
+    terms = [term for term in found if on is None or term.holds_on(on)]
+    return {"terms": terms, "on": on, "links": rules.may_read_person(actor()), "role_names": ROLE_NAMES}
+
+
+@people_bp.get("/people/<int:user_id>")
+@allow(rules.may_read_person, user=get_user)
+def show(user: User) -> Response:
+    """What somebody holds and held."""
+    keeps, terms = actor().is_staff, list_terms(user_id=user.id)
+    roles = [actor()] if keeps else [current_user.actor_as(role) for role in current_user.capacities]
+    opened = {
+        term.post.id: under(url_for("overview.hand_over", appointment_id=term.post.id), role.capacity_key)
+        for term in terms
+        for role in roles
+        if keeps or rules.holds(role, term.post)
+    }
+    return page("accounts/show.html", person=user, keeps=keeps, opened=opened, **terms_shown(terms))
+
+
+# --- A person leaves, or has lost a device: what it holds, what becomes of each, and one button for all of it.
+
+
+@people_bp.get("/people/<int:user_id>/leaving")
+@allow(rules.may_see_off, user=get_person)
+def leaving(user: Person) -> Response:
+    """What the person holds, and what becomes of each when it leaves."""
+    return _closing_page(user, EndForm(formdata=None))
+
+
+def _closing_page(person: Person, form: EndForm) -> Response:
+    return page(
+        "accounts/leaving.html",
+        form=form,
+        person=person.user,
+        own=person.id == actor().user_id,
+        ended=[(post, label, ROLE_NAMES[post.role], _answer(post)) for post, label in person.ended_by(actor())],
+        duties=list_duties(person.id),
+        stays=not person.is_closed_by(actor()),
+        devices=count_devices(person.id) if rules.may_sign_out(actor(), person) else 0,
+    )
+
+
+def _answer(post: Appointment) -> Any:
+    """What becomes of what somebody did in this role."""
+    if post.kind is Capacity.SEAT:
+        return _("The seat is vacant until somebody else is invited to it.")
+    if post.role is not Role.DELEGATE:
+        return ""
+    today = today_here()
+    others = [
+        user.name
+        for other, user in list_representatives(post.member_id or 0, today)
+        if other.role is Role.ALTERNATE and other.valid_to is None and user.id != post.user_id
+    ]
+    if others:
+        return _("%(names)s can vote until there is a new delegate.", names=", ".join(others))
+    return _("Nobody can vote for it until there is a new delegate. Appoint one first.")
+
+
+@people_bp.post("/people/<int:user_id>/leaving")
+@allow(rules.may_see_off, user=get_person)
+def leave(user: Person) -> Response:
+    """End all of it now."""
+    form, key, own = EndForm(), user.id, user.id == actor().user_id
+    act = partial(deeds.see_off, actor(), user, document=text_value(form.document))
+    closed = attempt(form, act) if form.validate_on_submit() else None
+    if closed is None:
+        return _closing_page(get_person(key), form)
+    if own and closed:
+        return redirect(url_for("accounts.sign_in"), code=303)
+    flash_message(
+        _("It has ended, and the account is closed. Votes already cast stay valid.")
+        if closed
+        else _("It has ended. The account stays open.")
+    )
+    return redirect(url_for("accounts.account" if own else "people.index"), code=303)
+
+
+@people_bp.post("/people/<int:user_id>/sign-out")
+@allow(rules.may_sign_out, user=get_person)
+def sign_out_everywhere(user: Person) -> Response:
+    """A device is lost: whoever has it is out on its next click."""
+    ended = deeds.sign_out_everywhere(actor(), user.user)
+    flash_message(_("Devices signed out: %(count)d. The person gets an e-mail.", count=ended))
+    return redirect(url_for("people.leaving", user_id=user.id), code=303)
+
+
+# --- A person's own data: given out whole, erased by two people of the secretariat.
+
+
+def _file(user_id: int, data: dict[str, list[dict[str, Any]]]) -> Answer:
+    text = dumps(data, indent=2, ensure_ascii=False, default=str)
+    headers = {"Content-Disposition": f'attachment; filename="person-{user_id}.json"', "Cache-Control": "no-store"}
+    return Answer(text + "\n", mimetype="application/json", headers=headers)
+
+
+@bp.get("/account/data")
+@allow(rules.is_signed_in)
+def own_data() -> Answer:
+    """Everything this installation holds about the person who asks."""
+    me = actor().user_id
+    return _file(me, collect(me))
+
+
+@people_bp.get("/people/<int:user_id>/data")
+@allow(rules.may_erase, user=get_user)
+def data(user: User) -> Response:
+    """The file is made by a button, because fetching it leaves an entry in the log."""
+    return redirect(url_for("people.privacy", user_id=user.id), code=303)
+
+
+@people_bp.post("/people/<int:user_id>/data")
+@allow(rules.may_erase, user=get_user)
+def fetch_data(user: User) -> Answer:
+    """What is held about somebody else, for the secretariat to hand over."""
+    return _file(user.id, closing.fetch_data(actor(), user))
+
+
+@people_bp.route("/people/<int:user_id>/privacy", methods=["GET", "POST"])
+@allow(rules.may_erase, user=get_user)
+def privacy(user: User) -> Response:
+    """Show what can be given out about one person, and ask for the erasure; a second person confirms."""
+    form = ErasureForm()
+    if submitted(
+        form,
+        lambda: closing.request_erasure(actor(), user, reason=text_value(form.reason)),
+        _("Requested. A second person of the secretariat must confirm."),
+    ):
+        return redirect(url_for("people.privacy", user_id=user.id), code=303)
+    return _erasure_page(user, form)
+
+
+def _erasure_page(user: User, form: ErasureForm) -> Response:
+    waiting = [request for request, person in list_erasures() if person.id == user.id]
+    shared = user.active and shares_mailbox(user)
+    return page(
+        "accounts/privacy.html",
+        form=form,
+        user=user,
+        waiting=waiting,
+        me=actor().user_id,
+        shared=shared,
+        erased=user.email == rules.pseudonym(user.id)[1],
+    )
+
+
+@people_bp.post("/people/erasures/<int:erasure_id>/confirm")
+@allow(rules.may_erase, erasure=get_erasure)
+def confirm_erasure(erasure: Erasure) -> Response:
+    """Erase, as the second person."""
+    return _decide(erasure, erase=True)
+
+
+@people_bp.post("/people/erasures/<int:erasure_id>/refuse")
+@allow(rules.may_erase, erasure=get_erasure)
+def refuse_erasure(erasure: Erasure) -> Response:
+    """Do not erase."""
+    return _decide(erasure, erase=False)
+
+
+def _decide(erasure: Erasure, *, erase: bool) -> Response:
+    plain, key, user_id = PlainForm(), erasure.id, erasure.user_id
+    deed = closing.confirm_erasure if erase else closing.refuse_erasure
+    if plain.validate_on_submit() and accepted(plain, lambda: deed(actor(), get_erasure(key))):
+        flash_message(_("The person's data is erased.") if erase else _("Nothing was erased."))
+        return redirect(url_for("people.privacy", user_id=user_id), code=303)
+    form = ErasureForm(formdata=None)
+    form.form_errors = plain.form_errors
+    return _erasure_page(get_user(user_id), form)

@@ -11,7 +11,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members import signals
-from govern.people.members.actions import letters
+from govern.people.members.actions import mails
 from govern.people.members.actions.register import add_licence, add_member, add_site, report_units
 from govern.people.members.models import Application, ApplicationAnswer, Category, Criterion, Member
 from govern.people.members.queries.applications import find_application, list_answers, list_criteria
@@ -135,9 +135,9 @@ def submit_application(  # noqa: PLR0913 - the fields of an application
     record(actor, "application.received", "application", made.id, after=after)
     note_made(sent or "", made.id)
     if link is not None:
-        letters.received(made, link(made.number))
+        mails.received(made, link(made.number))
         for other in before:
-            letters.another(other, made, link(other.number))
+            mails.another(other, made, link(other.number))
     return made
 
 
@@ -221,7 +221,7 @@ def conclude(  # noqa: PLR0913 - the facts of a declared result
         application.member_id = _admit(actor, application, on).id
     db.session.flush()
     if appeal:
-        letters.decided_on_appeal(application)
+        mails.decided_on_appeal(application)
     after = {"outcome": ends, "decision": decision, "on": on, "appeal": appeal, "member": application.member_id}
     record(actor, "application.decided", "application", application.id, after=after)
 
@@ -259,7 +259,7 @@ def tell_applicant(actor: Actor, application: Application, *, reasons: str, link
         raise RuleBrokenError(_("The applicant was told on %(day)s.", day=application.told_on))
     application.reasons, application.told_on = reasons.strip(), today_here()
     db.session.flush()
-    letters.answered(application, link, get_by_laws().appeal_days)
+    mails.answered(application, link, get_by_laws().appeal_days)
     record(actor, "application.answered", "application", application.id, after={"reasons": application.reasons})
 
 

@@ -29,8 +29,7 @@ from govern.people.members.models import (
 )
 from govern.people.members.queries.imports import FIELDS, fitting_mapping, list_mappings, plan_for, plan_of
 from govern.people.members.rules import MemberStatus
-from govern.people.members.rules.cells import understood
-from govern.people.members.rules.intake import Change, Plan
+from govern.people.members.rules.importing import Change, Plan, understood
 from govern.people.members.rules.persons import PERSON_FIELDS, Person
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here

@@ -6,16 +6,16 @@ from datetime import date
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.asking import awaited
-from govern.people.accounts.actions.changes import tell_ended, tell_others
+from govern.people.accounts.actions.appointments import awaited, tell_ended, tell_others
 from govern.people.accounts.actions.people import appoint, ask_or_tell, check_mandate, dismiss, end_appointment
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_held
-from govern.people.accounts.rules import AGREED_FIRST, Awaits, check_other
+from govern.people.accounts.queries.terms import list_deputies
+from govern.people.accounts.rules import AGREED_FIRST, Awaits, check_absence, check_other
 from govern.people.members.actions.invitations import settle_contact
 from govern.people.members.models import Member
 from govern.people.members.rules import check_period
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import in_cluster_language, today_here
 
 
 def appoint_representative(  # noqa: PLR0913 - the fields of an appointment
@@ -135,3 +135,34 @@ def replace_representative(  # noqa: PLR0913 - who, whom, by whom, on which docu
         tell_ended(actor, ended, successor=new_user.name)
         tell_others(actor, began=[began], ended=ended)
     return began
+
+
+# --- Who has the delegate's place while it is away: named by the delegate itself, for some weeks at most.
+
+
+def name_deputy(actor: Actor, member: Member, user: User, *, first: date, last: date) -> Appointment:
+    """Let ``user`` vote for ``member`` from the ``first`` to the ``last`` day, before every other deputy.
+
+    RuleBrokenError for days that make no sense, when somebody else is the deputy on one of them, and as
+    ``appoint_representative``.
+    """
+    check_absence(first, last, today_here())
+    for post, person in list_deputies(member.id, first):
+        if post.valid_from <= last:
+            raise RuleBrokenError(
+                _(
+                    "%(name)s is your deputy from %(first)s to %(last)s. Choose other days, or end that first.",
+                    name=person.name,
+                    first=post.valid_from,
+                    last=post.valid_to,
+                )
+            )
+    document = in_cluster_language(_("Named by the delegate, %(name)s", name=actor.name))
+    return appoint_representative(
+        actor, member, user, role=Role.ALTERNATE, valid_from=first, valid_to=last, document=document
+    )
+
+
+def end_deputy(actor: Actor, appointment: Appointment) -> None:
+    """The delegate is back earlier, or somebody else shall stand in."""
+    dismiss(actor, appointment, document=in_cluster_language(_("Ended by the delegate, %(name)s", name=actor.name)))

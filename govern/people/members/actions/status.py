@@ -12,9 +12,9 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.actions.leaving import end_before_return, tell_leaving, tell_staying
-from govern.people.accounts.queries.leaving import list_lost
-from govern.people.members.actions.composition import review_composition
+from govern.people.accounts.actions.appointments import end_before_return, tell_leaving, tell_staying
+from govern.people.accounts.queries.terms import list_lost
+from govern.people.members.actions.register import review_composition
 from govern.people.members.models import (
     ClassAssignment,
     Licence,
@@ -28,9 +28,20 @@ from govern.people.members.models import (
     Succession,
 )
 from govern.people.members.queries.membership import get_by_laws, list_changes, list_due_changes, list_statuses
-from govern.people.members.rules import GONE, ON_THE_ROLL, MemberStatus, check_move, check_period, day_left
-from govern.people.members.rules.calendar import last_day
-from govern.people.members.rules.rights import ByLaws, check_document, check_notice, check_order, check_succession
+from govern.people.members.rules import (
+    GONE,
+    ON_THE_ROLL,
+    ByLaws,
+    MemberStatus,
+    check_document,
+    check_move,
+    check_notice,
+    check_order,
+    check_period,
+    check_succession,
+    day_left,
+    last_day,
+)
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, in_cluster_language, today_here
 

@@ -13,9 +13,17 @@ from govern.extensions import db
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Category, ImportProgress, ImportRun, Member, SavedMapping, UnitReport
-from govern.people.members.queries.contacts import known_people
-from govern.people.members.rules.cells import HEADINGS, LEFT, MEMBER_FIELDS, understood
-from govern.people.members.rules.intake import Known, KnownCategory, Plan, plan_import
+from govern.people.members.queries.register import known_people
+from govern.people.members.rules.importing import (
+    HEADINGS,
+    LEFT,
+    MEMBER_FIELDS,
+    Known,
+    KnownCategory,
+    Plan,
+    plan_import,
+    understood,
+)
 from govern.tables.sheet import Sheet, read_sheet, written_in
 
 RUNS_SHOWN = 20

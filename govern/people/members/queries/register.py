@@ -1,29 +1,126 @@
 """Reads of the register of members."""
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Row, and_, func, or_, select
+from sqlalchemy import ColumnElement, Row, Subquery, and_, exists, func, or_, select
 from sqlalchemy.orm import InstrumentedAttribute, aliased
 
 from govern.database import fetch
 from govern.extensions import db
+from govern.kernel.actor import Role
 from govern.kernel.errors import NotFoundError
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.signed_in import stands_on
+from govern.people.accounts.rules import Awaits
 from govern.people.members.models import (
     Category,
     College,
+    Contact,
+    ImportRun,
+    Licence,
+    LicenceRenewal,
     Member,
     MembershipClass,
+    Site,
     Succession,
 )
-from govern.people.members.queries.contacts import has_invitees
 from govern.people.members.queries.membership import class_on, recorded_status, restricted_on, status_on
-from govern.people.members.rules import GONE, JOINING, ON_THE_ROLL, RollMember
-from govern.people.members.rules.intake import last_code
-from govern.people.members.rules.rights import FULL, Rights
+from govern.people.members.rules import FULL, GONE, JOINING, ON_THE_ROLL, Rights, RollMember
+from govern.people.members.rules.importing import last_code
+from govern.people.members.rules.persons import Person, not_known
 from govern.services.cluster.queries import today_here
+
+# --- Whom lists of members named, and who of them is still to be invited.
+
+
+@dataclass(frozen=True, slots=True)
+class Invitee:
+    """Somebody to invite; ``delegate``: who has the member's vote already, which it was named for."""
+
+    id: int
+    person: Person
+    member_id: int
+    member: str
+    code: str
+    file: str
+    delegate: str = ""
+
+
+def get_contact(contact_id: int) -> Contact:
+    """The person, or NotFoundError."""
+    return fetch(Contact, contact_id)
+
+
+def list_contacts(member_id: int) -> Sequence[Contact]:
+    """Whom lists named for a member and nobody has invited yet."""
+    return db.session.scalars(select(Contact).where(Contact.member_id == member_id).order_by(Contact.id)).all()
+
+
+def known_people() -> Mapping[int, Sequence[Person]]:
+    """Member -> who acts or ever acted for it, and whom lists named."""
+    found: dict[int, list[Person]] = defaultdict(list)
+    posts = select(Appointment.member_id, User.name, User.email, User.phone, Appointment.role)
+    posts = posts.join(User, User.id == Appointment.user_id).where(Appointment.member_id.is_not(None))
+    named = select(Contact.member_id, Contact.name, Contact.email, Contact.phone, Contact.role)
+    for row in db.session.execute(posts.union_all(named)):
+        member_id, *person = tuple[Any, ...](row)
+        found[member_id].append(Person(*person))
+    return found
+
+
+def list_invitees(on: date) -> list[Invitee]:
+    """Everybody whom lists named for a role and nobody appointed to it, by code of the member.
+
+    The first contact person is the delegate of a member for which nobody else votes.
+    """
+    statement = (
+        select(Contact, Member.name.label("member"), Member.code, ImportRun.file_name)
+        .join(Member, Member.id == Contact.member_id)
+        .join(ImportRun, ImportRun.id == Contact.run_id)
+        .where(Member.status.not_in(GONE), Contact.name != "")
+    )
+    rows = db.session.execute(statement.order_by(Member.code, Contact.id)).all()
+    held, delegates = _holders(on) if rows else ({}, {})
+    voted_for = {*delegates, *(row.Contact.member_id for row in rows if row.Contact.role is Role.DELEGATE)}
+    found = []
+    for one, member, code, file in rows:
+        role = one.role
+        if role is None and one.member_id not in voted_for:
+            role = Role.DELEGATE
+            voted_for.add(one.member_id)
+        person = Person(one.name, one.email, one.phone, role)
+        if role is not None and not_known([person], held.get(one.member_id, ())):
+            delegate = delegates.get(one.member_id, "") if role is Role.DELEGATE else ""
+            found.append(Invitee(one.id, person, one.member_id, member, code, file, delegate))
+    return found
+
+
+def has_invitees() -> ColumnElement[bool]:
+    """Condition: lists named people who can be invited, for a statement that asks other things too."""
+    delegate = and_(Appointment.role == Role.DELEGATE, Appointment.ended_at.is_(None))
+    has_delegate = exists().where(Appointment.member_id == Contact.member_id, delegate)
+    return exists().where(Contact.name != "", or_(Contact.role.is_not(None), ~has_delegate))
+
+
+def _holders(on: date) -> tuple[dict[int, list[Person]], dict[int, str]]:
+    """Of the members of these people: who ever acted for it, and who is or will be its delegate from ``on`` on."""
+    held: dict[int, list[Person]] = defaultdict(list)
+    delegates: dict[int, str] = {}
+    statement = select(Appointment.member_id, Appointment.role, User.name, User.email, stands_on(on))
+    statement = statement.join(User, User.id == Appointment.user_id)
+    theirs = statement.where(Appointment.member_id.in_(select(Contact.member_id)))
+    for member_id, role, name, email, stands in map(tuple[Any, ...], db.session.execute(theirs)):
+        held[member_id].append(Person(name, email, role=role))
+        if stands and role is Role.DELEGATE:
+            delegates[member_id] = name
+    return held, delegates
+
+
+# --- Reads of the register of members.
 
 member_card = (
     select(
@@ -295,3 +392,94 @@ def next_code() -> str:
     """The code for one more member: the highest number of codes like M024, plus one."""
     last, width = last_code(db.session.scalars(select(Member.code)))
     return f"M{last + 1:0{width}}"
+
+
+# --- What hangs on a member: licences, sites, declared figures, people whom lists named.
+
+
+def _licence_days() -> Subquery:
+    """(id, valid_from, valid_to) of each licence, to the end of the one that renewed it last."""
+    step = select(Licence.id, Licence.valid_from, Licence.valid_to, Licence.id.label("newest")).cte(recursive=True)
+    after = (
+        select(step.c.id, step.c.valid_from, Licence.valid_to, Licence.id)
+        .join(LicenceRenewal, LicenceRenewal.renews_id == step.c.newest)
+        .join(Licence, Licence.id == LicenceRenewal.licence_id)
+    )
+    step = step.union_all(after)
+    renewed = exists().where(LicenceRenewal.renews_id == step.c.newest)
+    return select(step.c.id, step.c.valid_from, step.c.valid_to).where(~renewed).subquery("licence_days")
+
+
+LICENCES = _licence_days()
+"""How long each licence is valid with its renewals, for others to join."""
+
+
+def get_licence(licence_id: int) -> Licence:
+    """The licence, or NotFoundError."""
+    return fetch(Licence, licence_id)
+
+
+def get_site(site_id: int) -> Site:
+    """The site, or NotFoundError."""
+    return fetch(Site, site_id)
+
+
+# --- Where post and invoices to a member go.
+
+_invited = (
+    select(func.aggregate_strings(User.email, ", "))
+    .select_from(Appointment)
+    .join(User, User.id == Appointment.user_id)
+    .where(Appointment.member_id == Member.id, Appointment.role == Role.DUES_CONTACT)
+    .where(Appointment.awaits == Awaits.PERSON, Appointment.ended_at.is_(None))
+)
+_named = select(func.aggregate_strings(Contact.email, ", ")).where(
+    Contact.member_id == Member.id, Contact.role == Role.DUES_CONTACT, Contact.email != ""
+)
+member_address = select(
+    Member.id.label("id"),
+    Member.code.label("code"),
+    Member.name.label("name"),
+    Member.address,
+    Member.country,
+    Member.buyer_reference,
+    Member.email,
+    func.coalesce(*(each.correlate(Member).scalar_subquery() for each in (_invited, _named))).label("billing"),
+).subquery("member_address")
+"""For documents of other areas, to be joined on ``member_address.c.id``.
+
+``buyer_reference``: what the member wants to find on its invoices, "" for its code. ``billing``: addresses for its
+invoices whose people have not accepted yet, NULL without any.
+"""
+
+
+# --- What anybody may know of the members: organisations, never persons, dues or votes.
+
+
+class PublicMember(NamedTuple):
+    """A line of the public register; ``sites``: names of its sites with whether they lie in the territory."""
+
+    name: str
+    category: str
+    kind: str
+    since: date | None
+    sites: list[tuple[str, bool]]
+
+
+def list_public(day: date) -> list[PublicMember]:
+    """Members that belong to the cluster on ``day``, by name."""
+    rows = db.session.execute(
+        select(Member.id, Member.name, Category.name, MembershipClass.name, Member.joined_on)
+        .join(Category, Category.id == Member.category_id)
+        .outerjoin(MembershipClass, MembershipClass.id == class_on(day))
+        .where(on_the_roll(day))
+        .order_by(Member.name, Member.id)
+    )
+    sites: dict[int, list[tuple[str, bool]]] = {}
+    begun = or_(Site.valid_from.is_(None), Site.valid_from <= day), or_(Site.valid_to.is_(None), Site.valid_to >= day)
+    for member_id, name, inside in db.session.execute(
+        select(Site.member_id, Site.name, Site.inside_territory).where(*begun).order_by(Site.name, Site.id)
+    ):
+        sites.setdefault(member_id, []).append((name, inside))
+    lines = map(tuple[Any, ...], rows)
+    return [PublicMember(name, kind, rank or "", since, sites.get(key, [])) for key, name, kind, rank, since in lines]

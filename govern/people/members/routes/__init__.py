@@ -4,19 +4,4 @@ from flask import Blueprint
 
 bp = Blueprint("members", __name__, url_prefix="/members")
 
-from govern.people.members.routes import (  # noqa: E402 - they hang on bp
-    applications,
-    apply,
-    composition,
-    deputies,
-    details,
-    exports,
-    importing,
-    invitations,
-    membership,
-    people,
-    public,
-    register,
-    settings,
-    status,
-)
+from govern.people.members.routes import applications, importing, membership, people, register, settings  # noqa: E402 - they need bp

@@ -24,8 +24,7 @@ from govern.people.members.forms import FIELD_NAMES, ROLE_NAMES, ApplyForm, Uplo
 from govern.people.members.models import ImportRun
 from govern.people.members.queries.imports import find_progress, get_run, list_runs, plan_of
 from govern.people.members.routes import bp
-from govern.people.members.rules.cells import columns_of
-from govern.people.members.rules.intake import Plan
+from govern.people.members.rules.importing import Plan, columns_of
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page

@@ -1,36 +1,57 @@
-"""Who acts for a member: appointing, replacing, ending."""
+"""Who acts for a member: appointing, inviting, deputising, replacing, ending."""
 
+from collections.abc import Sequence
 from datetime import date
+from functools import partial
 
-from flask import request
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from werkzeug.wrappers import Response
 
+from govern.kernel import messages
 from govern.kernel.actor import Role
 from govern.kernel.errors import InputError
-from govern.people.accounts.actions.asking import told_after
+from govern.people.accounts.actions.appointments import told_after
 from govern.people.accounts.actions.mails import ROLE_NAMES as POSTS
 from govern.people.accounts.actions.people import add_user
 from govern.people.accounts.forms import knows_whose
 from govern.people.accounts.models import Appointment, User
-from govern.people.accounts.queries.mailboxes import find_person
-from govern.people.accounts.queries.people import get_appointment, get_user, list_held
+from govern.people.accounts.queries.people import (
+    find_person,
+    get_appointment,
+    get_user,
+    list_held,
+    list_representatives,
+)
+from govern.people.accounts.queries.terms import list_deputies
+from govern.people.accounts.rules import may_end_deputy, may_name_deputy
 from govern.people.members import rules
 from govern.people.members.actions import people
+from govern.people.members.actions import people as people_actions
+from govern.people.members.actions.invitations import invite_people, remove_contact
 from govern.people.members.actions.people import appoint_representative
-from govern.people.members.forms import ROLE_MEANINGS, ROLE_NAMES, EndForm, ReplaceForm, RepresentativeForm
-from govern.people.members.models import Member
-from govern.people.members.queries.contacts import list_contacts
+from govern.people.members.forms import (
+    ROLE_MEANINGS,
+    ROLE_NAMES,
+    DeputyForm,
+    EndForm,
+    InvitationsForm,
+    ReplaceForm,
+    RepresentativeForm,
+)
+from govern.people.members.models import Contact, Member
 from govern.people.members.queries.membership import get_by_laws
-from govern.people.members.queries.register import get_member
+from govern.people.members.queries.register import Invitee, get_contact, get_member, list_contacts, list_invitees
 from govern.people.members.routes import bp
-from govern.people.members.routes.details import to_member
-from govern.people.members.rules.rights import late_notice
-from govern.services.cluster.queries import today_here
+from govern.people.members.routes.register import to_member
+from govern.people.members.rules import late_notice
+from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
+from govern.web.forms import PlainForm, attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
+
+# --- Who acts for a member: appointing, replacing, ending.
 
 
 def person_of(email: str, name: str) -> User:
@@ -143,3 +164,108 @@ def end_representative(member: Member, appointment: Appointment) -> Response:
         person=get_user(appointment.user_id),
         role_name=ROLE_NAMES.get(appointment.role, appointment.role),
     )
+
+
+# --- The delegate is away for a while: who votes in its place.
+
+
+@bp.route("/<int:member_id>/deputy", methods=["GET", "POST"])
+@allow(may_name_deputy, member=get_member)
+def deputy(member: Member) -> Response:
+    """Show who stands in, and name somebody for the days of the next absence."""
+    today = today_here()
+    form = prefilled(DeputyForm, valid_from=today).offer(_colleagues(member))
+
+    def act() -> Appointment:
+        chosen = (
+            get_user(form.deputy.data) if form.deputy.data else person_of(text_value(form.email), text_value(form.name))
+        )
+        return people_actions.name_deputy(
+            actor(), member, chosen, first=date_value(form.valid_from), last=date_value(form.valid_to)
+        )
+
+    known = form.validate_on_submit() and (form.deputy.data or knows_whose(form, actor(), member.id))
+    if known and (made := attempt(form, act)):
+        done = _("%(name)s can vote for you on these days and gets an e-mail.", name=get_user(made.user_id).name)
+        flash_message(told_after(made, done))
+        return redirect(url_for("members.deputy", member_id=member.id), code=303)
+    return page("members/deputy.html", form=form, member=member, deputies=list_deputies(member.id, today), today=today)
+
+
+def _colleagues(member: Member) -> dict[int, str]:
+    """Everybody else who acts for the member: nothing has to be typed for them."""
+    today = today_here()
+    people = {user.id: user.name for _held, user in list_representatives(member.id, today) if user.active}
+    return {key: name for key, name in people.items() if key != actor().user_id}
+
+
+@bp.post("/<int:member_id>/deputy/<int:appointment_id>/end")
+@allow(may_end_deputy, member=get_member, appointment=get_appointment)
+def end_deputy(member: Member, appointment: Appointment) -> Response:
+    """The delegate is back earlier, or somebody else shall stand in."""
+    name = get_user(appointment.user_id).name
+    people_actions.end_deputy(actor(), appointment)
+    flash_message(_("%(name)s no longer votes for you. Votes already cast stay valid.", name=name))
+    return redirect(url_for("members.deputy", member_id=member.id), code=303)
+
+
+# --- Inviting whom the member list names, with one press; and forgetting one of them.
+
+
+@bp.get("/invitations")
+@allow(rules.may_manage_members)
+def invitations() -> Response:
+    """Whom member lists name and nobody has invited yet."""
+    people = list_invitees(today_here())
+    if not people:
+        return redirect(url_for("people.new"))
+    form = InvitationsForm(formdata=None)
+    form.document.data = in_cluster_language(messages.gettext("Member list %(file)s", file=people[-1].file))
+    return _show(form, people)
+
+
+def _show(form: InvitationsForm, people: Sequence[Invitee]) -> Response:
+    free = [one for one in people if not one.delegate]
+    return page(
+        "members/invitations.html",
+        form=form,
+        people=free,
+        taken=[one for one in people if one.delegate],
+        count=len({(one.person.name, one.person.email) for one in free if one.person.email}),
+        role_names=ROLE_NAMES,
+        sent=request.form,
+    )
+
+
+@bp.post("/invitations")
+@allow(rules.may_manage_members)
+def invite_all() -> Response:
+    """Invite everybody who is ticked, or has an address now."""
+    form = InvitationsForm()
+    said = {
+        name.removeprefix("email-"): text.strip() for name, text in request.form.items() if name.startswith("email-")
+    }
+    chosen = dict.fromkeys(request.form.getlist("person"), "") | {key: text for key, text in said.items() if text}
+    wanted = {int(key): text for key, text in chosen.items() if key.isdigit()}
+    act = partial(invite_people, actor(), wanted, document=text_value(form.document))
+    done = attempt(form, act) if form.validate_on_submit() else None
+    if done is None:
+        return _show(form, list_invitees(today_here()))
+    made, refused = done
+    if made:
+        count = len({post.user_id for post in made})
+        flash_message(ngettext("%(num)s person is invited by mail.", "%(num)s people are invited by mail.", count))
+    for why in refused:
+        flash_message(why, kind="warn")
+    return redirect(url_for("members.invitations" if refused else "people.index"), code=303)
+
+
+@bp.post("/contacts/<int:contact_id>/remove")
+@allow(rules.may_manage_members, contact=get_contact)
+def remove_person(contact: Contact) -> Response:
+    """Forget somebody whom a list named."""
+    key = contact.member_id
+    if PlainForm().validate_on_submit():
+        remove_contact(actor(), contact)
+        flash_message(_("The person is removed from the list."))
+    return to_member(key, "people")

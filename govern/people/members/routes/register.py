@@ -1,23 +1,34 @@
-"""The list of members, a member's page, and the member's own fields."""
+"""The register: the list of members, a member's page with its licences and sites, the export, the public list."""
 
 from collections.abc import Mapping
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
-from flask import request
+from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response
 
-from govern.people.accounts.actions.asking import AWAITED
+from govern.kernel import clock
+from govern.people.accounts.actions.appointments import AWAITED
 from govern.people.accounts.queries.people import list_representatives
 from govern.people.accounts.queries.terms import list_terms
-from govern.people.accounts.routes.terms import day_asked, terms_shown
+from govern.people.accounts.routes.people import day_asked, terms_shown
 from govern.people.accounts.rules import MEMBER_ROLES, may_name_deputy
 from govern.people.members import rules, signals
-from govern.people.members.actions.register import add_member, change_member
-from govern.people.members.forms import ROLE_NAMES, STATUS_NAMES, MemberForm, NewMemberForm
-from govern.people.members.models import Member
+from govern.people.members.actions import register
+from govern.people.members.actions.register import add_licence, add_member, add_site, change_member, report_units
+from govern.people.members.forms import (
+    ROLE_NAMES,
+    STATUS_NAMES,
+    LicenceEndForm,
+    LicenceForm,
+    MemberForm,
+    NewMemberForm,
+    SiteForm,
+    UnitsForm,
+)
+from govern.people.members.models import Licence, Member, Site
 from govern.people.members.queries import membership
 from govern.people.members.queries.membership import list_statuses
 from govern.people.members.queries.register import (
@@ -27,18 +38,134 @@ from govern.people.members.queries.register import (
     count_views,
     get_card,
     get_category,
+    get_licence,
+    get_member,
+    get_site,
     list_categories,
     list_colleges,
     list_members,
+    list_public,
 )
 from govern.people.members.routes import bp
-from govern.people.members.routes.details import to_member
-from govern.people.members.rules import MemberStatus
-from govern.people.members.rules.rights import warning_due
+from govern.people.members.rules import MemberStatus, warning_due
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.web.access import actor, allow
-from govern.web.forms import attempt, editing, flash_message, submitted, text_value
+from govern.services.files.routes import send_table
+from govern.web.access import actor, allow, public
+from govern.web.forms import (
+    PlainForm,
+    attempt,
+    date_value,
+    editing,
+    flash_message,
+    int_value,
+    prefilled,
+    submitted,
+    text_value,
+)
 from govern.web.pages import page
+from govern.web.sheets import Cell
+
+# --- What is kept on a member's page: declared units, licences, sites.
+
+
+def to_member(member_id: int, place: str | None = None) -> Response:
+    """Go on with the member's page, at this place of it."""
+    return redirect(url_for("members.show", member_id=member_id, _anchor=place), code=303)
+
+
+@bp.route("/<int:member_id>/units/new", methods=["GET", "POST"])
+@allow(rules.may_manage_members, member=get_card)
+def new_units(member: Card) -> Response:
+    """Record or correct the figure of a year."""
+    today = today_here()
+    form = prefilled(UnitsForm, year=today.year)
+
+    def act() -> None:
+        year, units, evidence = int_value(form.year), int_value(form.units), text_value(form.evidence)
+        report_units(actor(), member.member, year=year, units=units, evidence=evidence, reported_on=today)
+
+    if submitted(form, act, _("The figure is recorded.")):
+        return to_member(member.member.id, "units")
+    return page("members/new_units.html", form=form, card=member)
+
+
+@bp.route("/<int:member_id>/licences/new", methods=["GET", "POST"])
+@allow(rules.may_manage_members, member=get_member)
+def new_licence(member: Member) -> Response:
+    """Add a licence."""
+    form = LicenceForm().offer()
+    if submitted(form, lambda: add_licence(actor(), member, **form.values()), _("The licence is recorded.")):
+        return to_member(member.id, "licences")
+    return page("members/new_licence.html", form=form, member=member)
+
+
+@bp.route("/licences/<int:licence_id>/renew", methods=["GET", "POST"])
+@allow(rules.may_manage_members, licence=get_licence)
+def renew_licence(licence: Licence) -> Response:
+    """Add the licence that takes its place; the old one stays as it was."""
+    form, member = prefilled(LicenceForm, obj=licence).offer(), get_member(licence.member_id)
+    if not form.is_submitted():
+        form.valid_from.data = licence.valid_to + timedelta(days=1) if licence.valid_to else None
+        form.valid_to.data, form.document.data = None, ""
+    if submitted(
+        form,
+        lambda: add_licence(actor(), member, renews=licence, **form.values()),
+        _("The renewal is recorded."),
+    ):
+        return to_member(member.id, "licences")
+    return page("members/new_licence.html", form=form, member=member, renews=licence)
+
+
+@bp.route("/licences/<int:licence_id>/end", methods=["GET", "POST"])
+@allow(rules.may_manage_members, licence=get_licence)
+def end_licence(licence: Licence) -> Response:
+    """Set the last day of a licence."""
+    form = editing(LicenceEndForm, obj=licence)
+    if submitted(
+        form,
+        lambda: register.end_licence(
+            actor(), licence, valid_to=date_value(form.valid_to), not_renewed=text_value(form.not_renewed)
+        ),
+        _("The last day is recorded."),
+    ):
+        return to_member(licence.member_id, "licences")
+    return page("members/end_licence.html", form=form, licence=licence)
+
+
+@bp.route("/<int:member_id>/sites/new", methods=["GET", "POST"])
+@allow(rules.may_manage_members, member=get_member)
+def new_site(member: Member) -> Response:
+    """Add a site."""
+    form = SiteForm()
+
+    def act() -> None:
+        name, address, inside = text_value(form.name), text_value(form.address), bool(form.inside_territory.data)
+        where = text_value(form.jurisdiction)
+        add_site(actor(), member, name=name, address=address, inside_territory=inside, jurisdiction=where)
+
+    if submitted(form, act, _("The site is recorded.")):
+        return to_member(member.id, "sites")
+    return page("members/new_site.html", form=form, member=member)
+
+
+@bp.get("/sites/<int:site_id>/remove")
+@allow(rules.may_manage_members, site=get_site)
+def remove_site(site: Site) -> Response:
+    """Ask once more."""
+    return page("members/remove_site.html", site=site, member=get_member(site.member_id))
+
+
+@bp.post("/sites/<int:site_id>/remove")
+@allow(rules.may_manage_members, site=get_site)
+def remove_site_create(site: Site) -> Response:
+    """The member no longer works there."""
+    if PlainForm().validate_on_submit():
+        register.remove_site(actor(), site)
+        flash_message(_("The site is removed."))
+    return to_member(site.member_id, "sites")
+
+
+# --- The list of members, a member's page, and the member's own fields.
 
 PAGE_SIZE = 50
 FILTERS = ("show", "q", "category", "college", "status", "on", "sort")
@@ -222,3 +349,54 @@ def edit(member: Card) -> Response:
     if submitted(form, act, _("The change is recorded.")):
         return to_member(member.member.id)
     return page("members/edit.html", form=form, card=member)
+
+
+# --- The list of members as a table for spreadsheets.
+
+
+@bp.get("/export")
+@allow(rules.may_read)
+def export() -> Response:
+    """All pages of the list as it is filtered, with its columns."""
+    late = find_late()
+    _view, chosen = chosen_members(late or {})
+    rows = list_members(chosen, sort=request.args.get("sort", "name"))
+    then = list_statuses([row[0].id for row in rows], chosen.on) if chosen.on else {}
+    head = [_("Code"), _("Member"), _("Category"), _("College"), _("Joined"), _("Status")]
+    table: list[list[Cell]] = [
+        [
+            member.code,
+            member.name,
+            category.name,
+            f"{college.code} {college.name}" if college else "",
+            member.joined_on or "",
+            str(STATUS_NAMES[then.get(member.id, member.status)]),
+        ]
+        for member, category, college in rows
+    ]
+    if late is not None and shows_vote(late, chosen):
+        head.append(_("Vote"))
+        for line, (member, *_more) in zip(table, rows, strict=True):
+            line.append(_vote(late.get(member.id)))
+    return send_table(f"members-{today_here()}", head, table)
+
+
+def _vote(late: Any) -> str:
+    """What the page says of the member's vote."""
+    if late and late.suspended:
+        return str(_("Suspended"))
+    if late and rules.may_see_money(actor(), 0):
+        return str(_("Late"))
+    return str(_("In good standing"))
+
+
+# --- The register anybody may read: generated from the state of today, never typed.
+
+
+@bp.get("/register")
+@public("Anybody may read which organisations belong to the cluster, and nothing of any person")
+def public_register() -> Response:
+    """Members of today with category, class, since when, and where they are."""
+    cluster = get_cluster()
+    today = clock.today(cluster.zone)
+    return page("members/public_register.html", lines=list_public(today), day=today, cluster=cluster)

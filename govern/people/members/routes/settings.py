@@ -1,15 +1,25 @@
-"""Categories and colleges: which kinds of members there are and in which chamber they vote."""
+"""Categories and colleges, and the minima of the membership's composition."""
 
 from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.people.members import rules
-from govern.people.members.actions.register import add_category, add_college, change_category, change_college
-from govern.people.members.forms import CategoryForm, CollegeForm
-from govern.people.members.models import Category, College
+from govern.people.members.actions import register
+from govern.people.members.actions.register import (
+    add_category,
+    add_college,
+    add_minimum,
+    change_category,
+    change_college,
+)
+from govern.people.members.forms import CategoryForm, CollegeForm, MinimumForm
+from govern.people.members.models import Category, College, CompositionMinimum
+from govern.people.members.queries.composition import get_minimum, list_expiring, list_minima, share_inside
+from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.queries.register import (
     count_by_category,
+    get_category,
     get_category_by_id,
     get_college,
     get_college_by_id,
@@ -17,9 +27,13 @@ from govern.people.members.queries.register import (
     list_colleges,
 )
 from govern.people.members.routes import bp
+from govern.people.members.rules import warning_due
+from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import editing, flash_message, submitted, text_value
+from govern.web.forms import PlainForm, editing, flash_message, int_value, submitted, text_value
 from govern.web.pages import page
+
+# --- Categories and colleges: which kinds of members there are and in which chamber they vote.
 
 
 def _back() -> Response:
@@ -98,3 +112,64 @@ def edit_college(college: College) -> Response:
         flash_message(_("The college is changed."))
         return _back()
     return page("members/college.html", form=form, college=college)
+
+
+# --- How the membership is made up: minima, sites inside the territory, licences that end.
+
+
+@bp.get("/composition")
+@allow(rules.may_read)
+def composition() -> Response:
+    """Each minimum, how many count today, and since when it is not met."""
+    today = today_here()
+    return page(
+        "members/composition.html",
+        minima=list_minima(today),
+        share=share_inside(today),
+        laws=get_by_laws(),
+        today=today,
+        keeps=rules.may_manage_members(actor()),
+    )
+
+
+@bp.route("/composition/new", methods=["GET", "POST"])
+@allow(rules.may_manage_members)
+def new_minimum() -> Response:
+    """Add a minimum that holds from now on."""
+    form = MinimumForm().offer(list_categories())
+
+    def act() -> None:
+        category = get_category(text_value(form.category))
+        label, scope, least = text_value(form.label), text_value(form.scope), int_value(form.least)
+        add_minimum(actor(), label=label, category=category, least=least, scope=scope)
+
+    if submitted(form, act, _("The minimum is added.")):
+        return redirect(url_for("members.composition"), code=303)
+    return page(
+        "layouts/form.html",
+        form=form,
+        crumbs=[(_("Members"), url_for("members.index")), (_("Composition"), url_for("members.composition"))],
+        back=url_for("members.composition"),
+        title=_("New minimum"),
+        lead=_("With a licence named, only members count that hold a valid one with this word in its scope or number."),
+        submit=_("Add the minimum"),
+    )
+
+
+@bp.post("/composition/<int:minimum_id>/remove")
+@allow(rules.may_manage_members, minimum=get_minimum)
+def remove_minimum(minimum: CompositionMinimum) -> Response:
+    """No longer ask for it."""
+    if PlainForm().validate_on_submit():
+        register.remove_minimum(actor(), minimum)
+        flash_message(_("The minimum is removed."))
+    return redirect(url_for("members.composition"), code=303)
+
+
+@bp.get("/licences")
+@allow(rules.may_manage_members)
+def licences() -> Response:
+    """Licences that end soon or ended without a renewal, the earliest first."""
+    today = today_here()
+    rows = [(licence, member, warning_due(licence.valid_to, today)) for licence, member in list_expiring(today)]
+    return page("members/licences.html", rows=rows, today=today)

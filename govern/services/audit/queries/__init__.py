@@ -1,17 +1,20 @@
 """Reads of the log: lists, heads, proofs. ``verification`` recomputes all of it, ``invariants`` are its self-checks."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from itertools import islice
+from json import loads
 from typing import Any, TypeVar
 
-from sqlalchemy import Row, Select, exists, func, select
+from sqlalchemy import ColumnElement, Row, Select, String, and_, cast, exists, false, func, or_, select, true
 
 from govern.database import in_year
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
+from govern.services.audit import rules, signals
 from govern.services.audit.models import AuditEntry, AuditHead, AuditSeal
 from govern.services.audit.rules.heads import Head
 from govern.services.audit.rules.merkle import Tree
@@ -243,3 +246,86 @@ def in_chunks(items: Iterable[T]) -> Iterator[list[T]]:
     rest = iter(items)
     while chunk := list(islice(rest, _AT_ONCE)):
         yield chunk
+
+
+# --- All signed heads, for those who prove that the log only grew.
+
+
+def list_head_sizes(up_to: int) -> Sequence[int]:
+    """Sizes of the signed heads of at most ``up_to`` entries, rising."""
+    return db.session.scalars(select(AuditHead.size).where(AuditHead.size <= up_to).order_by(AuditHead.size)).all()
+
+
+# --- What entries say, for areas that compare their tables with the log.
+
+AT_ONCE = 1000
+
+
+def read_afterwards(actions: Collection[str]) -> Iterator[tuple[str, dict[str, Any]]]:
+    """(object's key, values after the deed) of all entries with one of ``actions``, oldest first, read as asked for."""
+    for said in read_payloads(actions):
+        yield said["object"][1], said["with"]["after"]
+
+
+def compare_with_entries(noun: str, stored: Mapping[int, Mapping[str, object]], *actions: str) -> list[str]:
+    """Name each object of these entries that is gone, or whose ``stored`` values are not those of its last entry.
+
+    This reaches back before the certified facts, which know older rows only as an upgrade found them.
+    """
+    faults = []
+    for key, said in {int(key): after for key, after in read_afterwards(actions)}.items():
+        if key not in stored:
+            faults.append(f"{noun} {key} is in the audit log and no longer in the record.")
+        elif any(said.get(name, value) != value for name, value in stored[key].items()):
+            faults.append(f"{noun} {key} is not what the audit log recorded.")
+    return faults
+
+
+def find_objects(action: str, name: str, values: Collection[object]) -> set[str]:
+    """Keys of the objects whose entry of ``action`` holds one of ``values`` under ``name``, also of those now gone."""
+    return {key for key, after in read_afterwards((action,)) if after[name] in values}
+
+
+def read_payloads(actions: Collection[str]) -> Iterator[dict[str, Any]]:
+    """All that these entries say (rules.entries), oldest first, read as asked for."""
+    statement = select(AuditEntry.payload).where(AuditEntry.action.in_(actions)).order_by(AuditEntry.id)
+    for payload in db.session.scalars(statement.execution_options(yield_per=AT_ONCE)):
+        yield loads(payload)
+
+
+# --- What of the log somebody may read: it follows the objects, so that it never tells what their pages hide.
+#
+# Who may open which object the areas say, with the conditions of their own lists; see ``signals.readable_objects``.
+
+
+def list_for(actor: Actor, filters: Filters) -> Select[*tuple[Any, ...]]:
+    """``list_entries`` with ``leaf_hash`` and ``open``: False where the actor sees number, day and hash alone.
+
+    A filter finds open entries only: that there are others would be an answer too. So sign-ins are left out for those
+    alone who may open everything.
+    """
+    may_open = _open_to(actor)
+    if not rules.reads_values(actor):
+        filters = replace(filters, sign_ins=True)
+    statement = list_entries(filters).add_columns(AuditSeal.leaf_hash, may_open.label("open"))
+    return statement if replace(filters, sign_ins=True) == Filters() else statement.where(may_open)
+
+
+def is_open(actor: Actor, entry: Row[AuditEntry, int | None, bytes | None]) -> bool:
+    """Whether the actor may read who did what in this entry."""
+    return bool(db.session.scalar(select(_open_to(actor)).where(AuditEntry.id == entry[0].id)))
+
+
+def _open_to(actor: Actor) -> ColumnElement[bool]:
+    if rules.reads_values(actor):
+        return true()
+    kinds = [
+        and_(AuditEntry.object_kind == kind, AuditEntry.object_id.in_(_as_text(keys)))
+        for kind, keys in signals.readable_objects.get()(actor).items()
+    ]
+    return or_(false(), *kinds)
+
+
+def _as_text(keys: Select[int]) -> Select[str]:
+    found = keys.subquery()
+    return select(cast(found.c[0], String))

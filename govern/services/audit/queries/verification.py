@@ -11,8 +11,9 @@ What is found, and how the row is named:
 """
 
 import json
+import os
 import sys
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from contextvars import copy_context
@@ -21,19 +22,92 @@ from hashlib import sha256
 from subprocess import DEVNULL, PIPE, Popen
 from typing import Any
 
-from sqlalchemy import URL, Connection, func, select
+from sqlalchemy import URL, Connection, and_, column, exists, func, inspect, select, table, text
+from sqlalchemy.engine.interfaces import ReflectedForeignKeyConstraint
 
 from govern import database
+from govern.config import SettingsError
 from govern.extensions import db
+from govern.kernel.errors import WrongKeyError
+from govern.kernel.findings import Finding
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
+from govern.services.audit import keys
 from govern.services.audit.keys import mac_key, signing_key
-from govern.services.audit.models import AuditEntry, AuditHead, AuditSeal
-from govern.services.audit.queries import head_of, leaves, settled_statement
-from govern.services.audit.queries.columns import list_altered, list_unclear
-from govern.services.audit.rules.entries import Fault, code_of
+from govern.services.audit.models import AuditEntry, AuditHead, AuditKey, AuditSeal
+from govern.services.audit.queries import find_latest_head_row, head_of, leaves, settled_statement
+from govern.services.audit.rules import COLUMNS, Fault, code_of, differing_columns
 from govern.services.audit.rules.heads import Head, fingerprint, is_signed, public_bytes
 from govern.services.audit.rules.merkle import HASH_BYTES, Frontier, leaf_hash
+
+# --- Do the columns of the log still say what its payloads say?
+#
+# The database itself compares all rows at once, which takes a million of them in about a second; whatever it cannot
+# call plainly right (a name with a quotation mark, say) is compared value by value afterwards.
+
+# ruff: noqa: S608 - the only things put into these statements are constants and whole numbers
+
+
+KEYS_AT_ONCE = 5_000
+
+_AT = {
+    "sqlite": "substr(e.at, 1, 10) || 'T' || substr(e.at, 12) || 'Z'",
+    "postgresql": """to_char(e.at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"')""",
+}
+# The beginning of the payload, put together from the columns as if nothing in them needed escaping. A backslash in a
+# column could make an altered name look like an escaped one: it is turned into what no payload contains.
+_UNLIKE = {
+    "sqlite": """
+        SELECT e.id FROM audit_entry e WHERE instr(e.payload, CAST(replace(printf(
+            '{"action":"%s","at":"%.10sT%sZ","hat":"%s","name":"%s","object":["%s","%s"],"user":%d,"with":',
+            e.action, e.at, substr(e.at, 12), e.hat, e.actor_name, e.object_kind, e.object_id, e.user_id
+        ), '\\', char(1)) AS BLOB)) <> 1 ORDER BY e.id
+    """,
+    "postgresql": f"""
+        SELECT e.id FROM audit_entry e WHERE position(convert_to(replace(
+            '{{"action":"' || e.action || '","at":"' || {_AT["postgresql"]} || '","hat":"' || e.hat
+            || '","name":"' || e.actor_name || '","object":["' || e.object_kind || '","' || e.object_id
+            || '"],"user":' || e.user_id || ',"with":', '\\', chr(1)), 'UTF8') IN e.payload) <> 1 ORDER BY e.id
+    """,
+}
+_VALUES = (
+    "SELECT e.id, e.payload, e.action, {at}, e.hat, e.actor_name, e.object_kind, e.object_id, e.user_id "
+    "FROM audit_entry e WHERE e.id IN ({ids}) ORDER BY e.id"
+)
+
+
+def list_unclear() -> list[int]:
+    """Ids of the entries whose columns are not plainly those of the payload; in a reading transaction of its own."""
+    with database.short_read() as connection:
+        return list(connection.exec_driver_sql(_UNLIKE[connection.dialect.name]).scalars())
+
+
+def list_altered(connection: Connection, entry_ids: Sequence[int]) -> Iterator[Fault]:
+    """A fault for each of these entries that has a column which does not say what the payload says."""
+    at = _AT[connection.dialect.name]
+    for start in range(0, len(entry_ids), KEYS_AT_ONCE):
+        ids = ",".join(str(int(entry_id)) for entry_id in entry_ids[start : start + KEYS_AT_ONCE])
+        for entry_id, payload, *values in connection.exec_driver_sql(_VALUES.format(at=at, ids=ids)):
+            wrong = differing_columns(payload, dict(zip(COLUMNS, values, strict=True)))
+            if wrong:
+                said = _(
+                    "Entry %(number)s was altered: not as recorded: %(fields)s.",
+                    number=str(entry_id),
+                    fields=", ".join(wrong),
+                )
+                yield Fault(said, entry_id)
+
+
+# --- Recompute the whole log: every entry, its seal, every signed head, and a witness where somebody brings one.
+#
+# What is found, and how the row is named:
+#
+# - an entry's payload does not give the leaf hash of its seal: its code (HMAC) says which of the two changed;
+# - a repeated column does not say what the payload says;
+# - a seal without its entry names the entry that is gone, a gap in the positions the seal that is gone;
+# - an entry with a wrong code, a copy of another entry, or one without a seal before sealed ones was slipped in;
+# - a head that does not fit the tree tells where to look: the codes of all entries since the last head that fits;
+# - a witness larger than the log shows that the end was cut off, one that does not fit that history was rewritten.
 
 MOST_FAULTS = 100
 ROWS_AT_ONCE = 5_000
@@ -399,3 +473,140 @@ def fault_texts(report: LogReport) -> Iterable[str]:
     yield from (fault.text for fault in report.faults)
     if report.hidden:
         yield ngettext("And %(num)s more error.", "And %(num)s more errors.", report.hidden)
+
+
+# --- Self-checks that ``govern check`` runs: the log, the triggers that guard it, references between tables.
+
+_SQLITE = ("update", "delete", "replace")
+_POSTGRESQL = ("update", "delete", "truncate")
+TABLES = ("audit_entry", "audit_seal", "audit_head")
+ROWS_NAMED = 5
+
+_TRIGGERS_SQLITE = (
+    "SELECT name, tbl_name, instr(sql, 'RAISE(ABORT') > 0 AS refuses FROM sqlite_master WHERE type = 'trigger'"
+)
+# tgenabled: O = origin, A = always; D (disabled) and R (replica only) do not guard.
+_TRIGGERS_POSTGRESQL = """
+    SELECT t.tgname AS name, c.relname AS tbl_name,
+           t.tgenabled IN ('O', 'A') AND strpos(p.prosrc, 'RAISE EXCEPTION') > 0 AS refuses
+    FROM pg_trigger t JOIN pg_class c ON c.oid = t.tgrelid JOIN pg_proc p ON p.oid = t.tgfoid
+    WHERE NOT t.tgisinternal AND pg_table_is_visible(c.oid)
+"""
+
+
+def check_log(witness: Head | None = None) -> Finding:
+    """Every entry, seal and head, and the witness where there is one."""
+    return finding_of(verify_log(witness))
+
+
+def finding_of(report: LogReport) -> Finding:
+    """A verification's report as a finding."""
+    return Finding("audit log: entries, seals and signed heads", report.entries, tuple(fault_texts(report)))
+
+
+def check_triggers() -> Finding:
+    """The triggers that keep the log append-only are there, awake, and refuse."""
+    kinds = _SQLITE if db.engine.dialect.name == "sqlite" else _POSTGRESQL
+    expected = {f"{name}_no_{kind}": name for name in TABLES for kind in kinds}
+    return Finding("audit log: triggers that refuse changes", len(expected), missing_triggers(expected))
+
+
+def missing_triggers(expected: Mapping[str, str]) -> Sequence[str]:
+    """One sentence for each trigger (name -> table) that is missing, switched off, or no longer refuses anything."""
+    lite = db.engine.dialect.name == "sqlite"
+    rows = db.session.execute(text(_TRIGGERS_SQLITE if lite else _TRIGGERS_POSTGRESQL))
+    awake = {(row.name, row.tbl_name) for row in rows if row.refuses}
+    return tuple(
+        f"The trigger {name} on {guarded} is missing or does not refuse anything: restore it with the migrations."
+        for name, guarded in expected.items()
+        if (name, guarded) not in awake
+    )
+
+
+def check_references() -> Finding:
+    """Every foreign key the database knows leads to a row that exists, whatever it was told not to check."""
+    known = inspect(db.session.connection()).get_multi_foreign_keys()
+    keys = [(str(name), key) for (_schema, name), found in sorted(known.items(), key=_table_name) for key in found]
+    return Finding(
+        "references between tables", len(keys), [fault for name, key in keys for fault in _orphans(name, key)]
+    )
+
+
+def _table_name(item: tuple[tuple[str | None, str], object]) -> str:
+    return item[0][1]
+
+
+def _orphans(name: str, key: ReflectedForeignKeyConstraint) -> list[str]:
+    here, there = key["constrained_columns"], key["referred_columns"]
+    child = table(name, *(column(each) for each in here)).alias("child")
+    parent = table(key["referred_table"], *(column(each) for each in there)).alias("parent")
+    pairs = [(child.c[a], parent.c[b]) for a, b in zip(here, there, strict=True)]
+    orphan = and_(*(a.is_not(None) for a, _ in pairs), ~exists().where(*(a == b for a, b in pairs)))
+    rows = db.session.execute(select(pairs[0][0], func.count()).where(orphan).group_by(pairs[0][0]).limit(ROWS_NAMED))
+    return [
+        f"{count} in {name} point with {', '.join(here)} to {key['referred_table']} {value}, which is not there."
+        for value, count in rows
+    ]
+
+
+def check_file() -> Finding:
+    """The file of an SQLite database is whole, with its indexes."""
+    said = db.session.scalars(text("PRAGMA integrity_check(1)")).all() if db.engine.dialect.name == "sqlite" else []
+    return Finding(
+        "the file of the database",
+        len(said),
+        [f"The file of the database is damaged: {one}" for one in said if one != "ok"],
+    )
+
+
+CHECKS = (check_log, check_triggers, check_references, check_file)
+
+
+# --- Are the keys of this machine those that the database was written with?
+
+ENTRIES_ASKED = 5
+"""More than one, so that an altered entry is not taken for another key."""
+
+
+def check_keys() -> None:
+    """WrongKeyError that says which file to copy, unless both keys are the right ones."""
+    if wrong := find_wrong_keys():
+        raise WrongKeyError(list(wrong.values()))
+
+
+def find_wrong_keys() -> dict[str, str]:
+    """Name of each key that is missing or another one -> what to do; makes no key.
+
+    A database that has not noted its keys yet, of any version, is asked through its log.
+    """
+    has_table = inspect(db.session.connection()).has_table(AuditKey.__tablename__)
+    known = {key.name: key.digest for key in db.session.scalars(select(AuditKey))} if has_table else {}
+    wrong = {}
+    for name in keys.VARIABLES:
+        try:
+            if not (keys.has_key(name) and keys.key_digest(name) == known[name] if name in known else _fits_log(name)):
+                wrong[name] = _advice(name)
+        except SettingsError as error:
+            wrong[name] = str(error)
+    return wrong
+
+
+def _fits_log(name: str) -> bool:
+    """Whether this key signed the newest head, or wrote what was sealed last; any key fits an empty log."""
+    if name == keys.SIGNING:
+        head = find_latest_head_row()
+        return head is None or (keys.has_key(name) and head.key_id == fingerprint(public_bytes(keys.signing_key())))
+    entries = select(AuditEntry.payload, AuditEntry.mac).limit(ENTRIES_ASKED)
+    sealed = entries.join(AuditSeal, AuditSeal.entry_id == AuditEntry.id).order_by(AuditSeal.position.desc())
+    rows = db.session.execute(sealed).all() or db.session.execute(entries.order_by(AuditEntry.id)).all()
+    return not rows or (keys.has_key(name) and any(code == code_of(keys.mac_key(), said) for said, code in rows))
+
+
+def _advice(name: str) -> str:
+    file, variable = keys.key_file(name), keys.VARIABLES[name]
+    if os.environ.get(variable):
+        told = f"{variable} is not the key of this database. Set it to the value that the first server has."
+    else:
+        state = "is not the key of this database" if file.exists() else "is missing"
+        told = f"{file} {state}. Copy {file.name} there from the first server or from a backup, then try again."
+    return f"{told} Only if it is lost for good, run: govern replace-key {name}"

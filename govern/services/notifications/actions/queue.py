@@ -1,23 +1,110 @@
 """The queue: one row per mail."""
 
+from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import UTC, date, datetime, timedelta, tzinfo
 from typing import Any
 
+from babel import Locale
 from flask_babel import get_locale
 from flask_babel import gettext as _
-from sqlalchemy import and_, column, exists, func, or_, select, table, update
+from itsdangerous import BadSignature, URLSafeSerializer
+from sqlalchemy import and_, column, delete, exists, func, or_, select, table, update
 from sqlalchemy.orm import aliased
 
 from govern import database
+from govern.config import address, secret
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.actor import under
+from govern.kernel.clock import zone_of
+from govern.kernel.errors import NotFoundError
+from govern.kernel.writing import Writer, city_of
 from govern.services.cluster.queries import find_cluster
 from govern.services.jobs.rules import wait_before_next
-from govern.services.notifications.actions import preferences
-from govern.services.notifications.models import Mail
+from govern.services.notifications.models import CalendarFeed, Mail, MailOptOut
 from govern.services.notifications.queries import refused
 from govern.services.notifications.rules import LEASE, MOST_TRIES, PAUSES, WIPED, Cause, MailKind, as_text, one_line
+
+# --- What people do not want to be sent, and their private calendar address. Addresses are signed, not kept.
+
+PAIR = 2
+
+
+def _signer(what: str) -> URLSafeSerializer:
+    return URLSafeSerializer(secret(), salt=what)
+
+
+def list_unwanted(user_id: int) -> set[MailKind]:
+    """The kinds of mails that this person does without."""
+    return {MailKind(kind) for kind in db.session.scalars(select(MailOptOut.kind).where(MailOptOut.user_id == user_id))}
+
+
+def choose_mails(user_id: int, wanted: Collection[MailKind]) -> None:
+    """Send this person the ``wanted`` kinds and no others, besides what everybody must be told."""
+    db.session.execute(delete(MailOptOut).where(MailOptOut.user_id == user_id))
+    db.session.add_all(MailOptOut(user_id=user_id, kind=kind.value) for kind in MailKind if kind not in wanted)
+    db.session.flush()
+
+
+def unsubscribe_address(user_id: int, kind: MailKind) -> str:
+    """Where this person switches one kind of mails off without signing in."""
+    return address(f"/unsubscribe/{_signer('unsubscribe').dumps([user_id, kind.value])}")
+
+
+def unsubscriber(token: str) -> tuple[int, set[MailKind]]:
+    """The person an address was made for, and the kinds it ends; NotFoundError for any other text."""
+    try:
+        found = _signer("unsubscribe").loads(token)
+    except BadSignature:
+        raise NotFoundError from None
+    if isinstance(found, int):  # from a mail written when there was one switch for all reminders
+        return found, {MailKind.VOTES, MailKind.TASKS}
+    return int(found[0]), {MailKind(found[1])}
+
+
+def feed_address(user_id: int) -> str:
+    """The person's calendar address, "" while there is none."""
+    feed = db.session.get(CalendarFeed, user_id)
+    if feed is None or not feed.active:
+        return ""
+    return address(f"/calendar/{_signer('calendar').dumps([user_id, feed.version])}.ics")
+
+
+def renew_feed(user_id: int) -> None:
+    """Give the person a calendar address; one it had stops."""
+    _set_feed(user_id, active=True)
+
+
+def end_feed(user_id: int) -> None:
+    """The calendar address stops."""
+    _set_feed(user_id, active=False)
+
+
+def _set_feed(user_id: int, *, active: bool) -> None:
+    feed = db.session.get(CalendarFeed, user_id)
+    if feed is None:
+        db.session.add(CalendarFeed(user_id=user_id, version=1, active=active, changed_at=clock.now()))
+    else:
+        feed.version, feed.active, feed.changed_at = feed.version + 1, active, clock.now()
+    db.session.flush()
+
+
+def feed_owner(token: str) -> int:
+    """Whose calendar an address shows; NotFoundError for another text and for an address that was stopped."""
+    try:
+        found = _signer("calendar").loads(token)
+    except BadSignature:
+        raise NotFoundError from None
+    if not isinstance(found, list) or len(found) != PAIR:
+        raise NotFoundError
+    feed = db.session.get(CalendarFeed, int(found[0]))
+    if feed is None or not feed.active or feed.version != found[1]:
+        raise NotFoundError
+    return feed.user_id
+
+
+# --- The queue: one row per mail.
 
 # People live in an area above this one: read by column, so that no import runs upwards.
 USERS = table("user", column("id"), column("name"), column("email"), column("active"))
@@ -68,10 +155,10 @@ def queue_mail(  # noqa: PLR0913 - the parts of a mail
     in and is wiped once sent. ``enclosure``: "kind:key" of a file that is made when the mail goes out, see
     ``sending.enclose``. ``urgent``: somebody waits for it, so it goes first.
     """
-    if kind and user_id and kind in preferences.list_unwanted(user_id):
+    if kind and user_id and kind in list_unwanted(user_id):
         return
     now = clock.now()
-    off = preferences.unsubscribe_address(user_id, kind) if kind and user_id else ""
+    off = unsubscribe_address(user_id, kind) if kind and user_id else ""
     subject, text, more, small = map(str, (subject, text, more, small))  # of a message: the reader's words
     shown = f"{one_line(str(button[0]))}:\n{button[1]}" if button else ""
     statement = database.upsert_into(Mail).values(
@@ -218,3 +305,33 @@ def send_again(address: str) -> None:
 def settle(address: str) -> None:
     """Somebody has told the person in another way: the mails to this address that were given up stay unsent."""
     db.session.execute(update(Mail).where(refused(), Mail.to == address).values(last_error=""))
+
+
+# --- Days, hours and addresses of pages in mails, written as pages write them, in the language now in force.
+
+
+def _writer(zone: tzinfo = UTC) -> Writer:
+    return Writer(get_locale() or Locale("en"), zone)
+
+
+def day_text(day: date) -> str:
+    """A calendar day: "Thu 24 Dec 2026"."""
+    return _writer().day(day)
+
+
+def closing_text(instant: datetime, zone: str) -> str:
+    """The end of something in ``zone``; midnight belongs to the day that ends: "Thu 24 Dec 2026, 24:00"."""
+    return _writer(zone_of(zone)).closing_text(instant)
+
+
+def zone_text(zone: str) -> str:
+    """The time zone behind an hour: "Lisbon"."""
+    return city_of(zone, get_locale() or Locale("en"))
+
+
+def link(path: str, role: str) -> str:
+    """The address of a page ("/tasks/7") that opens in the role the mail is written to, whichever was worn last.
+
+    ``role``: the key of that role, "" where the reader has none or any of them will do.
+    """
+    return address(under(path, role))

@@ -1,47 +1,241 @@
 """Delivery: over SMTP with verified TLS, or into files in the demo."""
 
+import hashlib
+import json
 import os
 import smtplib
 import ssl
+from base64 import b64encode
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import replace
-from datetime import timedelta
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
 from email.errors import MessageError
-from email.message import EmailMessage
+from email.header import Header
+from email.headerregistry import Address
+from email.message import EmailMessage, MIMEPart
+from email.policy import SMTP, EmailPolicy
+from email.utils import format_datetime, parseaddr
 from functools import partial
+from http.client import HTTPException
 from pathlib import Path
 from secrets import token_hex
+from typing import cast
+from urllib.error import HTTPError
 from urllib.parse import parse_qsl, quote, unquote, urlencode, urlsplit
+from urllib.request import urlopen
 
 import structlog
+from sqlalchemy import select
 
 from govern import database
 from govern.config import Settings, SettingsError
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import GovernError
+from govern.services.cluster.models import Cluster, Logo
 from govern.services.notifications import signals
-from govern.services.notifications.actions.composing import (
-    Enclosure,
-    SenderError,
-    compose,
-    read_letterhead,
-    read_sender,
-)
 from govern.services.notifications.actions.queue import Due, claim, has_due, mark_failed, mark_sent, pause
-from govern.services.notifications.actions.signing_in import sign_in
 from govern.services.notifications.rules import (
     BATCH,
     FINAL,
     LONGEST_ANSWER,
     Cause,
     Server,
+    TokenError,
     TokenRefusedError,
     as_text,
     cause_in,
     one_line,
 )
+
+# --- The message as it travels: one quiet form for all mails, as text and as HTML.
+
+
+class _Whole(EmailPolicy):
+    """Keeps every space of a long subject: Python 3.11 loses those between two encoded words."""
+
+    def fold(self, name: str, value: str) -> str:
+        """The header as lines."""
+        if name != "Subject" or value.isascii():
+            return str(super().fold(name, value))
+        return f"{name}: {Header(str(value), 'utf-8', header_name=name).encode(linesep=self.linesep)}{self.linesep}"
+
+    def fold_binary(self, name: str, value: str) -> bytes:
+        """The same as bytes."""
+        return self.fold(name, value).encode("ascii")
+
+
+# Other letters are written in ASCII, which every server passes on unharmed.
+SAFE = _Whole(linesep=SMTP.linesep, cte_type="7bit")
+LOGO = "logo"
+"""The name of the part of the message that the HTML shows."""
+
+
+@dataclass(frozen=True, slots=True)
+class Enclosure:
+    """A file that goes with a mail; ``media_type`` such as application/pdf."""
+
+    name: str
+    media_type: str
+    content: bytes
+
+
+@dataclass(frozen=True, slots=True)
+class Letterhead:
+    """Who writes: the cluster's name, where answers go, and its logo (PNG)."""
+
+    name: str = ""
+    answers_to: str = ""
+    logo: bytes | None = None
+
+
+def read_letterhead() -> Letterhead:
+    """That of the cluster, as it is now; leaves no transaction open."""
+    columns = Cluster.name, Cluster.help_email, Logo.png
+    with database.short_read() as connection:
+        row = connection.execute(select(*columns).outerjoin_from(Cluster, Logo, Cluster.id == Logo.id)).first()
+    return Letterhead(*row) if row else Letterhead()
+
+
+class SenderError(SettingsError):
+    """No mail can come from the address that is set."""
+
+
+def read_sender(sender: str) -> Address:
+    """The sender as every server takes it; SenderError where there is no such form."""
+    name, address = parseaddr(sender)
+    try:
+        return Address(name, addr_spec=_with_ascii_domain(address))
+    except (MessageError, ValueError, IndexError):  # the last is Python's answer to an address that ends too soon
+        raise SenderError(
+            f"GOVERN_MAIL_FROM: {sender!r} is no address that mail servers take. Use one without accents before the @."
+        ) from None
+
+
+def compose(mail: Due, sender: str, head: Letterhead, file: Enclosure | None = None) -> EmailMessage:
+    """The whole message. The same mail has the same Message-ID at every try.
+
+    ``sender``: the address of this installation; the cluster's name goes before it where it has none of its own.
+    """
+    ours = read_sender(sender)
+    message = EmailMessage(policy=SAFE)
+    message["From"] = Address(ours.display_name or head.name, ours.username, ours.domain)
+    message["To"] = Address(addr_spec=_with_ascii_domain(mail.to))
+    if head.answers_to:
+        user, _, host = _with_ascii_domain(head.answers_to).rpartition("@")
+        message["Reply-To"] = Address(head.name, user, host)
+    message["Subject"] = mail.subject
+    message["Date"] = format_datetime(mail.created_at)
+    message["Message-ID"] = f"<{hashlib.sha256(mail.key.encode()).hexdigest()[:32]}@{ours.domain}>"
+    message["Auto-Submitted"] = "auto-generated"
+    if mail.unsubscribe:
+        message["List-Unsubscribe"] = f"<{mail.unsubscribe}>"
+        message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
+    message.set_content(mail.text)
+    message.add_alternative(signals.html_writer.get()(mail, head), subtype="html")
+    if head.logo:
+        _, html = cast("list[MIMEPart]", message.get_payload())
+        html.add_related(head.logo, "image", "png", cid=f"<{LOGO}>", disposition="inline", filename="logo.png")
+    if file is not None:
+        kind, _, method = file.media_type.partition("; method=")
+        main, _, sub = kind.partition("/")
+        if method:  # mail programs show an invitation that stands beside the text, others want the file
+            message.add_alternative(file.content.decode(), subtype=sub, params={"method": method})
+            main, sub = "application", "ics"  # as text/calendar it would be a second invitation (RFC 6047, 2.4)
+        message.add_attachment(file.content, maintype=main, subtype=sub, filename=file.name)
+    return message
+
+
+def _with_ascii_domain(address: str) -> str:
+    """Every server knows a domain such as müller.example as xn--mller-kva.example; UnicodeError when it is none."""
+    name, at, domain = address.rpartition("@")
+    if domain.isascii() or not name.isascii():
+        return address
+    from idna import encode  # noqa: PLC0415 - large tables for few addresses
+
+    return f"{name}{at}{encode(domain, uts46=True).decode()}"
+
+
+# --- Signing in to a mail server: with a password, or with a token of Microsoft 365 (OAuth 2.0, client credentials).
+
+MICROSOFT_SERVER = "smtp.office365.com:587"
+TOKEN_URL = "https://login.microsoftonline.com/{tenant}/oauth2/v2.0/token"  # noqa: S105 - where tokens are asked for
+SCOPE = "https://outlook.office365.com/.default"
+TOKEN_SECONDS = 20
+SPARE = timedelta(minutes=5)
+"""A token is renewed so long before its end."""
+GO_ON, SIGNED_IN = 334, 235
+REFUSED = frozenset({400, 401, 403})
+
+_tokens: dict[Server, tuple[str, datetime]] = {}
+
+
+def sign_in(connection: smtplib.SMTP, server: Server) -> None:
+    """Sign in as the account of ``server``; OSError says why that did not work."""
+    connection.ehlo_or_helo_if_needed()
+    if server.tenant:
+        _with_token(connection, server)
+    elif (server.user + server.password).isascii():
+        connection.login(server.user, server.password)
+    else:
+        _with_any_letters(connection, server)
+
+
+def _with_any_letters(connection: smtplib.SMTP, server: Server) -> None:
+    """RFC 4616 has names and passwords in UTF-8; smtplib writes ASCII alone."""
+    if "PLAIN" in connection.esmtp_features.get("auth", "").upper().split():
+        mechanism, answers = "PLAIN", [f"\0{server.user}\0{server.password}"]
+    else:
+        mechanism, answers = "LOGIN", [server.user, server.password]
+    code, words = connection.docmd("AUTH", mechanism)
+    for answer in answers:
+        if code == GO_ON:
+            code, words = connection.docmd(b64encode(answer.encode()).decode())
+    if code != SIGNED_IN:
+        raise smtplib.SMTPAuthenticationError(code, words)
+
+
+def _with_token(connection: smtplib.SMTP, server: Server) -> None:
+    """A token is kept only while it is taken: rights given since then are in the next one."""
+    token, ends_at = _tokens.pop(server, ("", clock.now()))
+    if ends_at - SPARE <= clock.now():
+        token, ends_at = _fetch_token(server)
+    proof = f"user={server.user}\x01auth=Bearer {token}\x01\x01"
+    # A challenge is the server's error; it names its code after an empty line.
+    connection.auth("XOAUTH2", lambda challenge=None: proof if challenge is None else "")
+    _tokens[server] = token, ends_at
+
+
+def _fetch_token(server: Server) -> tuple[str, datetime]:
+    """A new token, and when it ends."""
+    url = TOKEN_URL.format(tenant=quote(server.tenant, safe=""))
+    asked = {
+        "grant_type": "client_credentials",
+        "client_id": server.client,
+        "client_secret": server.password,
+        "scope": SCOPE,
+    }
+    try:
+        with urlopen(url, urlencode(asked).encode(), timeout=TOKEN_SECONDS) as answer:  # noqa: S310 - our constant
+            given = json.load(answer)
+        return given["access_token"], clock.now() + timedelta(seconds=int(given["expires_in"]))
+    except HTTPError as error:
+        with error:
+            raise (TokenRefusedError if error.code in REFUSED else TokenError)(_reason(error)) from None
+    except (OSError, HTTPException, ValueError, KeyError, TypeError) as error:
+        raise TokenError(repr(error)) from None
+
+
+def _reason(error: HTTPError) -> str:
+    """Microsoft's own words, without the numbers for its support."""
+    try:
+        return str(json.load(error)["error_description"]).partition("Trace ID")[0]
+    except (ValueError, KeyError, TypeError):
+        return str(error)
+
+
+# --- Delivery: over SMTP with verified TLS, or into files in the demo.
 
 log = structlog.get_logger()
 Deliver = Callable[[EmailMessage], object]

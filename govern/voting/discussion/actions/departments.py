@@ -10,7 +10,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.queries.people import list_holders
 from govern.people.accounts.rules import capacity_key
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.notifications.actions.words import closing_text
+from govern.services.notifications.actions.queue import closing_text
 from govern.voting.bylaws.queries import get_profile, terms_of
 from govern.voting.discussion.models import Discussion
 from govern.voting.discussion.queries import find_window, list_concerned

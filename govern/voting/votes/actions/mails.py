@@ -13,12 +13,11 @@ from govern.kernel.actor import Capacity, Role
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import get_user, list_held
-from govern.people.accounts.queries.posts import list_voting_posts
 from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.queries.terms import list_voting_posts
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
-from govern.services.notifications.actions.queue import queue_mail
-from govern.services.notifications.actions.words import closing_text, link, zone_text
+from govern.services.notifications.actions.queue import closing_text, link, queue_mail, zone_text
 from govern.voting.bylaws.queries import get_profile
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.queries.notes import name_of_carrier

@@ -8,8 +8,8 @@ from sqlalchemy import and_, func, or_, select
 from govern.extensions import db
 from govern.kernel.canonical import digest, sha256_hex
 from govern.kernel.findings import Finding
-from govern.services.audit.queries.invariants import missing_triggers
-from govern.services.audit.queries.payloads import read_afterwards
+from govern.services.audit.queries import read_afterwards
+from govern.services.audit.queries.verification import missing_triggers
 from govern.voting.votes.models import Ballot, BallotMandate, BallotReason, Decision, Elector, RollBlock, Vote
 from govern.voting.votes.queries.evidence import list_frozen_roll
 from govern.voting.votes.queries.recounts import check_results

@@ -38,8 +38,8 @@ from sqlalchemy import (
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.posts import list_posts_of, sitting
 from govern.people.accounts.queries.signed_in import valid_on
+from govern.people.accounts.queries.terms import list_posts_of, sitting
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.models import Interest

@@ -16,7 +16,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.findings import Finding
-from govern.services.audit.queries.payloads import read_afterwards
+from govern.services.audit.queries import read_afterwards
 from govern.voting.votes.models import Decision, Motion, Recount, RegisterAct, Vote
 from govern.voting.votes.queries.records import VoteDetail
 from govern.voting.votes.queries.verdicts import verdict_of

@@ -15,7 +15,7 @@ from govern.kernel import clock
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.queries.posts import list_voting_posts
+from govern.people.accounts.queries.terms import list_voting_posts
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll

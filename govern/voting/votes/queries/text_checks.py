@@ -7,7 +7,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.findings import Finding
-from govern.services.audit.queries.payloads import compare_with_entries, read_afterwards
+from govern.services.audit.queries import compare_with_entries, read_afterwards
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.rules.schedule import title_of_call
 from govern.voting.votes.models import Motion, Subject, SubjectShare, TextVersion, Vote

@@ -1,36 +1,69 @@
-"""Home's union."""
+"""What home shows: the items pending for a person, the cards beside them, and how far the setup is."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from functools import lru_cache
 from typing import Any
 
-from sqlalchemy import ClauseElement, Integer, Select, bindparam, func, literal, nulls_last, select, union_all
+from sqlalchemy import (
+    ClauseElement,
+    Integer,
+    ScalarSelect,
+    Select,
+    and_,
+    bindparam,
+    exists,
+    func,
+    literal,
+    nulls_last,
+    or_,
+    select,
+    true,
+    union_all,
+)
 
 from govern.extensions import db
 from govern.finance.banking.queries.needs import pending_items as bank_needs
+from govern.finance.dues.models import Tariff
 from govern.finance.dues.queries.needs import pending_items as dues_needs
-from govern.kernel.actor import Actor
+from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.tariffs import weights
+from govern.finance.dues.queries.totals import YearTotals, find_year_totals
+from govern.finance.dues.rules import may_read_totals
+from govern.finance.dues.rules.standing import Standing
+from govern.finance.invoices.models import Billing
+from govern.kernel.actor import Actor, Capacity
+from govern.meetings.queries.lists import find_next_meeting
 from govern.meetings.queries.lists import pending_items as meeting_needs
 from govern.overview import signals
-from govern.people.accounts.queries.asked import pending_items as appointment_needs
+from govern.overview.queries.register import newest
+from govern.overview.rules import Counts, StepState, steps_of
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.people import pending_items as appointment_needs
+from govern.people.bodies.models import Body
 from govern.people.bodies.queries import pending_items as body_needs
 from govern.people.installation.queries import pending_items as alarm_needs
 from govern.people.interests.queries import pending_items as interest_needs
-from govern.people.members.queries.needs import pending_items as member_needs
+from govern.people.members.models import Category, College, Member
+from govern.people.members.queries.composition import pending_items as member_needs
 from govern.reviews.queries import pending_items as review_needs
+from govern.services.cluster.models import Cluster, Department, Holiday, SetupSkip
 from govern.services.cluster.queries import today_here
 from govern.services.notifications.queries import pending_items as mail_needs
 from govern.services.notifications.queries import pending_pause as pause_needs
-from govern.tasks.queries import list_kept
+from govern.tasks.queries import list_kept, tasks_late
 from govern.tasks.queries import pending_goals as goal_needs
 from govern.tasks.queries import pending_items as task_needs
+from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import pending_items as paper_vote_needs
 from govern.voting.elections.queries import pending_items as nomination_needs
 from govern.voting.secret_ballots.queries import pending_items as key_needs
 from govern.voting.votes.queries.lists import pending_items as vote_needs
+from govern.voting.votes.queries.participation import turnout_lately
 from govern.voting.votes.queries.recounts import needs_of_recounts
+
+# --- Home's union.
 
 Source = Callable[[Actor], Select[Any] | None]
 SOURCES: tuple[Source, ...] = (
@@ -97,7 +130,7 @@ def count_pending(actor: Actor) -> dict[str, int]:
 def _ask(roles: Sequence[Actor], *, counting: bool) -> Sequence[Any]:
     keys = {f"{name}_{at}": getattr(role, name) for at, role in enumerate(roles) for name in KEYS}
     sources = (*SOURCES, *signals.pending.receivers())
-    statement = _statement(sources, tuple(map(_like, roles)), today_here(), counting=counting)
+    statement = _pending_statement(sources, tuple(map(_like, roles)), today_here(), counting=counting)
     return [] if statement is None else db.session.connection().execute(statement, keys).all()
 
 
@@ -108,7 +141,9 @@ def _like(actor: Actor) -> Actor:
 
 
 @lru_cache(maxsize=64)
-def _statement(sources: Sequence[Source], likes: Sequence[Actor], _day: date, *, counting: bool) -> Select[Any] | None:
+def _pending_statement(
+    sources: Sequence[Source], likes: Sequence[Actor], _day: date, *, counting: bool
+) -> Select[Any] | None:
     """What everybody like these asks on one day: every page asks it, and composing it costs ten times the answer.
 
     The values are the roles' ``KEYS``. RuntimeError when a source asks for an instant of its own, which would stand
@@ -219,3 +254,95 @@ def _by_badge(kinds: Iterable[tuple[str, int]]) -> dict[str, int]:
     for kind, count in kinds:
         counts[BADGES[kind]] = counts.get(BADGES[kind], 0) + count
     return counts
+
+
+# --- What stands beside the list of needs on home.
+
+SHOWN = 4
+VOTES = 6
+"""How many of the last votes the turnout is counted over."""
+
+
+@dataclass(frozen=True, slots=True)
+class Figures:
+    """How the cluster does: the dues of the year (None: nothing to be told yet), the tasks, the turnout."""
+
+    dues: YearTotals | None
+    late: int
+    to_do: int
+    took_part: int
+    could: int
+    votes: int
+
+
+@dataclass(frozen=True, slots=True)
+class Cards:
+    """``decisions`` rows of the register, ``effects``: the state of each; ``standing`` only for a member."""
+
+    decisions: Sequence[Any] = ()
+    effects: Mapping[int, Any] = field(default_factory=dict)
+    meeting: Any = None
+    standing: Standing | None = None
+    votes: int = 0
+
+
+def find_figures(actor: Actor, today: date) -> Figures | None:
+    """For those who may read totals."""
+    if not may_read_totals(actor):
+        return None
+    tasks, turnout = tasks_late(actor, today).subquery("tasks"), turnout_lately(VOTES).subquery("turnout")
+    row = db.session.execute(select(tasks, turnout).join(turnout, true())).one()
+    return Figures(find_year_totals(actor, today), *(int(value) for value in row))
+
+
+def home_cards(actor: Actor, today: date) -> Cards:
+    """At most five statements; nothing for somebody without an appointment."""
+    if actor.capacity is Capacity.NONE:
+        return Cards()
+    decisions, effects = newest(actor, SHOWN, today)
+    meeting = find_next_meeting(actor)
+    if actor.member_id is None:
+        return Cards(decisions, effects, meeting)
+    standing = standing_of(actor.member_id, today)
+    return Cards(decisions, effects, meeting, standing, weights(today.year).get(actor.member_id, 0))
+
+
+# --- How far a new installation has come.
+
+
+def list_steps(day: date) -> list[StepState]:
+    """Every step of the set-up list with its state on ``day``."""
+    row = db.session.execute(_setup_statement(day)).one()
+    skipped = frozenset(name for name in str(row.skipped or "").split(",") if name)
+    fields = row._asdict()
+    fields.pop("skipped")
+    return steps_of(Counts(**fields | {"described": bool(row.described)}), skipped)
+
+
+def _count(source: Any, *where: Any) -> ScalarSelect[Any]:
+    return select(func.count()).select_from(source).where(*where).scalar_subquery()
+
+
+def _setup_statement(day: date) -> Any:
+    has_delegate = exists().where(
+        Appointment.member_id == Member.id,
+        Appointment.role == "delegate",
+        Appointment.valid_from <= day,
+        or_(Appointment.valid_to.is_(None), Appointment.valid_to >= day),
+        Appointment.ended_at.is_(None),
+    )
+    described = and_(Cluster.legal_form != "", Cluster.territory != "")
+    return select(
+        _count(Cluster, described).label("described"),
+        _count(Holiday).label("holidays"),
+        _count(Category).label("categories"),
+        _count(Category, Category.college_id.is_(None), exists(select(College.id))).label("loose"),
+        _count(Member).label("members"),
+        _count(Member, Member.status == "active", ~has_delegate).label("vacant"),
+        _count(Tariff).label("tariffs"),
+        _count(Billing).label("senders"),
+        _count(Body).label("bodies"),
+        _count(RuleProfile).label("profiles"),
+        _count(Department).label("departments"),
+        select(func.aggregate_strings(SetupSkip.step, ",")).scalar_subquery().label("skipped"),
+    )

@@ -1,0 +1,186 @@
+"""Mails of the register: letters to applicants, and warnings of ending licences and of votes that staff can cast."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from flask_babel import gettext as _
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.people.accounts.models import User
+from govern.people.accounts.queries.people import list_representatives, list_staff
+from govern.people.accounts.rules import CASTS_VOTES, capacity_key
+from govern.people.members.models import Application, Member
+from govern.people.members.queries.composition import list_expiring
+from govern.people.members.rules import warning_due
+from govern.people.members.rules.admission import ADMITTED, appeal_by
+from govern.services.cluster.queries import find_cluster, get_cluster, today_here, translated_for
+from govern.services.notifications.actions.queue import day_text, link, queue_mail
+
+# --- Letters to applicants, in the cluster's language.
+
+
+def received(application: Application, address: str) -> None:
+    """The application arrived; where to follow it, and by when there will be an answer."""
+    cluster = get_cluster()
+    with translated_for():
+        queue_mail(
+            key=f"application-received:{application.id}",
+            to=application.email,
+            subject=_("Your application to %(cluster)s", cluster=cluster.name),
+            text=_(
+                "We received the application %(number)s of %(name)s. You get an answer in writing by %(day)s at the "
+                "latest.",
+                number=application.number,
+                name=application.name,
+                day=day_text(application.answer_on),
+            ),
+            button=(_("Follow the application"), address),
+        )
+
+
+def another(application: Application, newer: Application, address: str) -> None:
+    """Somebody applied again in the same name: told to whoever did it first, so that no visitor has to be told."""
+    cluster = get_cluster()
+    with translated_for():
+        queue_mail(
+            key=f"application-again:{application.id}:{newer.id}",
+            to=application.email,
+            subject=_("Another application of %(name)s", name=application.name),
+            text=_(
+                "We received another application in the name of %(name)s. Yours, %(number)s, is still open.",
+                name=application.name,
+                number=application.number,
+            ),
+            button=(_("Follow the application"), address),
+            more=_(
+                "Was the new one not sent by you or a colleague? Write to %(help)s.",
+                help=cluster.help_email or cluster.name,
+            ),
+        )
+
+
+def answered(application: Application, address: str, appeal_days: int) -> None:
+    """The answer in writing; a refusal with its reasons and the way to appeal."""
+    cluster = get_cluster()
+    with translated_for():
+        if application.outcome == ADMITTED:
+            text = _(
+                "%(name)s is admitted as a member of %(cluster)s. Membership begins when the first dues are paid; the "
+                "invoice comes separately.",
+                name=application.name,
+                cluster=cluster.name,
+            )
+        else:
+            told_on = application.told_on or application.received_on
+            text = _(
+                "The application of %(name)s was refused.\n\nReasons:\n%(reasons)s\n\nYou can appeal to the assembly "
+                "until %(day)s.",
+                name=application.name,
+                reasons=application.reasons,
+                day=day_text(appeal_by(told_on, appeal_days)),
+            )
+        queue_mail(
+            key=f"application-answered:{application.id}",
+            to=application.email,
+            subject=_("Your application to %(cluster)s", cluster=cluster.name),
+            text=text,
+            button=(_("See the application"), address) if address else None,
+        )
+
+
+def decided_on_appeal(application: Application) -> None:
+    """What the assembly has answered; nothing once the address is no longer kept."""
+    if not application.email:
+        return
+    cluster = get_cluster()
+    with translated_for():
+        queue_mail(
+            key=f"application-appeal:{application.id}",
+            to=application.email,
+            subject=_("Your application to %(cluster)s", cluster=cluster.name),
+            text=_("The assembly admitted the organisation.")
+            if application.appeal_outcome == ADMITTED
+            else _("The assembly upheld the refusal. This is final."),
+        )
+
+
+# --- Mails about licences before they end.
+
+TOLD = frozenset({Role.DELEGATE, Role.MEMBER_ADMIN})
+
+
+def warn_of_licences(_arguments: object = None) -> None:
+    """Daily job: tell the members' people 90 and 30 days before a licence ends, once each."""
+    cluster = find_cluster()
+    if cluster is None:  # not founded yet: the worker runs before that as well
+        return
+    today = clock.today(cluster.zone)
+    for licence, member in list_expiring(today):
+        warning = warning_due(licence.valid_to, today)
+        if licence.valid_to is None or not warning:
+            continue
+        for appointment, person in list_representatives(member.id, today):
+            if appointment.role not in TOLD:
+                continue
+            with translated_for(person):
+                day = day_text(licence.valid_to)
+                queue_mail(
+                    key=f"licence:{licence.id}:{licence.valid_to}:{warning}:{person.id}",  # it may get another last day
+                    to=person.email,
+                    subject=_("Licence %(number)s ends on %(day)s", number=licence.number, day=day),
+                    text=_(
+                        "The licence %(number)s of %(member)s ends on %(day)s. Send the renewal to the secretariat "
+                        "before that day: %(help)s",
+                        number=licence.number,
+                        member=member.name,
+                        day=day,
+                        help=cluster.help_email or cluster.name,
+                    ),
+                    user_id=person.id,
+                )
+
+
+# --- Members whose vote somebody of the secretariat can cast since before they had to confirm that: told once.
+
+
+def tell_of_staff_votes(_arguments: Mapping[str, Any]) -> None:
+    """The job that an update queues: each such appointment stays, and the member's own people are told of it."""
+    staff, today = list_staff(), today_here()
+    for member in db.session.scalars(select(Member).order_by(Member.id)):
+        people = list_representatives(member.id, today)
+        voting = sorted({user.name for post, user in people if user.id in staff and post.role in CASTS_VOTES})
+        if voting:
+            _tell(member, voting, {user.id: user for _post, user in people if user.id not in staff})
+
+
+def _tell(member: Member, voting: list[str], people: Mapping[int, User]) -> None:
+    """To everybody who acts for the member, or else to its address in the register."""
+    cluster = get_cluster()
+    readers: list[User | None] = [*people.values()] or [None]
+    for reader in readers:
+        if not (to := reader.email if reader else member.email):
+            continue
+        with translated_for(reader):
+            queue_mail(
+                key=f"staff-votes:{member.id}:{reader.id if reader else to}",
+                to=to,
+                subject=_("Somebody of the secretariat can vote for %(member)s", member=member.name),
+                text=_(
+                    "%(voting)s of the secretariat can cast the vote of %(member)s.",
+                    voting=", ".join(voting),
+                    member=member.name,
+                ),
+                button=(
+                    _("See who acts for you"),
+                    link(f"/members/{member.id}", capacity_key(Capacity.MEMBER, member.id)),
+                ),
+                more=_(
+                    "The appointment stays until somebody ends it. New ones of this kind need your confirmation.\n\n"
+                    "Is this wrong? Write to the secretariat: %(help)s",
+                    help=cluster.help_email or cluster.name,
+                ),
+                user_id=reader.id if reader else None,
+            )
