@@ -21,9 +21,9 @@ from govern.people.members.rules import MemberStatus
 from govern.services.cluster.models import Cluster
 from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.bylaws.queries import get_profile
-from govern.voting.votes.actions import opening
+from govern.voting.votes.actions import lifecycle
+from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import prepare_vote
 from govern.voting.votes.models import Vote
 
 SINCE = date(2020, 1, 1)
@@ -135,7 +135,7 @@ def open_vote(world: World, title: str) -> int:
     """A vote of the assembly on a new motion, open for thirty days; its key. Commits."""
     motion = draft_motion(world.actor, title=title, text="The assembly decides.", mover="Board", subjects=[])
     vote: Vote = prepare_vote(world.actor, motion, get_profile(world.profile))
-    opening.open_vote(world.actor, vote, closes_at=clock.now() + timedelta(days=30))
+    lifecycle.open_vote(world.actor, vote, closes_at=clock.now() + timedelta(days=30))
     key = vote.id
     db.session.commit()
     return key

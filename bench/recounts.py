@@ -28,8 +28,8 @@ from govern.services.audit.models import AuditEntry
 from govern.services.audit.queries.verification import verify_log
 from govern.services.audit.rules import code_of, payload_of
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.ballots import result_of
-from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.queries.counting import result_of
+from govern.voting.votes.queries.votes import get_vote
 
 MILLION = 1_000_000
 OPTIONS = tuple("ABCDEFGHIJ")

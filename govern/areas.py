@@ -22,8 +22,7 @@ from govern.people.installation import wiring as installation
 from govern.people.interests import wiring as interests
 from govern.people.members import wiring as members
 from govern.reviews import wiring as reviews
-from govern.reviews.actions.reminding import remind_departments
-from govern.reviews.actions.starting import record_deemings
+from govern.reviews.actions import record_deemings, remind_departments
 from govern.services.attachments import wiring as attachments
 from govern.services.audit import wiring as audit
 from govern.services.audit.actions import seal
@@ -38,14 +37,12 @@ from govern.services.search.actions import index_pending
 from govern.tasks import wiring as tasks
 from govern.voting.bylaws import wiring as bylaws
 from govern.voting.elections import wiring as elections
-from govern.voting.room_votes import wiring as room_votes
 from govern.voting.secret_ballots import wiring as secret_ballots
 from govern.voting.secret_ballots.actions import destroy_remains
-from govern.voting.vote_reminders import wiring as vote_reminders
-from govern.voting.vote_reminders.actions import remind_due
 from govern.voting.votes import wiring as votes
 from govern.voting.votes.actions.declaring import declare_due
-from govern.voting.votes.actions.reopening import open_due_calls
+from govern.voting.votes.actions.lifecycle import open_due_calls
+from govern.voting.votes.actions.reminders import remind_due
 from govern.web import styleguide
 from govern.web.shell import Frame
 from govern.web.signals import nav_entries
@@ -69,8 +66,6 @@ BEFORE_FEATURES = (
     interests,
     bylaws,
     votes,
-    vote_reminders,
-    room_votes,
     elections,
     secret_ballots,
 )

@@ -36,7 +36,7 @@ from govern.kernel.currency import Money
 from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.queries.people import list_holders
-from govern.reviews.actions.mails import liaisons_of, secretariat, send
+from govern.reviews.mails import liaisons_of, secretariat, send
 from govern.reviews.rules import EffectState
 from govern.services.attachments.queries import LARGEST_KEY
 from govern.services.audit.actions import record
@@ -46,8 +46,8 @@ from govern.services.notifications.rules import Words
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.motions import REVISED, draft_motion, revise_motion
 from govern.voting.votes.models import Decision, Motion, Vote
-from govern.voting.votes.queries.records import subjects_of
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.queries.votes import subjects_of
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 # --- Orders: money of a line that is promised to a supplier.
 

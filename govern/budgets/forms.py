@@ -21,7 +21,7 @@ from govern.kernel.errors import InputError
 from govern.tables.headings import key_of, understood_by, words_of
 from govern.tables.sheet import SUMS, ZIP, read_sheet
 from govern.voting.votes.forms import LONGEST_TEXT, LONGEST_TITLE
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from govern.web.amounts import read_amounts
 from govern.web.forms import CheckboxList, EditForm
 

@@ -43,10 +43,10 @@ from govern.services.audit.queries import compare_with_entries, read_afterwards
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, get_department_by_id, today_here
 from govern.voting.votes.models import Decision, Motion, Subject, SubjectShare, Vote
-from govern.voting.votes.queries.records import drafts_of, subjects_of
-from govern.voting.votes.queries.register import took_effect, untouched
+from govern.voting.votes.queries.decisions import took_effect, untouched
 from govern.voting.votes.queries.roll import Opening
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.queries.votes import drafts_of, subjects_of
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 # --- To which year's budget a motion belongs.
 

@@ -10,7 +10,7 @@ from govern.demo.texts import flow
 from govern.kernel.errors import NotFoundError
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Motion
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 if TYPE_CHECKING:
     from govern.demo.decisions import Record

@@ -10,8 +10,7 @@ from govern.voting.discussion.actions.amendments import accept_amendment, propos
 from govern.voting.discussion.actions.comments import dispose_comment, write_comment
 from govern.voting.discussion.queries import get_forum, list_amendments, list_comments
 from govern.voting.discussion.rules import Disposition
-from govern.voting.votes.actions.lifetime import announce_vote
-from govern.voting.votes.actions.opening import prepare_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, prepare_vote
 from govern.voting.votes.models import Motion
 
 if TYPE_CHECKING:

@@ -12,7 +12,7 @@ from govern.demo.people import HEALTH_LIAISON, ORGANISATIONS, RECORDS, TOURISM_D
 from govern.demo.standards import move_care_standard
 from govern.demo.texts import ASSOCIATE_CLASS
 from govern.kernel.actor import Actor
-from govern.reviews.actions.answering import answer, ask
+from govern.reviews.actions import answer, ask
 from govern.reviews.models import Review
 from govern.reviews.queries import reviews_of
 from govern.reviews.rules import Answer, Ground
@@ -20,13 +20,11 @@ from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.lifecycle import open_call, open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote, prepare_vote
-from govern.voting.votes.actions.reopening import open_call
 from govern.voting.votes.models import Decision, Motion, Vote
-from govern.voting.votes.queries.life import find_call_after
-from govern.voting.votes.queries.records import get_vote
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.queries.votes import find_call_after, get_vote
+from govern.voting.votes.rules.lifecycle import Choice
 
 REVIEW_DAYS = 15
 CLOSING_HOUR = 17

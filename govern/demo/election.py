@@ -5,15 +5,15 @@ from functools import partial
 from govern.demo.decisions import Record
 from govern.demo.founding import World
 from govern.demo.people import ORGANISATIONS, RECORDS
-from govern.voting.elections.actions.contests import answer_nomination, prepare_contest
+from govern.voting.elections.actions import answer_nomination, prepare_contest
 from govern.voting.elections.queries import get_contest, list_options
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft, Order, Standing
 from govern.voting.secret_ballots.actions import give_share, locked_by, name_holders, seal_ballot, set_passphrase
 from govern.voting.secret_ballots.queries import salt_of
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.lifecycle import open_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote
-from govern.voting.votes.rules.contents import read_fields
+from govern.voting.votes.rules.ballots import read_fields
 
 CANDIDATES = {"Elena Marsh": "M13", "Jonas Feld": "M17", "Ruta Vale": "M16"}
 BALLOTS = {

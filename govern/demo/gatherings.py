@@ -24,22 +24,17 @@ from govern.demo.papers import (
 )
 from govern.demo.people import RECORDS
 from govern.kernel.actor import Actor
-from govern.meetings.actions.agenda import add_item, attach_vote, plan_meeting
+from govern.meetings.actions.agenda import add_item, attach_vote, follow_missed, plan_meeting
+from govern.meetings.actions.attendance import record_attendance, reply
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.actions.corrections import ask_correction
-from govern.meetings.actions.ending import approve
-from govern.meetings.actions.goals import follow_missed
-from govern.meetings.actions.minutes import assign_task, circulate
-from govern.meetings.actions.minuting import write_minute
-from govern.meetings.actions.register import record_attendance
-from govern.meetings.actions.replies import reply
+from govern.meetings.actions.minutes import approve, ask_correction, assign_task, circulate, write_minute
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.sheets import list_attendance, list_items
-from govern.meetings.rules.course import Answer, ItemKind, Mode, Presence
+from govern.meetings.queries.meetings import list_attendance, list_items
+from govern.meetings.rules.lifecycle import Answer, ItemKind, Mode, Presence
 from govern.meetings.rules.minutes import CORRECTION_DAYS
 from govern.services.attachments.actions import Upload, add_papers, replace_paper
 from govern.services.attachments.queries import find_place, get_paper
-from govern.tasks.actions.life import accept, complete, decline, reassign
+from govern.tasks.actions import accept, complete, decline, reassign
 from govern.tasks.models import Task
 
 

@@ -4,8 +4,7 @@ from functools import partial
 
 from govern.demo.founding import World
 from govern.demo.people import RECORDS
-from govern.tasks.actions.goals import judge_goal, set_goal
-from govern.tasks.actions.life import accept, complete
+from govern.tasks.actions import accept, complete, judge_goal, set_goal
 from govern.tasks.models import Task
 from govern.tasks.rules import Owner
 

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from govern.meetings.rules.course import ItemKind
+from govern.meetings.rules.lifecycle import ItemKind
 
 
 class Paper(NamedTuple):

@@ -6,13 +6,13 @@ from govern.demo.founding import World
 from govern.demo.people import RECORDS
 from govern.kernel import clock
 from govern.meetings.actions.agenda import add_item, plan_meeting
+from govern.meetings.actions.attendance import mark
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.actions.guard import note_statement
-from govern.meetings.actions.minuting import write_minute
-from govern.meetings.actions.register import mark
+from govern.meetings.actions.competition import note_statement
+from govern.meetings.actions.minutes import write_minute
 from govern.meetings.models import Meeting
-from govern.meetings.queries.sheets import list_attendance, list_items
-from govern.meetings.rules.course import ItemKind, Mark, Mode
+from govern.meetings.queries.meetings import list_attendance, list_items
+from govern.meetings.rules.lifecycle import ItemKind, Mark, Mode
 
 BEGAN = timedelta(minutes=20)
 LASTS = timedelta(hours=2)

@@ -52,7 +52,7 @@ from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, Attendance, Meeting
-from govern.meetings.rules.course import CAME, Presence
+from govern.meetings.rules.lifecycle import CAME, Presence
 from govern.overview.queries.search import open_with_tasks
 from govern.overview.queries.year import list_budget_lines
 from govern.people.accounts.models import Appointment, User
@@ -68,8 +68,8 @@ from govern.standards.queries import in_force as standards_in_force
 from govern.tasks.models import Goal, Task
 from govern.tasks.rules import TO_DO, TaskState
 from govern.voting.votes.models import Decision, Elector, Subject, Vote
-from govern.voting.votes.queries.own import TOOK_PART
-from govern.voting.votes.rules.course import Room
+from govern.voting.votes.queries.electors import TOOK_PART
+from govern.voting.votes.rules.lifecycle import Room
 
 # --- Who belongs to the cluster and who runs it: lists that are counted.
 

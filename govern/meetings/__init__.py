@@ -5,7 +5,7 @@ and the notice goes to the *participants* (delegates of the members and the chai
 elsewhere). Who is in the room stands in one *register*, from which quorum, votes and minutes count. A decision item
 embeds its vote, so a result is never retyped. The *minutes* are one text per item beside the attendance.
 An item that speaks of prices, market shares or customers of competitors *waits* until the secretariat or the auditor
-releases it. A *confidential* item (pages say "closed") stays with the body: ``queries.reading`` says who reads which.
+releases it. A *confidential* item (pages say "closed") stays with the body: ``queries.access`` says who reads which.
 States of a meeting follow from its dates and acts: prepared > called > held, or cancelled. Minutes: draft > circulated
 (ten days for *corrections*; silence is consent) > approved, by silence or by a later meeting; then nothing changes
 them, and their hash proves it. Who presided signs them; what turns up later is an *addendum* beside the sealed text.

@@ -26,13 +26,13 @@ from govern.kernel import clock
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import Attendance
 from govern.meetings.queries.lists import MeetingFilter, View
-from govern.meetings.rules.course import PRESENCES, ItemKind, Mode, Presence
+from govern.meetings.rules.lifecycle import PRESENCES, ItemKind, Mode, Presence
 from govern.meetings.rules.minutes import ListChange, text_mark
 from govern.services.cluster.forms import DayToCome
-from govern.voting.room_votes.queries import Voice
-from govern.voting.room_votes.rules import Numbers
 from govern.voting.votes.forms import RecusingForm
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.queries.room import Voice
+from govern.voting.votes.rules.lifecycle import Choice
+from govern.voting.votes.rules.room import Numbers
 from govern.web.forms import EditForm, text_value
 from govern.web.paging import read_cursor
 from govern.web.years import asked_year

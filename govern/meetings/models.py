@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
-from govern.meetings.rules.course import Answer, Duty, ItemKind, MinutesState, Mode, Outcome, Presence
+from govern.meetings.rules.lifecycle import Answer, Duty, ItemKind, MinutesState, Mode, Outcome, Presence
 from govern.meetings.rules.minutes import without_access
 from govern.services.audit.models import certified
 
@@ -19,7 +19,7 @@ class Meeting(Model):
     ``short_notice``: why it was called later than the notice period allows, empty otherwise. ``corrections_until``: the
     last day, in the cluster's zone, on which corrections to the circulated minutes are taken. ``minutes_hash``: of the
     approved minutes' canonical content. ``ended_at``: when it really ended. ``quorum``: who is in the room as the rule
-    for ordinary decisions counts them (rules.quorum), ``changes``: how often the room has changed, for open pages.
+    for ordinary decisions counts them (rules.lifecycle), ``changes``: how often the room has changed, for open pages.
     ``recorded``: entered after it was held, so no notice went out; ``called_at`` then says when it was entered.
     ``moves``: how often it moved after the call; ``expected``: the quorum as the answers forecast it.
     ``statement``: the competition statement as it stood at the call; ``statement_read_at``: when it was read out.

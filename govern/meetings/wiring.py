@@ -2,15 +2,14 @@
 
 from flask import Flask
 
-from govern.meetings.actions import calendar
-from govern.meetings.actions.agreed import forget_mistake
-from govern.meetings.actions.following import follow_appointments
-from govern.meetings.actions.goals import follow_missed
-from govern.meetings.actions.replies import warn_of_quorum
-from govern.meetings.queries.guard import check_unheld
+from govern.meetings.actions import invitations
+from govern.meetings.actions.agenda import follow_missed
+from govern.meetings.actions.attendance import follow_appointments, warn_of_quorum
+from govern.meetings.actions.minutes import forget_mistake
+from govern.meetings.queries.meetings import check_unheld
 from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.routes import bp
-from govern.meetings.routes.papers import PAPERS
+from govern.meetings.routes.agenda import PAPERS
 from govern.people.accounts.actions.appointments import CHANGED_JOB
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
@@ -26,7 +25,9 @@ def register(app: Flask) -> None:
     daily_jobs.fill(
         app, {"meetings.follow_appointments": follow_appointments, "meetings.warn_of_quorum": warn_of_quorum}
     )
-    enclosures.fill(app, {calendar.INVITED: calendar.invitation, calendar.NOT_AWAITED: calendar.not_awaited})
+    enclosures.fill(
+        app, {invitations.INVITED: invitations.invitation, invitations.NOT_AWAITED: invitations.not_awaited}
+    )
     holders.fill(app, {"agenda_item": PAPERS})
     before_opening.connect(app, check_unheld)
     given_by_mistake.connect(app, forget_mistake)

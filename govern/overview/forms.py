@@ -11,7 +11,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, Optional, ValidationError
 
 from govern.people.members.rules import MemberStatus
-from govern.voting.votes.rules.register import ActKind
+from govern.voting.votes.rules.decisions import ActKind
 
 LONGEST_REASON = 2000
 LONGEST_DOCUMENT = 200

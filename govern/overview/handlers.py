@@ -9,7 +9,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.agenda import add_item
 from govern.meetings.queries.lists import find_prepared_meeting, items_of_vote
-from govern.meetings.rules.course import ItemKind
+from govern.meetings.rules.lifecycle import ItemKind
 from govern.overview.queries.dossier import tasks_behind
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.bodies.queries import list_bodies, list_seats
@@ -22,18 +22,18 @@ from govern.people.members.rules.admission import SUBJECT, told
 from govern.reviews.queries import lines_of
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
-from govern.tasks.actions.life import assign_task
-from govern.tasks.actions.life import drop as drop_task
-from govern.tasks.actions.life import question as question_task
+from govern.tasks.actions import assign_task
+from govern.tasks.actions import drop as drop_task
+from govern.tasks.actions import question as question_task
 from govern.tasks.queries import tasks_of
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_in_force, in_force, list_profiles
 from govern.voting.bylaws.rules.roll import BY_HEADS
+from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import prepare_vote
 from govern.voting.votes.models import Decision
-from govern.voting.votes.queries.records import get_vote, subjects_of
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.queries.votes import get_vote, subjects_of
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 ADMISSION, APPEAL = "admission", "admission-appeal"
 """Codes of the rules admissions and appeals are decided by; without them the first rule of the right body is taken."""

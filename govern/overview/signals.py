@@ -10,8 +10,8 @@ from sqlalchemy import Select
 
 from govern.hooks import KeyedSlot, Signal, Slot
 from govern.kernel.actor import Actor
-from govern.voting.votes.queries.evidence import Exported
-from govern.voting.votes.queries.records import VoteDetail
+from govern.voting.votes.queries.ballots import Exported
+from govern.voting.votes.queries.votes import VoteDetail
 
 if TYPE_CHECKING:
     from govern.overview.routes.dossiers import Before

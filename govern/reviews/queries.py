@@ -45,10 +45,10 @@ from govern.services.audit.queries import read_payloads
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.voting.votes.models import Decision
-from govern.voting.votes.queries.chains import text_of, votes_taken_up
-from govern.voting.votes.queries.papers import Barred, barred_for
-from govern.voting.votes.queries.records import count_subjects
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.queries.access import Barred, barred_for
+from govern.voting.votes.queries.motions import text_of, votes_taken_up
+from govern.voting.votes.queries.votes import count_subjects
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 # --- Who answers for a department, and who has an interest of its own in what is reviewed.
 

@@ -13,18 +13,17 @@ from werkzeug.wrappers import Response as Redirect
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, NotFoundError
 from govern.people.interests.queries import is_due
-from govern.reviews import queries, rules, signals
-from govern.reviews.actions import answering
-from govern.reviews.actions.answering import ask
+from govern.reviews import actions, queries, rules, signals
+from govern.reviews.actions import ask
 from govern.reviews.forms import ASK, GROUNDS, AnswerForm, ReplyForm, review_filter
 from govern.reviews.models import Review
 from govern.reviews.queries import ReviewLine, find_earlier, list_liaisons
 from govern.reviews.rules import Answer, changed_since
 from govern.services.cluster.queries import list_departments
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.motion_papers import read_motion
-from govern.voting.votes.queries.papers import barred_for
-from govern.voting.votes.queries.records import VoteDetail, get_sheet, get_vote
+from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.queries.motions import read_motion
+from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
@@ -78,7 +77,7 @@ def reply(review: Review) -> Response | Redirect:
     if not pauses:
         raise NotFoundError
     if form.validate_on_submit():
-        attempt(form, lambda: answering.reply(actor(), pauses[-1], form.reply.data or ""))
+        attempt(form, lambda: actions.reply(actor(), pauses[-1], form.reply.data or ""))
     if form.errors:
         return _show(queries.get_line(review.id), form)
     flash_message(_("The reply is sent. The deadline continues."))
@@ -108,7 +107,7 @@ def _record(review: Review, form: AnswerForm) -> None:
         ask(actor(), review, remark)
         flash_message(_("The question is sent. The deadline is paused until the reply."))
         return
-    late = answering.answer(
+    late = actions.answer(
         actor(),
         review,
         answer=Answer(form.answer.data),
@@ -179,7 +178,7 @@ def _answering(line: ReviewLine) -> dict[str, Any]:
 
 def _show(line: ReviewLine, tried: FlaskForm | None = None) -> Response:
     """The review's page; ``tried`` is the form that was refused, so that what was typed stays."""
-    sheet = get_sheet(line.vote_id)
+    sheet = get_vote_detail(line.vote_id)
     _check_papers(sheet.vote)
     who, asked = _answering(line), request.args.get("say", "")
     form = (tried if isinstance(tried, AnswerForm) else _given(line)).offer(line.standing)

@@ -2,8 +2,7 @@
 
 from flask import Flask
 
-from govern.reviews.actions.starting import start_reviews
-from govern.reviews.actions.withdrawing import withdraw_reviews
+from govern.reviews.actions import start_reviews, withdraw_reviews
 from govern.reviews.queries import check_ends, check_record
 from govern.reviews.routes import bp
 from govern.services.audit.signals import checks

@@ -67,10 +67,10 @@ from govern.standards.rules import (
 from govern.tasks.queries import STATES
 from govern.tasks.rules import TO_DO, answers_for
 from govern.voting.votes.models import Decision, Motion, Vote
-from govern.voting.votes.queries.records import subjects_of
-from govern.voting.votes.queries.register import stands
+from govern.voting.votes.queries.decisions import stands
+from govern.voting.votes.queries.votes import subjects_of
+from govern.voting.votes.rules.decisions import PRECEDENCE, TAKES_EFFECT
 from govern.voting.votes.rules.figures import split
-from govern.voting.votes.rules.register import PRECEDENCE, TAKES_EFFECT
 
 # --- Every edition with what became of it, derived from votes, reviews, the register and the clock.
 

@@ -7,16 +7,16 @@ from json import loads
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.reviews.actions.starting import ADOPTED
+from govern.reviews.actions import ADOPTED
 from govern.reviews.queries import ReviewLine, list_taken_up
 from govern.reviews.rules import PROPOSAL_DAYS, Answer
 from govern.services.cluster.queries import today_here
-from govern.tasks.actions.life import assign_task, drop
+from govern.tasks.actions import assign_task, drop
 from govern.tasks.queries import tasks_of
 from govern.tasks.rules import TaskAction
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision, Vote
-from govern.voting.votes.rules.course import SubjectDraft, VoteKind
+from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteKind
 
 BY_ELECTION_DAYS = 30
 

@@ -16,11 +16,8 @@ from werkzeug.wrappers import Response as Redirect
 from govern.kernel.errors import NotAllowedError
 from govern.services.cluster.queries import today_here
 from govern.services.files.routes import send_table
-from govern.tasks import queries, rules, signals
-from govern.tasks.actions import goals as goals_actions
-from govern.tasks.actions import life, waiting
-from govern.tasks.actions.goals import judge_goal, set_goal
-from govern.tasks.actions.life import assign_task
+from govern.tasks import actions, queries, rules, signals
+from govern.tasks.actions import assign_task, judge_goal, set_goal
 from govern.tasks.forms import (
     CancelForm,
     GoalForm,
@@ -142,7 +139,7 @@ def judge(goal: Goal) -> Response | Redirect:
 def close_goal(goal: Goal) -> Response | Redirect:
     """Follow up a missed goal no longer."""
     task, said = queries.get_task(goal.task_id), _("The goal is closed.")
-    return _do(task, "closure", lambda note: goals_actions.close_goal(actor(), task, reason=note), said)
+    return _do(task, "closure", lambda note: actions.close_goal(actor(), task, reason=note), said)
 
 
 @bp.get("/<int:task_id>")
@@ -159,7 +156,7 @@ def show(task: Row[*tuple[Any, ...]]) -> Response:
 @allow(rules.may_answer, task=queries.get_task)
 def accept(task: Task) -> Response | Redirect:
     """Take the task on."""
-    return _do(task, TaskAction.ACCEPT, lambda _note: life.accept(actor(), task), _("You accepted the task."))
+    return _do(task, TaskAction.ACCEPT, lambda _note: actions.accept(actor(), task), _("You accepted the task."))
 
 
 @bp.post("/<int:task_id>/decline")
@@ -167,14 +164,16 @@ def accept(task: Task) -> Response | Redirect:
 def decline(task: Task) -> Response | Redirect:
     """Refuse the task with a reason."""
     said = _("You declined the task. The secretariat will reassign or cancel it.")
-    return _do(task, TaskAction.DECLINE, lambda note: life.decline(actor(), task, reason=note), said)
+    return _do(task, TaskAction.DECLINE, lambda note: actions.decline(actor(), task, reason=note), said)
 
 
 @bp.post("/<int:task_id>/complete")
 @allow(rules.may_report, task=queries.get_task)
 def complete(task: Task) -> Response | Redirect:
     """Report the task as done."""
-    return _do(task, TaskAction.COMPLETE, lambda note: life.complete(actor(), task, note=note), _("The task is done."))
+    return _do(
+        task, TaskAction.COMPLETE, lambda note: actions.complete(actor(), task, note=note), _("The task is done.")
+    )
 
 
 @bp.post("/<int:task_id>/reopen")
@@ -182,7 +181,7 @@ def complete(task: Task) -> Response | Redirect:
 def reopen(task: Task) -> Response | Redirect:
     """Open an ended task again."""
     said = _("The task is open again.")
-    return _do(task, TaskAction.REOPEN, lambda note: life.reopen(actor(), task, reason=note), said)
+    return _do(task, TaskAction.REOPEN, lambda note: actions.reopen(actor(), task, reason=note), said)
 
 
 @bp.post("/<int:task_id>/cancel")
@@ -190,7 +189,7 @@ def reopen(task: Task) -> Response | Redirect:
 def cancel(task: Task) -> Response | Redirect:
     """Nobody has to do it any more."""
     form, said = CancelForm(prefix=TaskAction.CANCEL), _("The task is cancelled.")
-    end = partial(life.cancel, actor(), task, by_mistake=bool(form.mistake.data))
+    end = partial(actions.cancel, actor(), task, by_mistake=bool(form.mistake.data))
     return _do(task, TaskAction.CANCEL, lambda note: end(reason=note), said, form)
 
 
@@ -199,7 +198,7 @@ def cancel(task: Task) -> Response | Redirect:
 def reassign(task: Task) -> Response | Redirect:
     """Give the task to another owner."""
     form, said = _with_owners(ReassignForm(prefix=TaskAction.REASSIGN)), _("The task has a new owner.")
-    give = partial(life.reassign, actor(), task, due_on=date_value(form.due_on))
+    give = partial(actions.reassign, actor(), task, due_on=date_value(form.due_on))
     return _do(task, TaskAction.REASSIGN, lambda note: give(**form.chosen._asdict(), note=note), said, form)
 
 
@@ -209,7 +208,7 @@ def ask_longer(task: Task) -> Response | Redirect:
     """Ask for a later day, with the reason."""
     form = LongerForm(prefix="longer")
     said = _("Your request was sent to the secretariat. You will get an answer by e-mail.")
-    ask = partial(waiting.ask_longer, actor(), task, until=date_value(form.until))
+    ask = partial(actions.ask_longer, actor(), task, until=date_value(form.until))
     return _do(task, "longer", lambda note: ask(reason=note), said, form)
 
 
@@ -217,7 +216,7 @@ def ask_longer(task: Task) -> Response | Redirect:
 @allow(rules.may_assign, task=queries.get_task)
 def answer_longer(task: Task) -> Response | Redirect:
     """Agree to the later day by one press, or keep the day and say why."""
-    answer = partial(waiting.answer_longer, actor(), task, granted="grant" in request.form)
+    answer = partial(actions.answer_longer, actor(), task, granted="grant" in request.form)
     return _do(task, "answer", lambda note: answer(reason=note), _("The owner gets an e-mail."))
 
 
@@ -226,7 +225,7 @@ def answer_longer(task: Task) -> Response | Redirect:
 def comment(task: Task) -> Response | Redirect:
     """A word between the owner and the secretariat."""
     said = _("Your comment is saved and sent by e-mail.")
-    return _do(task, "comment", lambda note: waiting.comment(actor(), task, note), said)
+    return _do(task, "comment", lambda note: actions.comment(actor(), task, note), said)
 
 
 def _do(

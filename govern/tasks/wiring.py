@@ -4,7 +4,7 @@ from flask import Flask
 
 from govern.reviews.signals import objected
 from govern.services.jobs.signals import daily_jobs
-from govern.tasks.actions.reminding import remind_of_tasks
+from govern.tasks.actions import remind_of_tasks
 from govern.tasks.handlers import meet_objections, task_of_objection, task_of_vacancy
 from govern.tasks.routes import bp
 from govern.voting.votes.signals import declared

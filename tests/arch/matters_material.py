@@ -6,15 +6,13 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings.actions.agenda import add_item, plan_meeting
+from govern.meetings.actions.agenda import add_item, carry_over, plan_meeting, write_agenda
+from govern.meetings.actions.attendance import record_attendance
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.actions.minutes import assign_task, circulate
-from govern.meetings.actions.minuting import write_minute
-from govern.meetings.actions.register import record_attendance
-from govern.meetings.actions.writing import carry_over, write_agenda
-from govern.meetings.queries.next_agenda import first_items
-from govern.meetings.queries.sheets import get_sheet, list_attendance, list_items
-from govern.meetings.rules.course import ItemKind, Presence
+from govern.meetings.actions.minutes import assign_task, circulate, write_minute
+from govern.meetings.queries.agenda import first_items
+from govern.meetings.queries.meetings import get_meeting_detail, list_attendance, list_items
+from govern.meetings.rules.lifecycle import ItemKind, Presence
 from govern.people.bodies.actions import add_body, add_seat
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
@@ -22,12 +20,12 @@ from govern.people.interests.actions import declare as declare_interest
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
-from govern.tasks.actions.reminding import remind_of_tasks
+from govern.tasks.actions import remind_of_tasks
 from govern.voting.bylaws.queries import find_profile_for
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote, prepare_vote
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.factories import seat_holder
 
 DAY = timedelta(days=1)
@@ -103,7 +101,7 @@ def _item(staff, meeting, title, word, **given):
 def _plan_next(staff, body, last):
     """As the form proposes it, with nothing changed."""
     meeting = _plan(staff, body, clock.now() + 20 * DAY)
-    write_agenda(staff, meeting, first_items(get_sheet(last.id)))
+    write_agenda(staff, meeting, first_items(get_meeting_detail(last.id)))
     carry_over(staff, meeting, last)
     call_meeting(staff, meeting)
     return meeting

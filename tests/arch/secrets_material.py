@@ -18,9 +18,9 @@ from govern.finance.dunning.actions import hold
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.actions.agenda import add_item, plan_meeting
-from govern.meetings.actions.minuting import write_minute
+from govern.meetings.actions.minutes import write_minute
 from govern.meetings.models import AgendaItem
-from govern.meetings.rules.course import ItemKind, MinutesState
+from govern.meetings.rules.lifecycle import ItemKind, MinutesState
 from govern.people.accounts.actions.closing import request_erasure
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.bodies.actions import add_body, add_seat
@@ -40,16 +40,16 @@ from govern.standards.actions.commitments import answer_clause
 from govern.standards.actions.evidence import add_evidence
 from govern.standards.queries import open_book
 from govern.standards.rules import Choice as Commitment
-from govern.tasks.actions.life import assign_task, decline, reassign
+from govern.tasks.actions import assign_task, decline, reassign
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.discussion.actions.comments import write_comment
 from govern.voting.discussion.queries import get_forum
 from govern.voting.secret_ballots.actions import seal_ballot
 from govern.voting.votes.actions.casting import cast_by_key
+from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote, prepare_vote
 from govern.voting.votes.models import Elector, Vote
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.rules.lifecycle import Choice
 from tests.support.votes import thaw
 
 

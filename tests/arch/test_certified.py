@@ -22,7 +22,7 @@ from govern.services.audit.queries.facts import check_facts
 from govern.services.audit.queries.verification import check_references
 from govern.services.cluster.models import Holiday
 from govern.voting.secret_ballots.queries import CHECKS
-from govern.voting.votes.queries import invariants as vote_checks
+from govern.voting.votes.queries import checks
 from tests import factories
 from tests.arch.conftest import appointment_of
 from tests.conftest import running_app
@@ -193,7 +193,7 @@ def test_rolls_and_ballots_have_proofs_of_their_own(demo_app, table, how):
             "added": f"insert into {table} select {copied} from {table} {last}",
         }[how]
     )
-    assert any(check().faults for check in (check_references, *vote_checks.CHECKS, *CHECKS))
+    assert any(check().faults for check in (check_references, *checks.CHECKS, *CHECKS))
 
 
 def test_an_altered_paper_is_not_handed_out(demo_app):

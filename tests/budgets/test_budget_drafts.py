@@ -16,11 +16,10 @@ from govern.services.cluster.models import Cluster, Department
 from govern.voting.discussion.actions.amendments import accept_amendment, propose_amendment
 from govern.voting.discussion.queries import get_forum
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifetime import announce_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import prepare_vote
-from govern.voting.votes.queries.records import subjects_of
-from govern.voting.votes.queries.texts import list_versions_of
+from govern.voting.votes.queries.motions import list_versions_of
+from govern.voting.votes.queries.votes import subjects_of
 from tests import factories
 from tests.budgets.test_budgets import adopt, line
 from tests.support import votes as story

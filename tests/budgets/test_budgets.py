@@ -9,17 +9,17 @@ from govern.budgets.queries import list_lines, year_of
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
-from govern.reviews.actions.answering import answer
+from govern.reviews.actions import answer
 from govern.reviews.queries import reviews_of
 from govern.reviews.rules import Answer, EffectState, Ground
 from govern.services.cluster.models import Cluster
 from govern.voting.bylaws.queries import get_profile
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import prepare_vote
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.records import get_motion
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import votes as story
 

@@ -25,7 +25,7 @@ from govern.overview.rules.verification import verify
 from govern.people.accounts.models import Appointment, User
 from govern.reviews.queries import list_asked
 from govern.standards.queries import in_force
-from govern.voting.votes.actions.recounts import compare_counts
+from govern.voting.votes.actions.declaring import compare_counts
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.decisions import get_decision_by_number, list_decisions
 from tests.conftest import running_app

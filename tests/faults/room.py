@@ -19,8 +19,8 @@ from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import SignInSession
 from govern.people.bodies.models import Body
 from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote, prepare_vote
 from tests import factories
 from tests.journeys.conftest import wait_until_up
 

@@ -18,7 +18,7 @@ from govern.kernel.actor import Role
 from govern.kernel.errors import GovernError
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Ballot, Decision, Elector, Vote
-from govern.voting.votes.queries.verdicts import count_bytes
+from govern.voting.votes.queries.counting import count_bytes
 from tests import factories
 from tests.faults.room import cast, members, open_one, run, send, serve, sign_in
 from tests.journeys.conftest import free_port

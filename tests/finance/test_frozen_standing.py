@@ -12,7 +12,7 @@ from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.voting.bylaws.rules.roll import told_later
 from govern.voting.votes.actions.casting import cast_ballot
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import votes as story
 from tests.voting.test_proxies import given, opened
 

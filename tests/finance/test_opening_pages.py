@@ -7,8 +7,8 @@ from govern.extensions import db
 from govern.people.members.models import Category
 from govern.voting.discussion.actions.comments import write_comment
 from govern.voting.discussion.queries import get_forum
-from govern.voting.votes.actions.lifetime import announce_vote
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.actions.lifecycle import announce_vote
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import votes as story
 from tests.voting.test_discussion import liaison

@@ -17,12 +17,12 @@ from govern.services.notifications.actions.queue import claim
 from govern.services.notifications.actions.sending import Letterhead, compose
 from govern.services.notifications.models import Mail
 from govern.services.notifications.rules import MailKind
-from govern.voting.vote_reminders.actions import remind_due
-from govern.voting.vote_reminders.rules import Stage, due_stage
 from govern.voting.votes.actions.casting import cast_ballot
-from govern.voting.votes.actions.lifetime import extend_vote, withdraw_vote
+from govern.voting.votes.actions.lifecycle import extend_vote, withdraw_vote
+from govern.voting.votes.actions.reminders import remind_due
 from govern.voting.votes.models import Ballot
-from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.rules.lifecycle import ReminderStage, due_stage
 from tests import factories
 from tests.support import votes as story
 from tests.support.votes import YES, simple
@@ -63,21 +63,21 @@ def test_stages_follow_the_calendar_of_the_zone_also_over_a_change_of_the_clock(
     assert last.hour == 9  # UTC: the zone's own nine o'clock, after the change
     stages = {
         opens - timedelta(seconds=1): None,
-        opens: Stage.OPENED,
+        opens: ReminderStage.OPENED,
         opens + timedelta(days=1): None,
         clock.at_local(date(2026, 10, 23), time(9), ZONE) - timedelta(seconds=1): None,
-        clock.at_local(date(2026, 10, 23), time(9), ZONE): Stage.THREE_DAYS,
-        last - timedelta(seconds=1): Stage.THREE_DAYS,
-        last: Stage.LAST_DAY,
-        closes - timedelta(seconds=1): Stage.LAST_DAY,
+        clock.at_local(date(2026, 10, 23), time(9), ZONE): ReminderStage.THREE_DAYS,
+        last - timedelta(seconds=1): ReminderStage.THREE_DAYS,
+        last: ReminderStage.LAST_DAY,
+        closes - timedelta(seconds=1): ReminderStage.LAST_DAY,
         closes: None,
     }
     for now, stage in stages.items():
         assert due_stage(opens, closes, now, ZONE) is stage, now
     short = opens + timedelta(hours=30)
-    assert due_stage(opens, short, opens + timedelta(hours=2), ZONE) is Stage.OPENED
+    assert due_stage(opens, short, opens + timedelta(hours=2), ZONE) is ReminderStage.OPENED
     midnight = clock.end_of_day(date(2026, 11, 10), ZONE)
-    assert due_stage(opens, midnight, clock.at_local(date(2026, 11, 9), time(9), ZONE), ZONE) is Stage.LAST_DAY
+    assert due_stage(opens, midnight, clock.at_local(date(2026, 11, 9), time(9), ZONE), ZONE) is ReminderStage.LAST_DAY
 
 
 def test_the_opening_is_told_to_delegates_once_and_reminders_to_the_silent_only(house, vote):

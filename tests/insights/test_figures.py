@@ -14,15 +14,13 @@ from govern.voting.discussion.actions import amendments
 from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.rules import AmendmentState
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifetime import announce_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, open_call
 from govern.voting.votes.actions.motions import revise_motion
-from govern.voting.votes.actions.reopening import open_call
 from govern.voting.votes.models import Motion, Subject, SubjectShare
-from govern.voting.votes.queries import texts as versions
-from govern.voting.votes.queries.life import find_call_after
-from govern.voting.votes.queries.records import get_vote, subjects_of
-from govern.voting.votes.queries.text_checks import check_motions
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.queries import motions
+from govern.voting.votes.queries.checks import check_motions
+from govern.voting.votes.queries.votes import find_call_after, get_vote, subjects_of
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.overview.test_bundle import seal_all
 from tests.support import votes as story
@@ -69,9 +67,9 @@ def test_a_changed_figure_is_a_changed_text_that_needs_a_new_notice(house, touri
     forum = announced(house, tourism)
     assert forum.motion.text == f"{WORDS}\n\n{LINE}"
     revise(house, forum, campaign(tourism))
-    assert (forum.vote.announced_at is None, versions.count_versions(forum.motion)) == (False, 1)
+    assert (forum.vote.announced_at is None, motions.count_versions(forum.motion)) == (False, 1)
     revise(house, forum, campaign(tourism, share=1))
-    assert (forum.vote.announced_at, versions.count_versions(forum.motion)) == (None, 2)
+    assert (forum.vote.announced_at, motions.count_versions(forum.motion)) == (None, 2)
     assert forum.motion.text.endswith("tourism EUR 0.01")
     story.open_now(house, forum.vote)
     assert forum.vote.text_hash == sha256_hex(f"{WORDS}\n\n{LINE.replace('45,000.00', '0.01')}".encode())

@@ -17,7 +17,7 @@ from govern.insights.rules import Amount, Measure, add_up
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.meetings.models import Attendance, Meeting
-from govern.meetings.rules.course import Presence
+from govern.meetings.rules.lifecycle import Presence
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.members.models import CompositionMinimum, Member

@@ -29,7 +29,7 @@ from govern.people.interests.actions import confirm
 from govern.people.interests.queries import is_due
 from govern.people.members.models import Member
 from govern.voting.votes.actions.casting import cast_by_key
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.rules.lifecycle import Choice
 
 CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser")
 AXE = next((Path(__file__).parents[1] / "vendor").glob("axe-core-*/axe.min.js"))

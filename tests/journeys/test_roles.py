@@ -13,8 +13,8 @@ from govern.people.accounts.models import Appointment, User
 from govern.people.bodies.models import Body, Seat
 from govern.people.members.models import Member
 from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote, prepare_vote
 from govern.voting.votes.models import Ballot, Elector
 from tests import factories
 from tests.support.votes import simple

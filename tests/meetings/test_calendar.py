@@ -8,9 +8,9 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.meetings.actions.calling import call_meeting, cancel_meeting
-from govern.meetings.queries.sheets import get_meeting
+from govern.meetings.queries.meetings import get_meeting
 from govern.services.notifications.actions import queue
-from govern.tasks.actions.life import assign_task
+from govern.tasks.actions import assign_task
 from tests.support import meetings as story
 
 

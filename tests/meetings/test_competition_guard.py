@@ -9,21 +9,18 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions.agenda import add_item, change_item
+from govern.meetings.actions.attendance import end_meeting
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.actions.ending import approve
-from govern.meetings.actions.guard import release_item
-from govern.meetings.actions.minutes import circulate
-from govern.meetings.actions.minuting import write_minute
-from govern.meetings.actions.register import end_meeting
+from govern.meetings.actions.competition import release_item
+from govern.meetings.actions.minutes import approve, circulate, write_minute
 from govern.meetings.actions.voting import Proposal, put_to_vote
-from govern.meetings.queries.guard import objections_of
+from govern.meetings.queries.meetings import get_meeting, list_attendance, list_items, objections_of
 from govern.meetings.queries.minutes import check_minutes
-from govern.meetings.queries.sheets import get_meeting, list_attendance, list_items
-from govern.meetings.rules.course import ItemKind
+from govern.meetings.rules.lifecycle import ItemKind
 from govern.services.cluster.models import Cluster
 from govern.voting.bylaws.queries import find_newest_profile
-from govern.voting.votes.actions.opening import open_vote
-from govern.voting.votes.rules.course import Room
+from govern.voting.votes.actions.lifecycle import open_vote
+from govern.voting.votes.rules.lifecycle import Room
 from tests import factories as make
 from tests.meetings.test_meetings import vote_on
 from tests.support.meetings import START, found, hold, minute, plan

@@ -9,10 +9,10 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings.actions.corrections import answer_correction, ask_correction
+from govern.meetings.actions.minutes import answer_correction, ask_correction
 from govern.meetings.models import AgendaItem, Attendance
-from govern.meetings.queries.sheets import get_correction_case, get_meeting, list_attendance, list_items
-from govern.meetings.rules.course import Presence
+from govern.meetings.queries.meetings import get_correction_case, get_meeting, list_attendance, list_items
+from govern.meetings.rules.lifecycle import Presence
 from govern.services.notifications.models import Mail
 from tests.support.meetings import START, circulated, found, hold
 

@@ -9,28 +9,38 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.meetings.actions.agenda import add_item, attach_vote, change_item, move_item, remove_item
+from govern.meetings.actions.attendance import add_attendee, record_attendance, remove_attendee
 from govern.meetings.actions.calling import call_meeting, cancel_meeting
-from govern.meetings.actions.corrections import answer_correction, ask_correction
-from govern.meetings.actions.ending import approve
-from govern.meetings.actions.minutes import assign_task, circulate
-from govern.meetings.actions.minuting import write_minute
-from govern.meetings.actions.register import add_attendee, record_attendance, remove_attendee
+from govern.meetings.actions.minutes import (
+    answer_correction,
+    approve,
+    ask_correction,
+    assign_task,
+    circulate,
+    write_minute,
+)
 from govern.meetings.queries.lists import find_next_meeting, items_of_vote
+from govern.meetings.queries.meetings import (
+    get_item_line,
+    get_meeting_detail,
+    list_attendance,
+    list_item_lines,
+    list_items,
+)
 from govern.meetings.queries.minutes import check_minutes
-from govern.meetings.queries.sheets import get_item_line, get_sheet, list_attendance, list_item_lines, list_items
-from govern.meetings.rules.course import ItemKind, MeetingState, MinutesState, Presence
+from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState, Presence
 from govern.meetings.rules.minutes import ListChange
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
-from govern.tasks.actions.life import reassign
+from govern.tasks.actions import reassign
 from govern.tasks.queries import tasks_of
 from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote, prepare_vote
 from govern.voting.votes.models import Decision
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.rules.lifecycle import Choice
 from tests.support.meetings import START, circulated, found, hold, minute, plan
 
 AFTER = START + timedelta(hours=3)
@@ -142,7 +152,7 @@ def test_a_meeting_to_which_nobody_came_is_cancelled_afterwards(house, at_d):
             cancel_meeting(house["staff"], meeting, reason="Storm")
         write_minute(house["staff"], item, "")
         cancel_meeting(house["staff"], meeting, reason="Storm")
-        assert get_sheet(meeting.id).state is MeetingState.CANCELLED
+        assert get_meeting_detail(meeting.id).state is MeetingState.CANCELLED
     assert len(mails("meeting-cancelled")) == 3
 
 

@@ -11,12 +11,11 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.agenda import add_item, remove_item
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.actions.corrections import answer_correction, ask_correction
-from govern.meetings.actions.minutes import circulate
+from govern.meetings.actions.minutes import answer_correction, ask_correction, circulate
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.lists import PAGE_SIZE, count_views, find_next_meeting, list_meetings, pending_items
-from govern.meetings.queries.sheets import list_items
-from govern.meetings.rules.course import ItemKind
+from govern.meetings.queries.meetings import list_items
+from govern.meetings.rules.lifecycle import ItemKind
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import get_cluster
 from tests import factories as make

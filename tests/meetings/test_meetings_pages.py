@@ -8,19 +8,18 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
+from govern.meetings.actions.attendance import mark_rest
 from govern.meetings.actions.calling import call_meeting, cancel_meeting
-from govern.meetings.actions.minutes import circulate
-from govern.meetings.actions.minuting import write_minute
-from govern.meetings.actions.register import mark_rest
+from govern.meetings.actions.minutes import circulate, write_minute
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting
-from govern.meetings.queries.sheets import list_attendance, list_items
-from govern.meetings.rules.course import ItemKind, MinutesState, Presence
+from govern.meetings.queries.meetings import list_attendance, list_items
+from govern.meetings.rules.lifecycle import ItemKind, MinutesState, Presence
 from govern.meetings.rules.minutes import text_mark
 from govern.tasks.models import Task
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.queries.records import get_vote
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.rules.lifecycle import Choice
 from tests.meetings.test_meetings import vote_on
 from tests.support.meetings import START, circulated, found, hold, plan
 

@@ -11,13 +11,13 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
-from govern.meetings.actions import register
-from govern.meetings.actions.ending import approve, sign
+from govern.meetings.actions import attendance
+from govern.meetings.actions.minutes import approve, sign
 from govern.meetings.models import Attendance
+from govern.meetings.queries.agenda import approval_title
+from govern.meetings.queries.meetings import get_meeting, list_attendance, list_items
 from govern.meetings.queries.minutes import check_minutes
-from govern.meetings.queries.next_agenda import approval_title
-from govern.meetings.queries.sheets import get_meeting, list_attendance, list_items
-from govern.meetings.rules.course import Duty, ItemKind, Mark, MinutesState, Presence
+from govern.meetings.rules.lifecycle import Duty, ItemKind, Mark, MinutesState, Presence
 from govern.people.accounts.actions.people import end_appointment
 from govern.people.accounts.models import Appointment
 from govern.people.bodies.models import Seat
@@ -192,10 +192,10 @@ def test_the_document_tells_who_left_and_came_back(house, petra):
     with clock.frozen_at(START + timedelta(minutes=1)):
         meeting = hold(house).id
         owen = next(line for line in list_attendance(meeting) if line.name == "Owen")
-        register.mark(house["staff"], owen, Mark.HERE)
+        attendance.mark(house["staff"], owen, Mark.HERE)
     for minutes, mark in ((70, Mark.OUT), (100, Mark.HERE)):
         with clock.frozen_at(START + timedelta(minutes=minutes)):
-            register.mark(house["staff"], owen, mark)
+            attendance.mark(house["staff"], owen, mark)
     with clock.frozen_at(AFTER):
         page = petra.get(f"/meetings/{meeting}/minutes").text
         assert "left at 15:10, back at 15:40" in page

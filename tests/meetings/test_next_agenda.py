@@ -11,21 +11,16 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError
-from govern.meetings.actions.agenda import attach_vote, remove_item
+from govern.meetings.actions.agenda import attach_vote, note_outcome, propose_item, remove_item, write_agenda
 from govern.meetings.actions.calling import call_meeting, cancel_meeting
-from govern.meetings.actions.ending import approve
-from govern.meetings.actions.guard import release_item
-from govern.meetings.actions.minutes import assign_task, circulate
-from govern.meetings.actions.minuting import write_minute
-from govern.meetings.actions.outcomes import note_outcome
-from govern.meetings.actions.proposals import propose_item
-from govern.meetings.actions.writing import write_agenda
+from govern.meetings.actions.competition import release_item
+from govern.meetings.actions.minutes import approve, assign_task, circulate, write_minute
 from govern.meetings.models import AgendaItem
+from govern.meetings.queries.agenda import list_left
+from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.minutes import check_minutes
-from govern.meetings.queries.next_agenda import list_left
-from govern.meetings.queries.sheets import get_meeting, list_items
 from govern.meetings.rules.agenda_text import ItemText
-from govern.meetings.rules.course import ItemKind, Outcome
+from govern.meetings.rules.lifecycle import ItemKind, Outcome
 from govern.people.accounts.models import User
 from govern.people.bodies.queries import get_body_by_id
 from govern.services.attachments.actions import Upload, add_papers
@@ -33,8 +28,7 @@ from govern.services.attachments.queries import find_place, papers_of
 from govern.services.cluster.queries import get_cluster
 from govern.services.notifications.models import Mail
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifetime import announce_vote, withdraw_vote
-from govern.voting.votes.actions.opening import open_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, open_vote, withdraw_vote
 from tests.meetings.test_meetings import vote_on
 from tests.support.meetings import START, found, hold, minute, plan
 

@@ -4,14 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from govern.voting.elections.actions.contests import revise_contest
+from govern.voting.elections.actions import revise_contest
 from govern.voting.elections.queries import get_contest
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft
-from govern.voting.votes.actions.lifetime import announce_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, change_profile
 from govern.voting.votes.actions.motions import revise_motion
-from govern.voting.votes.actions.opening import change_profile
-from govern.voting.votes.queries.records import get_motion
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import contests as options
 from tests.support import votes as story
 

@@ -11,7 +11,7 @@ from pypdf import PdfReader
 from pypdfium2 import PdfDocument
 
 from govern.kernel import clock
-from govern.meetings.queries.sheets import list_items
+from govern.meetings.queries.meetings import list_items
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.jobs.actions import run_chains

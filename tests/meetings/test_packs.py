@@ -11,14 +11,14 @@ from pypdfium2 import PdfDocument
 from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.actions.agenda import attach_vote
-from govern.meetings.queries.sheets import list_items
+from govern.meetings.queries.meetings import list_items
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.cluster.models import Cluster
 from govern.services.files.models import ExportJob, FileContent, StoredFile
 from govern.services.jobs.actions import run_chains
-from govern.voting.votes.actions.opening import open_vote
-from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.actions.lifecycle import open_vote
+from govern.voting.votes.queries.votes import get_vote
 from govern.web.pdf import Document, render
 from tests.meetings.test_meetings import vote_on
 from tests.support import meetings as material

@@ -11,22 +11,21 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings.actions.ending import approve
+from govern.meetings.actions.minutes import approve
+from govern.meetings.queries.attendance import rules_of
+from govern.meetings.queries.meetings import get_meeting, get_meeting_detail, list_items
 from govern.meetings.queries.minutes import content_of
-from govern.meetings.queries.sheets import get_meeting, get_sheet, list_items
-from govern.meetings.queries.voting import rules_of
-from govern.meetings.rules.course import Mark
+from govern.meetings.rules.lifecycle import Mark
 from govern.meetings.rules.minutes import minutes_hash, without_access
 from govern.overview.queries.packs import ask_pack, read_pack
 from govern.people.interests.actions import declare as declare_interest
 from govern.people.interests.actions import end as end_interest
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.voting.bylaws.actions import adopt_ordinary
-from govern.voting.votes.actions.lifetime import withdraw_vote
+from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote, set_confidential, withdraw_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote, prepare_vote, set_confidential
-from govern.voting.votes.queries.life import find_certificate, list_recused
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.queries.votes import find_certificate, list_recused
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories as make
 from tests.meetings.test_next_agenda import pressed
 from tests.support.meetings import START, circulated, found, plan
@@ -91,7 +90,7 @@ def test_an_item_is_closed_and_opened_again_in_the_text_of_the_agenda(app, house
         )
         assert old in form.fields["agenda"]
         staff.post(form.action, data=dict(form.form_values()) | {"agenda": form.fields["agenda"].replace(old, new)})
-        _meeting, chapters = read_pack(ask_pack(observer, get_sheet(key)))
+        _meeting, chapters = read_pack(ask_pack(observer, get_meeting_detail(key)))
         return [chapter.item.title for chapter in chapters]
 
     assert write("decision)", "decision) (closed)") == ["Calendar"]

@@ -15,20 +15,24 @@ from govern.kernel import clock
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import minutes
-from govern.meetings.actions.agreed import change_agreed
-from govern.meetings.actions.corrections import answer_correction, ask_correction
-from govern.meetings.actions.proposals import propose_item
-from govern.meetings.queries.next_agenda import first_items
-from govern.meetings.queries.sheets import get_item_line, get_sheet, list_attendance, list_corrections, list_items
-from govern.meetings.rules.course import Presence
+from govern.meetings.actions.agenda import propose_item
+from govern.meetings.actions.minutes import answer_correction, ask_correction, change_agreed
+from govern.meetings.queries.agenda import first_items
+from govern.meetings.queries.meetings import (
+    get_item_line,
+    get_meeting_detail,
+    list_attendance,
+    list_corrections,
+    list_items,
+)
+from govern.meetings.rules.lifecycle import Presence
 from govern.meetings.rules.minutes import ListChange
 from govern.people.accounts.actions.auth_methods import stop_second_step
 from govern.people.accounts.models import User
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import in_cluster_language
 from govern.services.notifications.models import Mail
-from govern.tasks.actions.life import assign_task
-from govern.tasks.actions.waiting import ask_longer
+from govern.tasks.actions import ask_longer, assign_task
 from govern.tasks.models import TaskEvent
 from govern.tasks.rules import SECRETARIAT
 from govern.voting.bylaws.rules.roll import member_line
@@ -72,7 +76,7 @@ def test_the_release_of_an_own_purchase(house, petra):
 def test_the_agenda_that_writes_itself(house):
     last = hold(house)
     with clock.frozen_at(START + timedelta(hours=3)), force_locale("pt_PT"):
-        asked = first_items(get_sheet(last.id))[0]
+        asked = first_items(get_meeting_detail(last.id))[0]
     assert asked.purpose == "Do they say what was said and agreed?"
 
 

@@ -9,7 +9,7 @@ from sqlalchemy import DateTime, String, cast, literal, null, select
 from govern.kernel import clock
 from govern.meetings.actions.calling import call_meeting
 from govern.overview.queries import pending
-from govern.tasks.actions.life import assign_task
+from govern.tasks.actions import assign_task
 from tests.support.meetings import START, found, plan
 
 

@@ -15,19 +15,18 @@ from govern.overview.routes.dossiers import Press
 from govern.overview.rules.verification import unpack, verify
 from govern.services.audit.actions import seal
 from govern.services.cluster.models import Cluster, Department
-from govern.tasks.actions.life import assign_task
+from govern.tasks.actions import assign_task
 from govern.voting.discussion.actions.comments import dispose_comment, write_comment
 from govern.voting.discussion.queries import get_forum
 from govern.voting.discussion.rules import Disposition
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft
 from govern.voting.votes.actions.casting import cast_by_key
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifetime import announce_vote
-from govern.voting.votes.actions.opening import open_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, open_vote
 from govern.voting.votes.actions.register import enter_act
 from govern.voting.votes.models import Decision
-from govern.voting.votes.rules.course import SubjectDraft
-from govern.voting.votes.rules.register import ActKind
+from govern.voting.votes.rules.decisions import ActKind
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import contests as contests_material
 from tests.support import votes as story

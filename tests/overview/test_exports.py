@@ -10,7 +10,7 @@ from openpyxl import load_workbook
 
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM
-from govern.tasks.actions.life import assign_task
+from govern.tasks.actions import assign_task
 from govern.voting.votes.actions.declaring import declare
 from govern.web.sheets import xlsx_file
 from tests.support import votes as story

@@ -10,8 +10,8 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.accounts.models import User
 from govern.people.members.models import Member
-from govern.tasks.actions.life import assign_task
-from govern.voting.votes.actions.opening import open_vote
+from govern.tasks.actions import assign_task
+from govern.voting.votes.actions.lifecycle import open_vote
 from tests import factories as make
 from tests.finance.test_dues_pages import billed
 from tests.support import votes as story

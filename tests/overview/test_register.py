@@ -14,7 +14,7 @@ from govern.overview.queries.register import list_register, register, states_on
 from govern.overview.queries.search import Search, search_everything
 from govern.overview.rules import DecisionState
 from govern.services.search.rules import excerpt, words_of
-from govern.voting.elections.actions.contests import answer_nomination
+from govern.voting.elections.actions import answer_nomination
 from govern.voting.elections.queries import list_options
 from govern.voting.elections.rules import Standing
 from govern.voting.votes.actions.casting import cast_ballot
@@ -22,8 +22,8 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.actions.register import end_act, enter_act
 from govern.voting.votes.models import Motion
-from govern.voting.votes.queries.register import RegisterFilter, acts_of
-from govern.voting.votes.rules.register import ActKind
+from govern.voting.votes.queries.decisions import RegisterFilter, acts_of
+from govern.voting.votes.rules.decisions import ActKind
 from tests import factories
 from tests.support import contests
 from tests.support import votes as story

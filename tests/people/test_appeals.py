@@ -20,9 +20,9 @@ from govern.services.cluster.models import Cluster
 from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.opening import open_vote
-from govern.voting.votes.queries.records import get_sheet, get_vote
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.actions.lifecycle import open_vote
+from govern.voting.votes.queries.votes import get_vote, get_vote_detail
+from govern.voting.votes.rules.lifecycle import Choice
 from tests import factories
 from tests.people import test_membership as board
 
@@ -131,7 +131,7 @@ def test_the_motion_is_written_in_the_language_of_the_cluster(app, house, refuse
     db.session.execute(update(Cluster).values(locale="pt_PT"))
     assembly()
     appeal(SYSTEM, refused, grounds="We have one.")
-    assert get_sheet(propose_appeal(SYSTEM, refused)).motion.title == "Recurso de Bright Arch"
+    assert get_vote_detail(propose_appeal(SYSTEM, refused)).motion.title == "Recurso de Bright Arch"
 
 
 def test_an_appeal_on_paper_is_entered_by_the_secretariat(app, house, refused):

@@ -13,14 +13,19 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.meetings.actions.agenda import add_item
+from govern.meetings.actions.attendance import (
+    follow_appointments,
+    mark,
+    remove_attendee,
+    reply,
+    send_stand_in,
+    warn_of_quorum,
+)
 from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_meeting
-from govern.meetings.actions.following import follow_appointments
-from govern.meetings.actions.register import mark, remove_attendee
-from govern.meetings.actions.replies import reply, send_stand_in, warn_of_quorum
-from govern.meetings.actions.signed import reply_token
-from govern.meetings.queries.invited import votes_expected
-from govern.meetings.queries.sheets import list_attendance
-from govern.meetings.rules.course import Answer, ItemKind, Mark, Mode, Presence
+from govern.meetings.actions.invitations import reply_token
+from govern.meetings.queries.attendance import votes_expected
+from govern.meetings.queries.meetings import list_attendance
+from govern.meetings.rules.lifecycle import Answer, ItemKind, Mark, Mode, Presence
 from govern.people.accounts.actions.people import end_appointment
 from govern.people.accounts.models import Appointment, User
 from govern.people.members.models import Member

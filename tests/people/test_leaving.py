@@ -13,8 +13,8 @@ from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import NotAllowedError
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.sheets import list_attendance
-from govern.meetings.rules.course import ItemKind
+from govern.meetings.queries.meetings import list_attendance
+from govern.meetings.rules.lifecycle import ItemKind
 from govern.overview.queries.pending import list_pending
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import get_user, list_seat_holders
@@ -25,13 +25,13 @@ from govern.people.members.queries.register import get_member
 from govern.people.members.rules import MemberStatus
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
-from govern.tasks.actions.life import assign_task
+from govern.tasks.actions import assign_task
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.proxies.actions import answer_proxy, cast_by_proxy, grant_proxy
 from govern.voting.votes.models import Elector
-from govern.voting.votes.queries.ballots import count_file
-from govern.voting.votes.queries.records import get_vote
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.queries.counting import count_file
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.rules.lifecycle import Choice
 from tests import factories
 from tests.support import votes as story
 

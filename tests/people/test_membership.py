@@ -32,11 +32,11 @@ from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote, prepare_vote
 from govern.voting.votes.models import Ballot, Elector
-from govern.voting.votes.queries.records import get_vote
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.rules.lifecycle import Choice
 from tests import factories
 
 TODAY = date(2026, 11, 20)

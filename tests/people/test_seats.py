@@ -15,14 +15,14 @@ from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.bodies.actions import change_rules
 from govern.people.bodies.queries import list_seats
 from govern.people.bodies.rules import BodyKind
-from govern.voting.elections.actions.marking import seat_elected
+from govern.voting.elections.actions import seat_elected
 from govern.voting.elections.queries import get_contest, plan_seats
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Elector
-from govern.voting.votes.queries.papers import barred_for
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.rules.lifecycle import Choice
 from tests import factories
 from tests.support import contests as material
 from tests.support import votes as story

@@ -16,7 +16,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.status import move_member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules import MemberStatus
-from govern.tasks.actions.life import assign_task
+from govern.tasks.actions import assign_task
 from tests import factories
 
 

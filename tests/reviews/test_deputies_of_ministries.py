@@ -11,9 +11,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.interests.actions import declare
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.reviews import queries
-from govern.reviews.actions.answering import answer, ask
-from govern.reviews.actions.reminding import remind_departments
-from govern.reviews.actions.starting import record_deemings, start_reviews
+from govern.reviews.actions import answer, ask, record_deemings, remind_departments, start_reviews
 from govern.reviews.queries import pending_items
 from govern.reviews.rules import Answer
 from govern.services.notifications.models import Mail

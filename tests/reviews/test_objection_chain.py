@@ -6,14 +6,14 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.reviews import queries as reviews
-from govern.reviews.actions.answering import answer
+from govern.reviews.actions import answer
 from govern.reviews.rules import Answer, Ground
 from govern.tasks.queries import tasks_of
 from govern.tasks.rules import TaskState
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import prepare_vote
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import votes as story
 from tests.voting.test_annulment import decide

@@ -14,8 +14,7 @@ from govern.kernel.clock import at_local
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.findings import Finding
 from govern.reviews import queries
-from govern.reviews.actions.answering import answer, ask, reply
-from govern.reviews.actions.starting import record_deemings, start_reviews
+from govern.reviews.actions import answer, ask, record_deemings, reply, start_reviews
 from govern.reviews.models import Review
 from govern.reviews.queries import ReviewFilter, Show, pending_items
 from govern.reviews.rules import Answer, EffectState, Ground, ReviewState, clock_of
@@ -23,7 +22,7 @@ from govern.services.notifications.models import Mail
 from govern.tasks.queries import tasks_of
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision, Motion, Vote
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories as make
 
 ZONE = "Europe/Lisbon"

@@ -11,8 +11,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
 from govern.reviews import queries
-from govern.reviews.actions.answering import answer, ask, reply
-from govern.reviews.actions.starting import record_deemings
+from govern.reviews.actions import answer, ask, record_deemings, reply
 from govern.reviews.models import Review, ReviewPause
 from govern.reviews.rules import Answer, Ground
 from tests.reviews.test_reviews import _world, on_day, review

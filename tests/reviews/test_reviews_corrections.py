@@ -8,7 +8,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
-from govern.reviews.actions.answering import answer, ask
+from govern.reviews.actions import answer, ask
 from govern.reviews.queries import check_record
 from govern.reviews.rules import Answer, Ground, ReviewState
 from govern.services.notifications.models import Mail

@@ -8,7 +8,7 @@ from govern.reviews import queries
 from govern.reviews.models import Review
 from govern.reviews.rules import EffectState
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import votes as story
 

@@ -9,8 +9,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment
-from govern.reviews.actions.answering import answer, ask, reply
-from govern.reviews.actions.reminding import remind_departments
+from govern.reviews.actions import answer, ask, remind_departments, reply
 from govern.reviews.rules import Answer
 from govern.services.notifications.models import Mail
 from tests.reviews.test_reviews import DAY_0, _world, on_day, review

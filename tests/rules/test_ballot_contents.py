@@ -5,8 +5,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from govern.kernel.errors import InputError
-from govern.voting.votes.rules import contents
-from govern.voting.votes.rules.contents import BallotPaper, ContentKind
+from govern.voting.votes.rules import ballots
+from govern.voting.votes.rules.ballots import BallotPaper, ContentKind
 
 NAMES = ("Marsh", "Feld", "Vale")
 RANKED = BallotPaper(ContentKind.RANKING, NAMES)
@@ -21,7 +21,7 @@ def ranks(*given):
 
 def faults(paper, fields):
     with pytest.raises(InputError) as refused:
-        contents.read_fields(paper, fields)
+        ballots.read_fields(paper, fields)
     return refused.value.faults
 
 
@@ -35,12 +35,12 @@ def faults(paper, fields):
         (MARKED, {"mark": ["3", "1"]}, {"approve": [1, 3]}),
         (MARKED, {}, {"approve": []}),
         (SCORED, {"score-2": ["5"], "score-1": [""], "score-3": ["0"]}, {"scores": {"2": 5, "3": 0}}),
-        (contents.MOTION, {"choice": ["abstain"]}, {"choice": "abstain"}),
+        (ballots.MOTION, {"choice": ["abstain"]}, {"choice": "abstain"}),
     ],
 )
 def test_fields_become_one_content(paper, fields, content):
-    assert contents.read_fields(paper, fields) == content
-    assert contents.parse(paper, contents.padded(paper, content)) == content
+    assert ballots.read_fields(paper, fields) == content
+    assert ballots.parse(paper, ballots.padded(paper, content)) == content
 
 
 @pytest.mark.parametrize(
@@ -59,8 +59,8 @@ def test_fields_become_one_content(paper, fields, content):
         (MARKED, {"mark": ["9"]}, "There is no option '9'"),
         (SCORED, {"score-1": ["6"]}, "from 0 to 5"),
         (SCORED, {"score-1": ["²"]}, "from 0 to 5"),
-        (contents.MOTION, {}, "Choose For, Against or Abstain."),
-        (contents.MOTION, {"choice": ["yes", "no"]}, "Choose For, Against or Abstain."),
+        (ballots.MOTION, {}, "Choose For, Against or Abstain."),
+        (ballots.MOTION, {"choice": ["yes", "no"]}, "Choose For, Against or Abstain."),
     ],
 )
 def test_each_slip_is_named(paper, fields, said):
@@ -91,7 +91,7 @@ def test_each_slip_is_named(paper, fields, said):
 )
 def test_only_canonical_contents_are_parsed(data):
     with pytest.raises(InputError):
-        contents.parse(RANKED, data)
+        ballots.parse(RANKED, data)
 
 
 papers = st.builds(
@@ -112,9 +112,9 @@ def test_every_ballot_of_a_vote_has_the_same_size(paper, data):
         ContentKind.APPROVE: {"mark": [str(n) for n in chosen]},
         ContentKind.SCORES: {f"score-{n}": [str(paper.top)] for n in chosen},
     }[paper.kind]
-    content = contents.read_fields(paper, fields)
-    sealed = contents.padded(paper, content)
-    assert len(sealed) == len(contents.padded(paper, contents.blank(paper)))
-    assert len(sealed) % contents.PADDING == 0
-    assert contents.parse(paper, sealed) == content
-    assert sorted(contents.numbers_of(content)) == sorted(chosen)
+    content = ballots.read_fields(paper, fields)
+    sealed = ballots.padded(paper, content)
+    assert len(sealed) == len(ballots.padded(paper, ballots.blank(paper)))
+    assert len(sealed) % ballots.PADDING == 0
+    assert ballots.parse(paper, sealed) == content
+    assert sorted(ballots.numbers_of(content)) == sorted(chosen)

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from govern.budgets.rules import AgreedLimit, find_breaches, percent, read_share
 from govern.kernel.errors import InputError
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 TOURISM, HEALTH = 1, 2
 NO_BREAK = "\N{NO-BREAK SPACE}"

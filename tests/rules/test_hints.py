@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from govern.meetings.rules.hints import Doubt, Hint, Listed, Told, days_in, find_hints
+from govern.meetings.rules.minutes import Doubt, Hint, Listed, Told, days_in, find_hints
 
 CHAIR = Listed("Dr. Ada Lang", 1, came=True, presides=True)
 EXCUSED = Listed("Dr. Rui Costa", 2, came=False, presides=False)

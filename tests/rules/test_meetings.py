@@ -9,7 +9,7 @@ import pytest
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.meetings.rules.access import check_may_ask, may_approve, may_ask_correction, may_read, may_read_minutes
-from govern.meetings.rules.course import MeetingState, MinutesState, Outcome, Presence, state_of
+from govern.meetings.rules.lifecycle import MeetingState, MinutesState, Outcome, Presence, state_of
 from govern.meetings.rules.minutes import (
     check_answering,
     check_approving,

@@ -7,9 +7,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from govern.kernel import sealing, sharing
-from govern.voting.secret_ballots import rules as secrecy
-from govern.voting.votes.rules import contents
-from govern.voting.votes.rules.contents import BallotPaper, ContentKind
+from govern.voting.votes.rules import ballots
+from govern.voting.votes.rules.ballots import BallotPaper, ContentKind
 
 
 @settings(max_examples=60)
@@ -65,9 +64,9 @@ def test_all_ballots_of_a_vote_are_equally_long(options, data):
     paper = BallotPaper(ContentKind.APPROVE, tuple(f"O{n}" for n in range(options)), data.draw(st.integers(1, options)))
     marks = data.draw(st.sets(st.integers(1, options), max_size=paper.limit))
     content = {"approve": sorted(marks)}
-    padded = contents.padded(paper, content)
-    assert len(padded) == len(contents.padded(paper, contents.blank(paper)))
-    assert contents.parse(paper, padded) == content
+    padded = ballots.padded(paper, content)
+    assert len(padded) == len(ballots.padded(paper, ballots.blank(paper)))
+    assert ballots.parse(paper, padded) == content
 
 
 @given(
@@ -76,7 +75,7 @@ def test_all_ballots_of_a_vote_are_equally_long(options, data):
 )
 def test_spreading_keeps_both_sums(taken, answers):
     total = min(sum(taken), sum(answers.values()))
-    spread = list(secrecy.spread(taken, answers))
+    spread = list(ballots.spread(taken, answers))
     assert sum(number for _place, _answer, number in spread) == total
     for place, wanted in enumerate(taken):
         assert sum(number for at, _answer, number in spread if at == place) <= wanted

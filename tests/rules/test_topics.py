@@ -5,7 +5,13 @@ from dataclasses import dataclass
 import pytest
 
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings.rules.topics import check_released, check_subject, held_words, is_own_purchase, sensitive_words
+from govern.meetings.rules.competition import (
+    check_released,
+    check_subject,
+    held_words,
+    is_own_purchase,
+    sensitive_words,
+)
 
 
 @dataclass

@@ -15,7 +15,7 @@ from govern.people.bodies.rules import BodyKind, check_seat
 from govern.people.members.rules import MemberStatus, RollMember
 from govern.voting.bylaws.rules.roll import ElectorKind, RollLine, check_mandates, check_roll, member_line
 from govern.voting.votes.rules.access import may_cast, may_declare, may_see, may_see_ballots
-from govern.voting.votes.rules.course import (
+from govern.voting.votes.rules.lifecycle import (
     Choice,
     SubjectDraft,
     VoteState,

@@ -14,8 +14,8 @@ from govern.kernel.canonical import canonical_bytes
 from govern.kernel.errors import InputError
 from govern.meetings.actions.agenda import add_item, attach_vote
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.queries.sheets import get_meeting, list_items
-from govern.meetings.rules.course import ItemKind
+from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.rules.lifecycle import ItemKind
 from govern.overview.queries.dossier import bundle
 from govern.overview.rules.verification import pack, unpack, verify
 from govern.services.attachments.actions import Upload, add_papers
@@ -25,15 +25,14 @@ from govern.services.attachments.rules import LARGEST, check_paper
 from govern.services.audit.models import AuditEntry
 from govern.services.files.models import FileContent
 from govern.services.notifications.models import Mail
-from govern.tasks.actions.life import assign_task
+from govern.tasks.actions import assign_task
 from govern.voting.discussion.actions.comments import write_comment
 from govern.voting.discussion.models import Comment
 from govern.voting.discussion.queries import get_forum
 from govern.voting.discussion.rules import Disposition
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifetime import announce_vote
-from govern.voting.votes.actions.opening import open_vote
-from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, open_vote
+from govern.voting.votes.queries.votes import get_vote
 from tests.meetings.test_meetings import vote_on
 from tests.overview.test_bundle import seal_all
 from tests.support import meetings as material

@@ -10,26 +10,23 @@ from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.rules.course import ItemKind
+from govern.meetings.rules.lifecycle import ItemKind
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.actions import declare, end
 from govern.people.interests.models import Interest
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
-from govern.voting.elections.actions.contests import prepare_contest
+from govern.voting.elections.actions import prepare_contest
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft
 from govern.voting.votes.actions import declaring
 from govern.voting.votes.actions.casting import cast_ballot
-from govern.voting.votes.actions.lifetime import announce_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, open_call, open_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote
 from govern.voting.votes.actions.recusals import contest, rule_on
-from govern.voting.votes.actions.reopening import open_call
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.life import find_call_after, list_recused
-from govern.voting.votes.queries.papers import barred_for, find_ground
-from govern.voting.votes.queries.records import get_vote
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.queries.access import barred_for, find_ground
+from govern.voting.votes.queries.votes import find_call_after, get_vote, list_recused
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import votes as story
 

@@ -10,9 +10,9 @@ from sqlalchemy import select
 from govern.cli.health import examine
 from govern.extensions import db
 from govern.kernel import clock
+from govern.reviews import actions
 from govern.reviews import queries as review_queries
-from govern.reviews.actions import starting
-from govern.reviews.actions.starting import record_deemings
+from govern.reviews.actions import record_deemings
 from govern.services.jobs.models import StuckWork
 from govern.services.jobs.queries import list_faults
 from govern.voting.votes.actions.declaring import declare, declare_due
@@ -80,7 +80,7 @@ def test_a_review_that_cannot_be_deemed_does_not_stop_the_others(app, monkeypatc
         db.session.commit()
     with on_day(40):
         due = list(review_queries.list_unrecorded_deemings())
-        told = starting.mails.deemed
+        told = actions.mails.deemed
 
         def fails(line):
             if line.review.id == due[0]:
@@ -88,7 +88,7 @@ def test_a_review_that_cannot_be_deemed_does_not_stop_the_others(app, monkeypatc
             told(line)
 
         with monkeypatch.context() as patched:
-            patched.setattr(starting.mails, "deemed", fails)
+            patched.setattr(actions.mails, "deemed", fails)
             assert record_deemings() == len(due) - 1
         assert review_queries.list_unrecorded_deemings() == due[:1]
         db.session.rollback()

@@ -18,16 +18,16 @@ from govern.standards.actions.editions import draft_edition, move_edition
 from govern.standards.models import Standard, StandardReviewer
 from govern.standards.queries import CHANGED, get_by_code, in_force, list_courses
 from govern.standards.rules import read_clauses
-from govern.tasks.actions.life import complete
+from govern.tasks.actions import complete
 from govern.tasks.queries import tasks_of
 from govern.voting.bylaws.queries import find_newest_profile
+from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import revise_motion
-from govern.voting.votes.actions.opening import prepare_vote
 from govern.voting.votes.actions.register import enter_act
 from govern.voting.votes.models import Decision, Motion, Vote
-from govern.voting.votes.queries.records import get_motion, subjects_of
-from govern.voting.votes.rules.course import SubjectDraft
-from govern.voting.votes.rules.register import ActKind
+from govern.voting.votes.queries.votes import get_motion, subjects_of
+from govern.voting.votes.rules.decisions import ActKind
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories as make
 from tests.budgets.test_budgets import adopt, house  # noqa: F401 - a fixture
 from tests.factories import actor_of

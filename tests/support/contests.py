@@ -1,12 +1,11 @@
 """Votes between options for the tests, over the cluster of votes_material."""
 
 from govern.extensions import db
-from govern.voting.elections.actions.contests import answer_nomination, prepare_contest
-from govern.voting.elections.actions.marking import cast_content
+from govern.voting.elections.actions import answer_nomination, cast_content, prepare_contest
 from govern.voting.elections.queries import get_contest, list_options
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft, Standing
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.rules.contents import read_fields
+from govern.voting.votes.rules.ballots import read_fields
 from tests.support import votes as story
 
 COLLEGE_II = ("M13", "M14", "M15", "M16", "M17", "M18")

@@ -6,12 +6,11 @@ from datetime import UTC, datetime, timedelta
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.agenda import add_item, plan_meeting
+from govern.meetings.actions.attendance import record_attendance
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.actions.minutes import circulate
-from govern.meetings.actions.minuting import write_minute
-from govern.meetings.actions.register import record_attendance
-from govern.meetings.queries.sheets import list_attendance, list_items
-from govern.meetings.rules.course import ItemKind, Presence
+from govern.meetings.actions.minutes import circulate, write_minute
+from govern.meetings.queries.meetings import list_attendance, list_items
+from govern.meetings.rules.lifecycle import ItemKind, Presence
 from govern.people.bodies.rules import BodyKind
 from tests import factories as make
 

@@ -7,10 +7,10 @@ import lxml.html
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings.actions import register
+from govern.meetings.actions import attendance
 from govern.meetings.models import AgendaItem, Attendance
-from govern.meetings.queries.sheets import list_items
-from govern.meetings.rules.course import Mark
+from govern.meetings.queries.meetings import list_items
+from govern.meetings.rules.lifecycle import Mark
 from govern.voting.votes.models import Decision, Vote
 from tests.support.meetings import START, hold
 
@@ -42,7 +42,7 @@ class Room:
     def mark(self, name, made):
         with self.at():
             lines = db.session.scalars(db.select(Attendance).where(Attendance.meeting_id == self.meeting))
-            register.mark(self.house["staff"], next(line for line in lines if line.name == name), made)
+            attendance.mark(self.house["staff"], next(line for line in lines if line.name == name), made)
             db.session.commit()
 
     def get(self, path="", headers=SWAP):

@@ -12,7 +12,7 @@ from govern.voting.secret_ballots.actions import (
     set_passphrase,
 )
 from govern.voting.secret_ballots.queries import find_holder
-from govern.voting.votes.rules.contents import MOTION, read_fields
+from govern.voting.votes.rules.ballots import MOTION, read_fields
 from tests import factories
 from tests.support import contests as contests_material
 from tests.support import votes as story

@@ -5,9 +5,9 @@ from datetime import date
 from govern.budgets.models import Budget
 from govern.finance.ledger.actions import seed_chart
 from govern.kernel.actor import SYSTEM, Role
-from govern.reviews.actions.starting import start_reviews
+from govern.reviews.actions import start_reviews
 from govern.voting.votes.models import Subject, SubjectShare
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories as make
 from tests.reviews.test_reviews import decide, on_day
 

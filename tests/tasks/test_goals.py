@@ -12,13 +12,12 @@ from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.meetings.actions.agenda import plan_meeting
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.queries.sheets import list_items
+from govern.meetings.queries.meetings import list_items
 from govern.overview.queries.pending import list_pending
 from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import Mail
-from govern.tasks.actions import goals
-from govern.tasks.actions.goals import close_goal, judge_goal
-from govern.tasks.actions.life import accept, complete, correct_task, reassign, reopen
+from govern.tasks import actions
+from govern.tasks.actions import accept, close_goal, complete, correct_task, judge_goal, reassign, reopen
 from govern.tasks.queries import get_goal
 from govern.tasks.rules import GoalState, Owner, goal_state
 from tests import factories as make
@@ -44,7 +43,7 @@ def set_goal(world, **other):
         "owner": Owner(member_id=world["owner"].member_id),
         "judge": Owner(body_id=world["panel"].id),
     }
-    return goals.set_goal(world["staff"], **given | other)
+    return actions.set_goal(world["staff"], **given | other)
 
 
 def stands(task):
@@ -156,7 +155,7 @@ def test_once_an_assembly_is_called_the_next_one_follows_up_what_was_missed(app,
     first, later = (plan(house, house.assembly, START + timedelta(days=days)) for days in (0, 90))
     owner = Owner(member_id=house.members["M01"])
     given = {"title": "More patients", "measure": "500 requests", "owner": owner, "judge": Owner()}
-    task = goals.set_goal(house["staff"], **given, due_on=clock.now().date())
+    task = actions.set_goal(house["staff"], **given, due_on=clock.now().date())
     complete(house["hana"], task)
     judge_goal(house["staff"], task, met=False, finding="312 requests came.")
 

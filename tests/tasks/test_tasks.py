@@ -13,7 +13,7 @@ from govern.people.accounts.models import User
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
 from govern.tasks import queries
-from govern.tasks.actions.life import accept, assign_task, cancel, complete, decline, reassign, reopen
+from govern.tasks.actions import accept, assign_task, cancel, complete, decline, reassign, reopen
 from govern.tasks.models import Task
 from govern.tasks.queries import Show, TaskFilter
 from govern.tasks.rules import TaskAction, TaskState, open_deeds

@@ -12,9 +12,7 @@ from govern.kernel.errors import NotAllowedError
 from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import Mail
 from govern.tasks import queries
-from govern.tasks.actions.life import cancel, complete, decline
-from govern.tasks.actions.reminding import remind_of_tasks
-from govern.tasks.actions.waiting import ask_longer
+from govern.tasks.actions import ask_longer, cancel, complete, decline, remind_of_tasks
 from govern.tasks.models import Task
 from govern.tasks.rules import TaskState
 from tests import factories as make

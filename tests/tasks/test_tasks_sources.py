@@ -7,9 +7,9 @@ import pytest
 from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.actions.agenda import attach_vote
-from govern.meetings.queries.reading import SOURCE
-from govern.meetings.queries.sheets import list_items
-from govern.tasks.actions.life import assign_task, decline
+from govern.meetings.queries.access import SOURCE
+from govern.meetings.queries.meetings import list_items
+from govern.tasks.actions import assign_task, decline
 from tests.meetings.test_meetings import vote_on
 from tests.support import meetings as story
 

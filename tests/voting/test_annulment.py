@@ -15,23 +15,21 @@ from govern.overview.rules import DecisionState
 from govern.overview.rules.verification import pack, unpack, verify
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.reviews import queries as reviews
-from govern.reviews.actions.answering import answer, ask, reply
-from govern.reviews.actions.starting import record_deemings
+from govern.reviews.actions import answer, ask, record_deemings, reply
 from govern.reviews.queries import ReviewFilter, Show, list_reviews
 from govern.reviews.rules import Answer, EffectState, Ground, ReviewState
 from govern.services.audit.actions import seal
 from govern.services.cluster.models import Cluster
 from govern.services.notifications.models import Mail
-from govern.tasks.actions.life import assign_task
+from govern.tasks.actions import assign_task
 from govern.tasks.rules import TaskState
 from govern.voting.bylaws.rules.terms import Terms
-from govern.voting.elections.actions.marking import seat_elected
-from govern.voting.votes.actions.annulling import annul_decision
+from govern.voting.elections.actions import seat_elected
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.register import enter_act
-from govern.voting.votes.queries.records import get_vote
-from govern.voting.votes.rules.course import SubjectDraft
-from govern.voting.votes.rules.register import ActKind
+from govern.voting.votes.actions.register import annul_decision, enter_act
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.rules.decisions import ActKind
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import contests as contests_material
 from tests.support import votes as story

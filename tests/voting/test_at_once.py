@@ -18,14 +18,13 @@ from govern.people.members.actions.importing import apply_import, undo_import, u
 from govern.people.members.actions.people import appoint_representative
 from govern.people.members.models import ImportRun, Member
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.elections.actions.marking import cast_content
+from govern.voting.elections.actions import cast_content
 from govern.voting.secret_ballots.actions import seal_ballot
 from govern.voting.votes.actions.casting import cast_by_key
-from govern.voting.votes.actions.lifetime import withdraw_vote
+from govern.voting.votes.actions.lifecycle import change_profile, open_vote, prepare_vote, withdraw_vote
 from govern.voting.votes.actions.motions import revise_motion
-from govern.voting.votes.actions.opening import change_profile, open_vote, prepare_vote
 from govern.voting.votes.models import Ballot, BallotReceipt, Motion, OptionBallot, Vote
-from govern.voting.votes.rules.precedence import check_gates
+from govern.voting.votes.rules.ballots import check_gates
 from tests import factories
 from tests.support import contests
 from tests.support import secrecy as secret

@@ -9,7 +9,7 @@ from govern.finance.banking.models import BankImport, BankStatement
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.ledger.actions import seed_chart
 from govern.kernel.actor import SYSTEM
-from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.queries.votes import get_vote
 from tests import factories
 from tests.support import votes as story
 

@@ -14,10 +14,9 @@ from govern.overview.rules.verification import pack, unpack, verify
 from govern.services.audit.actions import seal
 from govern.voting.elections.queries import get_contest, plan_seats, tally_of
 from govern.voting.secret_ballots.queries import list_receipts
+from govern.voting.votes.queries.checks import CHECKS
 from govern.voting.votes.queries.decisions import list_decisions
-from govern.voting.votes.queries.invariants import CHECKS
-from govern.voting.votes.queries.life import find_certificate
-from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.queries.votes import find_certificate, get_vote
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ from govern.people.accounts.models import User
 from govern.people.members.actions.status import lift_restriction, restrict_vote
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.rules.terms import Terms
-from govern.voting.elections.actions.marking import cast_content
+from govern.voting.elections.actions import cast_content
 from govern.voting.elections.queries import list_options
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft, Standing
 from govern.voting.votes.models import OptionBallot, Vote

@@ -10,8 +10,13 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
 from govern.voting.bylaws.rules.terms import Terms
-from govern.voting.elections.actions.contests import answer_nomination, prepare_contest, revise_contest
-from govern.voting.elections.actions.marking import cast_content, seat_elected
+from govern.voting.elections.actions import (
+    answer_nomination,
+    cast_content,
+    prepare_contest,
+    revise_contest,
+    seat_elected,
+)
 from govern.voting.elections.queries import (
     CHECKS,
     contest_result_of,
@@ -24,12 +29,11 @@ from govern.voting.elections.queries import (
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft, Order, Standing, draw, seed_of
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.lifecycle import change_profile
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import change_profile
 from govern.voting.votes.models import OptionBallot
-from govern.voting.votes.queries.ballots import turnout_of
-from govern.voting.votes.queries.verdicts import count_bytes, verdict_of
-from govern.voting.votes.rules.course import Choice, VoteKind
+from govern.voting.votes.queries.counting import count_bytes, turnout_of, verdict_of
+from govern.voting.votes.rules.lifecycle import Choice, VoteKind
 from tests.support import contests as material
 from tests.support import votes as story
 from tests.support.contests import mark, rank

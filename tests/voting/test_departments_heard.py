@@ -15,8 +15,8 @@ from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.discussion.actions import comments as discussion
 from govern.voting.discussion.queries import get_forum
 from govern.voting.discussion.rules import Disposition
-from govern.voting.votes.actions.lifetime import announce_vote
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.actions.lifecycle import announce_vote
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories as make
 from tests.support import votes as story
 from tests.voting.test_discussion import TEXT

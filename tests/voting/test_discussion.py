@@ -21,11 +21,11 @@ from govern.voting.discussion.actions import comments as discussion
 from govern.voting.discussion.models import Comment
 from govern.voting.discussion.rules import AmendmentState, Disposition, conflicts, may_accept
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifetime import announce_vote, withdraw_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, withdraw_vote
 from govern.voting.votes.actions.motions import revise_motion
-from govern.voting.votes.queries import texts as versions
-from govern.voting.votes.queries.records import get_motion
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.queries import motions
+from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import votes as story
 from tests.support.votes import NO, YES
@@ -129,8 +129,8 @@ def test_an_accepted_amendment_makes_the_next_version_and_the_notice_stands(hous
     amendments.accept_amendment(house.staff, forum, made)
     assert made.state is AmendmentState.ADOPTED
     assert "every quarter" in forum.motion.text
-    assert [v.number for v in versions.list_versions_of(forum.motion)] == [1, 2]
-    assert versions.list_versions_of(forum.motion)[0].text == TEXT
+    assert [v.number for v in motions.list_versions_of(forum.motion)] == [1, 2]
+    assert motions.list_versions_of(forum.motion)[0].text == TEXT
     assert forum.vote.announced_at is not None
     story.open_now(house, forum.vote)
     assert forum.vote.text_hash == sha256_hex(forum.motion.text.encode())
@@ -294,7 +294,7 @@ def test_revising_the_text_keeps_its_versions_and_takes_the_notice_back(house):
         subjects=[],
     )
     assert forum.vote.announced_at is None
-    assert [v.number for v in versions.list_versions_of(forum.motion)] == [1, 2]
+    assert [v.number for v in motions.list_versions_of(forum.motion)] == [1, 2]
     assert (made.version, made.state) == (2, AmendmentState.PROPOSED)
 
 

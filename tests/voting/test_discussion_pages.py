@@ -13,8 +13,8 @@ from govern.voting.discussion.actions import comments as discussion
 from govern.voting.discussion.rules import Disposition
 from govern.voting.votes.actions.casting import cast_ballot, cast_by_key
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifetime import announce_vote
-from govern.voting.votes.queries import texts as versions
+from govern.voting.votes.actions.lifecycle import announce_vote
+from govern.voting.votes.queries import motions
 from tests.support import contests
 from tests.support import votes as story
 from tests.support.votes import NO, YES
@@ -220,7 +220,7 @@ def test_a_reason_goes_with_the_ballot_it_was_given_for(lite_app, house):
     cast_by_key(member, vote.id, NO, reason=SIGNED_OFF)
     cast_ballot(member, vote, YES)
     with story.after_closing(vote):
-        assert versions.list_statements(vote) == []
+        assert motions.list_statements(vote) == []
         declare(house.staff, vote)
         assert db.session.execute(db.text("SELECT count(*) FROM ballot_reason")).scalar_one() == 0
 

@@ -12,7 +12,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
 from govern.meetings.actions.agenda import add_item, plan_meeting
-from govern.meetings.rules.course import ItemKind
+from govern.meetings.rules.lifecycle import ItemKind
 from govern.overview.queries.dossier import bundle
 from govern.overview.queries.pending import list_pending
 from govern.overview.rules.verification import proxy_faults, unpack, verify
@@ -27,13 +27,11 @@ from govern.voting.secret_ballots.queries import find_own_receipt, list_opened
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Ballot, Elector
-from govern.voting.votes.queries.ballots import count_file, turnout_of
+from govern.voting.votes.queries.counting import count_file, turnout_of
 from govern.voting.votes.queries.decisions import get_decision_by_number
-from govern.voting.votes.queries.notes import list_carriers
-from govern.voting.votes.queries.own import is_bound
-from govern.voting.votes.queries.records import get_vote
-from govern.voting.votes.rules.contents import read_fields
-from govern.voting.votes.rules.precedence import PROXY, may_replace, rank_of
+from govern.voting.votes.queries.electors import is_bound, list_carriers
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.rules.ballots import PROXY, may_replace, rank_of, read_fields
 from tests import factories
 from tests.support import contests
 from tests.support import secrecy as secret

@@ -12,9 +12,9 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.proxies.queries import find_elector
-from govern.voting.votes.actions.lifetime import announce_vote, withdraw_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, withdraw_vote
 from govern.voting.votes.models import Ballot, Elector, OptionBallot
-from govern.voting.votes.rules.precedence import PROXY
+from govern.voting.votes.rules.ballots import PROXY
 from tests.support import contests
 from tests.support import secrecy as sealing
 from tests.support import votes as story

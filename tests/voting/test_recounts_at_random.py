@@ -12,14 +12,14 @@ from govern.extensions import db
 from govern.overview.queries.dossier import bundle
 from govern.overview.rules.verification import unpack, verify
 from govern.services.audit.actions import seal
-from govern.voting.bylaws.rules.choices import ONE_SEAT
-from govern.voting.elections.actions.marking import cast_content
+from govern.voting.bylaws.rules.terms import ONE_SEAT
+from govern.voting.elections.actions import cast_content
 from govern.voting.elections.queries import get_contest
 from govern.voting.elections.rules import EQUAL_RANKS, Asked, ContestDraft, Method, OptionDraft
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.rules.contents import ContentKind, blank
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.rules.ballots import ContentKind, blank
+from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import contests as contests_material
 from tests.support import votes as story
 

@@ -14,14 +14,14 @@ from govern.voting.bylaws.queries import find_newest_profile
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.votes.actions import declaring
 from govern.voting.votes.actions.casting import cast_ballot
+from govern.voting.votes.actions.lifecycle import change_profile
 from govern.voting.votes.actions.motions import revise_motion
-from govern.voting.votes.actions.opening import change_profile
 from govern.voting.votes.actions.recusals import contest, rule_on
 from govern.voting.votes.models import Elector
-from govern.voting.votes.queries.ballots import turnout_of
-from govern.voting.votes.queries.records import get_motion
-from govern.voting.votes.queries.recusals import get_recusals
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.queries.counting import turnout_of
+from govern.voting.votes.queries.roll import get_recusals
+from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import votes as story
 from tests.support.votes import NO, YES
 

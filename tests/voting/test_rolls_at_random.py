@@ -22,9 +22,9 @@ from govern.voting.proxies.actions import answer_proxy, cast_by_proxy, grant_pro
 from govern.voting.proxies.models import Proxy
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.models import Ballot, Elector
-from govern.voting.votes.queries.ballots import count_file, result_of, turnout_of
-from govern.voting.votes.rules.course import Choice
-from govern.voting.votes.rules.precedence import PROXY
+from govern.voting.votes.queries.counting import count_file, result_of, turnout_of
+from govern.voting.votes.rules.ballots import PROXY
+from govern.voting.votes.rules.lifecycle import Choice
 from tests import factories
 from tests.support import votes as story
 

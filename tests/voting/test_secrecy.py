@@ -27,10 +27,9 @@ from govern.voting.secret_ballots.models import KeyHolder, OpenedBallot, SealedB
 from govern.voting.secret_ballots.queries import check_boxes, find_box, list_commitments, list_holders
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare, declare_due
-from govern.voting.votes.actions.lifetime import withdraw_vote
-from govern.voting.votes.queries.ballots import count_file, groups_of, result_of, turnout_of
-from govern.voting.votes.queries.verdicts import count_bytes
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.actions.lifecycle import withdraw_vote
+from govern.voting.votes.queries.counting import count_bytes, count_file, groups_of, result_of, turnout_of
+from govern.voting.votes.rules.lifecycle import Choice
 from tests.client import refused_by_database
 from tests.support import contests as contests_material
 from tests.support import secrecy as secret

@@ -14,8 +14,7 @@ from govern.services.audit.rules.merkle import includes, leaf_hash
 from govern.voting.bylaws.rules.terms import SecondCall
 from govern.voting.secret_ballots.queries import find_box
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.queries.life import find_call_after
-from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.queries.votes import find_call_after, get_vote
 from tests import factories
 from tests.support import contests as contests_material
 from tests.support import secrecy as secret

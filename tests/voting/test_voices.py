@@ -7,12 +7,12 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
-from govern.meetings.actions.register import mark_rest
+from govern.meetings.actions.attendance import mark_rest
 from govern.meetings.models import Meeting
-from govern.meetings.rules.course import Mark, Presence
+from govern.meetings.rules.lifecycle import Mark, Presence
 from govern.people.accounts.models import Appointment, User
 from govern.voting.bylaws.actions import adopt_ordinary
-from govern.voting.vote_reminders.queries import list_closings
+from govern.voting.votes.queries.lists import list_closings
 from tests import factories as make
 from tests.support.meetings import found
 from tests.support.room import Room

@@ -19,14 +19,14 @@ from govern.voting.discussion import queries as read
 from govern.voting.discussion.actions import comments as discussion
 from govern.voting.discussion.rules import Disposition
 from govern.voting.proxies import actions as proxies
-from govern.voting.vote_reminders.actions import remind_due
-from govern.voting.votes.actions.annulling import annul_decision
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifetime import announce_vote, extend_vote, withdraw_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, extend_vote, withdraw_vote
 from govern.voting.votes.actions.recusals import contest, rule_on
-from govern.voting.votes.queries.records import get_vote
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.actions.register import annul_decision
+from govern.voting.votes.actions.reminders import remind_due
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import votes as story
 from tests.support.votes import YES

@@ -11,8 +11,8 @@ from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.elections.queries import list_options
 from govern.voting.elections.rules import OptionDraft
 from govern.voting.proxies.actions import cast_by_proxy
-from govern.voting.votes.actions.opening import open_vote
-from govern.voting.votes.rules.course import Choice
+from govern.voting.votes.actions.lifecycle import open_vote
+from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import contests
 from tests.support import secrecy as sealing
 from tests.support import votes as story

@@ -18,17 +18,11 @@ from govern.people.members.rules import MemberStatus
 from govern.services.audit.models import AuditEntry
 from govern.voting.votes.actions.casting import cast_ballot, cast_by_key
 from govern.voting.votes.models import Ballot, Elector
-from govern.voting.votes.queries.ballots import (
-    count_file,
-    find_voter,
-    groups_of,
-    list_named_ballots,
-    result_of,
-    turnout_of,
-)
+from govern.voting.votes.queries.ballots import find_voter, list_named_ballots
+from govern.voting.votes.queries.counting import count_file, groups_of, result_of, turnout_of
 from govern.voting.votes.queries.lists import pending_items
-from govern.voting.votes.rules import course
-from govern.voting.votes.rules.course import VoteState, commitment, state_of
+from govern.voting.votes.rules import lifecycle
+from govern.voting.votes.rules.lifecycle import VoteState, commitment, state_of
 from tests import factories
 from tests.client import counted_statements
 from tests.support import votes as story
@@ -70,7 +64,7 @@ def test_changing_replaces_the_one_ballot_and_leaves_two_entries_without_the_cho
     ballot = db.session.scalars(db.select(Ballot)).one()
     assert (ballot.choice, ballot.receipt) == (NO, receipts[1])
     committed = commitment(vote.id, "M01", NO, ballot.salt)
-    assert course.receipt(committed) == ballot.receipt
+    assert lifecycle.receipt(committed) == ballot.receipt
     entries = db.session.scalars(db.select(AuditEntry).where(AuditEntry.action.like("ballot.%"))).all()
     assert [entry.action for entry in entries] == ["ballot.cast", "ballot.replaced"]
     assert committed.encode() in entries[1].payload

@@ -9,7 +9,7 @@ from govern.kernel.canonical import sha256_hex
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Ballot, Decision, Elector, Vote
-from govern.voting.votes.queries import invariants
+from govern.voting.votes.queries import checks
 from tests.support import votes as story
 from tests.support.votes import NO, YES
 
@@ -33,17 +33,12 @@ def decided(app, at_d):
 
 def faults():
     """What the checks find in the rows; that the triggers stand is tried in test_votes_life."""
-    return [
-        fault
-        for check in invariants.CHECKS
-        if check is not invariants.check_frozen_triggers
-        for fault in check().faults
-    ]
+    return [fault for check in checks.CHECKS if check is not checks.check_frozen_triggers for fault in check().faults]
 
 
 @pytest.mark.usefixtures("decided")
 def test_a_sound_record_passes():
-    found = [check() for check in invariants.CHECKS]
+    found = [check() for check in checks.CHECKS]
     assert [finding.count for finding in found] == [4, 4, 0, 2, 11, 6, 1, 1]
     assert faults() == []
 

@@ -10,11 +10,10 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings.actions.agenda import attach_vote
-from govern.meetings.actions.outcomes import note_outcome
+from govern.meetings.actions.agenda import attach_vote, note_outcome
 from govern.meetings.models import AgendaItem
-from govern.meetings.queries.sheets import list_items
-from govern.meetings.rules.course import Mark, Outcome
+from govern.meetings.queries.meetings import list_items
+from govern.meetings.rules.lifecycle import Mark, Outcome
 from govern.overview.queries.dossier import bundle
 from govern.overview.rules.verification import unpack, verify
 from govern.overview.rules.vote_verification import room_faults
@@ -29,13 +28,12 @@ from govern.voting.bylaws.queries import bylaw_of
 from govern.voting.bylaws.rules.sentences import sentences
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.proxies.actions import answer_proxy, grant_proxy
-from govern.voting.room_votes.queries import check_present
 from govern.voting.votes.actions.declaring import declare_due
+from govern.voting.votes.actions.lifecycle import open_due_calls, open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote, prepare_vote
-from govern.voting.votes.actions.reopening import open_due_calls
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.notes import list_carriers
+from govern.voting.votes.queries.checks import check_present
+from govern.voting.votes.queries.electors import list_carriers
 from tests.meetings.test_meetings import vote_on
 from tests.support.meetings import START, found, hold
 from tests.support.room import Room, hand

@@ -17,27 +17,26 @@ from govern.services.audit.queries import read_afterwards
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.queries import get_profile
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
-from govern.voting.votes.actions.annulling import annul_decision
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare, declare_due
-from govern.voting.votes.actions.lifetime import announce_vote, extend_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, extend_vote, open_due_calls, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
-from govern.voting.votes.actions.opening import prepare_vote
-from govern.voting.votes.actions.reopening import open_due_calls
+from govern.voting.votes.actions.register import annul_decision
 from govern.voting.votes.models import Elector, Vote
-from govern.voting.votes.queries import invariants
-from govern.voting.votes.queries.ballots import turnout_of
+from govern.voting.votes.queries import checks
+from govern.voting.votes.queries.counting import turnout_of
 from govern.voting.votes.queries.decisions import find_decision_of
-from govern.voting.votes.queries.life import (
+from govern.voting.votes.queries.electors import find_withdrawal
+from govern.voting.votes.queries.votes import (
     find_call,
     find_certificate,
+    get_motion,
+    get_vote,
     list_extensions,
     list_mandates,
     list_waiting_calls,
 )
-from govern.voting.votes.queries.notes import find_withdrawal
-from govern.voting.votes.queries.records import get_motion, get_vote
-from govern.voting.votes.rules.course import Stage, stage_of
+from govern.voting.votes.rules.lifecycle import Stage, stage_of
 from tests import factories
 from tests.support import votes as story
 from tests.support.votes import ABSTAIN, NO, STATUTES, YES
@@ -169,7 +168,7 @@ def test_its_ballot_needs_the_number_of_the_resolution(house):
     cast_ballot(house.delegate("M20"), vote, NO)  # replacing keeps the number
     cast_ballot(house.delegate("M01"), vote, YES)
     assert [tuple(row) for row in list_mandates(vote.id)] == [("M20", "Member M20", "2026/118")]
-    assert [finding.faults for finding in (invariants.check_commitments(),)] == [[]]
+    assert [finding.faults for finding in (checks.check_commitments(),)] == [[]]
 
 
 def test_the_second_call_keeps_the_resolution_of_the_first(house):
@@ -328,7 +327,7 @@ def test_a_decision_is_annulled_only_by_whom_the_rule_names_and_its_number_stays
     with story.after_closing(again):
         number = declare(house.staff, again).number
     assert number != decision.number
-    assert not invariants.check_numbers().faults
+    assert not checks.check_numbers().faults
 
 
 @pytest.mark.parametrize(
@@ -353,13 +352,13 @@ def test_the_database_itself_keeps_an_opened_vote(house, change):
     with pytest.raises(DBAPIError):
         db.session.execute(db.text(change.format(id=vote.id)))
     db.session.rollback()
-    assert not invariants.check_frozen_triggers().faults
-    assert not invariants.check_frozen().faults
+    assert not checks.check_frozen_triggers().faults
+    assert not checks.check_frozen().faults
 
 
 def test_a_missing_trigger_is_named(house):
     story.thaw()
-    assert len(invariants.check_frozen_triggers().faults) == 11
+    assert len(checks.check_frozen_triggers().faults) == 11
     assert db.session.scalars(db.select(Elector)).all() == []
 
 

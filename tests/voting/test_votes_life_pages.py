@@ -11,14 +11,13 @@ from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.errors import RuleBrokenError
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
-from govern.voting.elections.actions.contests import revise_contest
+from govern.voting.elections.actions import revise_contest
 from govern.voting.elections.queries import get_contest
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.reopening import open_due_calls
-from govern.voting.votes.queries.ballots import turnout_of
-from govern.voting.votes.queries.life import find_call_after, list_mandates
-from govern.voting.votes.queries.records import get_vote
+from govern.voting.votes.actions.lifecycle import open_due_calls
+from govern.voting.votes.queries.counting import turnout_of
+from govern.voting.votes.queries.votes import find_call_after, get_vote, list_mandates
 from tests import factories
 from tests.support import contests
 from tests.support import secrecy as material

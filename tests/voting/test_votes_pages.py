@@ -18,10 +18,10 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.votes.actions.casting import cast_ballot, cast_by_key
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.opening import open_vote
+from govern.voting.votes.actions.lifecycle import open_vote
 from govern.voting.votes.models import Ballot, Decision, Elector, Motion, RollBlock, Vote
-from govern.voting.votes.queries.records import get_vote, subjects_of
-from govern.voting.votes.rules.course import Choice, SubjectDraft
+from govern.voting.votes.queries.votes import get_vote, subjects_of
+from govern.voting.votes.rules.lifecycle import Choice, SubjectDraft
 from tests import factories
 from tests.support import votes as story
 from tests.support.votes import ABSTAIN, BUDGET, NO, YES

@@ -9,14 +9,14 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.meetings.actions.agenda import add_item, attach_vote, plan_meeting
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.rules.course import ItemKind
+from govern.meetings.rules.lifecycle import ItemKind
 from govern.people.members.models import Category
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.opening import open_vote
+from govern.voting.votes.actions.lifecycle import open_vote
 from govern.voting.votes.models import Ballot, BallotReason, Elector
-from govern.voting.votes.queries.participation import participation, turnout_lately
-from govern.voting.votes.queries.texts import list_statements
+from govern.voting.votes.queries.lists import participation, turnout_lately
+from govern.voting.votes.queries.motions import list_statements
 from tests import factories
 from tests.support import contests
 from tests.support import votes as story

@@ -27,13 +27,10 @@ from govern.voting.discussion.actions.amendments import propose_amendment
 from govern.voting.discussion.queries import get_forum
 from govern.voting.secret_ballots.queries import get_box
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifetime import announce_vote, withdraw_vote
-from govern.voting.votes.actions.motions import revise_motion
-from govern.voting.votes.actions.opening import change_profile
-from govern.voting.votes.actions.versions import keep_version
+from govern.voting.votes.actions.lifecycle import announce_vote, change_profile, withdraw_vote
+from govern.voting.votes.actions.motions import keep_version, revise_motion
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.life import list_recused, list_waiting_calls
-from govern.voting.votes.queries.records import get_sheet, get_vote, subjects_of
+from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_recused, list_waiting_calls, subjects_of
 from tests.support import contests as elections
 from tests.support import secrecy as secrets
 from tests.support import votes as story
@@ -94,13 +91,13 @@ def majority(code="ordinary"):
 
 def test_the_words_on_a_rule_cannot_be_edited_nor_its_majority_lowered(house, clerk):
     send_rule(clerk, "1/10", "motion")
-    key, words = newest(Vote).id, get_sheet(newest(Vote).id).motion.text
+    key, words = newest(Vote).id, get_vote_detail(newest(Vote).id).motion.text
     form = lxml.html.fromstring(clerk.get(f"/votes/{key}/edit").text).get_element_by_id("vote-form")
     assert set(form.fields) - {"csrf_token", "as", "seen"} == {"follows", "mover", "profile"}
     other = {"title": "By-laws", "text": "The assembly decides by three quarters.", "mover": "Board"}
     assert clerk.post(f"/votes/{key}/edit", data=other | {"profile": "ordinary"}).status_code == 422
     assert clerk.post(f"/votes/{key}/edit", data=other | {"profile": "statutes"}).status_code == 303
-    sheet = get_sheet(key)
+    sheet = get_vote_detail(key)
     assert (sheet.motion.text, sheet.motion.mover, sheet.profile.code) == (words, "Board", "statutes")
     reread(house)
     with pytest.raises(RuleBrokenError, match="cannot be changed"):
@@ -113,7 +110,7 @@ def test_the_words_on_a_rule_cannot_be_edited_nor_its_majority_lowered(house, cl
 def test_a_vote_prepared_by_an_earlier_version_does_not_open_where_it_has_drifted(house, clerk):
     send_rule(clerk, "1/10", "motion")
     reread(house)
-    sheet = get_sheet(newest(Vote).id)
+    sheet = get_vote_detail(newest(Vote).id)
     words, sheet.motion.text = sheet.motion.text, "The assembly decides by three quarters."
     with pytest.raises(RuleBrokenError, match="not what would come into force"):
         story.open_now(house, sheet.vote)
@@ -130,7 +127,7 @@ def test_a_withdrawn_vote_on_a_rule_is_repeated_once_with_the_same_words(house, 
     assert clerk.post("/votes/new", data=again).status_code == 422
     clerk.post(f"/votes/{first}/withdraw", data={"reason": "Too early"})
     assert [clerk.post("/votes/new", data=again).status_code for _ in range(2)] == [303, 422]
-    assert get_sheet(newest(Vote).id).motion.text == get_sheet(first).motion.text
+    assert get_vote_detail(newest(Vote).id).motion.text == get_vote_detail(first).motion.text
     adopted(house, newest(Vote))
     assert majority() == "2/3"
 
@@ -236,7 +233,7 @@ def tariff_vote(house, clerk):
 
 
 def test_the_tariff_that_was_voted_on_comes_into_force_whatever_is_done_to_its_draft(house, clerk, tariff_vote):
-    assert "1,200" in get_sheet(tariff_vote).motion.text
+    assert "1,200" in get_vote_detail(tariff_vote).motion.text
     draft = f"/dues/tariffs/drafts/{newest(TariffDraft).id}"
     changed = clerk.post(f"{draft}/text", data={"document": tariff(9000), "from_year": "2027"})
     assert (changed.status_code, changed.location == draft) == (303, False)
@@ -297,7 +294,7 @@ def admission(house):
 
 
 def test_an_admission_is_not_reworded_into_another(house, admission):
-    motion = get_sheet(admission).motion
+    motion = get_vote_detail(admission).motion
     other = {"title": motion.title, "text": "Nobody is admitted.", "mover": ""}
     with pytest.raises(RuleBrokenError, match="cannot be changed"):
         revise_motion(house.staff, motion, **other, subjects=subjects_of(motion.id))

@@ -42,10 +42,10 @@ from govern.finance.ledger.rules import may_read_books
 from govern.kernel import messages
 from govern.kernel.actor import Role
 from govern.services.cluster.queries import in_cluster_language, list_departments, today_here
-from govern.voting.votes.actions.opening import prepare_vote
+from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.models import Motion
-from govern.voting.votes.queries.records import subjects_of
-from govern.voting.votes.routes.keeping import chosen_rule, offered_rules
+from govern.voting.votes.queries.votes import subjects_of
+from govern.voting.votes.routes.votes import chosen_rule, offered_rules
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.access import may_manage
 from govern.web.access import actor, allow

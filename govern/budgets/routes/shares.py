@@ -10,8 +10,8 @@ from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.reviews.queries import ReviewLine
 from govern.services.cluster.queries import get_cluster
-from govern.voting.votes.queries.records import SubjectLine, VoteDetail
-from govern.voting.votes.rules.course import VoteState
+from govern.voting.votes.queries.votes import SubjectLine, VoteDetail
+from govern.voting.votes.rules.lifecycle import VoteState
 
 
 def tell_public(vote: VoteDetail, subjects: Sequence[SubjectLine]) -> str:

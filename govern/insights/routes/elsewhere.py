@@ -10,7 +10,7 @@ from govern.insights.rules import INDICATORS, Indicator, action_of, outgrows
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.services.attachments.rules import Holder
-from govern.voting.votes.queries.records import SubjectLine, VoteDetail
+from govern.voting.votes.queries.votes import SubjectLine, VoteDetail
 from govern.web import formats
 
 

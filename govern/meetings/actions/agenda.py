@@ -1,28 +1,49 @@
-"""Planning a meeting and its agenda, until it is called."""
+"""Plan a meeting and write its agenda."""
 
+import re
+from collections.abc import Sequence
 from datetime import datetime
+from difflib import get_close_matches
+from typing import Any
 
-from sqlalchemy import update
+from sqlalchemy import select, update
 
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.canonical import digest
+from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.actions.guard import hold_again
+from govern.meetings.actions.competition import hold_again
 from govern.meetings.models import AgendaItem, Meeting, Proposal
-from govern.meetings.queries.next_agenda import is_confidential
-from govern.meetings.queries.sheets import get_meeting, list_items
-from govern.meetings.queries.voting import is_embedded
-from govern.meetings.rules.course import ItemKind, MinutesState, Mode, state_of
+from govern.meetings.queries.access import guarded_tasks
+from govern.meetings.queries.agenda import is_about_tasks, is_confidential, list_left, task_lines
+from govern.meetings.queries.attendance import is_embedded
+from govern.meetings.queries.lists import find_prepared_meeting
+from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.rules.access import proposes_to
+from govern.meetings.rules.agenda_text import ItemText
+from govern.meetings.rules.competition import check_released, check_subject, held_words
+from govern.meetings.rules.lifecycle import ItemKind, MinutesState, Mode, Outcome, state_of
+from govern.meetings.rules.minutes import check_minutable
 from govern.meetings.rules.planning import check_late_item, check_period, check_prepared
-from govern.meetings.rules.topics import check_released, check_subject, held_words
+from govern.people.accounts.queries.people import get_user
 from govern.people.bodies.models import Body
-from govern.services.attachments.actions import forget_place
+from govern.people.bodies.rules import BodyKind
+from govern.services.attachments.actions import carry_papers, forget_place
 from govern.services.attachments.queries import papers_of
 from govern.services.audit.actions import record
-from govern.voting.votes.actions.opening import follow, set_confidential
-from govern.voting.votes.queries.records import get_vote
+from govern.services.cluster.queries import translated_for
+from govern.services.notifications.actions.queue import day_text, link, queue_mail
+from govern.tasks.models import Task
+from govern.tasks.queries import list_missed
+from govern.voting.votes.actions.lifecycle import follow, set_confidential
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.access import guarded_votes
+from govern.voting.votes.queries.votes import get_vote, get_vote_detail
+from govern.voting.votes.rules.lifecycle import VoteState
+
+# --- Planning a meeting and its agenda, until it is called.
 
 
 def plan_meeting(  # noqa: PLR0913 - the fields of a meeting
@@ -263,3 +284,292 @@ def _item_values(item: AgendaItem) -> dict[str, object]:
         "vote": item.vote_id,
         "closed": item.confidential,
     }
+
+
+# --- A whole agenda at once: typed, pasted, or carried over from the last meeting.
+
+ASIDE = 10_000
+"""Two items never hold one place, not even for a moment: they step aside first."""
+ALIKE = 0.8
+"""So much of two titles is the same where one was only worded anew; "treasurer" and "auditor" are two elections."""
+LONGEST = 200
+MOST = 100
+USUAL = 10
+
+
+def agenda_mark(items: Sequence[AgendaItem]) -> str:
+    """Tells whether the agenda still reads as it did."""
+    told = [
+        [item.position, item.title, item.purpose, item.kind, item.minutes_planned, item.confidential] for item in items
+    ]
+    return digest({"items": told})
+
+
+def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, seen: str = "") -> None:
+    """Make the agenda read like this, until the meeting is called; what keeps its title keeps its vote and release.
+
+    ``seen``: ``agenda_mark`` of the agenda it was written over. InputError where somebody has changed that meanwhile,
+    and for titles that name no subject, with their lines.
+    """
+    lock_prepared(meeting)
+    before = list(list_items(meeting.id))
+    if seen and seen != agenda_mark(before):
+        now = "; ".join(f"{item.position}. {item.title}" for item in before)
+        raise InputError(
+            _(
+                "Somebody changed the agenda while you were writing. It now reads: %(now)s. Add that to your "
+                "text, then save again.",
+                now=now,
+            )
+        )
+    if len(items) > MOST:
+        raise InputError(
+            _(
+                "An agenda can have at most %(most)s items. This one has %(items)s. Write one item per line.",
+                most=MOST,
+                items=len(items),
+            )
+        )
+    if faults := [fault for item in items if (fault := _fault(item))]:
+        raise InputError(faults)
+    told = [item.title for item in before]
+    left = {item.title.casefold(): item for item in reversed(before)}
+    found = [left.pop(key) if (key := item.title.casefold()) in left else None for item in items]
+    written = [
+        item or _renamed(text.title, left) or AgendaItem(meeting_id=meeting.id)
+        for text, item in zip(items, found, strict=True)
+    ]
+    dropped = [one for one in before if one not in written]
+    matters = {item.purpose: item.vote_id or item.earlier_vote_id for item in dropped if item.purpose}
+    purposes, added = {text.purpose for text in items} - {""}, any(one not in before for one in written)
+    _check_recognised([one for one in dropped if added and one.purpose not in purposes])
+    for item in dropped:
+        check_removable(item)
+        free_proposal(item)
+        db.session.delete(item)
+    for item in (one for one in written if one in before):
+        item.position += ASIDE
+    db.session.flush()
+    for position, (item, text) in enumerate(zip(written, items, strict=True), 1):
+        was_closed = item.confidential
+        _fill(item, text, position)
+        item.earlier_vote_id = item.earlier_vote_id or matters.get(text.purpose)  # the same words under a new title
+        db.session.add(item)
+        db.session.flush()
+        join_vote(actor, item, reopened=was_closed and not item.confidential)
+    after = {"items": [{"title": item.title, "purpose": item.purpose} for item in written]}
+    if agenda_mark(written) != agenda_mark(before):
+        record(actor, "agenda.written", "meeting", meeting.id, before={"items": told}, after=after)
+    follow_missed(actor)
+
+
+def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> None:
+    """What text cannot carry: votes, papers and readers of what was left, a line in the minutes for each task."""
+    earlier = list_left(last)
+    left = {item.title.casefold(): item for item in earlier}
+    items = list_items(meeting.id)
+    same = {item.id: left.pop(item.title.casefold(), None) for item in items}
+    unknown = set(earlier)
+    for item in items:
+        if (was := same[item.id] or _renamed(item.title, left)) is not None:
+            if item.kind is ItemKind.DECISION and (last.cancelled_at or was.outcome is Outcome.NOT_REACHED):
+                item.vote_id = was.vote_id if was.vote_id and not _has_ended(was.vote_id) else None
+            carry_papers(actor, "agenda_item", was.id, item.id)
+        if was := was or next((one for one in earlier if one.purpose and one.purpose == item.purpose), None):
+            item.confidential |= is_confidential(was)
+            item.earlier_vote_id = was.earlier_vote_id if was.vote_id in {None, item.vote_id} else was.vote_id
+            join_vote(actor, item)
+            unknown.discard(was)
+        if is_about_tasks(item):
+            item.minute = "\n\n".join(f"{line}:" for line in task_lines(meeting.body_id))
+    _check_recognised([one for one in earlier if one in unknown])
+    db.session.flush()
+
+
+def _check_recognised(lost: Sequence[AgendaItem]) -> None:
+    """Raise InputError for an item that somebody may not read: in quite other words it would be open to everybody."""
+    conflicts = set(db.session.scalars(guarded_votes().where(Vote.opens_at.is_not(None)))) if lost else set()
+    faults = [
+        _(
+            'The item "%(title)s" is closed or has a conflict of interest, and is not in your text. Keep its title '
+            "here. You can reword or remove it afterwards on the page of the meeting.",
+            title=item.title,
+        )
+        for item in lost
+        if item.confidential or conflicts & {item.vote_id, item.earlier_vote_id}
+    ]
+    if faults:
+        raise InputError(faults)
+
+
+def _has_ended(vote_id: int) -> bool:
+    """Whether it was withdrawn or has expired: another vote is needed."""
+    return get_vote_detail(vote_id).state is VoteState.WITHDRAWN
+
+
+def _renamed(title: str, left: dict[str, AgendaItem]) -> AgendaItem | None:
+    """The item whose title was only worded anew: papers and vote stay with it. Another number is another subject."""
+    same = [known for known in left if re.findall(r"\d+", known) == re.findall(r"\d+", title)]
+    like = get_close_matches(title.casefold(), same, n=1, cutoff=ALIKE)
+    return left.pop(like[0]) if like else None
+
+
+def _fault(item: ItemText) -> str:
+    if len(item.title) > LONGEST:
+        return _(
+            "Line %(line)s: a title can have at most %(most)s characters. Write the rest after a dash or "
+            "below the title.",
+            line=item.line,
+            most=LONGEST,
+        )
+    try:
+        check_subject(item.title)
+    except RuleBrokenError as refused:
+        return _("Line %(line)s: %(why)s", line=item.line, why=refused.args[0])
+    return ""
+
+
+def _fill(item: AgendaItem, text: ItemText, position: int) -> None:
+    same = (item.title, item.purpose) == (text.title, text.purpose)
+    item.position, item.title, item.purpose = position, text.title, text.purpose
+    item.kind = text.kind or item.kind or ItemKind.DISCUSSION
+    item.minutes_planned = text.minutes_planned or item.minutes_planned or USUAL
+    item.confidential = text.confidential
+    if item.kind is not ItemKind.DECISION:
+        set_vote(item, None)
+    if not same:
+        hold_again(item)
+
+
+# --- Items that people of a body propose; the secretariat puts them on an agenda or says why not.
+
+
+def propose_item(actor: Actor, body: Body, *, title: str, purpose: str) -> Proposal:
+    """Propose an item for the next meeting; NotAllowedError for whoever does not belong to the body."""
+    if not proposes_to(actor, body.id, body.kind):
+        raise NotAllowedError(_("Only people who belong to this body can propose items."))
+    check_subject(title)
+    if not purpose.strip():
+        raise InputError(_("Say what the body should do."))
+    given = {"title": title.strip(), "purpose": purpose.strip(), "by": actor.signature, "user_id": actor.user_id}
+    proposal = Proposal(body_id=body.id, at=clock.now(), **given)
+    db.session.add(proposal)
+    db.session.flush()
+    record(actor, "item.proposed", "body", body.id, after={"title": proposal.title, "purpose": proposal.purpose})
+    return proposal
+
+
+def take_over(actor: Actor, proposal: Proposal) -> int:
+    """Put it at the end of the agenda that is being prepared; returns the key of that meeting."""
+    _lock(proposal)
+    meeting = find_prepared_meeting(proposal.body_id)
+    if meeting is None:
+        raise RuleBrokenError(_("No meeting of this body is planned. Plan the next one first."))
+    item = add_item(actor, meeting, title=proposal.title, purpose=proposal.purpose, kind=ItemKind.DISCUSSION)
+    proposal.item_id, proposal.answered_at = item.id, clock.now()
+    db.session.flush()
+    _tell(proposal, _("It is on the agenda of: %(title)s.", title=meeting.title))
+    return meeting.id
+
+
+def turn_down(actor: Actor, proposal: Proposal, *, reason: str) -> None:
+    """It goes on no agenda; whoever proposed it reads why."""
+    _lock(proposal)
+    if not reason.strip():
+        raise InputError(_("Say why it is not put on an agenda. The person who proposed it reads the reason."))
+    proposal.answer, proposal.answered_at = reason.strip(), clock.now()
+    db.session.flush()
+    record(
+        actor, "item.turned_down", "body", proposal.body_id, after={"title": proposal.title, "reason": reason.strip()}
+    )
+    _tell(proposal, proposal.answer)
+
+
+def _lock(proposal: Proposal) -> None:
+    db.session.refresh(proposal, with_for_update=True)
+    if proposal.answered_at is not None:
+        raise RuleBrokenError(_("This proposal has already been answered."))
+
+
+def _tell(proposal: Proposal, answer: str) -> None:
+    user = get_user(proposal.user_id)
+    with translated_for(user):
+        subject = _("Your proposal: %(title)s", title=proposal.title)
+        queue_mail(
+            key=f"proposal:{proposal.id}:{proposal.answered_at:%Y%m%d%H%M%S}",
+            to=user.email,
+            subject=subject,
+            text=answer,
+            button=(_("See my proposals"), link("/meetings/proposals", "")),
+            user_id=user.id,
+        )
+
+
+# --- Goals that were missed stand on the agenda of the next assembly until they are closed.
+
+
+def follow_missed(actor: Actor) -> None:
+    """Write them on the next assembly that is planned and not called yet; later ones get them when they are planned."""
+    statement = (
+        select(Meeting)
+        .join(Body, Body.id == Meeting.body_id)
+        .where(Body.kind == BodyKind.ASSEMBLY, Meeting.starts_at > clock.now())
+        .where(Meeting.called_at.is_(None), Meeting.cancelled_at.is_(None))
+        .order_by(Meeting.starts_at, Meeting.id)
+    )
+    meeting = db.session.scalars(statement.limit(1)).first()
+    if meeting is not None:
+        put_missed(actor, meeting)
+
+
+def put_missed(actor: Actor, meeting: Meeting) -> None:
+    """One item that says them all, as they are now; none where nothing is left to follow up."""
+    guarded = set(db.session.scalars(select(Task.id).where(guarded_tasks())))
+    with translated_for():
+        title = str(_("Goals that were missed"))
+        lines = [
+            _("Task %(number)s", number=str(task.id))
+            if task.id in guarded
+            else _(
+                "%(goal)s (%(owner)s, %(day)s): %(finding)s",
+                goal=task.title,
+                owner=owner,
+                day=day,
+                finding=goal.finding,
+            )
+            for task, owner, goal in list_missed()
+            for day in [day_text(task.due_on)]
+        ]
+        told = "\n".join(map(str, lines))
+    item = next((each for each in list_items(meeting.id) if each.title == title), None)
+    if item is None and lines:
+        add_item(actor, meeting, title=title, kind=ItemKind.DISCUSSION, purpose=told)
+    elif item is not None and not lines and not papers_of("agenda_item", item.id):
+        remove_item(actor, item)
+    elif item is not None and lines and item.purpose != told:
+        kept: dict[str, Any] = {"kind": item.kind, "minutes_planned": item.minutes_planned, "vote_id": item.vote_id}
+        change_item(actor, item, title=title, purpose=told, **kept)
+
+
+# --- Items of the agenda that were not dealt with.
+
+
+def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> None:
+    """The meeting did not reach the item, or (None) it did after all; the next agenda takes up what was not reached."""
+    meeting = get_meeting(item.meeting_id)
+    db.session.refresh(meeting, with_for_update=True)
+    check_minutable(state_of(meeting, clock.now()), meeting.minutes_state)
+    db.session.refresh(item)
+    if item.outcome is outcome:
+        return
+    if outcome is Outcome.NOT_REACHED and (item.minute or _was_voted_on(item)):
+        raise RuleBrokenError(
+            _("Item %(position)s was discussed: it has minutes or a vote. Reload the page.", position=item.position)
+        )
+    before, item.outcome = item.outcome, outcome
+    db.session.flush()
+    record(actor, "agenda_item.outcome", "agenda_item", item.id, before={"outcome": before}, after={"outcome": outcome})
+
+
+def _was_voted_on(item: AgendaItem) -> bool:
+    return item.vote_id is not None and get_vote(item.vote_id).opens_at is not None

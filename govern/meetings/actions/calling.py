@@ -8,16 +8,14 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import invitations
-from govern.meetings.actions.agenda import lock_prepared
-from govern.meetings.actions.following import put_on_list
-from govern.meetings.actions.goals import follow_missed
-from govern.meetings.actions.guard import competition_statement
-from govern.meetings.actions.replies import expect
+from govern.meetings.actions.agenda import follow_missed, lock_prepared
+from govern.meetings.actions.attendance import expect, put_on_list
+from govern.meetings.actions.competition import competition_statement
 from govern.meetings.models import Meeting
-from govern.meetings.queries.invited import list_invited, list_lines
-from govern.meetings.queries.participants import list_participants
-from govern.meetings.queries.sheets import list_attendance, list_items
-from govern.meetings.rules.course import CAME, MeetingState, Mode, Presence, state_of
+from govern.meetings.queries.attendance import list_invited, list_lines, list_participants
+from govern.meetings.queries.meetings import list_attendance, list_items
+from govern.meetings.rules.competition import check_released
+from govern.meetings.rules.lifecycle import CAME, MeetingState, Mode, Presence, state_of
 from govern.meetings.rules.planning import (
     check_call,
     check_cancelling,
@@ -26,7 +24,6 @@ from govern.meetings.rules.planning import (
     notice_days,
     took_place,
 )
-from govern.meetings.rules.topics import check_released
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record

@@ -9,17 +9,17 @@ from flask_babel import ngettext
 
 from govern.kernel.actor import Capacity, Role
 from govern.meetings.models import Correction, Meeting
-from govern.meetings.queries.next_agenda import day_of
-from govern.meetings.queries.sheets import ItemLine
-from govern.meetings.rules.course import Participant
+from govern.meetings.queries.agenda import day_of
+from govern.meetings.queries.meetings import ItemLine
+from govern.meetings.rules.lifecycle import Participant
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_holders
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
 from govern.services.notifications.rules import Words
 from govern.tasks.queries import list_kept
-from govern.voting.votes.queries.papers import seat_holder
-from govern.voting.votes.rules.results import winners_of
+from govern.voting.votes.queries.access import seat_holder
+from govern.voting.votes.rules.decisions import winners_of
 
 Letter = Callable[[str], Words]
 """Writes the mail in the language now in force; its links open in the role that is given."""

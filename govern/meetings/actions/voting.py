@@ -8,24 +8,22 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.actions.agenda import join_vote, set_vote
-from govern.meetings.actions.outcomes import note_outcome
-from govern.meetings.actions.register import changed
+from govern.meetings.actions.agenda import join_vote, note_outcome, set_vote
+from govern.meetings.actions.attendance import changed
 from govern.meetings.models import AgendaItem
-from govern.meetings.queries.sheets import MeetingDetail, get_meeting, get_sheet
-from govern.meetings.queries.voting import people_here, who_came
-from govern.meetings.rules.voting import check_voting
+from govern.meetings.queries.attendance import people_here, who_came
+from govern.meetings.queries.meetings import MeetingDetail, get_meeting, get_meeting_detail
+from govern.meetings.rules.lifecycle import check_voting
 from govern.services.audit.actions import record
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.room_votes.actions import close_in_room, open_in_room
-from govern.voting.room_votes.queries import list_voices, list_voters
-from govern.voting.room_votes.rules import Numbers
+from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import prepare_vote
+from govern.voting.votes.actions.room import close_in_room, open_in_room
 from govern.voting.votes.models import Decision, Vote
-from govern.voting.votes.queries.life import find_call_after
-from govern.voting.votes.queries.records import get_vote
-from govern.voting.votes.rules.course import Choice, Room, VoteState, state_of
+from govern.voting.votes.queries.room import list_voices, list_voters
+from govern.voting.votes.queries.votes import find_call_after, get_vote
+from govern.voting.votes.rules.lifecycle import Choice, Room, VoteState, state_of
+from govern.voting.votes.rules.room import Numbers
 
 
 class Proposal(NamedTuple):
@@ -93,7 +91,7 @@ def close_vote(
 
     ``hands``: by key of the elector, None for no hand; or ``numbers`` alone.
     """
-    sheet = get_sheet(item.meeting_id)
+    sheet = get_meeting_detail(item.meeting_id)
     if item.vote_id is None:
         raise RuleBrokenError(_("There is no vote on this item yet."))
     vote = get_vote(item.vote_id)

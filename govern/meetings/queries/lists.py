@@ -32,13 +32,15 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, Proposal
-from govern.meetings.queries.reading import hidden_items
+from govern.meetings.queries.access import hidden_items
 from govern.meetings.rules.access import CORRECTING_ROLES, may_release
-from govern.meetings.rules.course import SOON_DAYS, Duty, MinutesState
+from govern.meetings.rules.lifecycle import CAME, SOON_DAYS, Duty, MinutesState, Presence
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.voting.votes.queries.papers import Barred, barred_for
+from govern.voting.votes.queries.access import Barred, barred_for
+
+# --- Lists of meetings, each as its reader may see it.
 
 PAGE_SIZE = 50
 
@@ -325,3 +327,32 @@ def _attends(actor: Actor) -> ColumnElement[bool]:
     if actor.capacity is Capacity.NONE:
         return false()
     return or_(_of_body(actor), _assembly)
+
+
+# --- How often a member's people came to the meetings they were invited to.
+
+
+def attendance(member_id: int, since: datetime, until: datetime) -> Select[int, int, int]:
+    """One row for others to join: (came, was invited, excused itself) over meetings that ended between two instants.
+
+    Somebody of the member is enough; it is excused where nobody came and somebody had said so.
+    """
+    came = func.max(case((Attendance.presence.in_(CAME), 1), else_=0))
+    excused = func.max(case((Attendance.presence == Presence.EXCUSED, 1), else_=0))
+    each = (
+        select(came.label("came"), excused.label("excused"))
+        .join(Meeting, Meeting.id == Attendance.meeting_id)
+        .where(
+            Attendance.member_id == member_id,
+            Meeting.cancelled_at.is_(None),
+            Meeting.ends_at >= since,
+            Meeting.ends_at < min(until, clock.now()),
+        )
+        .group_by(Meeting.id)
+        .subquery()
+    )
+    return select(
+        func.coalesce(func.sum(each.c.came), 0).label("done"),
+        func.count().label("given"),
+        func.coalesce(func.sum((1 - each.c.came) * each.c.excused), 0).label("excused"),
+    ).select_from(each)

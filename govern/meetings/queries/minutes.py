@@ -1,28 +1,46 @@
-"""What approved minutes consist of, and whether they still do."""
+"""What minutes consist of, who approves and signs them, and their earlier texts."""
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import datetime
 
 from sqlalchemy import func, select
 
 from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.errors import NotFoundError
 from govern.kernel.findings import Finding
-from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, Movement, Objection
-from govern.meetings.queries.guard import objections_of
-from govern.meetings.queries.sheets import (
-    MinutesSheet,
+from govern.meetings.models import (
+    ActionItem,
+    AgendaItem,
+    Attendance,
+    Correction,
+    Meeting,
+    MinuteVersion,
+    Movement,
+    Objection,
+)
+from govern.meetings.queries.meetings import (
+    MeetingDetail,
+    Minutes,
     Movements,
     agreed_by_item,
     attendance_of,
+    get_meeting_detail,
+    list_attendance,
     list_corrections,
     list_items,
+    objections_of,
 )
-from govern.meetings.rules.course import MinutesState, Outcome
-from govern.meetings.rules.minutes import minutes_hash
+from govern.meetings.rules.lifecycle import MinutesState, Outcome
+from govern.meetings.rules.minutes import minutes_hash, who_presided
+from govern.people.accounts.queries.terms import list_posts_of
 from govern.services.audit.queries import compare_with_entries
-from govern.voting.votes.queries.embedding import list_embedded
-from govern.voting.votes.queries.records import VoteDetail
-from govern.voting.votes.rules.course import VoteState
+from govern.services.cluster.queries import today_here
+from govern.voting.votes.queries.votes import VoteDetail, list_embedded
+from govern.voting.votes.rules.lifecycle import VoteState
+
+# --- What approved minutes consist of, and whether they still do.
 
 IN_ATTENDANCE = ("name", "organisation", "presence")
 IN_AGREED = ("task_id", "title", "owner", "due_on")
@@ -45,7 +63,7 @@ def content_of(meeting: Meeting) -> dict[str, object]:
     return _content(meeting, told, attendance, movements, list_corrections(meeting.id))
 
 
-def is_altered(found: MinutesSheet) -> bool:
+def is_altered(found: Minutes) -> bool:
     """Whether approved minutes no longer say what was approved; looks at what the page has read. No statement."""
     meeting = found.sheet.meeting
     if meeting.minutes_state is not MinutesState.APPROVED:
@@ -165,3 +183,66 @@ def check_minutes() -> Finding:
     sealed = {meeting.id: {"minutes_hash": meeting.minutes_hash} for meeting in meetings}
     faults += compare_with_entries("The approval of the minutes of meeting", sealed, "minutes.approved")
     return Finding("approved minutes", len(meetings), tuple(faults))
+
+
+# --- How minutes end: who signs them, and which meeting approves them.
+
+
+@dataclass(frozen=True, slots=True)
+class SigningCase:
+    """Minutes with the account of who signs them, None where any chair of the body may."""
+
+    sheet: MeetingDetail
+    signatory: int | None
+
+
+def get_signing(meeting_id: int) -> SigningCase:
+    """The meeting with who signs its minutes, or NotFoundError."""
+    sheet = get_meeting_detail(meeting_id)
+    return SigningCase(sheet, find_signatory(list_attendance(meeting_id)))
+
+
+def find_signatory(lines: Sequence[Attendance]) -> int | None:
+    """The account of who presided; None where nobody is noted, or that one holds no post any more."""
+    presided = who_presided(lines)
+    signs = presided is not None and presided.user_id and list_posts_of(presided.user_id, today_here())
+    return presided.user_id if presided and signs else None
+
+
+def list_deciding(meeting: Meeting) -> Sequence[Meeting]:
+    """Later meetings of the body that have begun and may approve these minutes, the last first; three at most."""
+    statement = select(Meeting).where(
+        Meeting.body_id == meeting.body_id,
+        Meeting.starts_at > meeting.starts_at,
+        Meeting.starts_at <= clock.now(),
+        Meeting.called_at.is_not(None),
+        Meeting.cancelled_at.is_(None),
+    )
+    return db.session.scalars(statement.order_by(Meeting.starts_at.desc()).limit(3)).all()
+
+
+def list_to_approve(meeting: Meeting) -> Sequence[Meeting]:
+    """Circulated minutes of earlier meetings of the body, which this one may approve; the oldest first."""
+    statement = select(Meeting).where(
+        Meeting.body_id == meeting.body_id,
+        Meeting.starts_at < meeting.starts_at,
+        Meeting.minutes_state == MinutesState.CIRCULATED,
+    )
+    return db.session.scalars(statement.order_by(Meeting.starts_at)).all()
+
+
+# --- Every text that was typed under an agenda item.
+
+
+def list_versions(item_id: int) -> Sequence[MinuteVersion]:
+    """Newest first."""
+    statement = select(MinuteVersion).where(MinuteVersion.item_id == item_id).order_by(MinuteVersion.id.desc())
+    return db.session.scalars(statement).all()
+
+
+def get_version(item_id: int, version_id: int) -> MinuteVersion:
+    """One of them, or NotFoundError."""
+    found = db.session.get(MinuteVersion, version_id)
+    if found is None or found.item_id != item_id:
+        raise NotFoundError
+    return found

@@ -4,22 +4,4 @@ from flask import Blueprint
 
 bp = Blueprint("meetings", __name__, url_prefix="/meetings")
 
-from govern.meetings.routes import (  # noqa: E402 - they hang their views on bp
-    agenda,
-    agreed,
-    calling,
-    circulating,
-    corrections,
-    ending,
-    guard,
-    lists,
-    minutes,
-    planning,
-    proposals,
-    recording,
-    register,
-    replies,
-    voting,
-    words,
-    writing,
-)
+from govern.meetings.routes import agenda, attendance, meetings, minutes, planning, voting, words, writing  # noqa: E402 - they hang their views on bp

@@ -1,26 +1,54 @@
-"""The items of an agenda, one by one."""
+"""The items of an agenda, proposals for it, and its papers."""
 
 from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
-from govern.meetings.actions import agenda
-from govern.meetings.actions.agenda import add_item, attach_vote, change_item
-from govern.meetings.forms import ItemForm, LateItemForm, VoteForm
-from govern.meetings.queries.next_agenda import is_confidential
-from govern.meetings.queries.sheets import ItemSheet, MeetingDetail, get_item_sheet, get_sheet
-from govern.meetings.queries.voting import list_free_votes
-from govern.meetings.routes import bp
-from govern.meetings.rules.access import may_manage
-from govern.meetings.rules.course import MeetingState
+from govern.kernel.errors import InputError
+from govern.meetings.actions import agenda, competition
+from govern.meetings.actions.agenda import add_item, attach_vote, change_item, propose_item
+from govern.meetings.actions.competition import release_item, take_back_objection
+from govern.meetings.forms import ItemForm, LateItemForm, ProposalForm, ReasonForm, VoteForm
+from govern.meetings.models import Proposal
+from govern.meetings.queries.agenda import (
+    ItemPlace,
+    find_item,
+    get_proposal,
+    is_confidential,
+    list_latest,
+    list_proposals,
+    lock_item,
+    reads_papers,
+    why_fixed,
+)
+from govern.meetings.queries.attendance import list_free_votes
+from govern.meetings.queries.lists import find_prepared_meeting, readable_of
+from govern.meetings.queries.meetings import (
+    ItemSheet,
+    MeetingDetail,
+    get_attendee,
+    get_item_sheet,
+    get_meeting_detail,
+    get_objection,
+)
+from govern.meetings.routes import bp, words
+from govern.meetings.rules import access
+from govern.meetings.rules.access import chairs, may_manage, may_object, may_propose, may_read, may_release, proposes_to
+from govern.meetings.rules.competition import held_words, is_own_purchase
+from govern.meetings.rules.lifecycle import MeetingState
 from govern.meetings.rules.planning import check_prepared
+from govern.people.bodies.queries import get_body_by_id, list_bodies
+from govern.people.bodies.rules import BodyKind
+from govern.services.attachments.rules import Holder
 from govern.web.access import actor, allow
-from govern.web.forms import editing, flash_message, submitted
+from govern.web.forms import accepted, attempt, editing, flash_message, prefilled, submitted
 from govern.web.pages import page
+
+# --- The items of an agenda, one by one.
 
 
 @bp.route("/<int:meeting_id>/items/new", methods=["GET", "POST"])
-@allow(may_manage, meeting=get_sheet)
+@allow(may_manage, meeting=get_meeting_detail)
 def new_item(meeting: MeetingDetail) -> Response | Redirect:
     """Add an item at the end of the agenda; in the meeting with who agreed to it."""
     late = LateItemForm() if meeting.state is MeetingState.HELD else None
@@ -91,3 +119,158 @@ def _back(agenda_item: ItemSheet) -> Redirect:
 def _with_votes(form: ItemForm, meeting: MeetingDetail, item_id: int | None = None) -> ItemForm:
     form.offer(list_free_votes(meeting.body_id, item_id))
     return form
+
+
+# --- The competition guard: items that wait for a release, the statement read out, objections.
+
+
+@bp.route("/items/<int:agenda_item_id>/release", methods=["GET", "POST"])
+@allow(may_release, agenda_item=get_item_sheet)
+def release(agenda_item: ItemSheet) -> Response | Redirect:
+    """Show why the item waits, and let it pass as it is written."""
+    form = ReasonForm()
+    if submitted(
+        form,
+        lambda: release_item(actor(), agenda_item.item, reason=form.reason.data or ""),
+        _("The item is released."),
+    ):
+        if not may_read(actor(), agenda_item):
+            return redirect(url_for(".index"), code=303)
+        return _to_item(agenda_item)
+    return page(
+        "meetings/release.html",
+        form=form,
+        meeting=agenda_item.sheet,
+        item=agenda_item.item,
+        held=held_words(agenda_item.item),
+        own=is_own_purchase(agenda_item.item),
+        words=words,
+    )
+
+
+@bp.post("/<int:meeting_id>/statement")
+@allow(may_manage, meeting=get_meeting_detail)
+def note_statement(meeting: MeetingDetail) -> Redirect:
+    """The competition statement was read out just now."""
+    competition.note_statement(actor(), meeting.meeting, read=request.form.get("read") != "no")
+    if "room" in request.form:
+        return redirect(url_for(".edit_minutes", meeting_id=meeting.id), code=303)
+    return redirect(url_for(".show", meeting_id=meeting.id, _anchor="statement"), code=303)
+
+
+@bp.post("/items/<int:agenda_item_id>/objections")
+@allow(may_object, agenda_item=get_item_sheet)
+def object_to_item(agenda_item: ItemSheet) -> Redirect:
+    """Record person, item and time; ``back`` names an objection that is taken back."""
+    back, person = (request.form.get(name, type=int) for name in ("back", "person"))
+    if back:
+        objection = get_objection(back)
+        if objection.item_id != agenda_item.item.id:
+            raise InputError(_("This objection belongs to another item."))
+        take_back_objection(actor(), objection)
+        flash_message(_("The objection is withdrawn."))
+    else:
+        line = get_attendee(person) if person else None
+        competition.object_to_item(actor(), agenda_item.item, person=line)
+        flash_message(_("The objection is recorded in the minutes."))
+    return _to_item(agenda_item)
+
+
+def _to_item(agenda_item: ItemSheet) -> Redirect:
+    anchor = f"item-{agenda_item.item.id}"
+    return redirect(url_for(".show", meeting_id=agenda_item.sheet.id, _anchor=anchor), code=303)
+
+
+# --- Items that people propose for the next meeting.
+
+
+@bp.route("/proposals", methods=["GET", "POST"])
+@allow(may_propose)
+def proposals() -> Response | Redirect:
+    """Propose an item (an address may name its ``title``); list the own ones, for the secretariat those that wait."""
+    form = _with_bodies(prefilled(ProposalForm, title=request.args.get("title")))
+
+    def act() -> None:
+        given = {"title": form.title.data or "", "purpose": form.purpose.data or ""}
+        propose_item(actor(), get_body_by_id(form.body.data), **given)
+
+    if form.validate_on_submit() and accepted(form, act):
+        if not access.may_manage(actor()):
+            flash_message(_("Your proposal was sent to the secretariat. You will get an answer by e-mail."))
+        return redirect(url_for(".proposals"), code=303)
+    return _show_proposals(form)
+
+
+@bp.post("/proposals/<int:proposal_id>/take")
+@allow(access.may_manage, proposal=get_proposal)
+def take_over(proposal: Proposal) -> Response | Redirect:
+    """Put it on the agenda that is being prepared; where there is none, lead to planning one."""
+    if proposal.answered_at is None and find_prepared_meeting(proposal.body_id) is None:
+        flash_message(_("No meeting of this body is planned. Plan one here, then add the proposal."), kind="info")
+        last = next(iter(list_latest(proposal.body_id)), None)
+        return redirect(url_for(".new", after=last.id if last else None), code=303)
+    form = ReasonForm()
+    meeting_id = attempt(form, lambda: agenda.take_over(actor(), proposal))
+    if meeting_id is None:
+        return _show_proposals(form)
+    flash_message(_("The item is on the agenda."))
+    return redirect(url_for(".show", meeting_id=meeting_id, _anchor=f"item-{proposal.item_id}"), code=303)
+
+
+@bp.post("/proposals/<int:proposal_id>/turn-down")
+@allow(access.may_manage, proposal=get_proposal)
+def turn_down(proposal: Proposal) -> Response | Redirect:
+    """It goes on no agenda."""
+    form = ReasonForm()
+    if form.validate_on_submit():
+        attempt(form, lambda: agenda.turn_down(actor(), proposal, reason=form.reason.data or ""))
+    if form.errors:
+        return _show_proposals(form, proposal.id)
+    flash_message(_("The person who proposed it gets your reason by e-mail."))
+    return redirect(url_for(".proposals"), code=303)
+
+
+def _show_proposals(form: ProposalForm | ReasonForm, declining: int | None = None) -> Response:
+    """``declining``: the proposal whose reason was refused, so that what was typed stays."""
+    may_manage = access.may_manage(actor())
+    proposing = form if isinstance(form, ProposalForm) else _with_bodies(ProposalForm(formdata=None))
+    proposals = list_proposals(user_id=None if may_manage else actor().user_id)
+    return page(
+        "meetings/proposals.html",
+        form=form,
+        proposing=proposing,
+        proposals=proposals,
+        readable=readable_of(actor(), [each.item_id for each in proposals if each.item_id is not None]),
+        bodies={body.id: body.name for body in list_bodies()},
+        declining=declining,
+        may_manage=may_manage,
+    )
+
+
+def _with_bodies(form: ProposalForm) -> ProposalForm:
+    """Bodies this person may propose items to."""
+    form.offer([(body.id, body.name) for body in list_bodies() if proposes_to(actor(), body.id, body.kind)])
+    return form
+
+
+# --- Papers of agenda items, as govern.services.attachments asks about them.
+
+
+def _href(item: ItemPlace) -> str:
+    return url_for("meetings.show", meeting_id=item.line.sheet.id, _anchor=f"item-{item.line.item.id}")
+
+
+def _readers(item: ItemPlace) -> str:
+    return "meeting" if item.line.body_kind is BodyKind.ASSEMBLY and not is_confidential(item.line.item) else "body"
+
+
+PAPERS = Holder(
+    find=find_item,
+    lock=lock_item,
+    reads=reads_papers,
+    adds=lambda actor, item: actor.is_staff or chairs(actor, item.line),
+    fixed=why_fixed,
+    name=lambda item: f"{item.line.item.position}. {item.line.item.title}",
+    href=_href,
+    readers=_readers,
+)

@@ -1,25 +1,133 @@
-"""The minutes as they read."""
+"""Read, circulate, correct, approve and sign minutes."""
 
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date, timedelta
 from typing import Any
 
-from flask import Response
+from flask import Response, make_response, redirect, request, url_for
+from flask_babel import force_locale
+from flask_babel import gettext as _
 from flask_wtf import FlaskForm
+from werkzeug.wrappers import Response as Answer
+from werkzeug.wrappers import Response as Redirect
 
-from govern.meetings.forms import AddendumForm, CorrectionForm
-from govern.meetings.queries.ending import SigningCase, find_signatory
-from govern.meetings.queries.minutes import is_altered
-from govern.meetings.queries.sheets import ItemLine, MeetingDetail, MinutesSheet, get_minutes, get_sheet
+from govern.finance.invoices.queries.billing import sender_on
+from govern.meetings.actions import minutes as minutes_actions
+from govern.meetings.forms import YES, AddendumForm, AnswerForm, CorrectionForm, ListAnswerForm
+from govern.meetings.models import Attendance
+from govern.meetings.queries.attendance import vote_of
+from govern.meetings.queries.meetings import (
+    CorrectionCase,
+    ItemLine,
+    MeetingDetail,
+    Minutes,
+    get_correction_case,
+    get_meeting,
+    get_meeting_detail,
+    get_minutes,
+    list_attendance,
+    list_item_lines,
+)
+from govern.meetings.queries.minutes import (
+    SigningCase,
+    count_unanswered,
+    find_signatory,
+    get_signing,
+    is_altered,
+    list_deciding,
+)
 from govern.meetings.routes import bp, words
+from govern.meetings.rules import minutes as minutes_rules
 from govern.meetings.rules.access import may_approve, may_ask_correction, may_manage, may_read_minutes
-from govern.meetings.rules.course import MinutesState, Outcome
-from govern.meetings.rules.ending import may_sign, who_presided
+from govern.meetings.rules.competition import sensitive_words
+from govern.meetings.rules.lifecycle import CAME, MinutesState, Outcome
+from govern.meetings.rules.minutes import (
+    CHANGED_SINCE,
+    Doubt,
+    Hint,
+    Listed,
+    Told,
+    find_hints,
+    last_day_for_corrections,
+    may_sign,
+    text_mark,
+    who_presided,
+)
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.tasks import rules as task_rules
+from govern.voting.votes.queries.room import Voter, list_voters
+from govern.web import formats
 from govern.web.access import actor, allow
+from govern.web.documents import render_document, render_print
+from govern.web.forms import PlainForm, attempt, flash_message, prefilled, submitted
 from govern.web.pages import page
+from govern.web.pdf import Document
+
+# --- Contradictions in minutes, in words: shown to the secretariat before they are circulated.
+
+BEFORE = timedelta(hours=1)
+
+
+def hints_of(sheet: MeetingDetail, lines: Sequence[ItemLine], people: Sequence[Attendance]) -> list[str]:
+    """What does not fit together, each with what to look at."""
+    presided = who_presided(people)
+    listed = [Listed(one.name, vote_of(sheet.body_kind, one), one.presence in CAME, one is presided) for one in people]
+    voters = list_voters([line.vote.vote.id for line in lines if line.vote is not None and _held_there(sheet, line)])
+    items = [
+        Told(line.item.position, line.item.minute, [task.due_on for task in line.agreed], _roll(line, voters))
+        for line in lines
+    ]
+    return [*(_said(hint) for hint in find_hints(listed, items)), *_spoken_of(lines)]
+
+
+def _spoken_of(lines: Sequence[ItemLine]) -> list[str]:
+    """What competitors may not settle among themselves, unless the item was released for it."""
+    found = {line.item.position: sensitive_words(line.item.minute) for line in lines if line.item.released_at is None}
+    return [
+        _("Item %(item)s mentions: %(words)s. Competitors must decide this alone.", item=item, words=", ".join(words))
+        for item, words in found.items()
+        if words
+    ]
+
+
+def _held_there(sheet: MeetingDetail, line: ItemLine) -> bool:
+    """A vote on the members' own pages while they met. One held in the room has counted who was there itself."""
+    vote = line.vote.vote if line.vote is not None else None
+    if vote is None or vote.room is not None or vote.opens_at is None:
+        return False
+    return sheet.meeting.starts_at - BEFORE <= vote.opens_at <= (sheet.meeting.ended_at or sheet.meeting.ends_at)
+
+
+def _roll(line: ItemLine, voters: Sequence[Voter]) -> dict[int, tuple[str, bool]]:
+    key = line.item.vote_id
+    return {voter.key: (voter.label, voter.took_part) for voter in voters if voter.vote_id == key}
+
+
+def _said(hint: Hint) -> str:
+    item: dict[str, object] = {"item": hint.item, "who": hint.who}
+    match hint.doubt:
+        case Doubt.SILENT:
+            return str(_("Item %(item)s: present but did not vote: %(who)s.", **item))
+        case Doubt.VOTED_AWAY:
+            return str(_("Item %(item)s: %(who)s voted but is recorded as absent.", **item))
+        case Doubt.NAMED_AWAY:
+            return str(_("Item %(item)s mentions %(who)s, who is recorded as absent.", **item))
+        case Doubt.OTHER_DAY:
+            day = formats.current().day(date.fromisoformat(hint.who))
+            return str(
+                _("Item %(item)s mentions %(day)s, but its tasks are due on other days.", item=hint.item, day=day)
+            )
+        case Doubt.NO_CHAIR:
+            return str(_("No chair is recorded. Press the name of the person who chaired the meeting."))
+
+
+# --- The minutes as they read.
 
 
 @bp.get("/<int:meeting_id>/minutes")
-@allow(may_read_minutes, meeting=get_sheet)
+@allow(may_read_minutes, meeting=get_meeting_detail)
 def minutes(meeting: MeetingDetail) -> Response:
     """The minutes as a document, with the corrections asked for."""
     return show_minutes(meeting)
@@ -28,7 +136,7 @@ def minutes(meeting: MeetingDetail) -> Response:
 def show_minutes(meeting: MeetingDetail, form: FlaskForm | None = None) -> Response:
     """The minutes' page; ``form``: a correction or an addendum that was refused, so that what was typed stays."""
     window, told = words.window_of(meeting), document_of(meeting)
-    found: MinutesSheet = told["minutes"]
+    found: Minutes = told["minutes"]
     running = meeting.minutes_state is MinutesState.CIRCULATED and window is not None and not window.over
     asking = form if isinstance(form, CorrectionForm) else CorrectionForm(formdata=None)
     asking.offer([(line.item.id, f"{line.item.position}. {line.title}") for line in found.lines if not line.hidden])
@@ -76,10 +184,185 @@ def _ballot_of(meeting: MeetingDetail, line: ItemLine) -> words.Ballot | None:
     return None if moved_on else words.ballot_of(line)
 
 
-def _may_sign(found: MinutesSheet) -> bool:
+def _may_sign(found: Minutes) -> bool:
     """Only for a chair that did not preside do we look whether who did still can."""
     presided = who_presided(found.attendance)
     if presided is not None and presided.user_id == actor().user_id:
         return True
     case = SigningCase(found.sheet, None)
     return may_sign(actor(), case) and find_signatory(found.attendance) is None
+
+
+# --- Sending the minutes out: what everybody will read, and what in it does not fit together, are shown first.
+
+
+@bp.route("/<int:meeting_id>/circulate", methods=["GET", "POST"])
+@allow(may_manage, meeting=get_meeting_detail)
+def circulate(meeting: MeetingDetail) -> Response | Redirect:
+    """Show the minutes as they will go out, and send them to the people of the body."""
+    form = FlaskForm()
+    if submitted(
+        form,
+        lambda: minutes_actions.circulate(actor(), meeting.meeting),
+        _("The minutes are circulated. Corrections are possible for ten days."),
+    ):
+        return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
+    told = document_of(meeting)
+    found = told["minutes"]
+    return page(
+        "meetings/circulate.html",
+        form=form,
+        until=last_day_for_corrections(today_here()),
+        hints=hints_of(meeting, found.lines, found.attendance) if meeting.minutes_state == MinutesState.DRAFT else [],
+        words=words,
+        **told,
+    )
+
+
+# --- Corrections: asked for by people of the body, answered by the secretariat.
+
+
+@bp.post("/<int:meeting_id>/corrections")
+@allow(may_ask_correction, meeting=get_meeting_detail)
+def ask_correction(meeting: MeetingDetail) -> Response | Redirect:
+    """Ask for a correction to the circulated minutes."""
+    lines = list_item_lines(actor(), meeting.id)
+    form, items = CorrectionForm(), {line.item.id: line.item for line in lines if not line.hidden}
+    form.offer([(item.id, item.title) for item in items.values()])
+    if form.validate_on_submit():
+        item = items.get(form.item.data)
+        attempt(
+            form, lambda: minutes_actions.ask_correction(actor(), meeting.meeting, text=form.text.data or "", item=item)
+        )
+    if form.errors:
+        return show_minutes(meeting, form)
+    flash_message(_("Your correction was sent to the secretariat. You will find the answer on this page."))
+    return redirect(url_for(".minutes", meeting_id=meeting.id, _anchor="corrections"), code=303)
+
+
+@bp.route("/corrections/<int:correction_id>/answer", methods=["GET", "POST"])
+@allow(may_manage, correction=get_correction_case)
+def answer_correction(correction: CorrectionCase) -> Response | Redirect:
+    """Take the correction over, or refuse it with the reason."""
+    form = _answer_form(correction)
+
+    def act() -> None:
+        minutes_actions.answer_correction(
+            actor(),
+            correction.correction,
+            accepted=form.accepted.data == YES,
+            answer=form.answer.data or "",
+            new_text=form.new_text.data or "",
+            written_on=form.written_on.data or "",
+            change=form.change if isinstance(form, ListAnswerForm) else None,
+        )
+
+    if submitted(form, act, _("The correction is answered. The person who asked gets an e-mail.")):
+        return redirect(url_for(".minutes", meeting_id=correction.sheet.id, _anchor="corrections"), code=303)
+    return _show_answer(correction, form)
+
+
+def _answer_form(case: CorrectionCase) -> AnswerForm:
+    if case.item is not None:
+        text = case.item.minute
+        return prefilled(AnswerForm, new_text=text, written_on=text_mark(text))
+    form = ListAnswerForm()
+    form.offer(list_attendance(case.sheet.id))
+    return form
+
+
+def _show_answer(case: CorrectionCase, form: AnswerForm) -> Response:
+    """A refused answer stands beside the present text, and may now replace that one."""
+    if case.item is not None and form.written_on.data != text_mark(case.item.minute):
+        form.written_on.data = text_mark(case.item.minute)
+        form.form_errors = [*(told for told in form.form_errors if told != CHANGED_SINCE), CHANGED_SINCE]
+    return page("meetings/answer.html", form=form, case=case, meeting=case.sheet)
+
+
+# --- The end of minutes: approved, signed, on paper, added to.
+
+TEMPLATE = "meetings/paper.html"
+
+
+@bp.get("/<int:meeting_id>/approve")
+@allow(may_approve, meeting=get_meeting_detail)
+def ask_approve(meeting: MeetingDetail) -> Response:
+    """What approving means, before it is done."""
+    return _ask_approve(meeting, PlainForm())
+
+
+@bp.post("/<int:meeting_id>/approve")
+@allow(may_approve, meeting=get_meeting_detail)
+def approve(meeting: MeetingDetail) -> Answer:
+    """Fix the minutes for good: by silence, or because the meeting ``decided_in`` approved them."""
+    form, key = PlainForm(), request.form.get("decided_in", type=int)
+    decided_in = get_meeting(key) if key else None
+    if form.validate_on_submit():
+        attempt(form, lambda: minutes_actions.approve(actor(), meeting.meeting, decided_in=decided_in))
+    if form.errors:
+        return _ask_approve(meeting, form)
+    told = _("The minutes are approved and can no longer be changed.")
+    back = url_for(".minutes", meeting_id=meeting.id)
+    if decided_in is None or decided_in.minutes_state is not MinutesState.DRAFT or not may_manage(actor()):
+        flash_message(told)
+        return redirect(back, code=303)
+    flash_message(told, href=back, href_text=_("Read them"))
+    return redirect(url_for(".edit_minutes", meeting_id=decided_in.id), code=303)
+
+
+@bp.post("/<int:meeting_id>/signature")
+@allow(minutes_rules.may_sign, meeting=get_signing)
+def sign(meeting: SigningCase) -> Answer:
+    """Put one's name under the minutes of the meeting one presided over."""
+    minutes_actions.sign(actor(), meeting.sheet.meeting)
+    flash_message(_("You signed the minutes."))
+    return redirect(url_for(".minutes", meeting_id=meeting.sheet.id), code=303)
+
+
+@bp.post("/<int:meeting_id>/addenda")
+@allow(may_approve, meeting=get_meeting_detail)
+def add_to_minutes(meeting: MeetingDetail) -> Answer:
+    """Write down beside the sealed minutes what they lack."""
+    form = AddendumForm()
+    if form.validate_on_submit():
+        attempt(form, lambda: minutes_actions.add_to_minutes(actor(), meeting.meeting, form.text.data or ""))
+    if form.errors:
+        return show_minutes(meeting, form)
+    flash_message(_("Your addition is saved below the minutes."))
+    return redirect(url_for(".minutes", meeting_id=meeting.id, _anchor="addenda"), code=303)
+
+
+@bp.get("/<int:meeting_id>/minutes/print")
+@allow(may_read_minutes, meeting=get_meeting_detail)
+def print_minutes(meeting: MeetingDetail) -> Response:
+    """The minutes as a document to be printed, at every stage."""
+    return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **_on_paper(meeting)))
+
+
+@bp.get("/<int:meeting_id>/minutes.pdf")
+@allow(may_read_minutes, meeting=get_meeting_detail)
+def minutes_pdf(meeting: MeetingDetail) -> Answer:
+    """The same as PDF."""
+    instead = url_for(".print_minutes", meeting_id=meeting.id)
+    return send_pdf(Document(render_document(TEMPLATE, **_on_paper(meeting))), f"minutes-{meeting.id}", instead)
+
+
+def _on_paper(meeting: MeetingDetail) -> dict[str, Any]:
+    language = get_cluster().locale
+    with force_locale(language):
+        return document_of(meeting) | {
+            "sender": replace(sender_on(today_here()), iban=""),
+            "language": language,
+            "on_paper": True,
+        }
+
+
+def _ask_approve(meeting: MeetingDetail, form: FlaskForm) -> Response:
+    return page(
+        "meetings/approve.html",
+        form=form,
+        meeting=meeting,
+        window=words.window_of(meeting),
+        unanswered=count_unanswered(meeting.id),
+        deciding=list_deciding(meeting.meeting),
+    )

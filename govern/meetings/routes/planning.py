@@ -1,6 +1,6 @@
-"""Planning a meeting with its whole agenda on one page, also as the next one after a meeting that was."""
+"""Plan, call, move and cancel a meeting, or record one that was held."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import timedelta
 from typing import Any
 
@@ -10,25 +10,32 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
+from govern.database import start_writing
 from govern.kernel import clock
-from govern.meetings.actions.agenda import change_meeting, plan_meeting
-from govern.meetings.actions.calling import move_meeting
-from govern.meetings.actions.writing import agenda_mark, carry_over, write_agenda
-from govern.meetings.forms import KINDS, MeetingForm
+from govern.meetings.actions import minutes
+from govern.meetings.actions.agenda import agenda_mark, carry_over, change_meeting, plan_meeting, write_agenda
+from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_meeting
+from govern.meetings.forms import KINDS, CallForm, MeetingForm, ReasonForm, RecordForm
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.next_agenda import first_items, list_latest
-from govern.meetings.queries.sheets import MeetingDetail, get_meeting, get_sheet, list_items
+from govern.meetings.queries.agenda import first_items, list_latest
+from govern.meetings.queries.attendance import list_participants
+from govern.meetings.queries.meetings import MeetingDetail, get_meeting, get_meeting_detail, list_items
 from govern.meetings.routes import bp
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.agenda_text import ItemText, agenda_text, read_agenda
-from govern.meetings.rules.course import ItemKind, MeetingState, Mode, state_of
-from govern.meetings.rules.next_meeting import next_day, next_title
-from govern.meetings.rules.planning import NOTICE_DAYS, check_prepared
+from govern.meetings.rules.competition import held_words
+from govern.meetings.rules.lifecycle import ItemKind, MeetingState, Mode, Participant, state_of
+from govern.meetings.rules.planning import NOTICE_DAYS, check_prepared, next_day, next_title, notice_days
 from govern.people.bodies.queries import get_body_by_id, list_bodies
+from govern.services.attachments.forms import uploads
+from govern.services.attachments.rules import MOST_AT_ONCE
 from govern.services.cluster.queries import translated_for
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, flash_message
+from govern.web.forms import accepted, attempt, flash_message, submitted, text_value
 from govern.web.pages import page
+from govern.web.transaction import reads_first, take_files
+
+# --- Planning a meeting with its whole agenda on one page, also as the next one after a meeting that was.
 
 
 @bp.get("/new")
@@ -36,7 +43,7 @@ from govern.web.pages import page
 def new() -> Response:
     """A form for a meeting; ``after`` names the one it follows, which then fills it in."""
     after = request.args.get("after", type=int)
-    last = get_sheet(after) if after else None
+    last = get_meeting_detail(after) if after else None
     latest = list_latest(last.body_id) if last else ()
     form = _with_bodies(MeetingForm(data=_next(last, latest) if last else None))
     waiting = next((one for one in latest if state_of(one, clock.now()) is MeetingState.PREPARED), None)
@@ -55,7 +62,7 @@ def create() -> Response | Redirect:
 
 
 @bp.get("/<int:meeting_id>/edit")
-@allow(may_manage, meeting=get_sheet)
+@allow(may_manage, meeting=get_meeting_detail)
 def edit(meeting: MeetingDetail) -> Response:
     """The form with what is planned."""
     if meeting.state is not MeetingState.CALLED:
@@ -70,7 +77,7 @@ def _stored(meeting: MeetingDetail) -> MeetingForm:
 
 
 @bp.post("/<int:meeting_id>/edit")
-@allow(may_manage, meeting=get_sheet)
+@allow(may_manage, meeting=get_meeting_detail)
 def update(meeting: MeetingDetail) -> Response | Redirect:
     """Another title, time, place or agenda; once it is called everybody invited is told of another time or place."""
     form, moves = _with_bodies(MeetingForm(data={"body": meeting.body_id})), meeting.state is MeetingState.CALLED
@@ -160,3 +167,121 @@ def _kept(meeting: Meeting) -> dict[str, object]:
 def _with_bodies(form: MeetingForm) -> MeetingForm:
     form.offer([(body.id, body.name) for body in list_bodies()])
     return form
+
+
+# --- Calling and cancelling a meeting, circulating its minutes: the steps that are checked first.
+
+
+@bp.route("/<int:meeting_id>/call", methods=["GET", "POST"])
+@allow(may_manage, meeting=get_meeting_detail)
+def call(meeting: MeetingDetail) -> Response | Redirect:
+    """Show who gets the notice and how much notice it gives; then fix the agenda and send it."""
+    form = CallForm()
+    if not form.is_submitted():
+        check_prepared(meeting.state)
+    if submitted(
+        form,
+        lambda: call_meeting(actor(), meeting.meeting, short_notice=form.short_notice.data or ""),
+        _("The meeting is called. Everybody invited gets the notice."),
+    ):
+        return redirect(url_for(".show", meeting_id=meeting.id), code=303)
+    zone = current_user.cluster.zone
+    today, meets_on = clock.today(zone), clock.local_day(meeting.meeting.starts_at, zone)
+    given, asked = notice_days(meeting.body_kind, today, meets_on)
+    items = list_items(meeting.id)
+    participants = list_participants(actor(), get_body_by_id(meeting.body_id), max(today, meets_on))
+    return page(
+        "meetings/call.html",
+        form=form,
+        meeting=meeting,
+        given=given,
+        asked=asked,
+        items=items,
+        participants=participants,
+        faults=list(_faults(meeting, items, participants)),
+    )
+
+
+@bp.route("/<int:meeting_id>/cancel", methods=["GET", "POST"])
+@allow(may_manage, meeting=get_meeting_detail)
+def cancel(meeting: MeetingDetail) -> Response | Redirect:
+    """Cancel a meeting."""
+    form = ReasonForm()
+    if submitted(
+        form,
+        lambda: cancel_meeting(actor(), meeting.meeting, reason=form.reason.data or ""),
+        _("The meeting is cancelled."),
+    ):
+        return redirect(url_for(".show", meeting_id=meeting.id), code=303)
+    return page("meetings/cancel.html", form=form, meeting=meeting)
+
+
+def _faults(
+    meeting: MeetingDetail, items: Sequence[AgendaItem], participants: Sequence[Participant]
+) -> Iterator[tuple[str, str]]:
+    """What has to be done before the notice, and where."""
+    if not items:
+        yield _("The agenda is empty. Add an item."), url_for(".new_item", meeting_id=meeting.id)
+    for item in items:
+        if not item.purpose.strip():
+            text = _("Say what item %(number)s is for.", number=item.position)
+            yield text, url_for(".edit_item", agenda_item_id=item.id)
+        if held_words(item):
+            text = _("Item %(number)s needs a release.", number=item.position)
+            yield text, url_for(".release", agenda_item_id=item.id)
+    if not participants:
+        text = _("Nobody can be invited yet: nobody belongs to this body, or has accepted the invitation.")
+        yield text, url_for("bodies.show", body_id=meeting.body_id)
+
+
+# --- A meeting that was held already, entered with its minutes.
+
+
+@bp.url_value_preprocessor
+def take_more(endpoint: str | None, _values: dict[str, Any] | None) -> None:
+    """Old minutes are often scanned; said here, before anything reads the body."""
+    if endpoint == "meetings.record_held":
+        take_files(MOST_AT_ONCE)
+
+
+@bp.get("/record")
+@allow(may_manage)
+def ask_record() -> Response:
+    """When it was, who came, and its minutes."""
+    return _ask(RecordForm())
+
+
+@bp.post("/record")
+@allow(may_manage)
+@reads_first
+def record_held() -> Response | Redirect:
+    """Enter the meeting; nobody is told."""
+    form = RecordForm()
+    form.offer([(body.id, body.name) for body in list_bodies()])
+    if form.validate_on_submit() and (made := attempt(form, lambda: _record(form))):
+        flash_message(_("The meeting is recorded."))
+        return redirect(url_for(".minutes", meeting_id=made.id), code=303)
+    return _ask(form)
+
+
+def _record(form: RecordForm) -> Meeting:
+    starts_at, ends_at = form.period(current_user.cluster.zone)
+    files = uploads(form.files.data or [])
+    start_writing()
+    return minutes.record_held(
+        actor(),
+        get_body_by_id(form.body.data),
+        title=text_value(form.title),
+        starts_at=starts_at,
+        ends_at=ends_at,
+        place=text_value(form.place),
+        people=form.names(),
+        text=text_value(form.text),
+        approved=bool(form.approved.data),
+        files=files,
+    )
+
+
+def _ask(form: RecordForm) -> Response:
+    form.offer([(body.id, body.name) for body in list_bodies()])
+    return page("meetings/record.html", form=form)

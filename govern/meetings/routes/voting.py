@@ -9,18 +9,18 @@ from govern.kernel import clock
 from govern.meetings.actions import voting
 from govern.meetings.forms import HandsForm, MotionForm, NumbersForm, hands_form
 from govern.meetings.models import AgendaItem
-from govern.meetings.queries.sheets import ItemLine, ItemSheet, get_item_line, get_item_sheet
-from govern.meetings.queries.voting import people_here, rules_of
+from govern.meetings.queries.attendance import people_here, rules_of
+from govern.meetings.queries.meetings import ItemLine, ItemSheet, get_item_line, get_item_sheet
 from govern.meetings.routes import bp, words
 from govern.meetings.rules.access import may_manage
-from govern.meetings.rules.voting import runs
+from govern.meetings.rules.lifecycle import runs
 from govern.voting.bylaws.queries import get_profile
-from govern.voting.room_votes.queries import Voice, list_voices
-from govern.voting.room_votes.rules import counts_heads
 from govern.voting.votes.forms import RecusingForm
-from govern.voting.votes.queries.records import VoteDetail, get_sheet
-from govern.voting.votes.queries.recusals import get_recusals
-from govern.voting.votes.rules.course import Room, VoteState
+from govern.voting.votes.queries.roll import get_recusals
+from govern.voting.votes.queries.room import Voice, list_voices
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
+from govern.voting.votes.rules.lifecycle import Room, VoteState
+from govern.voting.votes.rules.room import counts_heads
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page, wants_fragment
@@ -146,7 +146,7 @@ def _vote_of(agenda_item: ItemSheet) -> VoteDetail | None:
 def _alive(line: ItemLine) -> VoteDetail | None:
     """The next call where there is one to open."""
     if line.notes.further:
-        return get_sheet(line.notes.further)
+        return get_vote_detail(line.notes.further)
     return None if line.vote is None or line.vote.state is VoteState.WITHDRAWN else line.vote
 
 
@@ -170,6 +170,6 @@ def _motion_form(agenda_item: ItemSheet) -> MotionForm:
 def _recused_before(item: AgendaItem) -> str:
     """Who was recused from a vote on the item that was withdrawn, as lines of the form: one of them may be why."""
     earlier = item.vote_id or item.earlier_vote_id
-    if earlier is None or get_sheet(earlier).state is not VoteState.WITHDRAWN:
+    if earlier is None or get_vote_detail(earlier).state is not VoteState.WITHDRAWN:
         return ""
     return "\n".join(f"{each.label}: {each.ground}" for each in get_recusals(earlier).proposals)

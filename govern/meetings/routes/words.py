@@ -19,12 +19,13 @@ from govern.counting.parameters import COLLEGE
 from govern.kernel import clock
 from govern.meetings.forms import KINDS, MODES
 from govern.meetings.models import Attendance, Meeting, Movement
-from govern.meetings.queries.next_agenda import is_about_tasks, list_followed_up
-from govern.meetings.queries.register import Person, vote_of
-from govern.meetings.queries.sheets import ItemLine, MeetingDetail, MinutesSheet
-from govern.meetings.rules import quorum
+from govern.meetings.queries.agenda import is_about_tasks, list_followed_up
+from govern.meetings.queries.attendance import Person, vote_of
+from govern.meetings.queries.meetings import ItemLine, MeetingDetail, Minutes
+from govern.meetings.rules import lifecycle
 from govern.meetings.rules.access import may_manage
-from govern.meetings.rules.course import (
+from govern.meetings.rules.competition import held_words, is_own_purchase
+from govern.meetings.rules.lifecycle import (
     CAME,
     PRESENCES,
     Answer,
@@ -34,16 +35,16 @@ from govern.meetings.rules.course import (
     MeetingState,
     MinutesState,
     Presence,
+    lasts,
+    runs,
     state_of,
 )
-from govern.meetings.rules.topics import held_words, is_own_purchase
-from govern.meetings.rules.voting import lasts, runs
 from govern.voting.bylaws.rules.roll import BY_WEIGHT
-from govern.voting.votes.queries.records import VoteDetail
+from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes import words as vote_words
 from govern.voting.votes.rules.access import may_see
-from govern.voting.votes.rules.course import VoteKind, VoteState
-from govern.voting.votes.rules.results import read_motion_result
+from govern.voting.votes.rules.decisions import read_motion_result
+from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
 from govern.web import formats
 from govern.web.access import actor
 
@@ -82,7 +83,7 @@ def presses(person: Person) -> list[tuple[Mark, str]]:
     return [(mark, str(MARKS[mark])) for mark in (Mark.HERE, Mark.ONLINE)]
 
 
-def here_words(needed: quorum.Needed) -> str:
+def here_words(needed: lifecycle.Needed) -> str:
     """Who is in the room, and how many it takes."""
     here = _("%(here)s of %(all)s present", here=needed.here, all=needed.entitled)
     if needed.unit == BY_WEIGHT:
@@ -118,7 +119,7 @@ TOLD = {
 
 def expected_of(sheet: MeetingDetail) -> tuple[str, bool] | None:
     """ "4 of 9 said yes, 5 needed", and whether that is enough; None unless the meeting is called."""
-    needed = next(iter(quorum.stored(sheet.meeting.expected)), None)
+    needed = next(iter(lifecycle.stored(sheet.meeting.expected)), None)
     if needed is None or sheet.state is not MeetingState.CALLED:
         return None
     said = _("%(here)s of %(entitled)s said yes", here=needed.here, entitled=needed.entitled)
@@ -273,7 +274,7 @@ LATE = timedelta(minutes=10)
 """Who came within these was there from the beginning."""
 
 
-def moves(found: MinutesSheet) -> list[tuple[str, str]]:
+def moves(found: Minutes) -> list[tuple[str, str]]:
     """(name, what it did when) of everybody who came late or left while the meeting ran."""
     meeting, told = found.sheet.meeting, []
     for line in found.attendance:

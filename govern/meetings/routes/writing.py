@@ -8,31 +8,37 @@ from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Redirect
 
 from govern.kernel import clock
-from govern.meetings.actions import minutes, minuting, outcomes
-from govern.meetings.actions.minuting import keep_text
+from govern.meetings.actions import agenda, minutes
+from govern.meetings.actions.minutes import change_agreed, keep_text, take_out
 from govern.meetings.forms import MinuteForm
-from govern.meetings.queries.ending import list_to_approve
-from govern.meetings.queries.sheets import (
+from govern.meetings.models import ActionItem
+from govern.meetings.queries.meetings import (
+    AgreedCase,
     ItemLine,
     ItemSheet,
     MeetingDetail,
+    get_agreed,
     get_item_line,
     get_item_sheet,
     get_meeting,
-    get_sheet,
+    get_meeting_detail,
     list_item_lines,
 )
-from govern.meetings.queries.versions import get_version, list_versions
-from govern.meetings.routes import bp, register, words
+from govern.meetings.queries.minutes import get_version, list_to_approve, list_versions
+from govern.meetings.routes import attendance, bp, words
 from govern.meetings.rules.access import may_manage
-from govern.meetings.rules.course import MinutesState, Outcome
-from govern.meetings.rules.minutes import check_room, join_texts, text_mark
+from govern.meetings.rules.lifecycle import MinutesState, Outcome
+from govern.meetings.rules.minutes import check_room, check_tasks, join_texts, text_mark
 from govern.services.cluster.queries import today_here
 from govern.tasks import queries as tasks
-from govern.tasks.forms import TaskForm
+from govern.tasks.forms import TaskForm, key_of
+from govern.tasks.queries import get_task, list_other_owners, list_owners, name_of
+from govern.tasks.rules import owner_of
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message
+from govern.web.forms import attempt, editing, flash_message, submitted
 from govern.web.pages import page, wants_fragment
+
+# --- The secretary's one screen: every item with its minutes, votes and tasks, beside the register of presence.
 
 Owners = list[tuple[int | str, str]]
 
@@ -51,7 +57,7 @@ class ItemForms(NamedTuple):
 
 
 @bp.get("/<int:meeting_id>/minutes/edit")
-@allow(may_manage, meeting=get_sheet)
+@allow(may_manage, meeting=get_meeting_detail)
 def edit_minutes(meeting: MeetingDetail) -> Response:
     """All items on one screen, each with its minutes and its tasks, and who is in the room."""
     return _write(meeting)
@@ -93,7 +99,7 @@ def assign_task(agenda_item: ItemSheet) -> Response | Redirect:
 def note_outcome(agenda_item: ItemSheet) -> Redirect:
     """The meeting did not reach the item, or did so after all (without ``outcome``)."""
     reached = request.form.get("outcome") != Outcome.NOT_REACHED
-    outcomes.note_outcome(actor(), agenda_item.item, None if reached else Outcome.NOT_REACHED)
+    agenda.note_outcome(actor(), agenda_item.item, None if reached else Outcome.NOT_REACHED)
     return _back(agenda_item)
 
 
@@ -115,7 +121,7 @@ def versions(agenda_item: ItemSheet) -> Response:
 def take_back(agenda_item: ItemSheet) -> Redirect:
     """Put an earlier text in the place of the one that stands, which is kept in its turn."""
     version = get_version(agenda_item.item.id, request.form.get("version", type=int) or 0)
-    minuting.write_minute(actor(), agenda_item.item, version.text)
+    minutes.write_minute(actor(), agenda_item.item, version.text)
     flash_message(_("The earlier text is restored. The other one is saved under “Earlier texts”."))
     return _back(agenda_item)
 
@@ -153,7 +159,7 @@ def _store(agenda_item: ItemSheet, form: MinuteForm) -> None:
     seen = None if form.over.data and form.over.data == text_mark(item.minute) else form.seen.data or None
     if form.join.data and item.minute not in text:
         text, seen = join_texts(item.minute, text), None
-    attempt(form, lambda: minuting.write_minute(actor(), item, text, seen=seen))
+    attempt(form, lambda: minutes.write_minute(actor(), item, text, seen=seen))
     if form.form_errors:
         keep_text(actor(), item, text)
         writes = get_meeting(item.meeting_id).minutes_state is MinutesState.DRAFT
@@ -197,7 +203,7 @@ def _write(meeting: MeetingDetail, tried: ItemForms | None = None, item_id: int 
         blocks=[_context(line, owners, tried if line.item.id == item_id else None) for line in lines],
         words=words,
         to_approve=list_to_approve(meeting.meeting),
-        **register.context(meeting),
+        **attendance.context(meeting),
     )
 
 
@@ -218,3 +224,48 @@ def _written(agenda_item: ItemSheet, forms: ItemForms, said: str) -> Response | 
         return _write(agenda_item.sheet, forms, agenda_item.item.id)
     flash_message(said)
     return _back(agenda_item)
+
+
+# --- What was agreed under an item, put right.
+
+
+@bp.route("/agreed/<int:agreed_id>/edit", methods=["GET", "POST"])
+@allow(may_manage, agreed=get_agreed)
+def edit_agreed(agreed: AgreedCase) -> Response | Redirect:
+    """Correct title, owner and day as they were minuted, and the task with them."""
+    form = _agreed_form(agreed.line)
+
+    def act() -> None:
+        given: dict[str, Any] = {"title": form.title.data, "owner": form.chosen, "due_on": form.due_on.data}
+        change_agreed(actor(), agreed.line, **given)
+
+    if submitted(form, act, _("The minutes and the task are changed.")):
+        return _back_to_agreed(agreed)
+    check_tasks(agreed.sheet.state, agreed.sheet.minutes_state)
+    return page("meetings/edit_agreed.html", form=form, agreed=agreed, meeting=agreed.sheet)
+
+
+@bp.post("/agreed/<int:agreed_id>/remove")
+@allow(may_manage, agreed=get_agreed)
+def remove_agreed(agreed: AgreedCase) -> Redirect:
+    """It was entered by mistake."""
+    take_out(actor(), agreed.line)
+    flash_message(_("The task is removed from the minutes and cancelled."))
+    return _back_to_agreed(agreed)
+
+
+def _agreed_form(line: ActionItem) -> TaskForm:
+    """What stands. Whoever has the task stays among the owners, also when it can be given no other one today."""
+    has = owner_of(get_task(line.task_id))
+    owners = {"0": ""} | {str(key): name for key, name in (*list_owners(today_here()), *list_other_owners())}
+    owners |= {key_of(has): name_of(has)}
+    owner = next((key for key, name in owners.items() if name == line.owner), key_of(has))
+    del owners["0"]
+    form = editing(TaskForm, title=line.title, due_on=line.due_on, owner=owner)
+    form.offer(list(owners.items()))
+    return form
+
+
+def _back_to_agreed(agreed: AgreedCase) -> Redirect:
+    anchor = f"item-{agreed.item.id}"
+    return redirect(url_for(".edit_minutes", meeting_id=agreed.sheet.id, _anchor=anchor), code=303)

@@ -3,7 +3,7 @@
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotAllowedError
 from govern.kernel.messages import gettext as _
-from govern.meetings.rules.course import Head, MinutesState
+from govern.meetings.rules.lifecycle import Head, MinutesState
 from govern.people.bodies.rules import BodyKind
 from govern.voting.votes.rules.access import belongs_to
 

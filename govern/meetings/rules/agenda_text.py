@@ -7,7 +7,7 @@ from itertools import pairwise
 from textwrap import dedent
 from typing import Protocol
 
-from govern.meetings.rules.course import ItemKind
+from govern.meetings.rules.lifecycle import ItemKind
 
 Kinds = Mapping[str, ItemKind]
 """Words for the kinds of items, in small letters: "decision", "zur information"."""

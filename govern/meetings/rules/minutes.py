@@ -1,17 +1,34 @@
-"""What minutes need before they are circulated, corrected and approved."""
+"""What minutes need before they are circulated, corrected, approved and signed. Pure."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from enum import StrEnum
 from itertools import takewhile
-from typing import Protocol
+from typing import NamedTuple, Protocol, TypeVar
 
+from babel import Locale
+
+from govern.kernel.actor import Actor
 from govern.kernel.canonical import digest, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.rules.course import Acts, MeetingState, MinutesState, Outcome, Presence, state_of
-from govern.meetings.rules.voting import Running
+from govern.meetings.rules.access import chairs
+from govern.meetings.rules.lifecycle import (
+    CAME,
+    Acts,
+    Duty,
+    Head,
+    MeetingState,
+    MinutesState,
+    Outcome,
+    Presence,
+    Running,
+    state_of,
+)
+
+# --- What minutes need before they are circulated, corrected and approved.
 
 FORMAT = "govern-minutes/1"
 ARRIVING = timedelta(hours=1)
@@ -245,3 +262,196 @@ def text_mark(text: str) -> str:
 def minutes_hash(content: Mapping[str, object]) -> str:
     """Hash of the canonical content of the minutes."""
     return digest({"format": FORMAT, **content})
+
+
+# --- How minutes end: who signs them, and what may still be said afterwards.
+
+
+class Attended(Protocol):
+    """What of a line of the attendance list says who presided."""
+
+    @property
+    def duty(self) -> Duty | None:
+        """What the person did in the meeting beside attending."""
+
+    @property
+    def seat_id(self) -> int | None:
+        """The seat it holds."""
+
+    @property
+    def user_id(self) -> int | None:
+        """The person's account."""
+
+    @property
+    def presence(self) -> Presence:
+        """How it attended."""
+
+
+Line = TypeVar("Line", bound=Attended)
+
+
+class Held(Protocol):
+    """When which body met."""
+
+    @property
+    def body_id(self) -> int:
+        """The body."""
+
+    @property
+    def starts_at(self) -> datetime:
+        """When it starts."""
+
+
+class Signing(Protocol):
+    """A meeting with the account of who presided over it, None where nobody is noted."""
+
+    @property
+    def sheet(self) -> Head:
+        """The meeting."""
+
+    @property
+    def signatory(self) -> int | None:
+        """The account of that person."""
+
+
+def who_presided(lines: Iterable[Line]) -> Line | None:
+    """Whoever is noted as chair; else the first seat, in their order, whose holder came.
+
+    None in an assembly of which nothing is noted.
+    """
+    listed = list(lines)
+    noted = next((line for line in listed if line.duty is Duty.CHAIR), None)
+    return noted or next((line for line in listed if line.seat_id and line.presence in CAME), None)
+
+
+def may_sign(actor: Actor, meeting: Signing) -> bool:
+    """Whoever presided over a meeting may sign its minutes (chairs, where that is not known)."""
+    if meeting.signatory is not None:
+        return actor.user_id == meeting.signatory
+    return chairs(actor, meeting.sheet)
+
+
+def check_signing(minutes: MinutesState, signed_at: datetime | None) -> None:
+    """Approved minutes are signed once."""
+    if minutes is not MinutesState.APPROVED:
+        raise RuleBrokenError(_("Minutes can be signed once they are approved."))
+    if signed_at is not None:
+        raise RuleBrokenError(_("The minutes are already signed."))
+
+
+def check_addendum(minutes: MinutesState, text: str) -> None:
+    """Sealed minutes do not change; what is to be said later stands beside them."""
+    if minutes is not MinutesState.APPROVED:
+        raise RuleBrokenError(_("The minutes are not approved yet. Correct them instead."))
+    if not text.strip():
+        raise RuleBrokenError(_("Write what is to be added."))
+
+
+def check_deciding(of: Held, by: Held, now: datetime) -> None:
+    """Minutes are approved by a later meeting of the same body, from its start on."""
+    if of.body_id != by.body_id or by.starts_at <= of.starts_at:
+        raise RuleBrokenError(_("Choose a later meeting of the same body."))
+    if by.starts_at > now:
+        raise RuleBrokenError(_("That meeting has not begun yet."))
+
+
+# --- Where minutes contradict themselves. Hints for whoever is about to circulate them, never an obstacle.
+
+LANGUAGES = ("en", "de", "es", "fr", "pt")
+"""Languages whose names of months are understood in a day that is written out."""
+_NUMBERS = re.compile(
+    r"\b(?P<y>\d{4})-(?P<m>\d{1,2})-(?P<d>\d{1,2})\b|\b(?P<D>\d{1,2})[./](?P<M>\d{1,2})[./](?P<Y>\d{4})\b"
+)
+_WORDS = re.compile(r"\b(\d{1,2})\.?(?:st|nd|rd|th)?\s+(?:de\s+|of\s+)?([^\W\d_]{3,})\s+(?:de\s+)?(\d{4})\b")
+
+
+class Doubt(StrEnum):
+    """What does not fit together."""
+
+    SILENT = "silent"
+    VOTED_AWAY = "voted_away"
+    NAMED_AWAY = "named_away"
+    OTHER_DAY = "other_day"
+    NO_CHAIR = "no_chair"
+
+
+class Hint(NamedTuple):
+    """``item``: the number of the agenda item, 0 for the attendance; ``who``: names, or a day."""
+
+    doubt: Doubt
+    item: int
+    who: str
+
+
+class Listed(NamedTuple):
+    """Somebody on the attendance list; ``key``: whose vote it stands for (a member or a seat)."""
+
+    name: str
+    key: int | None
+    came: bool
+    presides: bool
+
+
+class Told(NamedTuple):
+    """An item with its minutes, the days of the tasks agreed under it, and who took part in its vote (by key).
+
+    ``voters``: key -> (name, whether it voted), of a vote that was held in the meeting.
+    """
+
+    position: int
+    minute: str
+    due: Sequence[date]
+    voters: Mapping[int, tuple[str, bool]]
+
+
+def find_hints(people: Sequence[Listed], items: Sequence[Told]) -> list[Hint]:
+    """Everything that the reader of the minutes would stumble over, in the order of the agenda."""
+    found = [] if any(one.presides for one in people) else [Hint(Doubt.NO_CHAIR, 0, "")]
+    came = {one.key for one in people if one.came}
+    away = [one for one in people if not one.came]
+    for item in items:
+        found += _of_votes(item, came, {one.key for one in away} - came)
+        named = [one.name for one in away if re.search(rf"\b{re.escape(_surname(one.name))}\b", item.minute)]
+        found += [Hint(Doubt.NAMED_AWAY, item.position, name) for name in named]
+        days = set(days_in(item.minute))
+        if days and item.due and days.isdisjoint(item.due):
+            found.append(Hint(Doubt.OTHER_DAY, item.position, min(days).isoformat()))
+    return found
+
+
+def _of_votes(item: Told, came: Collection[int | None], away: Collection[int | None]) -> Iterator[Hint]:
+    silent = [name for key, (name, voted) in item.voters.items() if key in came and not voted]
+    if silent:
+        yield Hint(Doubt.SILENT, item.position, ", ".join(silent))
+    for key, (name, voted) in item.voters.items():
+        if voted and key in away:
+            yield Hint(Doubt.VOTED_AWAY, item.position, name)
+
+
+def _surname(name: str) -> str:
+    return name.rsplit(maxsplit=1)[-1] if name.split() else name
+
+
+def days_in(text: str) -> Iterator[date]:
+    """The days that a text names with their year: 2027-01-31, 31.1.2027, 31 January 2027, 31 de janeiro de 2027."""
+    for found in _NUMBERS.finditer(text):
+        parts = found.groupdict()
+        yield from _day(*(int(parts[small] or parts[small.upper()]) for small in "ymd"))
+    for day, month, year in _WORDS.findall(text):
+        if number := MONTHS.get(month.casefold()):
+            yield from _day(int(year), number, int(day))
+
+
+def _day(year: int, month: int, day: int) -> Iterator[date]:
+    try:
+        yield date(year, month, day)
+    except ValueError:
+        return
+
+
+def _months() -> dict[str, int]:
+    names = [Locale(language).months["format"][width] for language in LANGUAGES for width in ("wide", "abbreviated")]
+    return {name.rstrip(".").casefold(): number for known in names for number, name in known.items()}
+
+
+MONTHS = _months()

@@ -1,14 +1,17 @@
-"""What a meeting needs before it is called, and when it is cancelled."""
+"""What a meeting needs before it is called, and when the body meets again. Pure."""
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from typing import Protocol
 
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.rules.course import CAME, MeetingState, MinutesState, Presence
+from govern.meetings.rules.lifecycle import CAME, MeetingState, MinutesState, Presence
 from govern.meetings.rules.minutes import check_minutable
 from govern.people.bodies.rules import BodyKind
+
+# --- What a meeting needs before it is called, and when it is cancelled.
 
 NOTICE_DAYS: Mapping[BodyKind, int] = dict.fromkeys(BodyKind, 7)
 """Full days between the call and the meeting, by kind of body; a shorter notice needs a reason for the record."""
@@ -126,3 +129,29 @@ def check_cancelling(state: MeetingState, reason: str, *, took_place: bool) -> N
         raise RuleBrokenError(_("This meeting can no longer be cancelled."))
     if not reason.strip():
         raise RuleBrokenError(_("Say why the meeting is cancelled. Everybody invited reads the reason."))
+
+
+# --- When a body meets again, and what that meeting is called.
+
+USUAL = timedelta(weeks=8)
+SHORTEST = timedelta(weeks=1)
+
+
+def next_day(days: Sequence[date], earliest: date) -> date:
+    """As long after the last meeting as that one was after the one before, on the same weekday, ``earliest`` or later.
+
+    ``days``: on which the body met, the last first.
+    """
+    last, *before = days
+    gap = max(last - before[0], SHORTEST) if before else USUAL
+    found = last + timedelta(weeks=round(gap / SHORTEST))
+    while found < earliest:
+        found += SHORTEST
+    return found
+
+
+def next_title(title: str, was: date, now: date, months: Sequence[str]) -> str:
+    """The same title; a year or the name of a month in it is that of the new day. ``months``: January first."""
+    before, after = months[was.month - 1], months[now.month - 1]
+    title = re.sub(rf"\b{was.year}\b", str(now.year), title)
+    return re.sub(rf"\b{re.escape(before)}\b", after, title)

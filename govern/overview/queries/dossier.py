@@ -30,26 +30,22 @@ from govern.voting.bylaws.rules.roll import Block
 from govern.voting.elections.queries import get_contest, lot_of
 from govern.voting.secret_ballots.queries import find_box, list_opened, list_receipts
 from govern.voting.votes.models import Decision
-from govern.voting.votes.queries.ballots import count_file
-from govern.voting.votes.queries.chains import Step, list_chain
-from govern.voting.votes.queries.dossiers import Papers, read_papers
-from govern.voting.votes.queries.evidence import (
+from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.queries.ballots import (
     list_blocks,
     list_frozen_roll,
     list_recusals,
     list_salted_ballots,
     list_salted_contents,
 )
-from govern.voting.votes.queries.life import find_certificate
-from govern.voting.votes.queries.notes import Notes, list_notes
-from govern.voting.votes.queries.papers import barred_for
-from govern.voting.votes.queries.records import VoteDetail, get_sheet, sheet_statement, subjects_of
-from govern.voting.votes.queries.recounts import Corrected, corrected_of, with_corrections
-from govern.voting.votes.queries.register import ActLine, acts_of
-from govern.voting.votes.queries.verdicts import count_bytes
+from govern.voting.votes.queries.counting import Corrected, corrected_of, count_bytes, count_file, with_corrections
+from govern.voting.votes.queries.decisions import ActLine, DossierContents, acts_of, read_dossier_contents
+from govern.voting.votes.queries.electors import Notes, list_notes
+from govern.voting.votes.queries.motions import Step, list_chain
+from govern.voting.votes.queries.votes import VoteDetail, find_certificate, get_vote_detail, select_details, subjects_of
 from govern.voting.votes.rules.access import may_see_roll
-from govern.voting.votes.rules.course import VoteKind
-from govern.voting.votes.rules.register import standing_act
+from govern.voting.votes.rules.decisions import standing_act
+from govern.voting.votes.rules.lifecycle import VoteKind
 
 # --- Everything the record knows about one decision.
 
@@ -67,7 +63,7 @@ class Dossier:
 
     sheet: VoteDetail
     decision: Decision
-    papers: Papers
+    papers: DossierContents
     effect: Effect
     reviews: Sequence[ReviewLine]
     items: Sequence[Any]
@@ -92,7 +88,7 @@ class Declared:
 
 def get_declared(number: str) -> Declared:
     """The vote that led to decision ``number`` with what stands at its head, or NotFoundError."""
-    statement = with_corrections(sheet_statement()).where(Decision.number == number)
+    statement = with_corrections(select_details()).where(Decision.number == number)
     found = db.session.execute(statement).one_or_none()
     if found is None:
         raise NotFoundError
@@ -121,7 +117,7 @@ def load_dossier(
     """
     decision, barred = decision_of(sheet), barred_for(actor, sheet.vote)
     hidden = barred.hides(decision.vote_id)
-    papers = read_papers(actor, sheet, decision, electors=electors if may_see_roll(actor, sheet) else 0)
+    papers = read_dossier_contents(actor, sheet, decision, electors=electors if may_see_roll(actor, sheet) else 0)
     reviews, items = lines_of(decision.id), items_of_vote(decision.vote_id, None if official else actor, barred)
     effect, acts = _effect(reviews, len(papers.subjects)), acts_of(decision.id)
     own = standing_act((line.act for line in acts if line.act.decision_id == decision.id), today)
@@ -220,7 +216,7 @@ def _json(value: object) -> bytes:
 
 
 def _add_decision(files: Files, folder: str, decision: Decision, about: dict[str, set[int | str]]) -> VoteDetail:
-    sheet = get_sheet(decision.vote_id)
+    sheet = get_vote_detail(decision.vote_id)
     added = signals.exporting.send(sheet)
     reviews, items = lines_of(decision.id), items_of_vote(decision.vote_id)
     by_options = sheet.vote.kind is VoteKind.OPTIONS

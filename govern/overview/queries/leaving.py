@@ -13,7 +13,7 @@ from govern.people.accounts.queries.terms import people_of
 from govern.people.bodies.queries import held_by as seats_held_by
 from govern.tasks.queries import held_by as tasks_held_by
 from govern.voting.elections.queries import held_by as elections_held_by
-from govern.voting.votes.queries.leaving import held_by as votes_held_by
+from govern.voting.votes.queries.lists import held_by as votes_held_by
 
 KINDS = ("vote", "proxy", "candidate", "seat", "task", "meeting", "person")
 

@@ -10,7 +10,7 @@ from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.kernel.writing import MEGABYTE
 from govern.meetings.models import AgendaItem
-from govern.meetings.queries.sheets import MeetingDetail, get_sheet, list_item_lines, list_items
+from govern.meetings.queries.meetings import MeetingDetail, get_meeting_detail, list_item_lines, list_items
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.queries import get_papers, papers_of
 from govern.services.attachments.rules.merging import Joined
@@ -76,7 +76,7 @@ def read_pack(asked: Mapping[str, Any]) -> tuple[MeetingDetail, list[Chapter]]:
                 bound.append(Bound(paper, joined if size <= left else None))
                 left -= size if size <= left else 0
             chapters.append(Chapter(items[key], shown, bound))
-    return get_sheet(asked["meeting"]), chapters
+    return get_meeting_detail(asked["meeting"]), chapters
 
 
 def _prepare(paper: Attachment, renderer: Renderer) -> Joined | None:

@@ -59,9 +59,9 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import pending_items as paper_vote_needs
 from govern.voting.elections.queries import pending_items as nomination_needs
 from govern.voting.secret_ballots.queries import pending_items as key_needs
+from govern.voting.votes.queries.counting import needs_of_recounts
 from govern.voting.votes.queries.lists import pending_items as vote_needs
-from govern.voting.votes.queries.participation import turnout_lately
-from govern.voting.votes.queries.recounts import needs_of_recounts
+from govern.voting.votes.queries.lists import turnout_lately
 
 # --- Home's union.
 

@@ -22,13 +22,11 @@ from govern.services.audit.queries import read_payloads
 from govern.services.cluster.queries import get_cluster
 from govern.services.search.queries import DOCUMENT, hits
 from govern.services.search.rules import words_of
-from govern.voting.bylaws.rules.schedule import last_moment
+from govern.voting.bylaws.rules.roll import last_moment
 from govern.voting.votes.models import Decision
-from govern.voting.votes.queries.life import find_annulment, find_certificate
-from govern.voting.votes.queries.papers import Barred, barred_for
-from govern.voting.votes.queries.records import VoteDetail, sheet_statement
-from govern.voting.votes.queries.recounts import with_corrections
-from govern.voting.votes.queries.register import (
+from govern.voting.votes.queries.access import Barred, barred_for
+from govern.voting.votes.queries.counting import with_corrections
+from govern.voting.votes.queries.decisions import (
     Mark,
     RegisterFilter,
     acts_of,
@@ -41,7 +39,8 @@ from govern.voting.votes.queries.register import (
     untouched,
     without_effect,
 )
-from govern.voting.votes.rules.register import may_manage_register
+from govern.voting.votes.queries.votes import VoteDetail, find_annulment, find_certificate, select_details
+from govern.voting.votes.rules.decisions import may_manage_register
 
 
 def register(
@@ -158,7 +157,7 @@ def check_register() -> Finding:
     logged: defaultdict[int, list[Entered]] = defaultdict(list)
     for entry in read_payloads((CERTIFIED, *REGISTER_ACTIONS)):
         logged[int(entry["object"][1])].append((entry["action"], entry["with"]["after"]))
-    statement = sheet_statement().where(Decision.id.is_not(None)).order_by(Decision.id)
+    statement = select_details().where(Decision.id.is_not(None)).order_by(Decision.id)
     sheets = [VoteDetail.of(row) for row in db.session.execute(statement)]
     faults = [fault for sheet in sheets if sheet.decision for fault in _faults(sheet, sheet.decision, logged)]
     return Finding("decisions: certificate and register as in the audit log", len(sheets), faults)

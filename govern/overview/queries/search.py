@@ -29,8 +29,8 @@ from govern.database import Instant, in_year
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.access import conflicted_items
 from govern.meetings.queries.lists import readable_items, readable_meetings
-from govern.meetings.queries.reading import conflicted_items
 from govern.people.bodies.models import Body, Seat
 from govern.people.members.queries.register import member_card
 from govern.reviews.models import Review
@@ -42,8 +42,8 @@ from govern.services.search.rules import excerpt, words_of
 from govern.tasks.queries import Sources, found_tasks, readable_tasks
 from govern.texts import plain
 from govern.voting.votes.models import Decision, Vote
-from govern.voting.votes.queries.papers import Barred, barred_for
-from govern.voting.votes.queries.register import readable_votes
+from govern.voting.votes.queries.access import Barred, barred_for
+from govern.voting.votes.queries.decisions import readable_votes
 
 # --- Which objects somebody may open, by kind: what the pages show, for the log and for all that hangs on them.
 

@@ -27,8 +27,8 @@ from govern.finance.ledger.rules import AccountKind
 from govern.kernel import clock
 from govern.kernel.actor import STAFF_ROLES, VOTING_ROLES, Role
 from govern.meetings.models import Meeting
-from govern.meetings.queries.participation import attendance
-from govern.meetings.rules.course import MinutesState
+from govern.meetings.queries.lists import attendance
+from govern.meetings.rules.lifecycle import MinutesState
 from govern.meetings.rules.planning import NOTICE_DAYS
 from govern.overview import signals
 from govern.overview.rules import Topic, YearPart
@@ -41,7 +41,7 @@ from govern.people.members.queries.membership import belongs_in
 from govern.services.audit.models import AuditEntry
 from govern.services.cluster.queries import get_cluster
 from govern.tasks.queries import tasks_done
-from govern.voting.votes.queries.participation import participation
+from govern.voting.votes.queries.lists import participation
 
 # --- The year as one list, read from the record: nothing of it is stored.
 

@@ -14,8 +14,7 @@ from govern.finance.invoices.queries.billing import sender_on
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
-from govern.meetings.queries.sheets import MeetingDetail
-from govern.meetings.queries.sheets import get_sheet as get_meeting_detail
+from govern.meetings.queries.meetings import MeetingDetail, get_meeting_detail
 from govern.meetings.rules.access import may_read
 from govern.overview.queries.packs import ask_pack, read_pack
 from govern.overview.routes import bp
@@ -32,8 +31,8 @@ from govern.tasks import rules as tasks
 from govern.tasks.models import Task
 from govern.tasks.queries import get_task, is_readable
 from govern.tasks.rules import TaskState
-from govern.voting.votes.queries.papers import barred_for
-from govern.voting.votes.queries.records import VoteDetail, get_sheet, lock_motion, votes_of
+from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, lock_motion, votes_of
 from govern.voting.votes.rules.access import may_manage, may_see
 from govern.web import formats
 from govern.web.access import actor, allow
@@ -46,7 +45,7 @@ from govern.web.pdf import Document, render
 
 def _find_motion(motion_id: int) -> Sequence[VoteDetail]:
     """The votes on a motion, oldest first, or NotFoundError."""
-    found = [get_sheet(vote.id) for vote in votes_of(motion_id)]
+    found = [get_vote_detail(vote.id) for vote in votes_of(motion_id)]
     if not found:
         raise NotFoundError
     return found

@@ -14,8 +14,8 @@ from govern.extensions import csrf
 from govern.kernel import clock
 from govern.kernel.actor import VOTING_ROLES, Role
 from govern.kernel.errors import NotFoundError
-from govern.meetings.actions.calendar import event_of
-from govern.meetings.queries.invited import list_own_meetings
+from govern.meetings.actions.invitations import event_of
+from govern.meetings.queries.attendance import list_own_meetings
 from govern.overview.routes import bp
 from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.terms import list_posts_of
@@ -28,9 +28,9 @@ from govern.services.notifications.rules import MailKind
 from govern.tasks.models import Task
 from govern.tasks.queries import list_kept, list_owed
 from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, Owner
-from govern.voting.vote_reminders.queries import count_extensions, list_closings
-from govern.voting.votes.queries.papers import seat_holder
-from govern.voting.votes.queries.records import VoteDetail, get_sheet
+from govern.voting.votes.queries.access import seat_holder
+from govern.voting.votes.queries.lists import count_extensions, list_closings
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.rules.access import may_see
 from govern.web.access import actor, allow, public
 from govern.web.forms import flash_message
@@ -47,7 +47,7 @@ SHOWN_AS = timedelta(minutes=30)
 
 
 @bp.get("/votes/<int:vote_id>/closing.ics")
-@allow(may_see, vote=get_sheet)
+@allow(may_see, vote=get_vote_detail)
 def closing(vote: VoteDetail) -> Response:
     """The closing of a vote as a calendar entry; there is none before it opens."""
     if vote.vote.closes_at is None:

@@ -39,17 +39,12 @@ from govern.voting.elections.queries import lot_of
 from govern.voting.elections.routes import words as contest_words
 from govern.voting.elections.rules import contest_told, labels_of, question_of
 from govern.voting.votes.models import RegisterAct
-from govern.voting.votes.queries.certificates import in_words
-from govern.voting.votes.queries.decisions import get_decision
-from govern.voting.votes.queries.dossiers import Papers, RollEntry
-from govern.voting.votes.queries.life import find_annulment, find_certificate
-from govern.voting.votes.queries.records import VoteDetail
-from govern.voting.votes.queries.register import ActLine
+from govern.voting.votes.queries.decisions import ActLine, DossierContents, RollEntry, get_decision, in_words
+from govern.voting.votes.queries.votes import VoteDetail, find_annulment, find_certificate
 from govern.voting.votes.routes.results import glance_at, own_vote
 from govern.voting.votes.routes.words import VOTED, why_no_vote
 from govern.voting.votes.rules.access import is_closed_to, sees_reasons
-from govern.voting.votes.rules.register import may_manage_register
-from govern.voting.votes.rules.results import steps_of
+from govern.voting.votes.rules.decisions import may_manage_register, steps_of
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.documents import render_document, render_print
@@ -76,7 +71,7 @@ class Before(NamedTuple):
 
     page: str
     paper: str
-    shown: Callable[[Papers], dict[str, Any]]
+    shown: Callable[[DossierContents], dict[str, Any]]
 
 
 @bp.get("/decisions/<string:decision_id>")
@@ -188,7 +183,7 @@ def _told(dossier: Dossier, reader: Actor) -> dict[str, Any]:
     }
 
 
-def _before(papers: Papers) -> dict[str, Any]:
+def _before(papers: DossierContents) -> dict[str, Any]:
     """What went before the vote, as the areas that know it tell it."""
     parts = list(signals.before_vote.all().values())
     shown: dict[str, Any] = {"before": parts}

@@ -21,17 +21,15 @@ from govern.people.bodies.queries import list_bodies
 from govern.reviews.rules import Effect
 from govern.services.cluster.queries import get_cluster, list_departments, today_here
 from govern.services.files.routes import send_table
-from govern.voting.votes.actions.recounts import confirm_result
+from govern.voting.votes.actions.declaring import confirm_result
 from govern.voting.votes.actions.register import end_act, enter_act
 from govern.voting.votes.models import Decision, RegisterAct
-from govern.voting.votes.queries.decisions import DECISION_KEY, get_decision
-from govern.voting.votes.queries.records import VoteDetail
-from govern.voting.votes.queries.recounts import Corrected, get_corrected
-from govern.voting.votes.queries.register import RegisterFilter, get_act, list_years
+from govern.voting.votes.queries.counting import Corrected, get_corrected
+from govern.voting.votes.queries.decisions import DECISION_KEY, RegisterFilter, get_act, get_decision, list_years
+from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes import words as votes
 from govern.voting.votes.routes.words import result_words
-from govern.voting.votes.rules.register import ActKind, may_manage_register
-from govern.voting.votes.rules.results import steps_of
+from govern.voting.votes.rules.decisions import ActKind, may_manage_register, steps_of
 from govern.web import formats
 from govern.web.access import LARGEST_KEY, actor, allow
 from govern.web.forms import prefilled, submitted

@@ -9,7 +9,7 @@ from govern.kernel.actor import Actor, Capacity
 from govern.people.accounts.rules import holds
 from govern.reviews.rules import EffectState
 from govern.voting.votes.rules.access import VoteHead, keeps_record, may_see
-from govern.voting.votes.rules.register import TAKES_EFFECT, ActKind
+from govern.voting.votes.rules.decisions import TAKES_EFFECT, ActKind
 
 
 def may_open_home(_actor: Actor) -> bool:

@@ -38,7 +38,7 @@ from govern.reviews.rules import STARTED, differences
 from govern.services.audit.rules.heads import Head, fingerprint, parse_head
 from govern.services.audit.rules.merkle import extends, includes, leaf_hash
 from govern.voting.elections.rules import contest_told
-from govern.voting.votes.rules.results import correction, count_of, recountable, steps_of
+from govern.voting.votes.rules.decisions import correction, count_of, recountable, steps_of
 
 # --- The canonical zip of an export: the same content always gives the same bytes. Pure.
 #

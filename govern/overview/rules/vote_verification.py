@@ -23,9 +23,9 @@ from govern.voting.elections.rules import (
     seed_of,
 )
 from govern.voting.secret_ballots.rules import INVALID, hash_of_contents, hash_of_list
-from govern.voting.votes.rules.contents import parse, to_bytes
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.ballots import parse, to_bytes
 from govern.voting.votes.rules.figures import agree
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 Files = Mapping[str, bytes]
 Logged = Sequence[Mapping[str, Any]]

@@ -31,15 +31,15 @@ from govern.standards.rules import (
     spell_out,
     write_clause,
 )
-from govern.tasks.actions.life import assign_task
+from govern.tasks.actions import assign_task
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_for, find_profile_in_force
+from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import prepare_vote
 from govern.voting.votes.models import Decision, Motion, Vote
-from govern.voting.votes.queries.records import get_motion
-from govern.voting.votes.rules.course import SubjectDraft
-from govern.voting.votes.rules.register import TAKES_EFFECT
+from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.rules.decisions import TAKES_EFFECT
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 
 def found_standard(

@@ -25,7 +25,7 @@ from govern.standards.actions.commitments import count_waiting
 from govern.standards.models import Evidence, EvidenceClause, Waiting
 from govern.standards.queries import Line, lock_evidence, open_book
 from govern.standards.rules import NAMED, WARNED, State
-from govern.tasks.actions.mails import owners
+from govern.tasks.mails import owners
 from govern.tasks.rules import Owner
 
 # --- Mails to those who answer for a member: what became of its agreements, and what ends or waits.

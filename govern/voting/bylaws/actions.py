@@ -38,10 +38,9 @@ from govern.voting.bylaws.queries import (
     terms_of,
     text_of_version,
 )
-from govern.voting.bylaws.rules.choices import ProfileStatus
 from govern.voting.bylaws.rules.patterns import ORDINARY
 from govern.voting.bylaws.rules.roll import BY_HEADS, BY_WEIGHT
-from govern.voting.bylaws.rules.terms import Terms, check_body, check_method, check_terms
+from govern.voting.bylaws.rules.terms import ProfileStatus, Terms, check_body, check_method, check_terms
 
 
 @dataclass(frozen=True, slots=True)

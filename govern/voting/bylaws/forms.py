@@ -45,8 +45,7 @@ from govern.counting.rule import Criterion, Quorum, Rule
 from govern.kernel import messages
 from govern.services.cluster.queries import in_cluster_language
 from govern.voting.bylaws.rules.sentences import COURSE, Bylaw
-from govern.voting.bylaws.rules.shares import read_share, third_meant
-from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.bylaws.rules.terms import Terms, read_share, third_meant
 
 # --- The field for a share: it takes what by-laws print, and asks where a rounded number may stand for a third.
 

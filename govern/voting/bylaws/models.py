@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.services.audit.models import certified
-from govern.voting.bylaws.rules.choices import ProfileStatus
+from govern.voting.bylaws.rules.terms import ProfileStatus
 
 
 @certified()

@@ -23,14 +23,11 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import list_colleges, list_roll
 from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.models import PaperVote, RuleDraft, RuleProfile
-from govern.voting.bylaws.rules import schedule
-from govern.voting.bylaws.rules.access import may_confirm
-from govern.voting.bylaws.rules.choices import ProfileStatus
-from govern.voting.bylaws.rules.roll import BY_WEIGHT, RollLine, check_alike, groups, member_line, seat_line
-from govern.voting.bylaws.rules.schedule import restrict
+from govern.voting.bylaws.rules import roll as roll_rules
+from govern.voting.bylaws.rules.roll import BY_WEIGHT, RollLine, check_alike, groups, member_line, restrict, seat_line
 from govern.voting.bylaws.rules.sentences import Bylaw, sentences
 from govern.voting.bylaws.rules.simulation import Simulation, category_shares, simulate, voices_of
-from govern.voting.bylaws.rules.terms import Terms, parse_terms
+from govern.voting.bylaws.rules.terms import ProfileStatus, Terms, may_confirm, parse_terms
 
 # --- Versions of by-laws: which are in force, drafted, next.
 
@@ -327,7 +324,7 @@ def check_shares(body: Body, rule: dict[str, Any], counting: str, terms: Terms) 
     over = [share for share in shares if share.over]
     if over:
         raise RuleBrokenError(_("No vote could open by this rule today."), *(share.sentence for share in over))
-    schedule.check_member_cap(roll, terms)
+    roll_rules.check_member_cap(roll, terms)
 
 
 def _limit(counting: str) -> Any:

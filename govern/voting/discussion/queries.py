@@ -22,19 +22,19 @@ from govern.services.audit.queries import read_payloads
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.queries import terms_of
-from govern.voting.bylaws.rules import schedule
+from govern.voting.bylaws.rules import roll
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.discussion import rules
 from govern.voting.discussion.models import Amendment, Comment, CommentWording, Discussion
 from govern.voting.discussion.rules import UNDECIDED, AmendmentState, Window
 from govern.voting.votes.models import Motion, Subject, SubjectShare, Vote
-from govern.voting.votes.queries.evidence import Exported
+from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.queries.ballots import Exported
 from govern.voting.votes.queries.lists import in_state
-from govern.voting.votes.queries.papers import barred_for
-from govern.voting.votes.queries.records import VoteDetail, get_sheet, get_vote
+from govern.voting.votes.queries.motions import Version, list_versions_of
 from govern.voting.votes.queries.roll import Opening
-from govern.voting.votes.queries.texts import Version, list_versions_of
-from govern.voting.votes.rules.course import VoteKind, VoteState, state_of
+from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail
+from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, state_of
 
 MOST_SHOWN = 500
 TOLD_FOR = timedelta(days=7)
@@ -105,7 +105,7 @@ class Forum:
         return terms_of(self.vote if self.opened else self.sheet.profile)
 
     def hides_from(self, actor: Actor) -> bool:
-        """Whether the papers are hidden from the person (queries.papers). Read at the first question."""
+        """Whether the papers are hidden from the person (queries.access). Read at the first question."""
         if actor not in self.kept_from:
             self.kept_from[actor] = barred_for(actor, self.vote).hides(self.vote.id)
         return self.kept_from[actor]
@@ -113,7 +113,7 @@ class Forum:
 
 def get_forum(vote_id: int) -> Forum:
     """The vote with its discussion, or NotFoundError."""
-    return Forum(get_sheet(vote_id))
+    return Forum(get_vote_detail(vote_id))
 
 
 def list_comments(motion_id: int, *, limit: int | None = MOST_SHOWN) -> Sequence[Comment]:
@@ -215,7 +215,7 @@ def check_discussed(vote: Vote, planned: Opening) -> None:
     ).one()
     end = window.grace_at if planned.call == 1 else None
     rules.check_ready(
-        open_until=schedule.last_moment(end, get_cluster().zone) if end and now < end else None,
+        open_until=roll.last_moment(end, get_cluster().zone) if end and now < end else None,
         unanswered=row.comments,
         undecided=row.amendments,
     )

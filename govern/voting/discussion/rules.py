@@ -20,7 +20,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.access import VoteHead, may_see, takes_part
-from govern.voting.votes.rules.course import VoteState
+from govern.voting.votes.rules.lifecycle import VoteState
 
 EDIT_MINUTES = 15
 LONGEST_COMMENT = 10_000

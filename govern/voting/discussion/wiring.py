@@ -6,14 +6,12 @@ from govern.overview.routes.dossiers import Before
 from govern.overview.signals import before_vote, exporting, pending
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
-from govern.voting.discussion.actions.amendments import left_in_text, settle_by_vote
-from govern.voting.discussion.actions.carrying import follow_text, reopen_amendment
-from govern.voting.discussion.actions.departments import tell_departments
+from govern.voting.discussion.actions.amendments import follow_text, left_in_text, reopen_amendment, settle_by_vote
+from govern.voting.discussion.actions.comments import tell_departments
 from govern.voting.discussion.queries import check_comments, check_discussed, export_discussion, pending_items
 from govern.voting.discussion.routes import bp
-from govern.voting.discussion.routes.elsewhere import tell_discussion, tell_unanswered
-from govern.voting.discussion.routes.papers import PAPERS
-from govern.voting.votes.routes.parts import Part
+from govern.voting.discussion.routes.comments import PAPERS, tell_discussion, tell_unanswered
+from govern.voting.votes.routes.ballots import Part
 from govern.voting.votes.signals import (
     announced,
     annulled,

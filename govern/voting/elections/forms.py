@@ -11,7 +11,7 @@ from wtforms.validators import InputRequired, Length, Optional
 
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
-from govern.voting.bylaws.rules.choices import ELECTIONS
+from govern.voting.bylaws.rules.terms import ELECTIONS
 from govern.voting.elections.queries import ContestSheet
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft, Order
 from govern.web.amounts import minor_typed

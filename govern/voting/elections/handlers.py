@@ -14,7 +14,7 @@ from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import terms_of
 from govern.voting.bylaws.rules.sentences import Bylaw
-from govern.voting.elections.actions.contests import copy_contest
+from govern.voting.elections.actions import copy_contest
 from govern.voting.elections.queries import (
     ContestSheet,
     asks_the_same,
@@ -27,14 +27,14 @@ from govern.voting.elections.queries import (
 from govern.voting.elections.rules import ContestResult, check_bylaw, check_ready, contest_told, question_of
 from govern.voting.secret_ballots.queries import list_holders
 from govern.voting.votes.models import Decision, Vote
-from govern.voting.votes.queries.records import get_vote
 from govern.voting.votes.queries.roll import Opening
-from govern.voting.votes.rules.contents import BallotPaper
-from govern.voting.votes.rules.course import VoteKind
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.rules.ballots import BallotPaper
+from govern.voting.votes.rules.lifecycle import VoteKind
 
 
 class Options:
-    """A vote between options, as votes.queries.kinds.Kind says it; its question is a ContestSheet."""
+    """A vote between options, as votes.queries.votes.Kind says it; its question is a ContestSheet."""
 
     def get(self, vote: Vote) -> ContestSheet:
         """The contest with its options."""

@@ -57,13 +57,12 @@ from govern.voting.elections.rules import (
 )
 from govern.voting.secret_ballots.queries import opened_piles
 from govern.voting.votes.models import Decision, Elector, Motion, OptionBallot, RollBlock, Vote
-from govern.voting.votes.queries.ballots import MOST_SHOWN, Turnout, casting_paper, turnout_of
-from govern.voting.votes.queries.leaving import running_votes
-from govern.voting.votes.queries.lists import in_state
-from govern.voting.votes.queries.notes import PROXIES
-from govern.voting.votes.queries.own import own
-from govern.voting.votes.rules.contents import BallotPaper, Content, is_blank, numbers_of, parse
-from govern.voting.votes.rules.course import VoteState, check_closed, receipt, state_of
+from govern.voting.votes.queries.ballots import MOST_SHOWN, casting_paper
+from govern.voting.votes.queries.counting import Turnout, turnout_of
+from govern.voting.votes.queries.electors import PROXIES, own
+from govern.voting.votes.queries.lists import in_state, running_votes
+from govern.voting.votes.rules.ballots import BallotPaper, Content, is_blank, numbers_of, parse
+from govern.voting.votes.rules.lifecycle import VoteState, check_closed, receipt, state_of
 
 # --- Self-checks that ``govern check`` runs over votes between options.
 

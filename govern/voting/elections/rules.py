@@ -16,9 +16,8 @@ from govern.kernel.canonical import digest, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import Message, ngettext
 from govern.kernel.messages import gettext as _
-from govern.voting.bylaws.rules.choices import HELD, METHODS
-from govern.voting.bylaws.rules.terms import Terms, method_faults, reserved_words
-from govern.voting.votes.rules.contents import BallotPaper, Content, ContentKind
+from govern.voting.bylaws.rules.terms import HELD, METHODS, Terms, method_faults, reserved_words
+from govern.voting.votes.rules.ballots import BallotPaper, Content, ContentKind
 
 # --- Votes between options: what may be prepared, what is frozen at opening, the lot, and what a count means. Pure.
 #

@@ -4,11 +4,11 @@ from flask import Flask
 
 from govern.people.accounts.signals import duties
 from govern.services.audit.signals import checks
-from govern.voting.elections.actions.freezing import freeze_contest
+from govern.voting.elections.actions import freeze_contest
 from govern.voting.elections.handlers import Options, check_key_holders, empty_seats
 from govern.voting.elections.queries import CHECKS, list_candidacies
 from govern.voting.elections.routes import bp, marking
-from govern.voting.votes.rules.course import VoteKind
+from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.voting.votes.signals import annulled, before_opening, kind_pages, opened, vote_kinds
 
 

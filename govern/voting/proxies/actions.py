@@ -15,7 +15,7 @@ from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
 from govern.voting.bylaws.queries import get_profile, terms_of
 from govern.voting.bylaws.rules.roll import check_resolution, told_later
-from govern.voting.elections.actions.marking import put_content
+from govern.voting.elections.actions import put_content
 from govern.voting.proxies import rules
 from govern.voting.proxies.models import Proxy
 from govern.voting.proxies.queries import (
@@ -31,12 +31,11 @@ from govern.voting.proxies.queries import (
 from govern.voting.secret_ballots.actions import put_sealed
 from govern.voting.secret_ballots.queries import get_box
 from govern.voting.votes.actions import mails
-from govern.voting.votes.actions.casting import Slot, put_ballot, until_stored
+from govern.voting.votes.actions.casting import BallotSlot, put_ballot, until_stored
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.records import get_sheet, lock_vote
-from govern.voting.votes.rules.contents import Content
-from govern.voting.votes.rules.course import Choice, VoteKind, check_open, state_of
-from govern.voting.votes.rules.precedence import PROXY, check_rank
+from govern.voting.votes.queries.votes import get_vote_detail, lock_vote
+from govern.voting.votes.rules.ballots import PROXY, Content, check_rank
+from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_open, state_of
 
 
 def grant_proxy(  # noqa: PLR0913 - the parts of a proxy
@@ -49,7 +48,7 @@ def grant_proxy(  # noqa: PLR0913 - the parts of a proxy
     """
     vote = lock_vote(vote.id)
     own = actor.member_id == member_id or actor.is_staff
-    if not (own and rules.may_grant(actor, get_sheet(vote.id))):
+    if not (own and rules.may_grant(actor, get_vote_detail(vote.id))):
         raise NotAllowedError(_("Only the delegate of the member can give a proxy, until the vote closes."))
     kept, member = rules.check_document(document), get_member(member_id)
     meeting_id = find_meeting_of(vote.id) if whole_meeting else None
@@ -186,7 +185,7 @@ def cast_by_proxy(actor: Actor, vote_id: int, proxy: Proxy, choice: Choice, *, m
 def mark_by_proxy(actor: Actor, vote_id: int, proxy: Proxy, content: Content, *, mandate: str = "") -> str:
     """Cast or replace a member's ballot between options under its proxy; returns the receipt code.
 
-    ``content`` was read by rules.contents for this vote.
+    ``content`` was read by rules.ballots for this vote.
     """
 
     def cast() -> str | None:
@@ -198,7 +197,7 @@ def mark_by_proxy(actor: Actor, vote_id: int, proxy: Proxy, content: Content, *,
     return until_stored(cast)
 
 
-def _check_casting(actor: Actor, vote_id: int, proxy: Proxy, kind: VoteKind, mandate: str) -> tuple[Vote, Slot]:
+def _check_casting(actor: Actor, vote_id: int, proxy: Proxy, kind: VoteKind, mandate: str) -> tuple[Vote, BallotSlot]:
     """The open vote, and where the ballot goes; refused as the rule of proxies says (rules.proxies)."""
     statement = select(Vote).where(Vote.id == vote_id).with_for_update(read=True, key_share=True)
     vote = db.session.scalar(statement.execution_options(populate_existing=True))
@@ -227,7 +226,7 @@ def _check_casting(actor: Actor, vote_id: int, proxy: Proxy, kind: VoteKind, man
         _check_standing(vote, own.ballot.rank)
     standing = None if own.ballot is None else own.ballot.user_id
     named = check_resolution(elector.code, mandate, own.mandate.number) if own.mandate else ""
-    slot = Slot(elector.id, elector.code, elector.block or 0, -proxy.id, PROXY, standing, now, named, proxy.id)
+    slot = BallotSlot(elector.id, elector.code, elector.block or 0, -proxy.id, PROXY, standing, now, named, proxy.id)
     return vote, slot
 
 

@@ -37,15 +37,13 @@ from govern.voting.bylaws.queries import terms_of
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.proxies import rules
 from govern.voting.proxies.models import Proxy
-from govern.voting.room_votes.queries import Carrier
 from govern.voting.votes.models import Ballot, BallotMandate, BallotReceipt, Elector, Motion, OptionBallot, Vote
-from govern.voting.votes.queries.ballots import ballots_of
-from govern.voting.votes.queries.evidence import Exported
-from govern.voting.votes.queries.leaving import running_votes
-from govern.voting.votes.queries.notes import cast_under
-from govern.voting.votes.queries.own import is_bound
-from govern.voting.votes.queries.records import VoteDetail
-from govern.voting.votes.rules.precedence import PROXY
+from govern.voting.votes.queries.ballots import Exported, ballots_of
+from govern.voting.votes.queries.electors import cast_under, is_bound
+from govern.voting.votes.queries.lists import running_votes
+from govern.voting.votes.queries.room import Carrier
+from govern.voting.votes.queries.votes import VoteDetail
+from govern.voting.votes.rules.ballots import PROXY
 
 # Agendas belong to an area above this one: read by column, so that no import runs upwards.
 _ITEMS = table("agenda_item", column("vote_id", Integer), column("meeting_id", Integer))

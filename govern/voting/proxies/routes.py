@@ -27,16 +27,23 @@ from govern.voting.proxies.queries import (
     list_proxies,
     place_of,
 )
-from govern.voting.votes.queries.ballots import OwnLine
-from govern.voting.votes.queries.life import sheet_terms
-from govern.voting.votes.queries.records import VoteDetail, get_sheet
+from govern.voting.votes.queries.ballots import OwnElector
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, terms_of_vote
 from govern.voting.votes.routes import words
-from govern.voting.votes.routes.ballots import show_again
-from govern.voting.votes.routes.beside import NOTHING, OWN, Other, Others, Sent, find_marked, stored_answer
-from govern.voting.votes.routes.late import or_too_late
+from govern.voting.votes.routes.ballots import (
+    NOTHING,
+    OWN,
+    Other,
+    Others,
+    Sent,
+    find_marked,
+    or_too_late,
+    show_again,
+    stored_answer,
+)
 from govern.voting.votes.rules.access import may_cast
-from govern.voting.votes.rules.contents import Content
-from govern.voting.votes.rules.course import Choice, VoteKind, check_open, state_of
+from govern.voting.votes.rules.ballots import Content
+from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_open, state_of
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message, submitted
 from govern.web.pages import page
@@ -56,9 +63,9 @@ def read_carried(proxy_id: int) -> CarriedForm:
     return CarriedForm(formdata=alone, prefix=prefix)
 
 
-def by_proxy(vote: VoteDetail, own: OwnLine, sent: Sent = NOTHING) -> dict[str, Any]:
+def by_proxy(vote: VoteDetail, own: OwnElector, sent: Sent = NOTHING) -> dict[str, Any]:
     """What the reader casts for other members in an open vote, and whether it may give a proxy away."""
-    cap = sheet_terms(vote).proxies
+    cap = terms_of_vote(vote).proxies
     if not cap:
         return {}
     free = not own.recused and not words.gate_shut(own)
@@ -84,7 +91,7 @@ def _form(vote: VoteDetail, line: Carried, sent: Sent) -> CarriedForm:
     return CarriedForm(prefix=f"{line.place}-", data=known, **fresh)
 
 
-def _uncast(own: OwnLine, carried: Sequence[Carried]) -> list[tuple[str, str]]:
+def _uncast(own: OwnElector, carried: Sequence[Carried]) -> list[tuple[str, str]]:
     """(place, name) of the ballots that are still to be cast, once another one is."""
     mine = [(OWN, own.elector.label, own.ballot)] if own.elector and _has_vote(own) and may_cast(actor()) else []
     found = mine + [(line.place, line.elector.label, line.ballot) for line in carried]
@@ -92,7 +99,7 @@ def _uncast(own: OwnLine, carried: Sequence[Carried]) -> list[tuple[str, str]]:
     return waiting if len(waiting) < len(found) else []
 
 
-def _has_vote(own: OwnLine) -> bool:
+def _has_vote(own: OwnElector) -> bool:
     return own.elector is not None and own.elector.entitled and not own.recused
 
 
@@ -145,7 +152,7 @@ def index() -> Response:
 
 
 @bp.route("/<int:vote_id>/proxies/new", methods=["GET", "POST"])
-@allow(rules.may_grant, vote=get_sheet)
+@allow(rules.may_grant, vote=get_vote_detail)
 def new(vote: VoteDetail) -> Response | Redirect:
     """Give a proxy."""
     form = _offered(ProxyForm(), vote)
@@ -164,7 +171,7 @@ def new(vote: VoteDetail) -> Response | Redirect:
 
     if submitted(form, act, _("The proxy is given. It counts once it is accepted.")):
         return redirect(url_for(".index"), code=303)
-    return page("proxies/new.html", form=form, vote=vote, cap=sheet_terms(vote).proxies)
+    return page("proxies/new.html", form=form, vote=vote, cap=terms_of_vote(vote).proxies)
 
 
 @bp.post("/proxies/<int:proxy_id>/answer")
@@ -193,7 +200,7 @@ def revoke(proxy: Proxy) -> Redirect:
 @or_too_late
 def cast(ballot_id: int, proxy: Proxy) -> Response | Redirect:
     """Cast or replace the ballot of the member whose proxy this person carries, in the vote ``ballot_id``."""
-    vote, form, place = get_sheet(ballot_id), read_carried(proxy.id), place_of(proxy.id)
+    vote, form, place = get_vote_detail(ballot_id), read_carried(proxy.id), place_of(proxy.id)
     if vote.vote.kind is not VoteKind.MOTION:
         raise NotFoundError
     check_open(vote.state)

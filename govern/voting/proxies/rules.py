@@ -16,7 +16,7 @@ from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.rules import BodyKind
 from govern.voting.votes.rules.access import VoteHead
-from govern.voting.votes.rules.course import VoteState
+from govern.voting.votes.rules.lifecycle import VoteState
 
 LONGEST_DOCUMENT = 500
 RUNNING = frozenset({VoteState.PREPARED, VoteState.OPEN})

@@ -6,8 +6,7 @@ from govern.meetings.signals import carried_votes
 from govern.overview.signals import exporting, member_leaving, pending
 from govern.voting.proxies import queries
 from govern.voting.proxies.routes import CARRIED, bp
-from govern.voting.room_votes.signals import carriers
-from govern.voting.votes.signals import voting_for_others
+from govern.voting.votes.signals import carriers, voting_for_others
 
 
 def register(app: Flask) -> None:

@@ -28,12 +28,12 @@ from govern.voting.secret_ballots.queries import (
     list_sealed,
     list_undestroyed,
 )
-from govern.voting.votes.actions.casting import Slot, check_paper, replace_ballot, until_stored
+from govern.voting.votes.actions.casting import BallotSlot, check_paper, replace_ballot, until_stored
 from govern.voting.votes.models import BallotReceipt, Vote
-from govern.voting.votes.queries.records import get_vote, lock_vote
-from govern.voting.votes.rules import contents
-from govern.voting.votes.rules.contents import MOTION, BallotPaper, Content
-from govern.voting.votes.rules.course import VoteState, check_open, state_of
+from govern.voting.votes.queries.votes import get_vote, lock_vote
+from govern.voting.votes.rules import ballots
+from govern.voting.votes.rules.ballots import MOTION, BallotPaper, Content
+from govern.voting.votes.rules.lifecycle import VoteState, check_open, state_of
 from govern.voting.votes.signals import vote_kinds
 
 # --- Secret votes: who holds the key, sealing a ballot, opening all of them, and what must leave the disk afterwards.
@@ -125,7 +125,7 @@ def make_key(actor: Actor, vote: Vote) -> None:
         line.holder.share = sealed.hex()
     box.public_key = sealing.public_of(private).hex()
     paper = paper_of_vote(vote)
-    box.size = len(contents.padded(paper, contents.blank(paper)))
+    box.size = len(ballots.padded(paper, ballots.blank(paper)))
     db.session.flush()
     after = {"public_key": box.public_key, "holders": [line.name for line in lines], "needed": box.needed}
     record(actor, "ballot_key.made", "vote", vote.id, after=after)
@@ -134,7 +134,7 @@ def make_key(actor: Actor, vote: Vote) -> None:
 def seal_ballot(actor: Actor, vote_id: int, content: Content, *, mandate: str = "") -> str:
     """Cast or replace the sealed ballot of the member or seat ``actor`` acts for; returns its commitment.
 
-    ``content`` was read by rules.contents for this vote; ``mandate`` as in casting.cast_by_key.
+    ``content`` was read by rules.ballots for this vote; ``mandate`` as in casting.cast_by_key.
     RuleBrokenError when the vote is not open at this instant, or the person has voted for another elector;
     NotAllowedError, saying why and what to do, when the roll gives no vote.
     """
@@ -152,14 +152,14 @@ def seal_ballot(actor: Actor, vote_id: int, content: Content, *, mandate: str = 
     return until_stored(cast)
 
 
-def put_sealed(actor: Actor, vote: Vote, content: Content, slot: Slot, public_key: str) -> str | None:
+def put_sealed(actor: Actor, vote: Vote, content: Content, slot: BallotSlot, public_key: str) -> str | None:
     """Seal and store a ballot whose caster was checked; returns its commitment, which the log keeps.
 
     Whoever cast it, also under a proxy, it is sealed to the elector and opened among all others. None, and nothing is
     stored, where another ballot of the elector has come between (casting.until_stored).
     """
     vote_id = vote.id
-    written = contents.padded(paper_of_vote(vote), content)
+    written = ballots.padded(paper_of_vote(vote), content)
     sealed = sealing.seal(bytes.fromhex(public_key), written, secrecy.bound(vote_id, slot.code))
     committed = secrecy.commitment_to(sealed)
     values = dict(zip(_COLUMNS, (vote_id, slot.block, slot.user_id, slot.rank, slot.at, committed), strict=True))
@@ -241,7 +241,7 @@ def _read(vote: Vote, private: bytes) -> tuple[list[str], int]:
     for code, sealed in list_sealed(vote.id):
         try:
             opened = sealing.unseal(private, sealed, secrecy.bound(vote.id, code))
-            found.append(contents.to_bytes(contents.parse(paper, opened)).decode())
+            found.append(ballots.to_bytes(ballots.parse(paper, opened)).decode())
         except (sealing.SealBrokenError, InputError):
             invalid += 1
     return found, invalid

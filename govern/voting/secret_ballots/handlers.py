@@ -7,13 +7,13 @@ from govern.people.accounts.queries.privacy import still_acts
 from govern.voting.bylaws.rules.roll import check_alike
 from govern.voting.secret_ballots import rules
 from govern.voting.secret_ballots.actions import make_key
-from govern.voting.secret_ballots.queries import find_box, list_holders, secret_electors, secret_groups
+from govern.voting.secret_ballots.queries import find_box, list_holders, secret_electors, secret_groups, unsealed_votes
 from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.counting import SecretTally
 from govern.voting.votes.queries.roll import Opening
-from govern.voting.votes.queries.sealed import Opened
-from govern.voting.votes.rules.course import VoteKind
+from govern.voting.votes.rules.lifecycle import VoteKind
 
-BALLOTS = Opened(secret_groups, secret_electors)
+BALLOTS = SecretTally(secret_groups, secret_electors, unsealed_votes)
 
 
 def check_secret(vote: Vote, planned: Opening) -> None:

@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from fractions import Fraction
 from json import loads
 from typing import Any
 
@@ -25,10 +24,12 @@ from govern.voting.secret_ballots import rules as secrecy
 from govern.voting.secret_ballots.models import BallotBox, KeyHolder, OpenedBallot, SealedBallot
 from govern.voting.votes.models import BallotReceipt, Elector, Motion, RollBlock, Vote
 from govern.voting.votes.queries.ballots import casting_paper
+from govern.voting.votes.queries.counting import unnamed
+from govern.voting.votes.queries.electors import own
 from govern.voting.votes.queries.lists import in_state, need, readable
-from govern.voting.votes.queries.own import own
-from govern.voting.votes.queries.records import VoteDetail, get_sheet
-from govern.voting.votes.rules.course import VoteState, check_closed, state_of
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
+from govern.voting.votes.rules.ballots import spread
+from govern.voting.votes.rules.lifecycle import VoteState, check_closed, state_of
 
 # --- Secret votes: the box, the holders of its key, receipts, and - once opened - what the ballots say.
 
@@ -77,7 +78,7 @@ class KeyRing:
 
 def get_key_ring(vote_id: int) -> KeyRing:
     """The vote with everything about its key, or NotFoundError."""
-    return key_ring_of(get_sheet(vote_id))
+    return key_ring_of(get_vote_detail(vote_id))
 
 
 def key_ring_of(sheet: VoteDetail) -> KeyRing:
@@ -197,7 +198,7 @@ def secret_groups(vote: Vote) -> list[Group]:
     rows = db.session.execute(statement).all()
     groups = [
         _group(rows[place][0], answer, number)
-        for place, answer, number in secrecy.spread([took_part for _block, took_part in rows], answers)
+        for place, answer, number in spread([took_part for _block, took_part in rows], answers)
     ]
     absent = [(block, block.electors - took_part) for block, took_part in rows]
     return groups + [_group(block, None, number) for block, number in absent if number]
@@ -211,42 +212,6 @@ def _group(block: RollBlock, vote: Any, number: int) -> Group:
 def secret_electors(vote: Vote) -> tuple[CountedElector, ...]:
     """Electors of a motion file for a secret vote."""
     return unnamed(vote, secret_groups(vote))
-
-
-def unnamed(vote: Vote, groups: Sequence[Group]) -> tuple[CountedElector, ...]:
-    """Electors whose ballots name nobody: numbered, alike in all a count looks at.
-
-    Who is recused stands there by its code; that is no secret.
-    """
-    voting = [group for group in groups if not group.recused]
-    colleges = {group.college for group in voting}
-    college = next(iter(colleges)) if len(colleges) == 1 else None
-    width = len(str(sum(group.number for group in voting)))
-    everybody = (group for group in voting for _one in range(group.number))
-    numbered = [
-        CountedElector(
-            f"{at:0{width}}",
-            group.vote,
-            kind=group.kind,
-            college=college,
-            weight=Fraction(group.weight),
-            present=group.took_part if vote.room else None,
-        )
-        for at, group in enumerate(everybody, 1)
-    ]
-    away = [
-        CountedElector(code, None, label, kind.value, within, None, Fraction(weight), recused=True)
-        for code, label, kind, within, weight in db.session.execute(_recused(vote.id))
-    ]
-    return (*numbered, *away)
-
-
-def _recused(vote_id: int) -> Any:
-    return (
-        select(Elector.code, Elector.label, Elector.kind, Elector.college, Elector.weight)
-        .where(Elector.vote_id == vote_id, Elector.entitled.is_(True), Elector.recused.is_(True))
-        .order_by(Elector.code)
-    )
 
 
 def list_undestroyed() -> Sequence[int]:
@@ -481,3 +446,8 @@ def find_proof(receipt: BallotReceipt) -> Proof | None:
             head, found = prove([row.id])
             return Proof(receipt, found[0], head) if head is not None and found else None
     return None
+
+
+def unsealed_votes() -> Select[int]:
+    """Select the keys of the secret votes whose box is open."""
+    return select(BallotBox.vote_id).where(BallotBox.opened_at.is_not(None)).correlate(None)

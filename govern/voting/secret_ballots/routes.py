@@ -27,17 +27,29 @@ from govern.voting.secret_ballots.queries import (
     salt_of,
 )
 from govern.voting.votes.forms import BallotForm, read_choice
-from govern.voting.votes.queries.ballots import find_own_line, turnout_of
-from govern.voting.votes.queries.life import list_extensions
-from govern.voting.votes.queries.records import VoteDetail, get_sheet, get_vote
+from govern.voting.votes.queries.ballots import find_own_elector
+from govern.voting.votes.queries.counting import turnout_of
+from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail, list_extensions
 from govern.voting.votes.routes import words
-from govern.voting.votes.routes.ballots import COUNTED, ask_again, common, own_form, papers, show_named
-from govern.voting.votes.routes.beside import NOTHING, OWN, Sent, find_marked, shown_beside
-from govern.voting.votes.routes.late import or_too_late
-from govern.voting.votes.routes.locked import locked
-from govern.voting.votes.routes.parts import Part, Secret
+from govern.voting.votes.routes.ballots import (
+    COUNTED,
+    NOTHING,
+    OWN,
+    Part,
+    Secret,
+    Sent,
+    ask_again,
+    common,
+    find_marked,
+    locked,
+    or_too_late,
+    own_form,
+    papers,
+    show_named,
+    shown_beside,
+)
 from govern.voting.votes.rules.access import may_cast, may_manage_prepared, may_see, may_see_ballots
-from govern.voting.votes.rules.course import FEW, VoteKind, VoteState
+from govern.voting.votes.rules.lifecycle import FEW, VoteKind, VoteState
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, flash_message
 from govern.web.pages import page
@@ -73,18 +85,18 @@ def seal(vote_id: int) -> Response | Redirect:
     """Seal and cast, or replace, the ballot of a secret motion."""
     choice = read_choice(request.form.get("choice"))
     if choice is None:
-        return ask_again(get_sheet(vote_id), _ballot)
+        return ask_again(get_vote_detail(vote_id), _ballot)
     try:
         seal_ballot(actor(), vote_id, {"choice": choice.value}, mandate=request.form.get("mandate", ""))
     except InputError:  # what is missing stands beside its field
-        return ask_again(get_sheet(vote_id), _ballot)
+        return ask_again(get_vote_detail(vote_id), _ballot)
     if marked := find_marked(vote_id, OWN):
         return _ballot(marked, sent=Sent(cast=OWN))
     return redirect(url_for("votes.show", vote_id=vote_id, _anchor="ballot"), code=303)
 
 
 def _ballot(vote: VoteDetail, form: BallotForm | None = None, sent: Sent = NOTHING) -> Response:
-    own = find_own_line(actor(), vote.vote)
+    own = find_own_elector(actor(), vote.vote)
     if form is None:
         form = own_form({"mandate": own.mandate.number if own.mandate else ""}, sent)
     else:
@@ -108,7 +120,7 @@ def _ballot(vote: VoteDetail, form: BallotForm | None = None, sent: Sent = NOTHI
 
 
 def _sealed(vote: VoteDetail, ring: KeyRing) -> Response:
-    own = find_own_line(actor(), vote.vote)
+    own = find_own_elector(actor(), vote.vote)
     return page(
         "secret_ballots/closed.html",
         ring=ring,
@@ -122,7 +134,7 @@ def _sealed(vote: VoteDetail, ring: KeyRing) -> Response:
 
 
 @bp.get("/<int:vote_id>/key-holders")
-@allow(may_manage_prepared, vote=get_sheet)
+@allow(may_manage_prepared, vote=get_vote_detail)
 def key_holders(vote: VoteDetail) -> Response:
     """Who holds the key, and a form to name them anew."""
     ring = get_key_ring(vote.vote.id)
@@ -132,7 +144,7 @@ def key_holders(vote: VoteDetail) -> Response:
 
 
 @bp.post("/<int:vote_id>/key-holders")
-@allow(may_manage_prepared, vote=get_sheet)
+@allow(may_manage_prepared, vote=get_vote_detail)
 def assign_key(vote: VoteDetail) -> Response | Redirect:
     """Say who holds the key, and how many are needed."""
     form = _holders_form()
@@ -222,7 +234,7 @@ def _ceremony_page(ring: KeyRing, form: CeremonyForm) -> Response:
 
 
 @bp.get("/<int:vote_id>/receipt")
-@allow(may_see, vote=get_sheet)
+@allow(may_see, vote=get_vote_detail)
 def receipt(vote: VoteDetail) -> Response:
     """That the reader's sealed ballot is in the log, with the proof."""
     mine = find_own_receipt(actor(), vote.vote.id)
@@ -231,7 +243,7 @@ def receipt(vote: VoteDetail) -> Response:
 
 
 @bp.get("/<int:vote_id>/receipt-file")
-@allow(may_see, vote=get_sheet)
+@allow(may_see, vote=get_vote_detail)
 def receipt_file(vote: VoteDetail) -> Response:
     """The same as a file to keep."""
     mine = find_own_receipt(actor(), vote.vote.id)
@@ -244,7 +256,7 @@ def receipt_file(vote: VoteDetail) -> Response:
 
 
 @bp.get("/<int:vote_id>/commitments")
-@allow(may_see_ballots, vote=get_sheet)
+@allow(may_see_ballots, vote=get_vote_detail)
 def commitments(vote: VoteDetail) -> Response:
     """The hashes of all sealed ballots that count, published at closing."""
     if not vote.vote.secret:

@@ -5,7 +5,7 @@ of a secret vote must count alike in everything its rule looks at. Casting votes
 refused.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Sequence
 from datetime import timedelta
 from hashlib import sha256
 from typing import Protocol
@@ -15,7 +15,7 @@ from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.voting.votes.rules.access import VoteHead, is_closed_to, sees_everything
-from govern.voting.votes.rules.course import VoteState
+from govern.voting.votes.rules.lifecycle import VoteState
 
 SHORTEST = 14
 RETENTION = timedelta(days=30)
@@ -100,23 +100,6 @@ def hash_of_contents(contents: Sequence[str], invalid: int) -> str:
 def hash_of_list(commitments: Sequence[str]) -> str:
     """Hash of the list of all commitments, in the order of the hashes themselves."""
     return digest(sorted(commitments))
-
-
-def spread(taken: Sequence[int], answers: Mapping[str, int]) -> Iterator[tuple[int, str, int]]:
-    """Fill blocks of so many participants with the answers: (block place, answer, number), in no elector's order.
-
-    Which block gets which answer means nothing (``check_alike``); only the sums do.
-    """
-    left = [(answer, number) for answer, number in sorted(answers.items()) if number]
-    for place, wanted in enumerate(taken):
-        free = wanted
-        while free and left:
-            answer, number = left.pop(0)
-            used = min(free, number)
-            yield place, answer, used
-            free -= used
-            if used < number:
-                left.insert(0, (answer, number - used))
 
 
 class Ring(Protocol):

@@ -30,8 +30,8 @@ from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.services.cluster.forms import DayToCome
 from govern.voting.bylaws.rules.roll import LONGEST_RESOLUTION
-from govern.voting.votes.rules.course import Choice, SubjectDraft
-from govern.voting.votes.rules.statements import LONGEST_STATEMENT
+from govern.voting.votes.rules.ballots import LONGEST_STATEMENT
+from govern.voting.votes.rules.lifecycle import Choice, SubjectDraft
 from govern.web.amounts import minor_typed
 from govern.web.forms import EditForm, sent_or
 

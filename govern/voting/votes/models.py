@@ -1,4 +1,4 @@
-"""Motions, rule profiles, votes with their frozen rule and roll, contests, ballots, decisions."""
+"""Motions, votes with their frozen rule and roll, ballots, decisions."""
 
 from datetime import date, datetime
 
@@ -9,8 +9,10 @@ from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.services.audit.models import certified
 from govern.voting.bylaws.rules.roll import ElectorKind
-from govern.voting.votes.rules.course import Choice, Room, VoteKind
-from govern.voting.votes.rules.register import ActKind
+from govern.voting.votes.rules.decisions import ActKind
+from govern.voting.votes.rules.lifecycle import Choice, ReminderStage, Room, VoteKind
+
+# --- Motions, rule profiles, votes with their frozen rule and roll, contests, ballots, decisions.
 
 # --- What stands beside votes: further calls, extensions, mandates, certificates, annulments.
 
@@ -138,7 +140,7 @@ class Vote(Model):
     ``announced_at``: notice given; ``expires_at``: when it ends unopened; ``roll_frozen``: nothing joins the roll.
     ``kind``: a motion, or options (then a Contest stands beside it); ``electorate``: the college that votes, "" = all.
     ``secret``: ballots are sealed, and stand in govern.voting.secret_ballots.
-    ``room``: held in a meeting, where the chair closes it; see govern.voting.room_votes.
+    ``room``: held in a meeting, where the chair closes it; see actions.room.
     ``confidential``: pages say "closed": its words and its result stay with the body. ``follows_id``: the vote on the
     same matter whose conflicts of interest it keeps.
     """
@@ -241,7 +243,7 @@ class Ballot(Model):
     """The one ballot of an elector; changing it replaces it. ``salt`` opens the commitment kept in the audit log.
 
     ``block`` repeats the elector's. Nobody votes for two electors of one vote: ``user_id`` is the
-    person, or minus the key of the proxy it was cast under. ``rank``: of whom it was cast by, see rules.precedence.
+    person, or minus the key of the proxy it was cast under. ``rank``: of whom it was cast by, see rules.ballots.
     """
 
     __tablename__ = "ballot"
@@ -282,7 +284,7 @@ class Decision(Model):
 class OptionBallot(Model):
     """The one named ballot of an elector between options; changing it replaces it, as with Ballot.
 
-    ``content``: canonical JSON (rules.contents); ``block`` repeats the elector's; ``salt`` opens the commitment in the
+    ``content``: canonical JSON (rules.ballots); ``block`` repeats the elector's; ``salt`` opens the commitment in the
     audit log. Nobody votes for two electors of one vote.
     """
 
@@ -431,3 +433,43 @@ class BallotReason(Model):
     receipt: Mapped[str]
     text: Mapped[str]
     written_at: Mapped[datetime] = mapped_column(Instant)
+
+
+# --- What stands beside a vote that was held in a meeting.
+
+
+@certified()
+class InRoom(Model):
+    """An elector that was in the room when the vote closed, voting or not. ``block`` repeats the elector's."""
+
+    __tablename__ = "in_room"
+
+    elector_id: Mapped[int] = mapped_column(ForeignKey("elector.id"), primary_key=True, autoincrement=False)
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), index=True)
+    block: Mapped[int]
+
+
+@certified()
+class HandCount(Model):
+    """Hands that were counted by numbers alone, of those in the room who had cast no ballot."""
+
+    __tablename__ = "hand_count"
+
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), primary_key=True, autoincrement=False)
+    yes: Mapped[int]
+    no: Mapped[int]
+    abstain: Mapped[int]
+
+
+# --- Which reminders of a vote were sent.
+
+
+class VoteReminder(Model):
+    """A stage that was dealt with. ``about``: the closing it reminds of, or the opening it tells."""
+
+    __tablename__ = "vote_reminder"
+
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), primary_key=True, autoincrement=False)
+    stage: Mapped[ReminderStage] = mapped_column(choice_type(ReminderStage), primary_key=True)
+    about: Mapped[datetime] = mapped_column(Instant, primary_key=True)
+    sent_at: Mapped[datetime] = mapped_column(Instant)

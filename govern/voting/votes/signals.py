@@ -2,23 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from govern.hooks import KeyedSlot, Signal, Slot
 from govern.kernel.actor import Actor
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision, Motion, Vote
-from govern.voting.votes.rules.course import SubjectDraft, VoteKind
+from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteKind
 
 if TYPE_CHECKING:
-    from govern.voting.votes.actions.versions import Rewording
-    from govern.voting.votes.queries.kinds import Kind
-    from govern.voting.votes.queries.records import SubjectLine, VoteDetail
+    from govern.voting.votes.actions.motions import Rewording
+    from govern.voting.votes.queries.counting import SecretTally
     from govern.voting.votes.queries.roll import Opening
-    from govern.voting.votes.queries.sealed import Held, Opened
-    from govern.voting.votes.routes.beside import Others
-    from govern.voting.votes.routes.parts import Pages, Part, Secret
+    from govern.voting.votes.queries.room import Carrier
+    from govern.voting.votes.queries.votes import Kind, SubjectLine, VoteDetail
+    from govern.voting.votes.routes.ballots import Others, Pages, Part, Secret
 
 before_settling: Signal[[Motion, Sequence[SubjectDraft], Sequence[SubjectDraft]], None] = Signal()
 """What a motion touches is put to the vote, revised or amended: the subjects, and those until now.
@@ -43,10 +42,10 @@ annulled: Signal[[Actor, Decision, str], Sequence[str]] = Signal()
 """A decision is annulled, for this reason; a receiver returns what it did, in sentences."""
 vote_kinds: KeyedSlot[VoteKind, Kind] = KeyedSlot()
 """Every kind of vote but motions."""
-secret_tally: Slot[Opened] = Slot()
+secret_tally: Slot[SecretTally] = Slot()
 """Adds up secret votes."""
-room_tally: Slot[Held] = Slot()
-"""Adds up votes in a meeting."""
+carriers: Signal[[Vote, Collection[int]], Mapping[int, Carrier]] = Signal()
+"""Asks for the members whose votes some people may cast in a vote (both by key), as its rule allows."""
 voting_for_others: Slot[Others] = Slot()
 """Shows and casts the ballots that somebody holds for others."""
 kind_pages: KeyedSlot[VoteKind, Pages] = KeyedSlot()

@@ -2,15 +2,17 @@
 
 from flask import Flask
 
-from govern.people.accounts.signals import readable_votes
+from govern.people.accounts.signals import readable_votes, waiting_ballots
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.voting.bylaws.signals import drafter
 from govern.voting.votes.actions.casting import CAST_FOR
+from govern.voting.votes.actions.declaring import compare_counts
+from govern.voting.votes.actions.lifecycle import draft_with_motion
 from govern.voting.votes.actions.mails import tell_delegate
-from govern.voting.votes.actions.proposing import draft_with_motion
-from govern.voting.votes.actions.recounts import compare_counts
-from govern.voting.votes.queries import invariants, text_checks
+from govern.voting.votes.actions.reminders import ballots_waiting
+from govern.voting.votes.queries import checks as checks_queries
+from govern.voting.votes.queries.checks import check_present
 from govern.voting.votes.queries.lists import closed_votes
 from govern.voting.votes.routes import bp
 
@@ -21,4 +23,5 @@ def register(app: Flask) -> None:
     daily_jobs.fill(app, {"votes.compare_counts": compare_counts})
     readable_votes.fill(app, closed_votes)
     drafter.fill(app, draft_with_motion)
-    checks.connect(app, *invariants.CHECKS, *text_checks.CHECKS)
+    checks.connect(app, *checks_queries.CHECKS, *checks_queries.TEXT_CHECKS, check_present)
+    waiting_ballots.fill(app, ballots_waiting)

@@ -23,7 +23,7 @@ from govern.people.accounts.models import Appointment, Rescue, User
 from govern.people.members.actions.importing import apply_import, upload_import
 from govern.people.members.actions.people import appoint_representative, name_deputy
 from govern.people.members.models import Contact, Member
-from govern.reviews.actions.answering import ask
+from govern.reviews.actions import ask
 from govern.reviews.models import Review
 from govern.reviews.queries import pauses_of
 from govern.reviews.rules import ReviewState, state_of
@@ -32,24 +32,22 @@ from govern.services.audit.actions import seal
 from govern.services.files.rules import check_upload
 from govern.standards.actions.evidence import add_evidence
 from govern.standards.models import Edition, Standard
-from govern.tasks.actions.goals import set_goal
-from govern.tasks.actions.life import assign_task, complete
+from govern.tasks.actions import assign_task, complete, set_goal
 from govern.tasks.rules import Owner
 from govern.voting.bylaws.actions import enter_tariff
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.discussion.actions.amendments import propose_amendment
 from govern.voting.discussion.actions.comments import write_comment
 from govern.voting.discussion.queries import get_forum
-from govern.voting.elections.actions.contests import prepare_contest
+from govern.voting.elections.actions import prepare_contest
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft
 from govern.voting.proxies.models import Proxy
-from govern.voting.votes.actions.lifetime import announce_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote, prepare_vote
 from govern.voting.votes.actions.register import enter_act
 from govern.voting.votes.models import Decision, Recount, Vote
-from govern.voting.votes.rules.course import VoteKind
-from govern.voting.votes.rules.register import ActKind
+from govern.voting.votes.rules.decisions import ActKind
+from govern.voting.votes.rules.lifecycle import VoteKind
 from tests.arch.access_table._secret_votes import secret_votes
 from tests.arch.access_table._spending import spending
 

@@ -13,8 +13,8 @@ from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.secret_ballots.actions import locked_by, name_holders, seal_ballot, set_passphrase
+from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.actions.opening import open_vote, prepare_vote
 
 
 def secret_votes(staff, delegate):

@@ -2,7 +2,7 @@
 
 from functools import reduce
 
-from govern.voting.bylaws.rules.schedule import title_of_call
+from govern.voting.bylaws.rules.roll import title_of_call
 
 
 def test_each_call_is_named_after_the_question_and_its_own_number():

@@ -5,7 +5,7 @@ from fractions import Fraction
 import pytest
 
 from govern.counting.numbers import NumberFormatError, share_text
-from govern.voting.bylaws.rules.shares import read_share, third_meant
+from govern.voting.bylaws.rules.terms import read_share, third_meant
 
 TWO_THIRDS, THREE_QUARTERS, HALF = Fraction(2, 3), Fraction(3, 4), Fraction(1, 2)
 

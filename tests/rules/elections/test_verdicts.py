@@ -2,7 +2,7 @@
 
 from govern.counting.shares import count_equal_shares
 from govern.counting.versions import FIRST, NOW
-from govern.voting.votes.rules.results import correction
+from govern.voting.votes.rules.decisions import correction
 from tests.rules.counting.test_shares import made
 
 

@@ -11,7 +11,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.discussion import rules as discussion
 from govern.voting.discussion.rules import AmendmentState, Disposition
-from govern.voting.votes.rules.course import VoteState
+from govern.voting.votes.rules.lifecycle import VoteState
 
 LISBON = "Europe/Lisbon"
 NOW = datetime(2026, 6, 1, 10, tzinfo=UTC)

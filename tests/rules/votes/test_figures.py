@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from govern.kernel.errors import InputError
 from govern.voting.votes.rules import figures
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 CODES = {1: "tourism", 2: "health"}
 CAMPAIGN = "- Budget line L2, Campaign: abroad: own share EUR 18,000.00; tourism EUR 1,250.50"

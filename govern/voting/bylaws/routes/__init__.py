@@ -36,11 +36,9 @@ from govern.voting.bylaws.queries import (
     simulate_today,
     terms_of,
 )
-from govern.voting.bylaws.rules.access import may_read, may_write
-from govern.voting.bylaws.rules.choices import PURPOSES, ProfileStatus
 from govern.voting.bylaws.rules.patterns import PATTERNS
 from govern.voting.bylaws.rules.sentences import Bylaw, compare, sentences_alone
-from govern.voting.bylaws.rules.terms import check_method, check_terms
+from govern.voting.bylaws.rules.terms import PURPOSES, ProfileStatus, check_method, check_terms, may_read, may_write
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import form_errors, page, wants_fragment

@@ -15,7 +15,7 @@ from govern.voting.bylaws import actions
 from govern.voting.bylaws.actions import minutes_mark
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.queries import get_paper_vote, lock_paper_vote
-from govern.voting.bylaws.rules.access import may_confirm, may_read, may_write
+from govern.voting.bylaws.rules.terms import may_confirm, may_read, may_write
 from govern.web.access import actor, allow
 from govern.web.forms import run_and_flash, text_value
 from govern.web.pages import page

@@ -10,8 +10,7 @@ from govern.counting.parameters import Choice, Declared, Kind, Whole, declare
 from govern.counting.rule import Rule
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.voting.bylaws.rules.choices import COUNTING, HELD, METHODS, WEIGHED
-from govern.voting.bylaws.rules.terms import DAYS, MOST_DAYS, Terms, days
+from govern.voting.bylaws.rules.terms import COUNTING, DAYS, HELD, METHODS, MOST_DAYS, WEIGHED, Terms, days
 
 COURSE = ("who", "count", "election", "when", "ballot", "again", "after")
 """The parts of a by-law in the order in which a vote meets them."""

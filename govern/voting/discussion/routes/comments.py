@@ -1,35 +1,44 @@
-"""The discussion of a motion: its text clause by clause, comments and their answers, versions."""
+"""The discussion of a motion: its text clause by clause, comments with their answers and papers, versions."""
 
 from datetime import timedelta
-from typing import Any
+from typing import Any, NamedTuple
 
 from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
+from sqlalchemy import select
 from werkzeug.wrappers import Response as Redirect
 
 from govern import texts
+from govern.database import fetch
+from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
+from govern.services.attachments.rules import Holder
 from govern.texts import Clause
 from govern.voting.discussion import queries as read
+from govern.voting.discussion import rules
 from govern.voting.discussion import rules as may
-from govern.voting.discussion.actions import comments as actions
+from govern.voting.discussion.actions import comments as comments_actions
 from govern.voting.discussion.forms import CommentForm, DispositionForm, WindowForm
-from govern.voting.discussion.models import Comment
-from govern.voting.discussion.queries import Forum
+from govern.voting.discussion.models import Amendment, Comment
+from govern.voting.discussion.queries import Forum, get_forum, list_unanswered
 from govern.voting.discussion.routes import bp
 from govern.voting.discussion.routes import words as say_it
+from govern.voting.discussion.routes.words import ANSWERS, STATES
 from govern.voting.discussion.rules import Disposition
-from govern.voting.votes.queries.proposals import find_proposed
-from govern.voting.votes.queries.texts import count_versions, list_versions_of
+from govern.voting.votes.queries.decisions import DossierContents
+from govern.voting.votes.queries.motions import count_versions, find_proposed, list_versions_of
+from govern.voting.votes.queries.votes import VoteDetail, votes_of
 from govern.voting.votes.routes import words
 from govern.voting.votes.rules.access import may_see
-from govern.voting.votes.rules.course import VoteState
+from govern.voting.votes.rules.lifecycle import VoteState
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message, prefilled, submitted
 from govern.web.markdown import as_file
 from govern.web.pages import page
+
+# --- The discussion of a motion: its text clause by clause, comments and their answers, versions.
 
 
 @bp.get("/<int:vote_id>/discussion")
@@ -72,7 +81,7 @@ def new_comment(vote: Forum) -> Response | Redirect:
     def act() -> Comment:
         given = form.parent.data or ""
         parent = read.get_comment(vote.motion.id, int(given)) if given.isdecimal() else None
-        return actions.write_comment(
+        return comments_actions.write_comment(
             actor(),
             vote,
             text=form.text.data or "",
@@ -98,7 +107,7 @@ def edit_comment(vote: Forum, number: int) -> Response | Redirect:
         may.check_author(actor(), comment, clock.now())
     if submitted(
         form,
-        lambda: actions.edit_comment(actor(), vote, comment, text=form.text.data or ""),
+        lambda: comments_actions.edit_comment(actor(), vote, comment, text=form.text.data or ""),
         _("Your comment is changed. The earlier wording is still in the record."),
     ):
         return _back(vote, comment)
@@ -116,7 +125,7 @@ def disposition(vote: Forum, number: int) -> Response | Redirect:
 
     def act() -> None:
         chosen = Disposition(form.disposition.data)
-        actions.dispose_comment(actor(), vote, comment, disposition=chosen, reason=form.reason.data or "")
+        comments_actions.dispose_comment(actor(), vote, comment, disposition=chosen, reason=form.reason.data or "")
 
     if submitted(form, act, _("The comment is answered.")):
         return _back(vote, comment)
@@ -134,7 +143,7 @@ def window(vote: Forum) -> Response | Redirect:
     form = editing(WindowForm, obj=kept, last_day=last)
 
     def act() -> None:
-        actions.set_window(actor(), vote, closes_at=form.closing(zone), grace_days=form.grace_days.data or 0)
+        comments_actions.set_window(actor(), vote, closes_at=form.closing(zone), grace_days=form.grace_days.data or 0)
 
     if submitted(form, act, _("The last day for comments is set.")):
         return redirect(url_for(".index", vote_id=vote.vote.id), code=303)
@@ -199,3 +208,58 @@ def _shown(vote: Forum) -> dict[str, Any]:
         "prepared": vote.state is VoteState.PREPARED,
         "may_see": may_see(me, vote),
     }
+
+
+# --- What other pages show of a discussion.
+
+
+def tell_discussion(papers: DossierContents) -> dict[str, Any]:
+    """Comments with their replies, and amendments word by word."""
+    comments = db.session.scalars(select(Comment).filter_by(motion_id=papers.motion_id).order_by(Comment.id)).all()
+    amendments = db.session.scalars(select(Amendment).filter_by(motion_id=papers.motion_id).order_by(Amendment.id))
+    replies = dict[int, list[Comment]]()
+    for comment in comments:
+        if comment.parent_id is not None:
+            replies.setdefault(comment.parent_id, []).append(comment)
+    return {
+        "remarks": [(each, replies.get(each.id, [])) for each in comments if each.parent_id is None],
+        "amendments": [(each, texts.diff_words(each.old_text, each.new_text)) for each in amendments],
+        "answers": ANSWERS,
+        "settled": STATES,
+    }
+
+
+def tell_unanswered(sheet: VoteDetail) -> dict[str, Any]:
+    """Comments that must be answered before the vote opens."""
+    return {"unanswered": list_unanswered(sheet.motion.id)}
+
+
+# --- Papers of comments and replies, as govern.services.attachments asks about them.
+
+
+class Said(NamedTuple):
+    """A comment with the discussion it stands in."""
+
+    comment: Comment
+    forum: Forum
+
+
+def _find(comment_id: int) -> Said:
+    comment = fetch(Comment, comment_id)
+    return Said(comment, get_forum(votes_of(comment.motion_id)[-1].id))
+
+
+def _why_fixed(said: Said) -> str:
+    return _("The comment has its answer.") if said.comment.disposition else ""
+
+
+PAPERS = Holder(
+    find=_find,
+    lock=_find,
+    reads=lambda actor, said: rules.may_read_discussion(actor, said.forum),
+    adds=lambda actor, said: said.comment.user_id == actor.user_id and rules.may_comment(actor, said.forum),
+    fixed=_why_fixed,
+    name=lambda said: str(said.forum.motion.title),
+    href=lambda said: url_for("discussion.index", vote_id=said.forum.vote.id, _anchor=f"comment-{said.comment.id}"),
+    readers=lambda said: "body" if said.forum.confidential else "decision",
+)

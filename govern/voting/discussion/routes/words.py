@@ -15,7 +15,7 @@ from govern.voting.discussion import rules
 from govern.voting.discussion.models import Amendment, Comment
 from govern.voting.discussion.queries import Forum
 from govern.voting.discussion.rules import AmendmentState, Disposition, Window
-from govern.voting.votes.queries.texts import Version
+from govern.voting.votes.queries.motions import Version
 from govern.voting.votes.rules import figures
 from govern.web import formats
 

@@ -14,21 +14,20 @@ from govern.people.members.queries.register import list_colleges
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_in_force, in_force, list_profiles
-from govern.voting.elections.actions.contests import answer_nomination, prepare_contest, revise_contest
-from govern.voting.elections.actions.marking import seat_elected
+from govern.voting.elections.actions import answer_nomination, prepare_contest, revise_contest, seat_elected
 from govern.voting.elections.forms import ContestForm, contest_data, contest_form
 from govern.voting.elections.models import ContestOption
 from govern.voting.elections.queries import get_contest, get_nomination, list_barred, list_nominable, plan_seats
 from govern.voting.elections.routes import bp
 from govern.voting.elections.routes.words import STANDINGS, vacancies
 from govern.voting.elections.rules import Standing, surely_vacant
+from govern.voting.votes.actions.lifecycle import change_profile
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
-from govern.voting.votes.actions.opening import change_profile
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.records import VoteDetail, get_sheet
-from govern.voting.votes.routes.keeping import say_saved
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
+from govern.voting.votes.routes.votes import say_saved
 from govern.voting.votes.rules.access import may_answer_nomination, may_declare, may_manage, may_manage_prepared
-from govern.voting.votes.rules.course import VoteKind
+from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
@@ -41,7 +40,7 @@ MORE_ROWS = 8
 def new() -> Response | Redirect:
     """Prepare a vote between options, prefilled from the one that ``?follows=`` names."""
     earlier = None if request.method == "POST" else request.args.get("follows", type=int)
-    form = _form(_kept(get_sheet(earlier)) if earlier else None)
+    form = _form(_kept(get_vote_detail(earlier)) if earlier else None)
     if "more" not in request.form and form.validate_on_submit() and (vote := attempt(form, lambda: _prepare(form))):
         flash_message(_("The vote is prepared. Record who accepts the nomination, then open it."))
         _tell_vacant(vote.id)
@@ -50,7 +49,7 @@ def new() -> Response | Redirect:
 
 
 @bp.route("/<int:vote_id>/options", methods=["GET", "POST"])
-@allow(may_manage_prepared, vote=get_sheet)
+@allow(may_manage_prepared, vote=get_vote_detail)
 def edit(vote: VoteDetail) -> Response | Redirect:
     """Change a vote between options while it is only prepared."""
     _only_options(vote)
@@ -75,7 +74,7 @@ def _kept(vote: VoteDetail) -> dict[str, Any]:
 @allow(may_answer_nomination, option=get_nomination)
 def nomination(option: ContestOption) -> Response:
     """The question to somebody nominated: accept or decline."""
-    vote = get_sheet(option.vote_id)
+    vote = get_vote_detail(option.vote_id)
     barred = option.barred or list_barred([option], vote.profile).get(option.id)
     shown = {"own": option.user_id == actor().user_id, "answered": STANDINGS[option.standing][1]}
     return page("elections/nomination.html", option=option, vote=vote, barred=barred, Standing=Standing, **shown)
@@ -94,7 +93,7 @@ def answer(option: ContestOption) -> Redirect:
 
 
 @bp.get("/<int:vote_id>/seats")
-@allow(may_declare, vote=get_sheet)
+@allow(may_declare, vote=get_vote_detail)
 def seats(vote: VoteDetail) -> Response:
     """Which seat each person elected takes."""
     _only_options(vote)
@@ -107,7 +106,7 @@ def seats(vote: VoteDetail) -> Response:
 
 
 @bp.post("/<int:vote_id>/seats")
-@allow(may_declare, vote=get_sheet)
+@allow(may_declare, vote=get_vote_detail)
 def seat(vote: VoteDetail) -> Redirect:
     """Put those elected into their seats, from today or when the last terms end."""
     if vote.decision is None:

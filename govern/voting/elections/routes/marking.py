@@ -12,24 +12,33 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError
 from govern.voting.bylaws.rules.roll import check_resolution, told_later
-from govern.voting.elections.actions.marking import cast_content
+from govern.voting.elections.actions import cast_content
 from govern.voting.elections.queries import ContestSheet, content_of, get_contest, list_named_contents, tally_of
 from govern.voting.elections.routes import bp
 from govern.voting.elections.routes import words as contest_words
 from govern.voting.secret_ballots.actions import seal_ballot
 from govern.voting.votes.forms import MarksForm
-from govern.voting.votes.queries.ballots import MOST_SHOWN, OwnLine, find_own_line, turnout_of
-from govern.voting.votes.queries.life import list_extensions
-from govern.voting.votes.queries.records import VoteDetail, get_sheet
+from govern.voting.votes.queries.ballots import MOST_SHOWN, OwnElector, find_own_elector
+from govern.voting.votes.queries.counting import turnout_of
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_extensions
 from govern.voting.votes.routes import words
-from govern.voting.votes.routes.ballots import COUNTED, common, declared, opened_beside, waiting
-from govern.voting.votes.routes.beside import Other, find_other, mark_other, shown_beside
-from govern.voting.votes.routes.late import or_too_late
-from govern.voting.votes.routes.locked import locked
-from govern.voting.votes.routes.parts import Pages
+from govern.voting.votes.routes.ballots import (
+    COUNTED,
+    Other,
+    Pages,
+    common,
+    declared,
+    find_other,
+    locked,
+    mark_other,
+    opened_beside,
+    or_too_late,
+    shown_beside,
+    waiting,
+)
 from govern.voting.votes.rules.access import may_cast, may_declare, may_see, may_see_ballots
-from govern.voting.votes.rules.contents import Content, ContentKind, numbers_of, read_fields
-from govern.voting.votes.rules.course import VoteKind, VoteState, check_elector, check_open
+from govern.voting.votes.rules.ballots import Content, ContentKind, numbers_of, read_fields
+from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, check_elector, check_open
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message
 from govern.web.pages import page
@@ -39,7 +48,7 @@ Fields = Mapping[str, Sequence[str]]
 
 def show_contest(vote: VoteDetail) -> Response:
     """The page for the vote's state and this reader."""
-    own, sheet = find_own_line(actor(), vote.vote), get_contest(vote.vote.id)
+    own, sheet = find_own_elector(actor(), vote.vote), get_contest(vote.vote.id)
     if vote.state in COUNTED:
         return _result(vote, own, sheet)
     if vote.state is VoteState.OPEN:
@@ -136,13 +145,13 @@ class _Open(NamedTuple):
 
     vote: VoteDetail
     sheet: ContestSheet
-    own: OwnLine
+    own: OwnElector
     carried: Other | None
 
 
 def _open_contest(vote_id: int) -> _Open:
     """The open vote for somebody who has a ballot in it; NotAllowedError, saying why, for everybody else."""
-    vote = get_sheet(vote_id)
+    vote = get_vote_detail(vote_id)
     if vote.vote.kind is not VoteKind.OPTIONS:
         raise NotFoundError
     if not may_see(actor(), vote):
@@ -150,9 +159,9 @@ def _open_contest(vote_id: int) -> _Open:
     check_open(vote.state)
     if key := request.values.get("proxy", ""):
         carried = find_other(vote, key)
-        line = OwnLine(carried.elector, None, recused=False, ground="", mandate=carried.mandate)
+        line = OwnElector(carried.elector, None, recused=False, ground="", mandate=carried.mandate)
         return _Open(vote, get_contest(vote_id), line, carried)
-    own = find_own_line(actor(), vote.vote)
+    own = find_own_elector(actor(), vote.vote)
     elector = own.elector
     check_elector(
         on_roll=elector is not None,
@@ -172,7 +181,7 @@ def _read(at: _Open, fields: Fields) -> tuple[Content, str]:
     return content, mandate
 
 
-def _form(own: OwnLine, fields: Fields | None, faults: list[str]) -> MarksForm:
+def _form(own: OwnElector, fields: Fields | None, faults: list[str]) -> MarksForm:
     """The resolution as it was sent, or as it is known; ``faults``: of the whole ballot."""
     known = own.mandate.number if own.mandate else ""
     form = MarksForm(formdata=None, data={"mandate": "".join(fields.get("mandate", ())) if fields else known})
@@ -197,7 +206,9 @@ def _sent(fields: Fields) -> list[tuple[str, str]]:
     return [(n, v) for n, values in fields.items() if n in kept or n.startswith(ours) for v in values if v]
 
 
-def _ballot(vote: VoteDetail, own: OwnLine, sheet: ContestSheet, fields: Fields | None, faults: list[str]) -> Response:
+def _ballot(
+    vote: VoteDetail, own: OwnElector, sheet: ContestSheet, fields: Fields | None, faults: list[str]
+) -> Response:
     secret = vote.vote.secret
     cast = None if secret else own.ballot
     content = content_of(cast) if cast else None
@@ -238,7 +249,7 @@ def _given(sheet: ContestSheet, content: Content | None, fields: Fields | None) 
     return {number: str(rank) for rank, numbers in enumerate(value, 1) for number in numbers}
 
 
-def _result(vote: VoteDetail, own: OwnLine, sheet: ContestSheet) -> Response:
+def _result(vote: VoteDetail, own: OwnElector, sheet: ContestSheet) -> Response:
     tally, may_count = tally_of(vote.vote, sheet, vote.count), may_see_ballots(actor(), vote)
     named = may_count and not vote.vote.secret
     result, size = tally.result, MOST_SHOWN
@@ -268,7 +279,7 @@ def _result(vote: VoteDetail, own: OwnLine, sheet: ContestSheet) -> Response:
     )
 
 
-def _texts(vote: VoteDetail, own: OwnLine) -> dict[str, Any]:
+def _texts(vote: VoteDetail, own: OwnElector) -> dict[str, Any]:
     """The explanation; nothing of it for whoever is recused."""
     return {"hidden": own.recused, "proposal": "" if own.recused else vote.text, "subjects": []}
 

@@ -9,11 +9,10 @@ from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 
 from govern.people.bodies.queries import get_body_by_id
-from govern.voting.bylaws.rules.choices import ELECTIONS
-from govern.voting.bylaws.rules.terms import reserved_words
+from govern.voting.bylaws.rules.terms import ELECTIONS, reserved_words
 from govern.voting.elections.queries import ContestSheet
 from govern.voting.elections.rules import ContestResult, Method, Standing, places_words
-from govern.voting.votes.rules.contents import BallotPaper, Content, ContentKind
+from govern.voting.votes.rules.ballots import BallotPaper, Content, ContentKind
 
 STANDINGS = {
     Standing.NOMINATED: ("warn", lazy("Not answered"), "hourglass"),

@@ -26,18 +26,17 @@ from govern.services.jobs.actions import enqueue
 from govern.voting.bylaws.rules.roll import check_resolution, told_later
 from govern.voting.votes.models import Ballot, BallotMandate, BallotReason, BallotReceipt, OptionBallot, Vote
 from govern.voting.votes.queries.ballots import find_voter
-from govern.voting.votes.rules import course
+from govern.voting.votes.rules import lifecycle
 from govern.voting.votes.rules.access import may_cast
-from govern.voting.votes.rules.course import Choice, VoteKind, check_elector, check_open, commitment, state_of
-from govern.voting.votes.rules.precedence import FIRST, check_final, check_gates
-from govern.voting.votes.rules.statements import check_statement
+from govern.voting.votes.rules.ballots import FIRST, check_final, check_gates, check_statement
+from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_elector, check_open, commitment, state_of
 
 CAST_FOR = "votes.tell_delegate"
 _COLUMNS = ("vote_id", "block", "choice", "cast_at", "user_id", "rank", "salt", "receipt")
 _SAID = ("elector_id", "vote_id", "receipt", "text", "written_at")
 
 
-class Slot(NamedTuple):
+class BallotSlot(NamedTuple):
     """Where a checked ballot goes: its elector, who casts it at which rank, and the key of the proxy it is cast under.
 
     ``user_id`` as in models.Ballot; ``standing``: that of the ballot it replaces, None where none was cast.
@@ -72,7 +71,7 @@ def until_stored(cast: Callable[[], str | None]) -> str:
     return receipt
 
 
-def replace_ballot(table: type[OptionBallot | BallotReceipt], slot: Slot, values: Mapping[str, object]) -> bool:
+def replace_ballot(table: type[OptionBallot | BallotReceipt], slot: BallotSlot, values: Mapping[str, object]) -> bool:
     """Put a ballot in the place of the one that was read before; False where another has come between."""
     statement = upsert_into(table.__table__).values(elector_id=slot.elector_id, **values)
     new = {name: statement.excluded[name] for name in values}
@@ -85,7 +84,7 @@ def replace_ballot(table: type[OptionBallot | BallotReceipt], slot: Slot, values
     return True
 
 
-def _follow(slot: Slot, work: Work | None = None) -> None:
+def _follow(slot: BallotSlot, work: Work | None = None) -> None:
     """What a stored ballot brings along: its resolution, and word to the delegate whose vote somebody else has cast."""
     if slot.resolution:
         _NAMING.run({"key": slot.elector_id, "given": slot.resolution}, work)
@@ -155,7 +154,7 @@ def cast_and_store(actor: Actor, vote_id: int, choice: Choice, *, mandate: str =
     return write_in_group(lambda work: cast_by_key(actor, vote_id, choice, work, mandate=mandate, reason=reason))
 
 
-def _check(actor: Actor, vote_id: int, work: Work | None, mandate: str) -> Slot:
+def _check(actor: Actor, vote_id: int, work: Work | None, mandate: str) -> BallotSlot:
     paper = find_voter(actor, vote_id, work)
     if paper is None:
         raise NotFoundError
@@ -169,7 +168,7 @@ def _check(actor: Actor, vote_id: int, work: Work | None, mandate: str) -> Slot:
     return check_paper(actor, paper, now, mandate)
 
 
-def check_paper(actor: Actor, paper: Any, now: datetime, mandate: str) -> Slot:
+def check_paper(actor: Actor, paper: Any, now: datetime, mandate: str) -> BallotSlot:
     """Where the ballot of an open vote goes, for every kind of vote; refused with the reason and the way out.
 
     ``mandate``: the number that was given for the resolution of the elector's own organ.
@@ -192,11 +191,11 @@ def check_paper(actor: Actor, paper: Any, now: datetime, mandate: str) -> Slot:
     rank = check_gates(actor, paper, now)
     check_final(paper)
     named = "" if paper.mandate is None else check_resolution(paper.code, mandate, str(paper.mandate))
-    return Slot(paper.elector_id, paper.code, paper.block, actor.user_id, rank, paper.standing_user, now, named)
+    return BallotSlot(paper.elector_id, paper.code, paper.block, actor.user_id, rank, paper.standing_user, now, named)
 
 
 def put_ballot(  # noqa: PLR0913 - the parts of a ballot
-    actor: Actor, vote_id: int, choice: Choice, slot: Slot, *, said: str = "", work: Work | None = None
+    actor: Actor, vote_id: int, choice: Choice, slot: BallotSlot, *, said: str = "", work: Work | None = None
 ) -> str | None:
     """Store a ballot whose caster was checked, and its commitment in the log; returns the receipt code.
 
@@ -204,7 +203,7 @@ def put_ballot(  # noqa: PLR0913 - the parts of a ballot
     """
     salt = token_hex(16)
     committed = commitment(vote_id, slot.code, choice, salt)
-    receipt = course.receipt(committed)
+    receipt = lifecycle.receipt(committed)
     values = {
         "elector_id": slot.elector_id,
         "vote_id": vote_id,

@@ -1,28 +1,77 @@
-"""Declaring results: the decision, its number, and what other areas do then."""
+"""Declare the result of a closed vote as a numbered, certified decision."""
+
+from json import loads
+from typing import TYPE_CHECKING
 
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
-from govern.kernel.errors import RuleBrokenError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.actions.applications import hand_on_application
 from govern.services.audit.actions import record
+from govern.services.audit.keys import signing_key
+from govern.services.audit.rules.heads import public_bytes
 from govern.services.cluster.actions import draw_number
 from govern.services.cluster.queries import get_cluster
 from govern.services.jobs.actions import do_each
 from govern.voting.bylaws.actions import hand_on_draft, settle_draft
 from govern.voting.bylaws.queries import get_profile, terms_of
-from govern.voting.bylaws.rules.schedule import last_moment
+from govern.voting.bylaws.rules.roll import last_moment
 from govern.voting.votes import signals
-from govern.voting.votes.actions.calls import plan_next_call
-from govern.voting.votes.actions.certifying import certify, check_seen, record_tally
-from govern.voting.votes.models import Ballot, BallotReason, Decision, Vote
-from govern.voting.votes.queries.decisions import find_decision_of
+from govern.voting.votes.actions.lifecycle import plan_next_call
+from govern.voting.votes.models import Ballot, BallotReason, Certificate, Decision, Recount, Vote
+from govern.voting.votes.queries.counting import Corrected, get_corrected, list_uncompared, verdict_of
+from govern.voting.votes.queries.decisions import certificate_document, find_decision_of, verdict_hash
 from govern.voting.votes.queries.lists import list_undeclared
-from govern.voting.votes.queries.records import get_motion, get_vote, lock_vote, subjects_of
-from govern.voting.votes.queries.verdicts import verdict_of
-from govern.voting.votes.rules.course import VoteState, check_declaring, decision_number, state_of
+from govern.voting.votes.queries.votes import get_motion, get_vote, lock_vote, subjects_of
+from govern.voting.votes.rules.decisions import correction
+from govern.voting.votes.rules.lifecycle import VoteState, check_declaring, decision_number, state_of
+
+# --- The declaring officer's certificate: what was computed, in words and hashes, signed with the key of the log.
+
+if TYPE_CHECKING:
+    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+
+
+def certify(actor: Actor, decision: Decision) -> Certificate:
+    """Write and sign the certificate of a decision that is being declared."""
+    document = canonical_text(certificate_document(decision, declared_as=actor.label))
+    key: Ed25519PrivateKey = signing_key()
+    certificate = Certificate(
+        decision_id=decision.id,
+        certified_by=actor.signature,
+        certified_at=decision.declared_at,
+        document=document,
+        document_hash=sha256_hex(document.encode()),
+        public_key=public_bytes(key).hex(),
+        signature=key.sign(document.encode()).hex(),
+    )
+    db.session.add(certificate)
+    db.session.flush()
+    after = {"number": decision.number, "certificate_hash": certificate.document_hash}
+    record(actor, "decision.certified", "decision", decision.id, after=after)
+    return certificate
+
+
+def check_seen(vote: Vote, seen: str) -> None:
+    """RuleBrokenError unless ``seen`` is the hash of the verdict as computed now: nobody certifies another one."""
+    if seen and seen != verdict_hash(vote):
+        raise RuleBrokenError(_("The result has changed since you saw it. Read it again, then certify it."))
+
+
+def record_tally(actor: Actor, vote: Vote) -> None:
+    """Note in the log that the count of a closed vote was made, for an officer to certify; once only."""
+    vote = lock_vote(vote.id)
+    if vote.tallied_at is not None or state_of(vote, clock.now()) is not VoteState.CLOSED:
+        return
+    vote.tallied_at = clock.now()
+    db.session.flush()
+    record(actor, "vote.tallied", "vote", vote.id, after={"result_hash": verdict_hash(vote)})
+
+
+# --- Declaring results: the decision, its number, and what other areas do then.
 
 SERIES = "decision"
 ADOPTED = "adopted"
@@ -125,3 +174,31 @@ def _declare_or_tally(vote_id: int) -> None:
         record_tally(SYSTEM, vote)
     else:
         declare(SYSTEM, vote)
+
+
+# --- Counting decisions of an earlier count again, and confirming one that today's count would decide otherwise.
+
+
+def compare_counts(_arguments: object = None) -> int:
+    """Daily job: count each decision of an earlier count again, once; returns how many."""
+    waiting = list_uncompared()
+    for decision, vote in waiting:
+        again = verdict_of(vote).to_dict()
+        otherwise = canonical_text(again) if correction(loads(decision.result), again) else ""
+        db.session.add(Recount(decision_id=decision.id, result=otherwise, counted_at=clock.now()))
+    db.session.flush()
+    return len(waiting)
+
+
+def confirm_result(actor: Actor, corrected: Corrected, *, reason: str) -> None:
+    """The declared result stands although today's count decides otherwise; ``reason`` says who decided that."""
+    lock_vote(corrected.decision.vote_id)
+    if not get_corrected(corrected.decision.id).waits:
+        raise RuleBrokenError(_("This result has already been confirmed, annulled or replaced."))
+    if not reason.strip():
+        raise InputError(_("Enter who confirmed the result, when and why."))
+    corrected.recount.confirmed_at, corrected.recount.confirmed_by = clock.now(), actor.signature
+    corrected.recount.reason = reason.strip()
+    db.session.flush()
+    after = {"number": corrected.decision.number, "reason": corrected.recount.reason}
+    record(actor, "decision.result_confirmed", "decision", corrected.decision.id, after=after)

@@ -20,11 +20,11 @@ from govern.services.cluster.queries import get_cluster, today_here, translated_
 from govern.services.notifications.actions.queue import closing_text, link, queue_mail, zone_text
 from govern.voting.bylaws.queries import get_profile
 from govern.voting.votes.models import Elector, Vote
-from govern.voting.votes.queries.notes import name_of_carrier
-from govern.voting.votes.queries.papers import find_ground, seat_holder
-from govern.voting.votes.queries.records import get_motion, get_vote
+from govern.voting.votes.queries.access import find_ground, seat_holder
+from govern.voting.votes.queries.electors import name_of_carrier
 from govern.voting.votes.queries.roll import roll_of_prepared
-from govern.voting.votes.rules.course import VoteState, state_of
+from govern.voting.votes.queries.votes import get_motion, get_vote
+from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,12 +55,12 @@ def tell(vote: Vote, readers: Iterable[Reader], key: str, write: Writer) -> None
             letter = write()
             # Before its notice nobody concerned can see the vote.
             seen = letter.path or vote.announced_at or vote.opens_at
-            go = letter.go or _("See the vote")
+            go = str(letter.go or _("See the vote"))
             queue_mail(
                 key=f"{key}-{user.id}",
                 to=user.email,
                 subject=f"{letter.subject}: {title}",
-                text=f"{letter.said}\n\n{letter.inside}" if letter.inside and _reads(user, vote) else letter.said,
+                text=f"{letter.said}\n\n{letter.inside}" if letter.inside and _reads(user, vote) else str(letter.said),
                 button=(go, link(letter.path or f"/votes/{vote.id}", role)) if seen else None,
                 more="\n".join([_("Vote: %(title)s", title=title), *_course(vote, cluster)]),
                 user_id=user.id,

@@ -1,7 +1,9 @@
-"""Drafting and revising motions."""
+"""Draft, revise and amend motions."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 
+from govern import texts
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -10,14 +12,109 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
+from govern.texts import Clause
+from govern.voting.votes import signals
 from govern.voting.votes.actions.recusals import tell_proposed
-from govern.voting.votes.actions.versions import keep_version, store_subjects
-from govern.voting.votes.models import Decision, Motion
-from govern.voting.votes.queries.figures import judge, write_text
-from govern.voting.votes.queries.proposals import check_free_words
-from govern.voting.votes.queries.records import get_motion, get_vote, lock_motion, subjects_of, votes_of
-from govern.voting.votes.rules.course import SubjectDraft, check_subjects
+from govern.voting.votes.models import Decision, Motion, Subject, SubjectShare, TextVersion
+from govern.voting.votes.queries.motions import (
+    Version,
+    check_free_words,
+    count_versions,
+    first_version,
+    judge,
+    write_text,
+)
+from govern.voting.votes.queries.votes import get_motion, get_vote, lock_motion, subjects_of, votes_of
 from govern.voting.votes.rules.figures import told_subjects
+from govern.voting.votes.rules.lifecycle import SubjectDraft, check_subjects
+
+# --- Versions of a motion's text, and what it touches.
+
+
+@dataclass(frozen=True, slots=True)
+class Rewording:
+    """A new version of a text. ``clauses``: those before it; ``now``: key of each to the clause its words stand in."""
+
+    number: int
+    reason: str
+    clauses: Sequence[Clause]
+    now: Mapping[str, Clause]
+
+
+def keep_version(actor: Actor, motion: Motion, text: str, *, reason: str, rewritten: Clause | None = None) -> int:
+    """Note ``text`` as the next version of the motion, which the caller is about to give it; returns its number.
+
+    What hangs on a clause goes along with it, wherever its words stand now. ``rewritten``: the clause that got other
+    words by an amendment; what touches none of them stays with it.
+    """
+    if db.session.scalar(db.select(TextVersion.id).where(TextVersion.motion_id == motion.id).limit(1)) is None:
+        _store_version(motion, first_version(motion))
+    number = count_versions(motion) + 1
+    made = Version(number, text, sha256_hex(text.encode()), clock.now(), actor.signature, reason)
+    _store_version(motion, made)
+    clauses = texts.split(motion.text)
+    rewording = Rewording(number, reason, clauses, texts.follow(clauses, texts.split(text), rewritten))
+    signals.reworded.send(actor, motion, rewording)
+    db.session.flush()
+    return number
+
+
+def adopt_text(  # noqa: PLR0913 - a text with its figures
+    actor: Actor, motion: Motion, text: str, subjects: Sequence[SubjectDraft], *, rewritten: Clause, reason: str
+) -> None:
+    """Give the motion the text of an adopted amendment to the clause ``rewritten``, and the subjects it names.
+
+    Notice of its vote stands: it was given for this.
+    """
+    motion = lock_motion(motion.id)
+    check_free_words(motion)
+    before = sha256_hex(motion.text.encode())
+    number = keep_version(actor, motion, text, reason=reason, rewritten=rewritten)
+    motion.text = text
+    store_subjects(motion, subjects)
+    after = {"text_hash": sha256_hex(text.encode()), "version": number, "reason": reason}
+    after |= {"subjects": told_subjects(subjects)}
+    record(actor, "motion.amended", "motion", motion.id, before={"text_hash": before}, after=after)
+
+
+def store_subjects(motion: Motion, subjects: Sequence[SubjectDraft]) -> None:
+    """What the motion touches from now on, in the place of what it touched before."""
+    ids = db.select(Subject.id).where(Subject.motion_id == motion.id)
+    db.session.execute(db.delete(SubjectShare).where(SubjectShare.subject_id.in_(ids)))
+    db.session.execute(db.delete(Subject).where(Subject.motion_id == motion.id))
+    for draft in subjects:
+        subject = Subject(
+            motion_id=motion.id,
+            kind=draft.kind,
+            code=draft.code,
+            title=draft.title,
+            own_minor=draft.own_minor,
+            cost=draft.cost,
+        )
+        db.session.add(subject)
+        db.session.flush()
+        db.session.add_all(
+            SubjectShare(subject_id=subject.id, department_id=key, minor=minor) for key, minor in draft.shares.items()
+        )
+    db.session.flush()
+
+
+def _store_version(motion: Motion, version: Version) -> None:
+    db.session.add(
+        TextVersion(
+            motion_id=motion.id,
+            number=version.number,
+            text=version.text,
+            text_hash=version.text_hash,
+            made_at=version.made_at,
+            made_by=version.made_by,
+            reason=version.reason,
+        )
+    )
+    db.session.flush()
+
+
+# --- Drafting and revising motions.
 
 REVISED = _("Revised by the secretariat")
 
@@ -47,7 +144,7 @@ def draft_motion(  # noqa: PLR0913 - the fields of a motion
     db.session.add(motion)
     db.session.flush()
     store_subjects(motion, subjects)
-    record(actor, "motion.drafted", "motion", motion.id, after=_told(motion, subjects))
+    record(actor, "motion.drafted", "motion", motion.id, after=_audit_values(motion, subjects))
     return motion
 
 
@@ -75,7 +172,7 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
     stored = subjects_of(motion.id)
     if votes:
         judge(motion, subjects, stored)
-    before = _told(motion, stored)
+    before = _audit_values(motion, stored)
     whole = write_text(_lines(text), subjects, motion)
     if (whole, " ".join(title.split()), list(subjects)) != (motion.text, motion.title, stored):
         check_free_words(motion)
@@ -83,7 +180,7 @@ def revise_motion(  # noqa: PLR0913 - the fields of a motion
         keep_version(actor, motion, whole, reason=in_cluster_language(reason))
     motion.title, motion.text, motion.mover = " ".join(title.split()), whole, mover.strip()
     store_subjects(motion, subjects)
-    after = _told(motion, subjects)
+    after = _audit_values(motion, subjects)
     record(actor, "motion.revised", "motion", motion.id, before=before, after=after)
     for vote in votes:
         if before | {"mover": motion.mover} != after:
@@ -103,7 +200,7 @@ def _motion_of(follows: Motion | Decision | None) -> Motion | None:
     return follows
 
 
-def _told(motion: Motion, subjects: Sequence[SubjectDraft]) -> dict[str, object]:
+def _audit_values(motion: Motion, subjects: Sequence[SubjectDraft]) -> dict[str, object]:
     return {
         "title": motion.title,
         "text_hash": sha256_hex(motion.text.encode()),

@@ -14,10 +14,10 @@ from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.votes.actions import mails
 from govern.voting.votes.models import RecusalContest, Vote
-from govern.voting.votes.queries.records import lock_vote
-from govern.voting.votes.queries.recusals import Recusals, get_recusals
+from govern.voting.votes.queries.roll import Recusals, get_recusals
+from govern.voting.votes.queries.votes import lock_vote
 from govern.voting.votes.rules import recusals
-from govern.voting.votes.rules.course import VoteState
+from govern.voting.votes.rules.lifecycle import VoteState
 
 
 def contest(actor: Actor, vote: Vote, code: str, *, reason: str) -> RecusalContest:

@@ -1,4 +1,4 @@
-"""Enter in the register what becomes of a decision."""
+"""Enter in the register what becomes of a decision: superseded, rescinded, stayed, annulled."""
 
 from datetime import date
 
@@ -8,12 +8,18 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster
-from govern.voting.votes.models import Decision, RegisterAct
-from govern.voting.votes.queries.decisions import get_decision, get_decision_by_number
-from govern.voting.votes.queries.records import get_vote, lock_vote
-from govern.voting.votes.queries.register import acts_of, marks_of
-from govern.voting.votes.rules.register import BY_DECISION, ActKind, check_act, check_other
+from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
+from govern.voting.bylaws.actions import drop_adopted_by
+from govern.voting.bylaws.queries import terms_of
+from govern.voting.votes import signals
+from govern.voting.votes.actions import mails
+from govern.voting.votes.models import Annulment, Decision, RegisterAct
+from govern.voting.votes.queries.decisions import acts_of, get_decision, get_decision_by_number, list_done_by, marks_of
+from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_appeal_bodies, lock_vote
+from govern.voting.votes.rules.access import check_annulling
+from govern.voting.votes.rules.decisions import BY_DECISION, ActKind, check_act, check_other
+
+# --- Enter in the register what becomes of a decision.
 
 
 def enter_act(  # noqa: PLR0913 - the fields of an act
@@ -103,3 +109,57 @@ def end_act(actor: Actor, act: RegisterAct, *, reason: str, effective_on: date) 
     after = {"act": end.id, "ends": act.id, "reason": end.reason, "effective_on": effective_on}
     record(actor, "decision.act_ended", "decision", decision.id, before={"act": act.id, "kind": act.kind}, after=after)
     return end
+
+
+# --- Taking a declared result away, with everything it brought into force.
+
+
+def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulment:
+    """Take a declared result away, where the frozen rule lets this person; its number stays taken for ever.
+
+    What it brought into force ends in the same transaction; the annulment's effects say so line by line, and everybody
+    who voted is told. RuleBrokenError when the rule names somebody else.
+    """
+    vote = lock_vote(decision.vote_id)
+    terms, sheet = terms_of(vote), get_vote_detail(vote.id)
+    check_annulling(actor, terms.annulling, sheet, list_appeal_bodies(), annulled=vote.annulled_at is not None)
+    reason = reason.strip()
+    if not reason:
+        raise InputError(_("Give the reason."))
+    vote.annulled_at = clock.now()
+    said = [*drop_adopted_by(decision.number), *_ended_acts(actor, decision)]
+    said += [line for lines in signals.annulled.send(actor, decision, reason) for line in lines]
+    kept = list(map(in_cluster_language, said))
+    annulment = Annulment(
+        decision_id=decision.id,
+        annulled_at=vote.annulled_at,
+        annulled_by=actor.signature,
+        reason=reason,
+        effects="\n".join(kept),
+    )
+    db.session.add(annulment)
+    db.session.flush()
+    after = {"number": decision.number, "reason": reason, "effects": kept}
+    record(actor, "decision.annulled", "decision", decision.id, after=after)
+
+    def write() -> mails.Letter:
+        what = _("Decision %(number)s is annulled.", number=decision.number)
+        why = _("Reason: %(reason)s", reason=reason)
+        return mails.Letter(_("Annulled"), str(what), inside="\n\n".join(map(str, [why, *said])))
+
+    mails.tell_roll(vote, "annulled", write)
+    return annulment
+
+
+def _ended_acts(actor: Actor, decision: Decision) -> list[str]:
+    """Decisions it had superseded or rescinded stand again."""
+    said, today = list[str](), today_here()
+    why = in_cluster_language(_("Decision %(number)s is annulled.", number=decision.number))
+    for act, number in list_done_by(decision.id):
+        end_act(actor, act, reason=why, effective_on=max(today, act.effective_on))
+        said.append(
+            _("Decision %(number)s is no longer replaced.", number=number)
+            if act.kind is ActKind.SUPERSEDED
+            else _("Decision %(number)s is no longer revoked.", number=number)
+        )
+    return said

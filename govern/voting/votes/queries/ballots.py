@@ -1,54 +1,44 @@
-"""The roll, who took part, and - after closing only - how the votes fell."""
+"""Who took part in a vote and, after closing only, how."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from fractions import Fraction
-from itertools import groupby
-from json import loads
-from typing import Any
+from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Integer, Row, Select, and_, bindparam, func, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.compiled import Compiled, Work
-from govern.counting.electors import Elector as CountedElector
-from govern.counting.electors import Group, MotionFile
-from govern.counting.motion import MotionResult, QuorumResult, Roll, count_motion_groups
-from govern.counting.rule import parse_rule
-from govern.counting.versions import NOW
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
-from govern.voting.bylaws.rules.roll import ElectorKind
-from govern.voting.votes import signals
+from govern.voting.bylaws.rules.roll import FROZEN, ElectorKind
 from govern.voting.votes.models import (
     Ballot,
     BallotMandate,
     BallotReason,
     BallotReceipt,
     Elector,
-    Motion,
     OptionBallot,
     RollBlock,
     Vote,
 )
-from govern.voting.votes.queries.gates import Cast, behind_gates, gate_columns
-from govern.voting.votes.queries.notes import PROXIES
-from govern.voting.votes.queries.own import own
-from govern.voting.votes.queries.papers import find_ground
-from govern.voting.votes.rules.course import Choice, VoteKind, check_closed, state_of
+from govern.voting.votes.queries.access import find_ground
+from govern.voting.votes.queries.electors import PROXIES, Cast, behind_gates, gate_columns, own
+from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_closed, state_of
+
+# --- The roll, who took part, and - after closing only - how the votes fell.
 
 MOST_SHOWN = 100
 
 
 @dataclass(frozen=True, slots=True)
-class OwnLine:
+class OwnElector:
     """Where the actor stands in a vote. ``elector`` is None when it acts for nobody on the roll.
 
     ``ballot``: what is in, of the table that ``ballots_of`` names.
-    ``recused``: whether the papers are hidden (queries.papers), and why: ``ground``.
+    ``recused``: whether the papers are hidden (queries.access), and why: ``ground``.
     ``mandate``: the resolution it votes by, where the rule asks for one; ``reason``: given with the ballot; ``gates``:
-    see rules.precedence.
+    see rules.ballots.
     """
 
     elector: Elector | None
@@ -60,26 +50,12 @@ class OwnLine:
     gates: Any = None
 
 
-@dataclass(frozen=True, slots=True)
-class Turnout:
-    """Who took part so far, in heads and in votes; nothing here says how.
-
-    ``quorums``: each quorum of the rule with what took part.
-    """
-
-    heads: int
-    heads_entitled: int
-    votes: int
-    votes_entitled: int
-    quorums: tuple[QuorumResult, ...]
-
-
-def find_own_line(actor: Actor, vote: Vote) -> OwnLine:
+def find_own_elector(actor: Actor, vote: Vote) -> OwnElector:
     """The actor's line on the roll with the ballot already cast. A vote that has not opened has no roll."""
     ground = find_ground(actor, vote)
     recused, ground = ground is not None, ground or ""
     if vote.opens_at is None or (actor.member_id is None and actor.seat_id is None):
-        return OwnLine(None, None, recused, ground)
+        return OwnElector(None, None, recused, ground)
     cast = ballots_of(vote)
     statement = (
         select(Elector, cast, BallotMandate, BallotReason, *gate_columns(cast, actor.user_id))
@@ -90,10 +66,10 @@ def find_own_line(actor: Actor, vote: Vote) -> OwnLine:
     )
     line = db.session.execute(behind_gates(statement, actor.user_id)).first()
     if line is None:
-        return OwnLine(None, None, recused, ground)
+        return OwnElector(None, None, recused, ground)
     ballot, said = line[1], line[3]
     reason = said.text if ballot and said and said.receipt == ballot.receipt else ""
-    return OwnLine(line[0], ballot, recused, ground, line[2], reason, line)
+    return OwnElector(line[0], ballot, recused, ground, line[2], reason, line)
 
 
 def casting_paper(cast: Cast, mine: ColumnElement[bool], vote_id: Any, user_id: Any) -> Select[*tuple[Any, ...]]:
@@ -164,32 +140,6 @@ def find_voter(actor: Actor, vote_id: int, work: Work | None = None) -> Any:
     return found[0] if found else None
 
 
-def turnout_of(vote: Vote) -> Turnout:
-    """Who took part so far. One statement, which never reads an answer."""
-    cast = ballots_of(vote)
-    tally = select(cast.block, func.count().label("took_part")).where(cast.vote_id == vote.id)
-    counted = tally.group_by(cast.block).subquery()
-    statement = (
-        select(RollBlock, counted.c.took_part)
-        .outerjoin(counted, counted.c.block == RollBlock.number)
-        .where(RollBlock.vote_id == vote.id)
-        .order_by(RollBlock.number)
-    )
-    groups: list[Group] = []
-    for block, took_part in db.session.execute(statement):
-        # Whoever took part stands in as an abstention: it counts for every quorum and says nothing.
-        parts = {"abstain": took_part or 0, None: block.electors - (took_part or 0)}
-        groups += [_group(block, vote, number) for vote, number in parts.items() if number]
-    sums = Roll(groups).all
-    return Turnout(
-        heads=int(sums.took_part("heads")),
-        heads_entitled=int(sums.base("heads", "entitled")),
-        votes=int(sums.took_part("weight")),
-        votes_entitled=int(sums.base("weight", "entitled")),
-        quorums=count_motion_groups(parse_rule(loads(vote.rule)), groups).quorum,
-    )
-
-
 def ballots_of(vote: Vote) -> type[Ballot | OptionBallot | BallotReceipt]:
     """The table that says who took part in the vote."""
     if vote.secret:
@@ -197,45 +147,8 @@ def ballots_of(vote: Vote) -> type[Ballot | OptionBallot | BallotReceipt]:
     return OptionBallot if vote.kind is VoteKind.OPTIONS else Ballot
 
 
-def _group(block: RollBlock, vote: str | None, number: int) -> Group:
-    like = (block.kind.value, block.college, block.category, block.weight)
-    return Group(*like, vote, block.recused, block.casting, number)  # type: ignore[arg-type]  # the choices are votes
-
-
-def _closed(vote: Vote) -> None:
+def check_has_closed(vote: Vote) -> None:
     check_closed(state_of(vote, clock.now()))
-
-
-def groups_of(vote: Vote) -> list[Group]:
-    """The roll added up for the counting engine; RuleBrokenError before closing.
-
-    One statement, two more for a vote held in a meeting.
-    """
-    _closed(vote)
-    if vote.secret:
-        return signals.secret_tally.get().groups(vote)
-    tally = select(Ballot.block, Ballot.choice, func.count().label("number")).where(Ballot.vote_id == vote.id)
-    counted = tally.group_by(Ballot.block, Ballot.choice).subquery()
-    statement = (
-        select(RollBlock, counted.c.choice, counted.c.number)
-        .outerjoin(counted, counted.c.block == RollBlock.number)
-        .where(RollBlock.vote_id == vote.id)
-        .order_by(RollBlock.number, counted.c.choice)
-    )
-    groups: list[Group] = []
-    numbers: list[int] = []
-    for block, rows in groupby(db.session.execute(statement), key=lambda row: row[0]):
-        cast = {choice.value: number for _block, choice, number in rows if choice is not None}
-        parts = cast | {None: block.electors - sum(cast.values())}
-        found = [_group(block, choice, number) for choice, number in parts.items() if number]
-        groups += found
-        numbers += [block.number] * len(found)
-    return signals.room_tally.get().groups(vote, groups, numbers) if vote.room else groups
-
-
-def result_of(vote: Vote, count: int = NOW) -> MotionResult:
-    """The result by the frozen rule, counted from the ballots now; RuleBrokenError before closing."""
-    return count_motion_groups(parse_rule(loads(vote.rule)), groups_of(vote), count)
 
 
 def list_electors(vote_id: int, *, after: str = "", limit: int = MOST_SHOWN) -> Sequence[Row[Elector, bool, str]]:
@@ -258,12 +171,14 @@ def list_named_ballots(
     vote: Vote, *, after: str = "", limit: int = MOST_SHOWN
 ) -> Sequence[Row[Elector, Choice | None, str]]:
     """The roll by code: elector, answer (None where there is none), who carried its proxy; refused before closing."""
-    _closed(vote)
-    statement = _answers(vote).add_columns(PROXIES.c.holder_name).outerjoin(PROXIES, PROXIES.c.id == -Ballot.user_id)
+    check_has_closed(vote)
+    statement = (
+        select_choices(vote).add_columns(PROXIES.c.holder_name).outerjoin(PROXIES, PROXIES.c.id == -Ballot.user_id)
+    )
     return db.session.execute(statement.where(Elector.code > after).limit(limit)).all()
 
 
-def _answers(vote: Vote) -> Select[Elector, Choice]:
+def select_choices(vote: Vote) -> Select[Elector, Choice]:
     return (
         select(Elector, Ballot.choice)
         .outerjoin(Ballot, Ballot.elector_id == Elector.id)
@@ -272,32 +187,58 @@ def _answers(vote: Vote) -> Select[Elector, Choice]:
     )
 
 
-def count_file(vote: Vote) -> dict[str, object]:
-    """The vote as a ``govern-motion/1`` file, which ``govern count`` recounts; RuleBrokenError before closing.
-
-    Electors without a vote are left out, as the format asks; recused ones stand in it.
-    """
-    _closed(vote)
-    title = db.session.scalars(select(Motion.title).where(Motion.id == vote.motion_id)).one()
-    if vote.secret:
-        return MotionFile(
-            parse_rule(loads(vote.rule)), tuple(signals.secret_tally.get().electors(vote)), title
-        ).to_dict()
-    rows = db.session.execute(_answers(vote))
-    electors = {elector.id: _counted(elector, choice) for elector, choice in rows if elector.entitled}
-    told = signals.room_tally.get().electors(vote, electors) if vote.room else electors.values()
-    return MotionFile(parse_rule(loads(vote.rule)), tuple(told), title).to_dict()
+# --- What an export needs to open the commitments that ballots left in the audit log.
 
 
-def _counted(elector: Elector, choice: Choice | None) -> CountedElector:
-    return CountedElector(
-        id=elector.code,
-        vote=choice.value if choice else None,
-        label=elector.label,
-        kind=elector.kind.value,
-        college=elector.college,
-        category=elector.category,
-        weight=Fraction(elector.weight),
-        recused=elector.recused,
-        casting=elector.casting,
+class Exported(NamedTuple):
+    """What an area adds to an exported decision: files by name, and the objects whose entries in the log prove them."""
+
+    files: Mapping[str, object]
+    objects: Mapping[str, set[int]]
+
+
+def list_salted_ballots(vote: Vote) -> Sequence[Row[*tuple[Any, ...]]]:
+    """(code, choice, salt, cast_at) of every ballot that stands, by elector; RuleBrokenError before closing."""
+    check_closed(state_of(vote, clock.now()))
+    statement = (
+        select(Elector.code, Ballot.choice, Ballot.salt, Ballot.cast_at)
+        .join(Ballot, Ballot.elector_id == Elector.id)
+        .where(Elector.vote_id == vote.id)
+        .order_by(Elector.code)
     )
+    return db.session.execute(statement).all()
+
+
+def list_frozen_roll(vote_id: int) -> list[dict[str, object]]:
+    """The roll line by line as the log's ``roll_hash`` was made of it when the vote opened."""
+    columns = [getattr(Elector, name) for name in ("vote_id", *FROZEN)]
+    statement = select(*columns).where(Elector.vote_id == vote_id).order_by(Elector.id)
+    return [dict(row) for row in db.session.execute(statement).mappings()]
+
+
+def list_recusals(vote: Vote) -> Sequence[Row[*tuple[Any, ...]]]:
+    """(code, label, recusal_ground, weight) of the recused electors, by code."""
+    statement = (
+        select(Elector.code, Elector.label, Elector.recusal_ground, Elector.weight)
+        .where(Elector.vote_id == vote.id, Elector.recused.is_(True))
+        .order_by(Elector.code)
+    )
+    return db.session.execute(statement).all()
+
+
+def list_salted_contents(vote: Vote) -> Sequence[Row[*tuple[Any, ...]]]:
+    """(code, block, weight, content, salt, cast_at) of every ballot between options, by elector; after closing only."""
+    check_closed(state_of(vote, clock.now()))
+    ballot = (OptionBallot.content, OptionBallot.salt, OptionBallot.cast_at)
+    statement = (
+        select(Elector.code, OptionBallot.block, Elector.weight, *ballot)
+        .join(OptionBallot, OptionBallot.elector_id == Elector.id)
+        .where(Elector.vote_id == vote.id)
+        .order_by(Elector.code)
+    )
+    return db.session.execute(statement).all()
+
+
+def list_blocks(vote_id: int) -> Sequence[RollBlock]:
+    """The roll added up, by block."""
+    return db.session.scalars(select(RollBlock).where(RollBlock.vote_id == vote_id).order_by(RollBlock.number)).all()

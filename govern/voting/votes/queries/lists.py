@@ -1,18 +1,19 @@
 """Lists of votes, each as its reader may see it."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
     Date,
+    Row,
     Select,
     String,
     and_,
     case,
     cast,
-    column,
     exists,
     false,
     func,
@@ -20,7 +21,6 @@ from sqlalchemy import (
     null,
     or_,
     select,
-    table,
     true,
     union_all,
 )
@@ -28,19 +28,33 @@ from sqlalchemy.orm import InstrumentedAttribute
 
 from govern.database import at_this_instant
 from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.votes.models import Ballot, BallotReceipt, Decision, Elector, Motion, OptionBallot, Vote, VoteCall
-from govern.voting.votes.queries.own import TOOK_PART, own
+from govern.voting.bylaws.rules.roll import ElectorKind
+from govern.voting.votes import signals
+from govern.voting.votes.models import (
+    Ballot,
+    BallotReceipt,
+    Decision,
+    Elector,
+    Motion,
+    OptionBallot,
+    Vote,
+    VoteCall,
+    VoteExtension,
+    VoteReminder,
+)
+from govern.voting.votes.queries.electors import TOOK_PART, own
 from govern.voting.votes.rules.access import keeps_record, may_cast, may_manage, may_propose_declaring, sees_everything
-from govern.voting.votes.rules.course import VoteState
+from govern.voting.votes.rules.lifecycle import ReminderStage, Room, VoteState
+
+# --- Lists of votes, each as its reader may see it.
 
 VOTE_KEY: InstrumentedAttribute[int] = Vote.id
 """What pages of the list are cut by."""
-BOXES = table("ballot_box", column("vote_id"), column("opened_at"))
-"""Of secret votes, which belong to an area above and are read by column."""
 VIEWS = ("open", "prepared", "closed", "all")
 
 
@@ -165,7 +179,7 @@ def list_undeclared() -> Sequence[int]:
 
 def readable() -> ColumnElement[bool]:
     """The ballots are named, or the box of a secret vote is open."""
-    return or_(Vote.secret.is_(False), exists().where(BOXES.c.vote_id == Vote.id, BOXES.c.opened_at.is_not(None)))
+    return or_(Vote.secret.is_(False), Vote.id.in_(signals.secret_tally.get().unsealed()))
 
 
 def is_sealed(vote: Vote) -> bool:
@@ -223,3 +237,128 @@ def _own_body(actor: Actor) -> list[ColumnElement[bool]]:
     if actor.is_staff:
         return []
     return [or_(Vote.body_id == actor.body_id, Body.kind == BodyKind.ASSEMBLY)]
+
+
+# --- What a member has in votes that have not closed: its ballots.
+
+
+def held_by(member_id: int) -> Select[*tuple[Any, ...]]:
+    """Kind "vote": it stands on the roll."""
+    on_roll = exists().where(Elector.vote_id == Vote.id, Elector.member_id == member_id, Elector.entitled.is_(True))
+    return running_votes("vote", on_roll)
+
+
+def running_votes(kind: str, told: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
+    """Votes that have not closed and of which ``told`` is true, as needs of this kind."""
+    return (
+        select(
+            cast(literal(kind), String).label("kind"),
+            Vote.id.label("object_id"),
+            Motion.title.label("title"),
+            cast(Body.name, String).label("detail"),
+            Vote.closes_at.label("due_at"),
+            cast(null(), Date).label("due_on"),
+        )
+        .join(Motion, Motion.id == Vote.motion_id)
+        .join(Body, Body.id == Vote.body_id)
+        .where(or_(in_state(VoteState.PREPARED), in_state(VoteState.OPEN)), told)
+    )
+
+
+# --- How often a member took part in the votes it could vote in.
+
+
+def turnout_lately(votes: int) -> Select[int, int, int]:
+    """One row for others to join: (took_part, could, votes) over the last ``votes`` declared ones of members.
+
+    Votes held in a meeting are left out: who is there votes.
+    """
+    last = (
+        select(Vote.id)
+        .join(Body, Body.id == Vote.body_id)
+        .where(Body.kind == BodyKind.ASSEMBLY, in_state(VoteState.DECLARED), Vote.room.is_(None))
+        .order_by(Vote.closes_at.desc())
+        .limit(votes)
+        .subquery()
+    )
+    return (
+        select(
+            func.count().filter(TOOK_PART).label("took_part"),
+            func.count().label("could"),
+            func.count(Elector.vote_id.distinct()).label("votes"),
+        )
+        .join(last, last.c.id == Elector.vote_id)
+        .where(Elector.entitled, Elector.recused.is_(False))
+    )
+
+
+def participation(member_id: int, since: datetime, until: datetime) -> Select[int, int]:
+    """One row for others to join: (took part, could have) over the member's votes that closed between two instants.
+
+    One that closes at 24:00 belongs to the year that ends, as its decision does. Where hands were counted by numbers
+    alone nobody can say who took part.
+    """
+    return (
+        select(func.count().filter(TOOK_PART).label("done"), func.count().label("given"))
+        .select_from(Elector)
+        .join(Vote, Vote.id == Elector.vote_id)
+        .where(
+            Elector.member_id == member_id,
+            Elector.seat_id.is_(None),
+            Elector.entitled,
+            Elector.recused.is_(False),
+            Vote.withdrawn_at.is_(None),
+            Vote.room.is_distinct_from(Room.NUMBERS),
+            Vote.closes_at > since,
+            Vote.closes_at <= min(until, clock.now()),
+        )
+    )
+
+
+# --- Open votes and who has not voted yet.
+
+
+def list_open_votes() -> Sequence[Vote]:
+    """Every open vote of which people are reminded, by key: those who meet know of theirs."""
+    running = (in_state(VoteState.OPEN), Vote.room.is_(None))
+    return db.session.scalars(select(Vote).where(*running).order_by(Vote.id)).all()
+
+
+def list_reminded(vote_ids: Collection[int]) -> set[tuple[int, ReminderStage, Any]]:
+    """(vote, stage, about) of what was dealt with already."""
+    columns = (VoteReminder.vote_id, VoteReminder.stage, VoteReminder.about)
+    rows = db.session.execute(select(*columns).where(VoteReminder.vote_id.in_(vote_ids)))
+    return {(row.vote_id, row.stage, row.about) for row in rows}
+
+
+def list_silent(vote_id: int) -> Sequence[Elector]:
+    """Who may vote and has not, by code; the recused are told nothing."""
+    voting = (Elector.vote_id == vote_id, Elector.entitled.is_(True), Elector.recused.is_(False))
+    return db.session.scalars(select(Elector).where(*voting, ~TOOK_PART).order_by(Elector.code)).all()
+
+
+def list_closings(members: Collection[int], seats: Collection[int]) -> Sequence[Row[*tuple[Any, ...]]]:
+    """(Vote, title, label) of the votes still to close that these members and seats are called to, by closing.
+
+    Those withdrawn are among them until then, so that a calendar can strike them out.
+    """
+    now = clock.now()
+    mine = or_(
+        and_(Elector.member_id.in_(members), Elector.kind == ElectorKind.MEMBER),
+        Elector.seat_id.in_(seats),
+    )
+    statement = (
+        select(Vote, Motion.title, Elector.label)
+        .join(Motion, Motion.id == Vote.motion_id)
+        .join(Elector, Elector.vote_id == Vote.id)
+        .where(mine, Elector.entitled.is_(True), Elector.recused.is_(False), Vote.closes_at > now)
+        .where(Vote.opens_at.is_not(None), Vote.room.is_(None))
+        .order_by(Vote.closes_at, Vote.id)
+    )
+    return db.session.execute(statement).all()
+
+
+def count_extensions(vote_ids: Collection[int]) -> dict[int, int]:
+    """How often each of these votes was extended; those that never were are left out."""
+    statement = select(VoteExtension.vote_id, func.count()).where(VoteExtension.vote_id.in_(vote_ids))
+    return {row[0]: row[1] for row in db.session.execute(statement.group_by(VoteExtension.vote_id))}

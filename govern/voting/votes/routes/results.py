@@ -1,18 +1,25 @@
-"""A result at a glance: its headline, a bar for each majority, and the reader's own vote."""
+"""A result at a glance, and how it came about."""
 
 from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any, NamedTuple
 
+from flask import Response
 from flask_babel import gettext as _
 
 from govern.counting.motion import CriterionResult, MotionResult
 from govern.counting.rule import Criterion, Rule
 from govern.voting.votes.models import Elector
-from govern.voting.votes.routes import words
-from govern.voting.votes.rules.course import Choice
-from govern.voting.votes.rules.results import read_motion_result
-from govern.web.access import actor
+from govern.voting.votes.queries.counting import recount
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
+from govern.voting.votes.routes import bp, words
+from govern.voting.votes.rules.access import may_see, may_see_ballots
+from govern.voting.votes.rules.decisions import method_of, read_motion_result, steps_of
+from govern.voting.votes.rules.lifecycle import Choice
+from govern.web.access import actor, allow
+from govern.web.pages import page
+
+# --- A result at a glance: its headline, a bar for each majority, and the reader's own vote.
 
 
 class Glance(NamedTuple):
@@ -54,3 +61,23 @@ def own_vote(elector: Elector | None, choice: Choice | None, cast_by: int | None
     if cast_by is None:
         return "mute", str(_("You did not vote")), "minus"
     return "ok", str(_("%(name)s voted", name=name) if name else _("You voted")), "check"
+
+
+# --- How a result came about: counted again from the ballots whenever somebody asks.
+
+
+@bp.get("/<int:vote_id>/count")
+@allow(may_see, vote=get_vote_detail)
+def count(vote: VoteDetail) -> Response:
+    """The arithmetic in sentences, and whether the ballots still give what was declared."""
+    again, same = recount(vote)
+    return page(
+        "votes/count.html",
+        vote=vote,
+        outcome=words.tag_of(vote.vote, again["outcome"]),
+        state=words.stage_tag(vote),
+        same=same,
+        steps=steps_of(again),
+        method=method_of(again),
+        may_take_file=may_see_ballots(actor(), vote),
+    )

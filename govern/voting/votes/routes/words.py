@@ -22,12 +22,12 @@ from govern.kernel import clock
 from govern.people.interests.rules import is_due
 from govern.voting.bylaws.rules.roll import told_later
 from govern.voting.votes.models import Elector, Vote
-from govern.voting.votes.queries.ballots import OwnLine, Turnout
-from govern.voting.votes.queries.life import sheet_terms
-from govern.voting.votes.queries.records import VoteDetail
-from govern.voting.votes.rules.course import FEW, Choice, Stage, VoteState, stage_of, state_of
-from govern.voting.votes.rules.precedence import PROXY
-from govern.voting.votes.rules.results import winners_of
+from govern.voting.votes.queries.ballots import OwnElector
+from govern.voting.votes.queries.counting import Turnout
+from govern.voting.votes.queries.votes import VoteDetail, terms_of_vote
+from govern.voting.votes.rules.ballots import PROXY
+from govern.voting.votes.rules.decisions import winners_of
+from govern.voting.votes.rules.lifecycle import FEW, Choice, Stage, VoteState, stage_of, state_of
 from govern.web import formats
 from govern.web.access import actor
 
@@ -72,7 +72,7 @@ def tag_of(vote: Vote, outcome: str | None) -> tuple[str, str, str]:
 
 def stage_of_sheet(vote: VoteDetail) -> Stage:
     """Where a vote stands, as its page says it."""
-    return stage_of(vote.vote, clock.now(), sheet_terms(vote).contest_days)
+    return stage_of(vote.vote, clock.now(), terms_of_vote(vote).contest_days)
 
 
 def stage_tag(vote: VoteDetail) -> tuple[str, str, str]:
@@ -192,17 +192,17 @@ def why_no_vote(elector: Elector, vote: Vote) -> str:
     return told_later(elector.reason, vote.record_date)
 
 
-def by_another(own: OwnLine) -> bool:
+def by_another(own: OwnElector) -> bool:
     """Whether the ballot that is in was cast by somebody else: another representative, or the holder of a proxy."""
     return own.ballot is not None and own.gates.standing_user != actor().user_id
 
 
-def is_final(vote: Vote, own: OwnLine) -> bool:
+def is_final(vote: Vote, own: OwnElector) -> bool:
     """Whether the ballot that is in can no longer be changed; the member's own still replaces its proxy's."""
     return not vote.may_change and own.ballot is not None and own.gates.standing_rank != PROXY
 
 
-def gate_shut(own: OwnLine) -> bool:
+def gate_shut(own: OwnElector) -> bool:
     """Whether the ballot of this reader waits for the yearly confirmation of interests."""
     return own.gates is not None and is_due(own.gates.asked_at, own.gates.confirmed_until, clock.now())
 
@@ -326,7 +326,7 @@ def closing(instant: datetime) -> Markup:
     return formats.current().closing(instant)
 
 
-def voting_as(line: OwnLine, *, by_weight: bool) -> Markup:
+def voting_as(line: OwnElector, *, by_weight: bool) -> Markup:
     """Whose vote it is and how many votes it has."""
     if line.elector is None:
         return Markup("")

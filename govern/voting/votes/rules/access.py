@@ -7,8 +7,8 @@ from govern.kernel.actor import VOTING_ROLES, Actor, Capacity, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.rules import BodyKind
-from govern.voting.bylaws.rules.choices import Annulling
-from govern.voting.votes.rules.course import VoteState
+from govern.voting.bylaws.rules.terms import Annulling
+from govern.voting.votes.rules.lifecycle import VoteState
 
 
 class Nominated(Protocol):

@@ -17,7 +17,7 @@ from govern.kernel.currency import exponent, major_text
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.money import parse_major
-from govern.voting.votes.rules.course import SubjectDraft
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 KINDS = {"budget_line": "Budget line", "standard": "Standard", "admission": "Admission", "other": "Subject"}
 OWN, REVIEWED, COST = "own share", "reviewed by", "kind of cost"

@@ -17,7 +17,7 @@ from govern.kernel.messages import gettext as _
 from govern.people.interests.rules import Counterparty, InterestKind
 from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.votes.rules.access import VoteHead, is_closed_to, may_declare, may_see_roll, sees_everything
-from govern.voting.votes.rules.course import SubjectDraft, VoteState
+from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteState
 
 LEAST_PART = Fraction(1, 4)
 LONGEST_REASON = 2000

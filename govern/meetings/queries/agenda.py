@@ -1,0 +1,186 @@
+"""What the next agenda begins with, proposed items, and the papers of an item."""
+
+from collections.abc import Sequence
+from typing import Any, NamedTuple
+
+from flask_babel import gettext as _
+from sqlalchemy import ColumnElement, Row, and_, func, or_, select
+
+from govern.database import fetch
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.meetings.models import AgendaItem, Meeting, Proposal
+from govern.meetings.queries.access import SOURCE, guarded_tasks
+from govern.meetings.queries.lists import readable_items
+from govern.meetings.queries.meetings import ItemSheet, MeetingDetail, get_item_sheet
+from govern.meetings.rules.agenda_text import ItemText
+from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState, Outcome
+from govern.services.cluster.queries import get_cluster, translated_for
+from govern.services.notifications.actions.queue import day_text
+from govern.tasks.models import Task
+from govern.tasks.queries import came_from, list_readable, list_told
+from govern.tasks.rules import TaskState
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.queries.votes import get_vote, lock_vote, votes_to_repeat
+
+# --- What the next agenda begins with: the last minutes, what was agreed earlier, what was not reached.
+
+LATEST = 5
+WAITING = (TaskState.OPEN, TaskState.ACCEPTED, TaskState.DECLINED)
+
+
+def first_items(last: MeetingDetail) -> list[ItemText]:
+    """Items for the meeting after this one; the whole agenda again of one that was cancelled.
+
+    In the cluster's language, whoever plans it: everybody invited reads them.
+    """
+    found, meeting = [], last.meeting
+    with translated_for():
+        if last.state is MeetingState.HELD and last.minutes_state is not MinutesState.APPROVED:
+            asked = _("Do they say what was said and agreed?")
+            found.append(ItemText(approval_title(meeting), asked, 5, ItemKind.DECISION))
+        if last.state is not MeetingState.CANCELLED and task_lines(last.body_id):
+            found.append(ItemText(tasks_title(), _tasks_purpose(), 10, ItemKind.INFORMATION))
+    return found + [
+        ItemText(item.title, item.purpose, item.minutes_planned, item.kind, confidential=is_confidential(item))
+        for item in list_left(meeting)
+    ]
+
+
+def is_confidential(item: AgendaItem) -> bool:
+    """Whether the item stays with the body, by itself or by its vote."""
+    return item.confidential or (item.vote_id is not None and get_vote(item.vote_id).confidential)
+
+
+def approval_title(meeting: Meeting) -> str:
+    """The item under which a later meeting approves the minutes of this one, in the cluster's language."""
+    with translated_for():
+        return str(_("Approval of the minutes of %(day)s", day=day_of(meeting)))
+
+
+def day_of(meeting: Meeting) -> str:
+    """The day of a meeting in words."""
+    return day_text(clock.local_day(meeting.starts_at, get_cluster().zone))
+
+
+def tasks_title() -> str:
+    """The item under which open tasks are followed up, in the cluster's language."""
+    with translated_for():
+        return str(_("What became of the tasks"))
+
+
+def _tasks_purpose() -> str:
+    with translated_for():
+        return str(_("Go through the open tasks of earlier meetings."))
+
+
+def is_about_tasks(item: AgendaItem) -> bool:
+    """Whether open tasks are followed up under this item: it has kept the title or the purpose that it was given."""
+    return item.title == tasks_title() or item.purpose == _tasks_purpose()
+
+
+def list_followed_up(actor: Actor, meeting: Meeting) -> Sequence[Row[*tuple[Any, ...]]]:
+    """Rows ``(Task, owner)``: what earlier meetings of the body gave and is open, as far as the actor may open it."""
+    return list_readable(actor, _waiting(Meeting.body_id == meeting.body_id, Meeting.starts_at < meeting.starts_at))
+
+
+def task_lines(body_id: int) -> list[str]:
+    """The open tasks that meetings of this body gave, as minutes may name them: all their readers read the same."""
+    with translated_for():
+        return [
+            _("Task %(number)s", number=task.id)
+            if guarded
+            else _(
+                "%(task)s (%(owner)s, %(day)s)",
+                task=task.title,
+                owner=owner or _("Secretariat"),
+                day=day_text(task.due_on),
+            )
+            for task, owner, guarded in list_told(_waiting(Meeting.body_id == body_id), guarded_tasks())
+        ]
+
+
+def _waiting(*meetings: ColumnElement[bool]) -> ColumnElement[bool]:
+    items = select(AgendaItem.id).join(Meeting, Meeting.id == AgendaItem.meeting_id).where(*meetings)
+    return and_(came_from({SOURCE: items}), Task.state.in_(WAITING))
+
+
+def list_left(meeting: Meeting) -> Sequence[AgendaItem]:
+    """Items that the meeting did not come to, or that too few decided: all of one that was cancelled."""
+    statement = select(AgendaItem).where(AgendaItem.meeting_id == meeting.id)
+    if meeting.cancelled_at is None:
+        undecided = AgendaItem.vote_id.in_(votes_to_repeat())
+        statement = statement.where(or_(AgendaItem.outcome == Outcome.NOT_REACHED, undecided))
+    return db.session.scalars(statement.order_by(AgendaItem.position)).all()
+
+
+def list_latest(body_id: int) -> Sequence[Meeting]:
+    """The last meetings of a body, the latest first, those to come among them."""
+    statement = select(Meeting).where(Meeting.body_id == body_id, Meeting.cancelled_at.is_(None))
+    return db.session.scalars(statement.order_by(Meeting.starts_at.desc(), Meeting.id.desc()).limit(LATEST)).all()
+
+
+def list_proposals(*, body_id: int | None = None, user_id: int | None = None) -> Sequence[Proposal]:
+    """What people propose, the oldest first: what waits, of one body or of all; with ``user_id`` all of one person."""
+    statement = select(Proposal)
+    if user_id is None:
+        statement = statement.where(Proposal.answered_at.is_(None))
+    else:
+        statement = statement.where(Proposal.user_id == user_id)
+    if body_id is not None:
+        statement = statement.where(Proposal.body_id == body_id)
+    return db.session.scalars(statement.order_by(Proposal.id)).all()
+
+
+def get_proposal(proposal_id: int) -> Proposal:
+    """The proposal, or NotFoundError."""
+    return fetch(Proposal, proposal_id)
+
+
+def count_proposals(body_id: int) -> int:
+    """How many wait for an agenda of this body."""
+    statement = select(func.count()).where(Proposal.body_id == body_id, Proposal.answered_at.is_(None))
+    return db.session.scalars(statement).one()
+
+
+# --- Papers of agenda items: who reads them, and until when they change.
+
+
+class ItemPlace(NamedTuple):
+    """An agenda item with the vote that it embeds."""
+
+    line: ItemSheet
+    vote: Vote | None
+
+
+def find_item(item_id: int) -> ItemPlace:
+    """The item, or NotFoundError."""
+    found = get_item_sheet(item_id)
+    return ItemPlace(found, get_vote(found.item.vote_id) if found.item.vote_id is not None else None)
+
+
+def lock_item(item_id: int) -> ItemPlace:
+    """The same while nobody else opens its vote or approves its minutes."""
+    found = get_item_sheet(item_id)
+    vote = lock_vote(found.item.vote_id) if found.item.vote_id is not None else None
+    db.session.refresh(found.sheet.meeting, with_for_update=True)
+    return ItemPlace(found, vote)
+
+
+def reads_papers(actor: Actor, item: ItemPlace) -> bool:
+    """Whoever may read the item."""
+    found = readable_items(actor, barred_for(actor)).where(AgendaItem.id == item.line.item.id)
+    return db.session.scalar(found) is not None
+
+
+def why_fixed(item: ItemPlace) -> str:
+    """Why the papers of the item do not change any more, "" while they may."""
+    if item.line.minutes_state is MinutesState.APPROVED:
+        return str(_("The minutes are approved, and the papers belong to them."))
+    if item.line.state is MeetingState.CANCELLED:
+        return str(_("The meeting is cancelled."))
+    if item.vote is not None and item.vote.opens_at is not None:
+        return str(_("The vote on this item is open, and the papers belong to it."))
+    return ""

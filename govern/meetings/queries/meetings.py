@@ -1,0 +1,401 @@
+"""One meeting with its agenda, attendance and minutes."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime
+from typing import Any, NamedTuple
+
+from flask_babel import gettext as _
+from sqlalchemy import ColumnElement, Row, or_, select
+from sqlalchemy.orm import aliased
+
+from govern.database import fetch
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.errors import NotFoundError
+from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, Movement, Objection
+from govern.meetings.queries.access import SOURCE, closed_items, hidden_items
+from govern.meetings.rules.competition import check_released
+from govern.meetings.rules.lifecycle import MeetingState, MinutesState, Presence, state_of
+from govern.people.accounts.queries.signed_in import has_left
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
+from govern.services.attachments.queries import Line as PaperLine
+from govern.services.attachments.queries import lines_of, with_papers
+from govern.services.cluster.queries import get_cluster
+from govern.tasks.queries import STATES, tasks_of
+from govern.tasks.rules import TaskState
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.access import barred_for
+from govern.voting.votes.queries.electors import NO_NOTES, Notes
+from govern.voting.votes.queries.votes import Embedded, VoteDetail, list_embedded
+
+# --- One meeting with its agenda, attendance and minutes.
+
+Movements = Mapping[int, Sequence[Movement]]
+"""Who came and went when, by key of the line on the attendance list."""
+
+
+@dataclass(frozen=True, slots=True)
+class MeetingDetail:
+    """A meeting with its body. ``decided_at``: when the later meeting began that approved its minutes, if one did."""
+
+    meeting: Meeting
+    body_code: str
+    body_name: str
+    body_kind: BodyKind
+    decided_at: datetime | None = None
+
+    @property
+    def id(self) -> int:
+        """The meeting's key."""
+        return self.meeting.id
+
+    @property
+    def body_id(self) -> int:
+        """The body that meets."""
+        return self.meeting.body_id
+
+    @property
+    def state(self) -> MeetingState:
+        """Where the meeting stands at this instant."""
+        return state_of(self.meeting, clock.now())
+
+    @property
+    def called(self) -> bool:
+        """Whether it was ever called."""
+        return self.meeting.called_at is not None
+
+    @property
+    def minutes_state(self) -> MinutesState:
+        """Where its minutes stand."""
+        return self.meeting.minutes_state
+
+
+@dataclass(frozen=True, slots=True)
+class ItemSheet:
+    """An agenda item with its meeting; may be handed to the access rules of meetings."""
+
+    item: AgendaItem
+    sheet: MeetingDetail
+
+    @property
+    def body_id(self) -> int:
+        """The body that meets."""
+        return self.sheet.body_id
+
+    @property
+    def body_kind(self) -> BodyKind:
+        """Assembly or another body."""
+        return self.sheet.body_kind
+
+    @property
+    def state(self) -> MeetingState:
+        """Where the meeting stands at this instant."""
+        return self.sheet.state
+
+    @property
+    def called(self) -> bool:
+        """Whether it was ever called."""
+        return self.sheet.called
+
+    @property
+    def minutes_state(self) -> MinutesState:
+        """Where the minutes stand."""
+        return self.sheet.minutes_state
+
+
+@dataclass(frozen=True, slots=True)
+class ItemLine:
+    """An item as pages show it. ``hidden``: the reader sees none of its words; ``closed``: not its title either.
+
+    ``tasks``: rows ``(Task, owner)`` as they stand today; ``agreed``: the same as they were minuted, of which those in
+    ``cancelled`` (keys of tasks) need not be done any more. ``notes``: who was recused from its vote, and who voted by
+    proxy.
+    """
+
+    item: AgendaItem
+    vote: VoteDetail | None
+    hidden: bool
+    tasks: Sequence[Row[Any]] = ()
+    agreed: Sequence[ActionItem] = ()
+    notes: Notes = NO_NOTES
+    cancelled: frozenset[int] = frozenset()
+    papers: Sequence[PaperLine] = ()
+    closed: bool = False
+
+    @property
+    def title(self) -> str:
+        """What the reader may know it by."""
+        return str(_("Closed item")) if self.closed else self.item.title
+
+    @property
+    def confidential(self) -> bool:
+        """Whether it stays with the body, by itself or by its vote."""
+        return self.item.confidential or (self.vote is not None and self.vote.confidential)
+
+
+@dataclass(frozen=True, slots=True)
+class AgreedCase:
+    """What was agreed under an item, with the item and its meeting."""
+
+    line: ActionItem
+    item: AgendaItem
+    sheet: MeetingDetail
+
+    @property
+    def id(self) -> int:
+        """The line's key."""
+        return self.line.id
+
+
+@dataclass(frozen=True, slots=True)
+class CorrectionCase:
+    """A correction with the item it is about (None: the attendance) and its meeting."""
+
+    correction: Correction
+    item: AgendaItem | None
+    sheet: MeetingDetail
+
+
+@dataclass(frozen=True, slots=True)
+class Minutes:
+    """Everything minutes consist of, in order."""
+
+    sheet: MeetingDetail
+    lines: Sequence[ItemLine]
+    attendance: Sequence[Attendance]
+    corrections: Sequence[Correction] = field(default=())
+    objections: Mapping[int, Sequence[Objection]] = field(default_factory=dict)
+    movements: Movements = field(default_factory=dict)
+
+    @property
+    def until(self) -> date | None:
+        """The last day for corrections."""
+        return self.sheet.meeting.corrections_until
+
+
+def get_meeting(meeting_id: int) -> Meeting:
+    """The meeting, or NotFoundError."""
+    return fetch(Meeting, meeting_id)
+
+
+def get_meeting_detail(meeting_id: int) -> MeetingDetail:
+    """The meeting with its body, or NotFoundError."""
+    found = db.session.execute(_sheets().where(Meeting.id == meeting_id)).one_or_none()
+    if found is None:
+        raise NotFoundError
+    return MeetingDetail(*found)
+
+
+def get_item_sheet(item_id: int) -> ItemSheet:
+    """The agenda item with its meeting, or NotFoundError."""
+    statement = (_sheets().add_columns(AgendaItem).join(AgendaItem, AgendaItem.meeting_id == Meeting.id)).where(
+        AgendaItem.id == item_id
+    )
+    found = db.session.execute(statement).one_or_none()
+    if found is None:
+        raise NotFoundError
+    *head, item = found
+    return ItemSheet(item, MeetingDetail(*head))
+
+
+def get_correction_case(correction_id: int) -> CorrectionCase:
+    """The correction with its item and meeting, or NotFoundError."""
+    statement = (
+        _sheets()
+        .add_columns(Correction, AgendaItem)
+        .join(Correction, Correction.meeting_id == Meeting.id)
+        .outerjoin(AgendaItem, AgendaItem.id == Correction.item_id)
+        .where(Correction.id == correction_id)
+    )
+    found = db.session.execute(statement).one_or_none()
+    if found is None:
+        raise NotFoundError
+    *head, correction, item = found
+    return CorrectionCase(correction, item, MeetingDetail(*head))
+
+
+def get_agreed(agreed_id: int) -> AgreedCase:
+    """What was agreed, with its item and meeting, or NotFoundError."""
+    line = fetch(ActionItem, agreed_id)
+    found = get_item_sheet(line.item_id)
+    return AgreedCase(line, found.item, found.sheet)
+
+
+def get_attendee(attendance_id: int) -> Attendance:
+    """The line of the attendance list, or NotFoundError."""
+    return fetch(Attendance, attendance_id)
+
+
+def list_items(meeting_id: int) -> Sequence[AgendaItem]:
+    """The agenda by position."""
+    statement = select(AgendaItem).where(AgendaItem.meeting_id == meeting_id).order_by(AgendaItem.position)
+    return db.session.scalars(statement).all()
+
+
+def list_item_lines(actor: Actor, meeting_id: int, *, with_tasks: bool = False) -> list[ItemLine]:
+    """The agenda with its papers, its votes and what was agreed, as ``actor`` may see them."""
+    return _read_lines(actor, AgendaItem.meeting_id == meeting_id, with_tasks=with_tasks)
+
+
+def get_item_line(actor: Actor, item: AgendaItem) -> ItemLine:
+    """One item with its vote and what was agreed."""
+    return _read_lines(actor, AgendaItem.id == item.id, with_tasks=False)[0]
+
+
+def _read_lines(actor: Actor, which: ColumnElement[bool], *, with_tasks: bool) -> list[ItemLine]:
+    found = _read_items(actor, which)
+    votes = list_embedded({item.vote_id for item in found if item.vote_id is not None})
+    tasks = tasks_by_item([item.id for item in found]) if with_tasks else {}
+    return [
+        _line(actor, item, votes.get(item.vote_id or 0), tasks.get(item.id, ()), read) for item, read in found.items()
+    ]
+
+
+class Read(NamedTuple):
+    """What hangs on an item: what was agreed, with the state in which each task is today, and its papers."""
+
+    agreed: dict[ActionItem, TaskState]
+    papers: Sequence[PaperLine]
+    hidden: bool
+    closed: bool
+
+
+def _read_items(actor: Actor, which: ColumnElement[bool]) -> dict[AgendaItem, Read]:
+    """Agenda items by position, from one statement in which each agreed line stands beside each paper."""
+    barred = barred_for(actor)
+    statement = (
+        select(AgendaItem, ActionItem, STATES.c.state, hidden_items(actor, barred), closed_items(actor, barred))
+        .select_from(AgendaItem)
+        .outerjoin(ActionItem, ActionItem.item_id == AgendaItem.id)
+        .outerjoin(STATES, STATES.c.id == ActionItem.task_id)
+        .where(which)
+        .order_by(AgendaItem.position, ActionItem.id)
+    )
+    rows = db.session.execute(with_papers(statement, SOURCE, AgendaItem.id)).all()
+    papers = lines_of(dict.fromkeys(paper for *_others, paper in rows))
+    found: dict[AgendaItem, Read] = {}
+    for item, agreed, state, hidden, closed, _paper in rows:
+        read = found.setdefault(item, Read({}, papers.get(item.id, ()), bool(hidden), bool(closed)))
+        if agreed is not None:
+            read.agreed[agreed] = state
+    return found
+
+
+def _line(actor: Actor, item: AgendaItem, vote: Embedded | None, tasks: Sequence[Row[Any]], read: Read) -> ItemLine:
+    """Without its papers and tasks where it is hidden."""
+    return ItemLine(
+        item,
+        vote.sheet if vote else None,
+        hidden=read.hidden,
+        closed=read.closed,
+        tasks=() if read.hidden else tasks,
+        agreed=list(read.agreed),
+        notes=vote.notes.told_to(actor) if vote else NO_NOTES,
+        cancelled=frozenset(line.task_id for line, state in read.agreed.items() if state is TaskState.CANCELLED),
+        papers=() if read.hidden else read.papers,
+    )
+
+
+def tasks_by_item(item_ids: Collection[int]) -> dict[int, list[Row[Any]]]:
+    """Rows ``(Task, owner)`` that came out of these items."""
+    found: dict[int, list[Row[Any]]] = {}
+    for row in tasks_of(SOURCE, *item_ids) if item_ids else ():
+        found.setdefault(row.Task.source_id, []).append(row)
+    return found
+
+
+def agreed_by_item(item_ids: Collection[int]) -> dict[int, list[ActionItem]]:
+    """What was agreed under these items, in the order of minuting."""
+    found: dict[int, list[ActionItem]] = {}
+    if item_ids:
+        for row in db.session.scalars(
+            select(ActionItem).where(ActionItem.item_id.in_(item_ids)).order_by(ActionItem.id)
+        ):
+            found.setdefault(row.item_id, []).append(row)
+    return found
+
+
+def list_attendance(meeting_id: int) -> Sequence[Attendance]:
+    """The attendance list in the order in which people were invited or added.
+
+    Whoever was invited for a member that has left by the day of the meeting is not awaited any more.
+    """
+    return db.session.scalars(select(Attendance).where(*_listed(meeting_id)).order_by(Attendance.id)).all()
+
+
+def attendance_of(meeting_id: int) -> tuple[list[Attendance], Movements]:
+    """The same list, with who came and went when."""
+    statement = select(Attendance, Movement).outerjoin(Movement, Movement.attendance_id == Attendance.id)
+    lines: list[Attendance] = []
+    movements: dict[int, list[Movement]] = {}
+    for line, movement in db.session.execute(
+        statement.where(*_listed(meeting_id)).order_by(Attendance.id, Movement.at, Movement.id)
+    ):
+        if not lines or lines[-1] is not line:
+            lines.append(line)
+        if movement is not None:
+            movements.setdefault(line.id, []).append(movement)
+    return lines, movements
+
+
+def _listed(meeting_id: int) -> tuple[ColumnElement[bool], ...]:
+    meeting = db.session.get_one(Meeting, meeting_id)
+    left = has_left(Attendance.member_id, clock.local_day(meeting.starts_at, get_cluster().zone))
+    return Attendance.meeting_id == meeting_id, or_(Attendance.presence != Presence.INVITED, ~left)
+
+
+def list_corrections(meeting_id: int) -> Sequence[Correction]:
+    """Corrections asked for, oldest first."""
+    statement = select(Correction).where(Correction.meeting_id == meeting_id).order_by(Correction.id)
+    return db.session.scalars(statement).all()
+
+
+def has_attendance_correction(meeting_id: int) -> bool:
+    """Whether a correction to the attendance was accepted."""
+    statement = select(Correction.id).where(
+        Correction.meeting_id == meeting_id, Correction.item_id.is_(None), Correction.accepted.is_(True)
+    )
+    return db.session.scalar(statement.limit(1)) is not None
+
+
+def get_minutes(actor: Actor, sheet: MeetingDetail) -> Minutes:
+    """The minutes of a meeting as ``actor`` may see them."""
+    lines = list_item_lines(actor, sheet.id)
+    attendance, movements = attendance_of(sheet.id)
+    objections = objections_of([line.item.id for line in lines])
+    corrections = () if sheet.minutes_state is MinutesState.DRAFT else list_corrections(sheet.id)
+    return Minutes(sheet, lines, attendance, corrections, objections, movements)
+
+
+def _sheets() -> Any:
+    later = aliased(Meeting)
+    decided_at = select(later.starts_at).where(later.id == Meeting.approved_in_id).scalar_subquery()
+    statement = select(Meeting, Body.code, Body.name, Body.kind, decided_at)
+    return statement.join(Body, Body.id == Meeting.body_id)
+
+
+# --- Objections, and what of an agenda waits for a release.
+
+
+def get_objection(objection_id: int) -> Objection:
+    """The objection, or NotFoundError."""
+    return fetch(Objection, objection_id)
+
+
+def objections_of(item_ids: Collection[int]) -> dict[int, list[Objection]]:
+    """Who objected under these items, in the order of time."""
+    found: dict[int, list[Objection]] = {}
+    if item_ids:
+        statement = select(Objection).where(Objection.item_id.in_(item_ids)).order_by(Objection.id)
+        for row in db.session.scalars(statement):
+            found.setdefault(row.item_id, []).append(row)
+    return found
+
+
+def check_unheld(vote: Vote, _planned: object) -> None:
+    """No vote opens on an agenda item that waits for its release; RuleBrokenError names the item."""
+    statement = select(AgendaItem).join(Meeting, Meeting.id == AgendaItem.meeting_id)
+    check_released(db.session.scalars(statement.where(AgendaItem.vote_id == vote.id, Meeting.cancelled_at.is_(None))))

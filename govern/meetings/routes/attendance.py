@@ -1,0 +1,190 @@
+"""The register of presence: who is in the room, one press for each change."""
+
+from enum import StrEnum
+from typing import Any, TypeVar
+
+from flask import Response, redirect, request, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response as Redirect
+
+from govern.kernel.errors import InputError, NotFoundError
+from govern.meetings.actions import attendance as attendance_actions
+from govern.meetings.actions import minutes
+from govern.meetings.actions.attendance import add_attendee, end_meeting, mark, mark_rest, take_minutes
+from govern.meetings.forms import GuestForm, NameForm
+from govern.meetings.models import Attendance
+from govern.meetings.queries.attendance import list_alternates, list_people, vote_of
+from govern.meetings.queries.meetings import MeetingDetail, get_attendee, get_meeting_detail, has_attendance_correction
+from govern.meetings.routes import bp, words
+from govern.meetings.rules import lifecycle
+from govern.meetings.rules.access import may_manage
+from govern.meetings.rules.lifecycle import Duty, Mark, MinutesState, Presence
+from govern.services.cluster.queries import today_here
+from govern.tasks import queries as tasks
+from govern.web.access import actor, allow
+from govern.web.forms import accepted, attempt, editing, flash_message, text_value
+from govern.web.pages import page, wants_fragment
+
+Choice = TypeVar("Choice", bound=StrEnum)
+
+
+@bp.get("/<int:meeting_id>/attendance")
+@allow(may_manage, meeting=get_meeting_detail)
+def attendance(meeting: MeetingDetail) -> Redirect:
+    """The register stands on the page where minutes are written."""
+    return _back(meeting.id)
+
+
+@bp.post("/<int:meeting_id>/attendance")
+@allow(may_manage, meeting=get_meeting_detail)
+def record_attendance(meeting: MeetingDetail) -> Response | Redirect:
+    """One press: ``mark`` names a person and what it does ("17 out"), ``rest`` is for everybody not recorded yet.
+
+    ``minutes``: who presses takes the minutes.
+    """
+    if "minutes" in request.form:
+        take_minutes(actor(), meeting.meeting)
+    elif rest := request.form.get("rest"):
+        mark_rest(actor(), meeting.meeting, _choice(Presence, rest))
+    else:
+        key, _space, made = request.form.get("mark", "").partition(" ")
+        line = get_attendee(int(key) if key.isdecimal() else 0)
+        if line.meeting_id != meeting.id:
+            raise NotFoundError
+        mark(actor(), line, _choice(Mark, made))
+    if wants_fragment():
+        return _register(meeting)
+    return _back(meeting.id)
+
+
+@bp.get("/<int:meeting_id>/attendance/now")
+@allow(may_manage, meeting=get_meeting_detail)
+def see_register(meeting: MeetingDetail) -> Response | Redirect:
+    """The register, when it has changed since a page showed it (``seen``); nothing otherwise."""
+    if not wants_fragment():
+        return _back(meeting.id)
+    if request.args.get("seen") == str(meeting.meeting.changes):
+        return Response(status=204)
+    return _register(meeting)
+
+
+@bp.route("/<int:meeting_id>/attendance/people", methods=["GET", "POST"])
+@allow(may_manage, meeting=get_meeting_detail)
+def new_attendee(meeting: MeetingDetail) -> Response | Redirect:
+    """Put somebody on the list who was not invited."""
+    form = GuestForm()
+    form.offer(tasks.list_owners(today_here()))
+    if form.validate_on_submit() and accepted(form, lambda: add_attendee(actor(), meeting.meeting, **form.values)):
+        flash_message(_("%(name)s is on the list.", name=form.name.data))
+        return _back(meeting.id)
+    stand_ins = list_alternates(meeting)
+    return page("meetings/add_attendee.html", form=form, meeting=meeting, stand_ins=stand_ins)
+
+
+@bp.post("/<int:meeting_id>/attendance/alternates")
+@allow(may_manage, meeting=get_meeting_detail)
+def add_alternate(meeting: MeetingDetail) -> Redirect:
+    """One of those who may stand in, by one press."""
+    asked = request.form.get("person", type=int)
+    chosen = next((one for one in list_alternates(meeting) if one.user_id == asked), None)
+    if chosen is None:
+        raise NotFoundError
+    add_attendee(
+        actor(),
+        meeting.meeting,
+        name=chosen.name,
+        organisation=chosen.organisation,
+        presence=Presence.PRESENT,
+        member_id=chosen.member_id,
+        user_id=chosen.user_id,
+    )
+    flash_message(_("%(name)s is here for %(organisation)s.", name=chosen.name, organisation=chosen.organisation))
+    return _back(meeting.id)
+
+
+@bp.get("/attendance/<int:attendance_id>")
+@allow(may_manage, attendance=get_attendee)
+def attendee(attendance: Attendance) -> Response:
+    """Everything that can be noted of one person."""
+    return _show_attendee(attendance, editing(NameForm, obj=attendance))
+
+
+@bp.post("/attendance/<int:attendance_id>/name")
+@allow(may_manage, attendance=get_attendee)
+def rename_attendee(attendance: Attendance) -> Response | Redirect:
+    """Put right how the person or its organisation is written."""
+    form = editing(NameForm, obj=attendance)
+    if form.validate_on_submit():
+        given = {"name": text_value(form.name), "organisation": text_value(form.organisation)}
+        attempt(form, lambda: minutes.rename_attendee(actor(), attendance, **given))
+    if form.errors:
+        return _show_attendee(attendance, form)
+    flash_message(_("The list is saved."))
+    return _back(attendance.meeting_id)
+
+
+@bp.post("/attendance/<int:attendance_id>/duty")
+@allow(may_manage, attendance=get_attendee)
+def give_duty(attendance: Attendance) -> Redirect:
+    """This person presides, or takes the minutes."""
+    attendance_actions.give_duty(actor(), attendance, _choice(Duty, request.form.get("duty", "")))
+    return _back(attendance.meeting_id)
+
+
+@bp.post("/attendance/<int:attendance_id>/remove")
+@allow(may_manage, attendance=get_attendee)
+def remove_attendee(attendance: Attendance) -> Redirect:
+    """Take somebody off the list who was put on it by mistake."""
+    name, meeting_id = attendance.name, attendance.meeting_id
+    attendance_actions.remove_attendee(actor(), attendance)
+    flash_message(_("%(name)s is removed from the list.", name=name))
+    return _back(meeting_id)
+
+
+@bp.post("/<int:meeting_id>/end")
+@allow(may_manage, meeting=get_meeting_detail)
+def end(meeting: MeetingDetail) -> Redirect:
+    """The meeting is over, so that the minutes can be circulated; ``over`` "no": it goes on after all."""
+    over = request.form.get("over") != "no"
+    end_meeting(actor(), meeting.meeting, over=over)
+    flash_message(_("The meeting has ended.") if over else _("The meeting continues."))
+    return _back(meeting.id)
+
+
+def _back(meeting_id: int) -> Redirect:
+    return redirect(url_for(".edit_minutes", meeting_id=meeting_id, _anchor="register"), code=303)
+
+
+def _register(meeting: MeetingDetail) -> Response:
+    return page("meetings/register.html", fragment="register", meeting=meeting, words=words, **context(meeting))
+
+
+def _show_attendee(attendance: Attendance, form: NameForm) -> Response:
+    sheet = get_meeting_detail(attendance.meeting_id)
+    person = next((one for one in list_people(sheet.id) if one.line.id == attendance.id), None)
+    if person is None:
+        raise NotFoundError
+    return page("meetings/attendee.html", form=form, meeting=sheet, person=person, words=words)
+
+
+def _choice(kind: type[Choice], text: str) -> Choice:
+    try:
+        return kind(text)
+    except ValueError:
+        raise InputError(_("This entry is unknown. Reload the page and press the button again.")) from None
+
+
+def context(meeting: MeetingDetail) -> dict[str, Any]:
+    """What the register needs: everybody by group, and whether enough are here.
+
+    Nobody's line moves by a press: a second press at the same place would meet somebody else.
+    """
+    people = list_people(meeting.id)
+    voting = [one for one in people if vote_of(meeting.body_kind, one.line) is not None]
+    return {
+        "people": voting,
+        "guests": [one for one in people if one not in voting],
+        "fixed": meeting.minutes_state is not MinutesState.DRAFT and not has_attendance_correction(meeting.id),
+        "minuted": any(one.line.duty is Duty.MINUTES for one in people),
+        "quorums": lifecycle.stored(meeting.meeting.quorum),
+    }

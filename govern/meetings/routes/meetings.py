@@ -1,0 +1,222 @@
+"""The list of meetings, a meeting's page, and the answers to its invitation."""
+
+from flask import Response, redirect, request, url_for
+from flask_babel import gettext as _
+from flask_wtf import FlaskForm
+from werkzeug.wrappers import Response as Redirect
+
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.errors import InputError, NotFoundError
+from govern.meetings.actions import attendance as attendance_actions
+from govern.meetings.actions.attendance import send_stand_in
+from govern.meetings.actions.competition import competition_statement
+from govern.meetings.actions.invitations import calendar_entry, read_token, reply_token
+from govern.meetings.forms import meeting_filter
+from govern.meetings.models import Attendance
+from govern.meetings.queries.agenda import count_proposals
+from govern.meetings.queries.attendance import lines_of, list_stand_ins
+from govern.meetings.queries.lists import count_views, list_meetings
+from govern.meetings.queries.meetings import (
+    ItemSheet,
+    MeetingDetail,
+    get_item_sheet,
+    get_meeting_detail,
+    list_attendance,
+    list_item_lines,
+    objections_of,
+)
+from govern.meetings.routes import bp, words
+from govern.meetings.rules import lifecycle
+from govern.meetings.rules.access import (
+    acts,
+    may_approve,
+    may_manage,
+    may_object,
+    may_propose,
+    may_read,
+    may_read_minutes,
+)
+from govern.meetings.rules.lifecycle import Answer, MeetingState, Mode
+from govern.meetings.rules.minutes import arrives
+from govern.meetings.rules.planning import may_be_cancelled, took_place
+from govern.people.accounts.queries.people import get_user
+from govern.services.cluster.queries import get_cluster
+from govern.tasks import rules as task_rules
+from govern.web.access import actor, allow, find_actor, public
+from govern.web.forms import attempt, flash_message
+from govern.web.pages import page, wants_fragment
+from govern.web.paging import PAGE_SIZE, cut
+
+# --- Whether people come: answered from the mail without signing in, or from the meeting's page.
+
+RIGHT = "Whoever holds the link from an invitation may say whether that person comes to the meeting"
+
+
+@bp.get("/replies/<token>")
+@public(RIGHT)
+def ask_reply(token: str) -> Response:
+    """When and where, and one press for the answer."""
+    meeting, lines = _invited(token)
+    return _ask(meeting, lines, token, FlaskForm())
+
+
+@bp.post("/replies/<token>")
+@public(RIGHT)
+def reply(token: str) -> Response | Redirect:
+    """Keep the answer; another one can follow until the meeting begins."""
+    meeting, lines = _invited(token)
+    user = get_user(lines[0].user_id or 0)
+    form, who = FlaskForm(), Actor(user.id, user.name, label=lines[0].organisation)
+    if form.validate_on_submit():
+        attempt(form, lambda: _keep(who, meeting, lines))
+    if form.errors:
+        return _ask(meeting, lines, token, form)
+    me = find_actor()
+    if me is not None and me.user_id == user.id and may_read(me, meeting):
+        flash_message(_("Your answer is saved. You can change it until the meeting begins."))
+        return redirect(url_for(".show", meeting_id=meeting.id, _anchor="reply"), code=303)
+    return redirect(url_for(".ask_reply", token=token), code=303)
+
+
+def _invited(token: str) -> tuple[MeetingDetail, list[Attendance]]:
+    meeting_id, user_id = read_token(token)
+    lines = list(lines_of(meeting_id, user_id))
+    if not lines:
+        raise NotFoundError
+    return get_meeting_detail(meeting_id), lines
+
+
+def _keep(who: Actor, meeting: MeetingDetail, lines: list[Attendance]) -> None:
+    instead = request.form.get("instead", type=int)
+    line = next((line for line in lines if line.id == request.form.get("line", type=int)), lines[0])
+    if instead is not None:
+        send_stand_in(who, line, instead)
+    else:
+        answers = {answer.value: answer for answer in (Answer.YES, Answer.ONLINE, Answer.NO)}
+        if (answer := answers.get(request.form.get("answer", ""))) is None:
+            raise InputError(_("Press one of the answers below."))
+        attendance_actions.reply(who, meeting.meeting, who.user_id, answer)
+
+
+def _ask(meeting: MeetingDetail, lines: list[Attendance], token: str, form: FlaskForm) -> Response:
+    return page(
+        "meetings/reply.html", form=form, meeting=meeting, words=words, reply=reply_choices(meeting, lines, token)
+    )
+
+
+def reply_choices(meeting: MeetingDetail, lines: list[Attendance], token: str = "") -> dict[str, object] | None:
+    """What the block of answers needs; None where this person is not invited or the meeting has begun."""
+    if not lines or meeting.state is not MeetingState.CALLED:
+        return None
+    day = clock.local_day(meeting.meeting.starts_at, get_cluster().zone)
+    return {
+        "token": token or reply_token(meeting.id, lines[0].user_id or 0),
+        "lines": lines,
+        "others": {key: others.values() for key, others in list_stand_ins(lines, day).items()},
+        "online": meeting.meeting.mode is not Mode.IN_PERSON,
+        "on_site": meeting.meeting.mode is not Mode.ONLINE,
+    }
+
+
+# --- The list of meetings, a meeting's page, its calendar file.
+
+
+@bp.get("/")
+@allow(acts)
+def index() -> Response:
+    """Meetings this person may read: the coming ones, or those that were."""
+    chosen = meeting_filter(request.args)
+    rows = list_meetings(actor(), chosen=chosen, limit=PAGE_SIZE + 1)
+    found = cut(rows, key=lambda row: f"{row.Meeting.starts_at.isoformat()}.{row.Meeting.id}")
+    return page(
+        "meetings/index.html",
+        fragment="list",
+        rows=found.rows,
+        chosen=chosen,
+        counts=count_views(actor()),
+        cursor=found.older,
+        words=words,
+        may_manage=may_manage(actor()),
+        may_propose=may_propose(actor()),
+    )
+
+
+@bp.get("/<int:meeting_id>")
+@allow(may_read, meeting=get_meeting_detail)
+def show(meeting: MeetingDetail) -> Response:
+    """One meeting: agenda with its votes, who is invited, where the minutes stand."""
+    reads_minutes = may_read_minutes(actor(), meeting)
+    attendance = list_attendance(meeting.id)
+    with_tasks = reads_minutes and meeting.state is MeetingState.HELD
+    lines = list_item_lines(actor(), meeting.id, with_tasks=with_tasks)
+    return page(
+        "meetings/show.html",
+        meeting=meeting,
+        lines=lines,
+        followed_up=words.followed_up(meeting, lines),
+        ballots={line.item.id: words.ballot_of(line) for line in lines},
+        quorums=lifecycle.stored(meeting.meeting.quorum),
+        runs=lifecycle.runs(meeting.meeting, clock.now()),
+        arrives=arrives(meeting.meeting, clock.now()),
+        planned=sum(line.item.minutes_planned for line in lines),
+        attendance=attendance,
+        reply=reply_choices(meeting, [line for line in attendance if line.user_id == actor().user_id]),
+        expected=words.expected_of(meeting),
+        objections=objections_of([line.item.id for line in lines]) if meeting.state is MeetingState.HELD else {},
+        objects=may_object(actor(), meeting),
+        me=actor().user_id,
+        proposed=count_proposals(meeting.body_id) if meeting.state is MeetingState.PREPARED else 0,
+        statement=competition_statement(),
+        words=words,
+        window=words.window_of(meeting),
+        reads_minutes=reads_minutes,
+        may_manage=may_manage(actor()),
+        may_be_cancelled=may_be_cancelled(
+            meeting.state,
+            took_place=took_place(
+                meeting.minutes_state, [one.presence for one in attendance], [line.item.minute for line in lines]
+            ),
+        ),
+        may_read_tasks=task_rules.reads_of_others(actor()),
+        may_approve=may_approve(actor(), meeting),
+    )
+
+
+@bp.get("/<int:meeting_id>/now")
+@allow(may_read, meeting=get_meeting_detail)
+def now(meeting: MeetingDetail) -> Response | Redirect:
+    """Who is here and what is put to the vote, when that has changed since a page showed it (``seen``)."""
+    if not wants_fragment():
+        return redirect(url_for(".show", meeting_id=meeting.id), code=303)
+    runs = lifecycle.runs(meeting.meeting, clock.now())
+    if runs and request.args.get("seen") == str(meeting.meeting.changes):
+        return Response(status=204)
+    return page(
+        "meetings/now.html",
+        fragment="now",
+        meeting=meeting,
+        lines=list_item_lines(actor(), meeting.id),
+        quorums=lifecycle.stored(meeting.meeting.quorum),
+        runs=runs,
+        words=words,
+    )
+
+
+@bp.get("/items/<int:agenda_item_id>")
+@allow(may_read, agenda_item=get_item_sheet)
+def item(agenda_item: ItemSheet) -> Redirect:
+    """Where an item stands: in the minutes for those who may read them, otherwise on the agenda."""
+    reads = agenda_item.state is MeetingState.HELD and may_read_minutes(actor(), agenda_item)
+    endpoint = ".minutes" if reads else ".show"
+    anchor = f"item-{agenda_item.item.id}"
+    return redirect(url_for(endpoint, meeting_id=agenda_item.sheet.id, _anchor=anchor), code=302)
+
+
+@bp.get("/<int:meeting_id>/calendar.ics")
+@allow(may_read, meeting=get_meeting_detail)
+def calendar(meeting: MeetingDetail) -> Response:
+    """The meeting as an iCalendar file (RFC 5545), with a key that stays the same."""
+    response = Response(calendar_entry(meeting.meeting), mimetype="text/calendar")
+    response.headers["Content-Disposition"] = f"attachment; filename=meeting-{meeting.id}.ics"
+    return response

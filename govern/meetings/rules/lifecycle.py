@@ -1,0 +1,294 @@
+"""The states of a meeting, its quorum, and when an item can be put to the vote. Pure."""
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+from enum import StrEnum
+from json import dumps, loads
+from typing import Literal, NamedTuple, Protocol
+
+from govern.counting.motion import count_motion_groups
+from govern.counting.rule import Rule
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.bodies.rules import BodyKind
+from govern.voting.bylaws.rules.roll import RollLine, groups
+
+# --- States, kinds and life of a meeting.
+
+LASTING = timedelta(hours=6)
+"""Until so long after its planned end a meeting may still run, if nobody has noted that it is over."""
+FORECAST = timedelta(days=7)
+"""So long before a meeting the secretariat is told when too few have said that they come."""
+SOON_DAYS = 14
+"""A called meeting is shown among what needs people this many days ahead."""
+
+
+class Mode(StrEnum):
+    """How people take part."""
+
+    IN_PERSON = "in_person"
+    ONLINE = "online"
+    HYBRID = "hybrid"
+
+
+class ItemKind(StrEnum):
+    """What an agenda item is for."""
+
+    DECISION = "decision"
+    DISCUSSION = "discussion"
+    INFORMATION = "information"
+
+
+class Outcome(StrEnum):
+    """What became of an agenda item in the meeting, beside its minutes. Not reached: it goes on the next agenda."""
+
+    NOT_REACHED = "not_reached"
+
+
+class Presence(StrEnum):
+    """How somebody attended; "invited" until it is recorded."""
+
+    INVITED = "invited"
+    PRESENT = "present"
+    ONLINE = "online"
+    EXCUSED = "excused"
+    ABSENT = "absent"
+
+
+PRESENCES = {
+    Presence.INVITED: _("Not recorded"),
+    Presence.PRESENT: _("Present"),
+    Presence.ONLINE: _("Online"),
+    Presence.EXCUSED: _("Excused"),
+    Presence.ABSENT: _("Absent"),
+}
+
+
+class Duty(StrEnum):
+    """What somebody does in the meeting beside attending."""
+
+    CHAIR = "chair"
+    MINUTES = "minutes"
+
+
+class Answer(StrEnum):
+    """What somebody invited said: whether it comes."""
+
+    YES = "yes"
+    ONLINE = "online"
+    NO = "no"
+    ALTERNATE = "alternate"
+
+
+class MinutesState(StrEnum):
+    """Minutes are written, circulated for corrections, approved; then nothing changes them."""
+
+    DRAFT = "draft"
+    CIRCULATED = "circulated"
+    APPROVED = "approved"
+
+
+class MeetingState(StrEnum):
+    """Derived from the stored acts and the clock, never stored. Held: from its start on."""
+
+    PREPARED = "prepared"
+    CALLED = "called"
+    HELD = "held"
+    CANCELLED = "cancelled"
+
+
+class Mark(StrEnum):
+    """One press in the register of presence."""
+
+    HERE = "here"
+    ONLINE = "online"
+    OUT = "out"
+    EXCUSED = "excused"
+    ABSENT = "absent"
+
+
+CAME = frozenset({Presence.PRESENT, Presence.ONLINE})
+
+
+class Acts(Protocol):
+    """The stored acts a meeting's state follows from."""
+
+    @property
+    def called_at(self) -> datetime | None:
+        """When the notice went out."""
+
+    @property
+    def cancelled_at(self) -> datetime | None:
+        """When it was cancelled."""
+
+    @property
+    def starts_at(self) -> datetime:
+        """When it starts."""
+
+
+class Head(Protocol):
+    """What decides who may read and change a meeting."""
+
+    @property
+    def body_id(self) -> int:
+        """The body that meets."""
+
+    @property
+    def body_kind(self) -> BodyKind:
+        """Assembly (members meet) or another body (seats meet)."""
+
+    @property
+    def state(self) -> MeetingState:
+        """Where the meeting stands now."""
+
+    @property
+    def called(self) -> bool:
+        """Whether it was ever called."""
+
+    @property
+    def minutes_state(self) -> MinutesState:
+        """Where its minutes stand."""
+
+
+@dataclass(frozen=True, slots=True)
+class Participant:
+    """Somebody the notice goes to; ``organisation`` is the member's name or the seat's label.
+
+    ``role``: the key of the role in which it is invited ("seat:4"); ``seat_id``: the seat it holds, if it is one.
+    """
+
+    user_id: int
+    name: str
+    email: str
+    locale: str
+    organisation: str
+    member_id: int | None
+    role: str
+    seat_id: int | None = None
+
+
+def state_of(meeting: Acts, now: datetime) -> MeetingState:
+    """Where the meeting stands at ``now``."""
+    if meeting.cancelled_at is not None:
+        return MeetingState.CANCELLED
+    if meeting.called_at is None:
+        return MeetingState.PREPARED
+    return MeetingState.HELD if meeting.starts_at <= now else MeetingState.CALLED
+
+
+# --- When an agenda item can be put to the vote.
+
+
+class Running(Acts, Protocol):
+    """What says whether a meeting runs."""
+
+    @property
+    def ends_at(self) -> datetime:
+        """When it was planned to end."""
+
+    @property
+    def ended_at(self) -> datetime | None:
+        """When it really ended."""
+
+    @property
+    def minutes_state(self) -> MinutesState:
+        """Where its minutes stand."""
+
+
+class Item(Protocol):
+    """What is decided about."""
+
+    @property
+    def kind(self) -> ItemKind:
+        """What it is for."""
+
+    @property
+    def held(self) -> bool:
+        """Whether its words wait for a release."""
+
+
+def runs(meeting: Running, now: datetime) -> bool:
+    """Whether people meet now."""
+    return lasts(meeting, now) and meeting.ended_at is None
+
+
+def lasts(meeting: Running, now: datetime) -> bool:
+    """Whether people may meet now, whatever was noted of the end."""
+    held = state_of(meeting, now) is MeetingState.HELD and now < meeting.ends_at + LASTING
+    return held and meeting.minutes_state is MinutesState.DRAFT
+
+
+def check_ending(meeting: Running, now: datetime, *, over: bool) -> None:
+    """The end is noted when it comes; later it would be a wrong one."""
+    if not lasts(meeting, now):
+        raise RuleBrokenError(_("The meeting is not running. The minutes give the end that was planned."))
+    if over and meeting.ended_at is not None:
+        raise RuleBrokenError(_("The meeting has already ended."))
+
+
+def check_voting(meeting: Running, item: Item, now: datetime) -> None:
+    """RuleBrokenError, saying what to do, where the item cannot be put to the vote now."""
+    if not runs(meeting, now):
+        raise RuleBrokenError(
+            _(
+                "You can vote here only while the meeting is running. Prepare the vote under Voting, then add it "
+                "to this item."
+            )
+        )
+    if item.held:
+        raise RuleBrokenError(_("This item needs a release first, with a reason."))
+    if item.kind is not ItemKind.DECISION:
+        raise RuleBrokenError(_("Only decision items can be put to the vote."))
+
+
+# --- Whether enough of a body are in the room, as its rule counts them.
+
+
+class Needed(NamedTuple):
+    """One quorum: ``here`` of ``entitled`` are in the room, ``least`` are needed.
+
+    ``unit``: heads (members or seats) or weight (their votes); ``within``: a college, "" for all.
+    """
+
+    unit: Literal["heads", "weight"]
+    within: str
+    here: int
+    entitled: int
+    least: int
+
+    @property
+    def holds(self) -> bool:
+        """Whether enough are there."""
+        return self.here >= self.least
+
+
+def quorum_of(rule: Rule | None, roll: Iterable[RollLine], here: Collection[int]) -> list[Needed]:
+    """Each quorum of the rule with who is ``here`` (keys of members or seats); the first is always that of all heads.
+
+    Whoever has no vote today is awaited by no quorum. A rule without a quorum over all heads needs nobody there.
+    """
+    entitled = [line for line in roll if line.entitled]
+    present = [(line.seat_id or line.member_id) in here for line in entitled]
+    # Whoever is there stands in as an abstention: it counts for every quorum and says nothing.
+    counted = [
+        group._replace(vote="abstain") if is_here else group
+        for group, is_here in zip(groups(entitled), present, strict=True)
+    ]
+    found = [
+        Needed(each.count, each.within or "", int(each.took_part), int(each.entitled), each.least)
+        for each in (count_motion_groups(replace(rule, category_cap=None), counted).quorum if rule is not None else ())
+    ]
+    if not any((each.unit, each.within) == ("heads", "") for each in found):
+        found.insert(0, Needed("heads", "", sum(present), len(entitled), 0))
+    return sorted(found, key=lambda each: (each.unit, each.within) != ("heads", ""))
+
+
+def store(found: Sequence[Needed]) -> str:
+    """As a meeting keeps them."""
+    return dumps([list(each) for each in found])
+
+
+def stored(text: str) -> list[Needed]:
+    """What a meeting keeps."""
+    return [Needed(*each) for each in loads(text)]

@@ -1,0 +1,315 @@
+"""Prepare votes between options, cast ballots in them, and give seats to the elected."""
+
+from collections.abc import Iterable, Sequence
+from datetime import date
+from functools import partial
+from secrets import token_hex
+from typing import Any
+
+from sqlalchemy import delete
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.canonical import canonical_text, sha256_hex
+from govern.kernel.errors import NotFoundError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.accounts.actions.mails import appointed as tell_appointed
+from govern.people.accounts.actions.people import appoint
+from govern.people.accounts.queries.people import get_user
+from govern.people.bodies.queries import get_body_by_id
+from govern.people.members.queries.register import list_colleges
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import in_cluster_language
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries import get_profile, terms_of
+from govern.voting.elections.models import Contest, ContestOption, ContestReserve
+from govern.voting.elections.queries import Place, find_option_paper, get_contest, plan_seats
+from govern.voting.elections.rules import (
+    Asked,
+    ContestDraft,
+    OptionDraft,
+    Order,
+    Standing,
+    check_answer,
+    check_bylaw,
+    check_contest,
+    check_ready,
+    commitment_of,
+    draw,
+    noticed,
+    plain_label,
+    seed_of,
+)
+from govern.voting.votes.actions import mails
+from govern.voting.votes.actions.casting import BallotSlot, check_paper, replace_ballot, until_stored
+from govern.voting.votes.actions.lifecycle import prepare_vote
+from govern.voting.votes.models import Decision, Motion, OptionBallot, Vote
+from govern.voting.votes.queries.roll import Opening
+from govern.voting.votes.queries.votes import lock_vote
+from govern.voting.votes.rules import ballots, lifecycle
+from govern.voting.votes.rules.ballots import Content
+from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, check_open, state_of
+
+# --- Preparing votes between options, and nominations.
+
+
+def prepare_contest(actor: Actor, motion: Motion, profile: RuleProfile, draft: ContestDraft) -> Vote:
+    """Put a choice between options to the body of ``profile``; InputError with every fault of ``draft``.
+
+    Of the profile's rule the quorum, the roll and the days count; the criteria are for motions.
+    """
+    check_contest(draft, _colleges())
+    check_bylaw(draft, terms_of(profile))
+    vote = prepare_vote(actor, motion, profile)
+    vote.kind, vote.electorate = VoteKind.OPTIONS, draft.electorate
+    contest = Contest(vote_id=vote.id, **_values(draft))
+    db.session.add(contest)
+    db.session.flush()
+    _add_reserves(vote.id, draft)
+    _enter_options(vote.id, draft, [])
+    record(actor, "contest.prepared", "vote", vote.id, after=_audit_values(draft))
+    return vote
+
+
+def revise_contest(actor: Actor, vote: Vote, draft: ContestDraft) -> None:
+    """Change a prepared contest; answers to nominations that stay are kept. RuleBrokenError once it has opened.
+
+    Notice of it is taken back where it asks for something else.
+    """
+    _check_prepared(vote)
+    check_contest(draft, _colleges())
+    check_bylaw(draft, terms_of(get_profile(vote.profile_id)))
+    sheet = get_contest(vote.id)
+    before = sheet.draft
+    for name, value in _values(draft).items():
+        setattr(sheet.contest, name, value)
+    vote.electorate = draft.electorate
+    db.session.execute(delete(ContestReserve).where(ContestReserve.vote_id == vote.id))
+    _add_reserves(vote.id, draft)
+    _enter_options(vote.id, draft, sheet.options)
+    if noticed(get_contest(vote.id).draft) != noticed(before):
+        vote.announced_at = None
+    record(actor, "contest.revised", "vote", vote.id, before=_audit_values(before), after=_audit_values(draft))
+
+
+def answer_nomination(actor: Actor, option: ContestOption, standing: Standing, *, note: str = "") -> None:
+    """Accept or decline; the person answers itself, or the secretariat records the answer it was given."""
+    vote = lock_vote(option.vote_id)
+    prepared = state_of(vote, clock.now()) is VoteState.PREPARED
+    check_answer(standing, prepared=prepared)
+    before = {"standing": option.standing}
+    option.standing, option.answered_at = standing, clock.now()
+    db.session.flush()
+    after = {"option": option.label, "standing": standing, "note": note.strip()}
+    record(actor, f"nomination.{standing}", "vote", vote.id, before=before, after=after)
+
+
+def _check_prepared(vote: Vote) -> None:
+    if state_of(vote, clock.now()) is not VoteState.PREPARED:
+        raise RuleBrokenError(_("This vote has opened and cannot be changed."))
+
+
+def _colleges() -> set[str]:
+    return {college.code for college in list_colleges()}
+
+
+def _values(draft: ContestDraft) -> dict[str, object]:
+    return {
+        "asked": draft.asked,
+        "method": draft.method,
+        "seats": draft.seats,
+        "most": draft.most,
+        "top": draft.top,
+        "order_rule": draft.order,
+        "budget_minor": draft.budget_minor if draft.asked is Asked.PROJECTS else 0,
+        "body_id": draft.body_id if draft.asked is Asked.PERSONS else None,
+        "public_input": " ".join(draft.public_input.split()),
+    }
+
+
+def _add_reserves(vote_id: int, draft: ContestDraft) -> None:
+    for college, seats in draft.reserved.items():
+        if seats:
+            db.session.add(ContestReserve(vote_id=vote_id, college=college, seats=seats))
+    db.session.flush()
+
+
+def _enter_options(vote_id: int, draft: ContestDraft, earlier: Sequence[ContestOption]) -> None:
+    """The options anew, in the order given; who was nominated under the same name keeps its answer."""
+    answers = {(_label(option), option.user_id): (option.standing, option.answered_at) for option in earlier}
+    db.session.execute(delete(ContestOption).where(ContestOption.vote_id == vote_id))
+    for option in draft.options:
+        first = Standing.NOMINATED if draft.asked is Asked.PERSONS else Standing.ACCEPTED
+        standing, answered_at = answers.get((_label(option), option.user_id), (first, None))
+        values = {"college": option.college, "cost_minor": option.cost_minor, "user_id": option.user_id}
+        texts = {"label": _label(option), "detail": option.detail.strip(), "sponsor": option.sponsor.strip()}
+        db.session.add(ContestOption(vote_id=vote_id, standing=standing, answered_at=answered_at, **texts, **values))
+        db.session.flush()
+
+
+def _label(option: OptionDraft | ContestOption) -> str:
+    return plain_label(option.label)
+
+
+def _audit_values(draft: ContestDraft) -> dict[str, object]:
+    told = {"asked": draft.asked, "method": draft.method, "seats": draft.seats, "reserved": dict(draft.reserved)}
+    return told | {"electorate": draft.electorate, "options": [_label(option) for option in draft.options]}
+
+
+ASKED = ("asked", "method", "seats", "most", "top", "order_rule", "budget_minor", "body_id")
+
+
+OFFERED = ("label", "detail", "sponsor", "college", "cost_minor", "user_id", "standing", "answered_at")
+
+
+def copy_contest(old: int, new: int) -> None:
+    """What was asked, with the options that stood. The public input of the lot is given anew."""
+    sheet = get_contest(old)
+    db.session.add(Contest(vote_id=new, **_kept(sheet.contest, ASKED)))
+    db.session.flush()
+    db.session.add_all(ContestReserve(vote_id=new, college=key, seats=seats) for key, seats in sheet.reserved.items())
+    for option in sheet.standing:
+        db.session.add(ContestOption(vote_id=new, **_kept(option, OFFERED)))
+        db.session.flush()
+
+
+def _kept(row: object, names: Iterable[str]) -> dict[str, Any]:
+    return {name: getattr(row, name) for name in names}
+
+
+# --- What opening freezes of a vote between options, and the lot it draws.
+
+
+def freeze_contest(actor: Actor, vote: Vote, planned: Opening, roll_hash: str) -> None:
+    """For votes' signal opened: fix method, options and seats, draw the lot, and publish both in the log.
+
+    Before anybody can cast a ballot. Those whom the by-law bars are left off it.
+    """
+    if vote.kind is not VoteKind.OPTIONS:
+        return
+    sheet = get_contest(vote.id)
+    for option in sheet.options:
+        if option.id in planned.asked.barred:
+            _bar(actor, vote, option, planned.asked.barred[option.id])
+    check_ready([(option.label, option.standing) for option in sheet.able])
+    contest, standing = sheet.contest, sheet.standing
+    for number, option in enumerate(standing, 1):
+        option.number = number
+    contest.frozen = canonical_text(sheet.frozen)
+    contest.frozen_hash, contest.roll_hash = sha256_hex(contest.frozen.encode()), roll_hash
+    contest.seed = seed_of(contest.frozen_hash, vote.text_hash, roll_hash, contest.public_input)
+    labels = [option.label for option in standing]
+    contest.tie_order = canonical_text(draw(contest.seed, "tie", labels))
+    by_lot = contest.order_rule is Order.RANDOM
+    shown = draw(contest.seed, "order", labels) if by_lot else list(range(1, len(labels) + 1))
+    contest.shown_order = canonical_text(shown)
+    db.session.flush()
+    after = {
+        name: getattr(contest, name) for name in ("frozen_hash", "public_input", "seed", "tie_order", "shown_order")
+    }
+    record(actor, "contest.frozen", "vote", vote.id, after=after)
+
+
+def _bar(actor: Actor, vote: Vote, option: ContestOption, why: str) -> None:
+    """Leave a candidate off the ballot and tell it; the log does not say why, which is between it and its member."""
+    option.barred = in_cluster_language(why)
+    record(actor, "nomination.barred", "vote", option.vote_id, after={"option": option.label})
+    if option.user_id is not None:
+        mails.tell(vote, [mails.reader(option.user_id)], f"barred-{option.id}", partial(_barred, why))
+
+
+def _barred(why: str) -> mails.Letter:
+    said = _("The vote has opened. By its rule only persons whose members can all vote themselves can be elected.")
+    then = _("Once that is settled you can be nominated again.")
+    return mails.Letter(_("You are not a candidate"), f"{said}\n\n{why}\n\n{then}")
+
+
+# --- Casting a ballot between options, and giving seats to those who were elected.
+
+_COLUMNS = ("vote_id", "block", "content", "cast_at", "user_id", "rank", "salt", "receipt")
+
+
+def cast_content(actor: Actor, vote_id: int, content: Content, *, mandate: str = "") -> str:
+    """Cast or replace the ballot of the member or seat ``actor`` acts for; returns the receipt code.
+
+    ``content`` was read by votes.rules.ballots for this vote; ``mandate`` as in votes.actions.cast_by_key.
+    RuleBrokenError when the vote is not open at this instant, or the person has voted for another elector;
+    NotAllowedError, saying why and what to do, when the roll gives no vote.
+    """
+    return until_stored(lambda: put_content(actor, vote_id, content, _check(actor, vote_id, mandate)))
+
+
+def _check(actor: Actor, vote_id: int, mandate: str) -> BallotSlot:
+    paper = find_option_paper(actor, vote_id)
+    if paper is None or paper.kind is not VoteKind.OPTIONS:
+        raise NotFoundError
+    # The clock is read behind the lock: a ballot that waited for it beyond the closing time is too late.
+    now = clock.now()
+    check_open(state_of(paper, now))
+    if paper.secret:
+        raise RuleBrokenError(_("This vote is secret. Cast your ballot on its page."))
+    return check_paper(actor, paper, now, mandate)
+
+
+def put_content(actor: Actor, vote_id: int, content: Content, slot: BallotSlot) -> str | None:
+    """Store a ballot whose caster was checked, and its commitment in the log; returns the receipt code.
+
+    None, and nothing is stored, where another ballot of the elector has come between (casting.until_stored).
+    """
+    salt, written = token_hex(16), ballots.to_bytes(content)
+    committed = commitment_of(vote_id, slot.code, written, salt)
+    receipt = lifecycle.receipt(committed)
+    values = (vote_id, slot.block, written.decode(), slot.at, slot.user_id, slot.rank, salt, receipt)
+    if not replace_ballot(OptionBallot, slot, dict(zip(_COLUMNS, values, strict=True))):
+        return None
+    action = "marks.cast" if slot.standing is None else "marks.replaced"
+    record(actor, action, "vote", vote_id, after=slot.told(committed))
+    return receipt
+
+
+def seat_elected(actor: Actor, decision: Decision, *, on: date) -> list[Place]:
+    """Put everybody elected into a seat of the body from ``on``, or from the day after the last term ends.
+
+    Who sits there already without an end stays. Returns the places.
+
+    RuleBrokenError when the election was annulled, a person has no account, or too few seats are vacant: end the
+    outgoing appointments first.
+    """
+    if lock_vote(decision.vote_id).annulled_at is not None:
+        raise RuleBrokenError(_("This election was annulled, so it gives no seats."))
+    sheet = get_contest(decision.vote_id)
+    places = plan_seats(decision, sheet, on)
+    missing = [place.label for place in places if place.user_id is None or place.seat is None]
+    if missing:
+        raise RuleBrokenError(
+            _(
+                "There is no vacant seat or no account for %(names)s. End the appointments of those who leave "
+                "%(body)s, or add a seat.",
+                names=missing,
+                body=get_body_by_id(sheet.contest.body_id or 0).name,
+            )
+        )
+    for place in places:
+        if place.seat is None or place.user_id is None or place.sits_already:
+            continue
+        role = Role.CHAIR if place.seat.is_chair else Role.SEAT
+        person = get_user(place.user_id)
+        appointment = appoint(
+            actor,
+            person,
+            Capacity.SEAT,
+            role,
+            valid_from=place.begins,
+            seat_id=place.seat.id,
+            document=in_cluster_language(_("Decision %(number)s", number=decision.number)),
+        )
+        tell_appointed(person, appointment, place.seat.label)
+    record(
+        actor, "elected.seated", "decision", decision.id, after={"from": on, "seats": [_seat_values(p) for p in places]}
+    )
+    return places
+
+
+def _seat_values(place: Place) -> dict[str, object]:
+    return {"name": place.label, "seat": place.seat.id if place.seat else None, "again": place.sits_already}

@@ -1,1 +1,0 @@
-"""What is done to votes between options."""

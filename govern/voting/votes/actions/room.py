@@ -1,0 +1,124 @@
+"""Votes held in a meeting: opened on the spot, closed when the chair says so, counted with who is in the room."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+
+from sqlalchemy import insert
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.services.audit.actions import record
+from govern.voting.bylaws.queries import get_profile, terms_of
+from govern.voting.votes.actions.casting import BallotSlot, put_ballot
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.actions.lifecycle import open_vote
+from govern.voting.votes.models import Decision, HandCount, InRoom, Vote
+from govern.voting.votes.queries.room import Voice, list_voices
+from govern.voting.votes.queries.votes import get_vote_detail, lock_vote
+from govern.voting.votes.rules.ballots import FIRST, PROXY
+from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind, VoteState, state_of
+from govern.voting.votes.rules.room import (
+    HANDS_FROM,
+    LATEST,
+    TICK,
+    WAY_OUT,
+    Numbers,
+    check_list,
+    check_numbers,
+    check_terms_of_room,
+    counts_heads,
+)
+
+
+def open_in_room(
+    actor: Actor, vote: Vote, room: Room, *, called_at: datetime | None, recusals: Mapping[str, str] | None = None
+) -> None:
+    """Open a prepared motion for those who meet now; RuleBrokenError, saying how to proceed, where its rule forbids it.
+
+    ``called_at``: when the meeting was called with this item, which gives notice where only notice is asked for.
+    ``recusals``: who leaves the room for it, by code or name, with the ground; beside those that follow from interests.
+    """
+    vote = lock_vote(vote.id)
+    terms = terms_of(get_profile(vote.profile_id))
+    if vote.kind is not VoteKind.MOTION:
+        raise RuleBrokenError(_("Only motions are decided by show of hands. Open this vote on its own page."))
+    check_terms_of_room(terms)
+    if vote.announced_at is None and not terms.consultation_days:
+        vote.announced_at = called_at
+    db.session.flush()
+    try:
+        open_vote(actor, vote, closes_at=clock.now() + LATEST, recusals=recusals, room=room)
+    except RuleBrokenError as refused:
+        if not (terms.notice_days or terms.consultation_days):
+            raise
+        raise RuleBrokenError(*refused.args, WAY_OUT) from refused
+
+
+def close_in_room(
+    actor: Actor,
+    vote: Vote,
+    people: Mapping[int, int | None],
+    *,
+    hands: Mapping[int, Choice | None] | None = None,
+    numbers: Numbers | None = None,
+) -> Decision:
+    """Close the vote now, keep who is in the room, and declare the result.
+
+    ``people``: as for ``list_voices``. ``hands``: an answer (None: no hand) for each elector by key, or ``numbers``.
+    Ballots that were cast stand. InputError where the list or the numbers do not fit those who are in the room.
+    """
+    vote = lock_vote(vote.id)
+    if vote.room is None or vote.closes_at is None or vote.opens_at is None:
+        raise RuleBrokenError(_("This vote is not held in a meeting. It closes by itself."))
+    if state_of(vote, clock.now()) not in {VoteState.OPEN, VoteState.CLOSED}:
+        raise RuleBrokenError(_("This vote is already closed. Reload the page to see its result."))
+    voices = list_voices(vote, people)
+    closed = min(clock.now(), vote.closes_at)
+    if numbers is not None:
+        _keep_numbers(vote, voices, numbers)
+    else:
+        _raise_hands(actor, vote, voices, hands or {}, max(closed - TICK, vote.opens_at))
+    present = [{"elector_id": v.elector.id, "vote_id": vote.id, "block": v.elector.block} for v in voices]
+    if present:
+        db.session.execute(insert(InRoom), present)
+    vote.closes_at, vote.tallied_at = closed, clock.now()
+    db.session.flush()
+    told = {"held": vote.room, "closes_at": closed, "present": sorted(voice.elector.code for voice in voices)}
+    if numbers is not None:
+        told |= {"yes": numbers.yes, "no": numbers.no, "abstain": numbers.abstain}
+    record(actor, "vote.closed", "vote", vote.id, after=told)
+    return declare(actor, vote)
+
+
+def _raise_hands(
+    actor: Actor, vote: Vote, voices: Sequence[Voice], hands: Mapping[int, Choice | None], at: datetime
+) -> None:
+    """A ballot for each hand; whoever has voted on its phone keeps that ballot."""
+    open_to = {voice.elector.id: voice for voice in voices if voice.can_raise}
+    known = {voice.elector.id for voice in voices}
+    gone = sum(key not in known for key, choice in hands.items() if choice is not None)
+    if hands:
+        check_list(hands, {key: voice.elector.label for key, voice in open_to.items()}, gone)
+    for key, voice in open_to.items():
+        if (choice := hands.get(key)) is not None:
+            put_ballot(actor, vote.id, choice, _slot(voice, at))
+
+
+def _slot(voice: Voice, at: datetime) -> BallotSlot:
+    elector, carrier = voice.elector, voice.carrier
+    if carrier is not None:
+        caster, rank, proxy = -carrier.proxy_id, PROXY, carrier.proxy_id
+    else:
+        caster, rank, proxy = -(HANDS_FROM + elector.id), FIRST, None
+    return BallotSlot(elector.id, elector.code, elector.block or 0, caster, rank, None, at, proxy=proxy)
+
+
+def _keep_numbers(vote: Vote, voices: Sequence[Voice], numbers: Numbers) -> None:
+    if not counts_heads(get_vote_detail(vote.id).rule, vote.counting):
+        raise RuleBrokenError(_("By this rule hands are counted by name."))
+    check_numbers(numbers, sum(voice.can_raise for voice in voices))
+    vote.room = Room.NUMBERS
+    db.session.add(HandCount(vote_id=vote.id, yes=numbers.yes, no=numbers.no, abstain=numbers.abstain))
