@@ -4,22 +4,20 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 from random import Random
 
-from bench.figures import Row
-from bench.installation import Installation
+from bench.figures import Figure, Row
 from bench.recounts import fastest
 from govern.bankfiles.model import BankFile
 from govern.bankfiles.reading import read_bank_file
 from govern.finance.banking.rules.matching import Known, OpenInvoice, Proposal, Received, Sender, propose
 from govern.finance.invoices.rules import reference_of
 
-LINES = 10_000
 TARGET = 10.0
 FIRST_DAY = date(2026, 2, 28)
 AMOUNTS = (45_000, 60_000, 120_000, 156_000, 225_000)
 LETTERS, WORDS, KINDS = "abcdefghijklmnopqrstuvwxyz", 3_000, 4
 
 
-def bank_rows(_inst: Installation, count: int) -> Iterator[Row]:
+def bank_rows(count: int) -> Iterator[Row]:
     """``count`` lines against ``count`` open invoices: a quarter each by reference, number, name and account."""
     random = Random(7)  # noqa: S311 - the same file in every run
     words = ["".join(random.choices(LETTERS, k=6)) for _ in range(WORDS)]
@@ -30,7 +28,6 @@ def bank_rows(_inst: Installation, count: int) -> Iterator[Row]:
     ]
     senders = [Sender(f"DE{key:020}", key) for key in range(count)]
     content = _file(members, invoices).encode()
-    floor, _text = fastest(content.decode)
 
     def work() -> dict[int, Proposal]:
         return propose(_received(read_bank_file(content)), invoices, members, senders)
@@ -40,14 +37,9 @@ def bank_rows(_inst: Installation, count: int) -> Iterator[Row]:
     if right != count:
         raise RuntimeError(f"{right} of {count} lines found their member")
     yield Row(
-        "Bank",
-        f"a bank file of {count:,} lines read and matched with {count:,} open invoices",
-        seconds,
-        TARGET,
-        "at most",
-        "s",
-        floor=f"its bytes as text {floor:.2f} s",
-        detail=f"{sum(one.certain for one in found.values()):,} certain",
+        f"match a bank file of {count:,} lines against {count:,} open invoices",
+        [Figure("", seconds, TARGET, "s")],
+        f"{sum(one.certain for one in found.values()):,} certain",
     )
 
 

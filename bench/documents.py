@@ -8,27 +8,50 @@ from datetime import date
 
 from sqlalchemy import insert, select
 
-from bench.figures import Row
+from bench.figures import Figure, Row
 from bench.filling import tell
-from bench.installation import Installation
+from bench.installation import SQLITE, installed
 from govern.extensions import db
-from govern.finance.invoices.handlers import INVOICES_ZIP
+from govern.finance.invoices.handlers import INVOICES_ZIP, invoice_document
 from govern.finance.invoices.models import Instalment, Invoice
-from govern.finance.invoices.queries import count_issued
+from govern.finance.invoices.queries import count_issued, list_issued
+from govern.finance.invoices.queries.papers import papers_of
 from govern.kernel.actor import SYSTEM
 from govern.services.files.actions import start_making
 from govern.services.files.queries import get_making
 from govern.services.jobs.actions import run_chains
 from govern.web import pdf
 
-SECONDS = 30.0
+TO_WEASYPRINT = 1.2
 YEAR = 1990
 
 
-def document_rows(inst: Installation, invoices: int) -> Iterator[Row]:
+def document_rows(invoices: int) -> Iterator[Row]:
     """``invoices`` of one year, from the job to the finished zip: e-invoice, payment code and structure in each."""
-    tell()
-    _issue(invoices)
+    with installed(SQLITE):
+        tell()
+        _issue(invoices)
+        try:
+            floor, seconds = _printing_alone(invoices), _job(invoices)
+        finally:
+            pdf.printers.close()
+    yield Row(
+        f"{invoices:,} invoices as PDF, in the worker",
+        [Figure("time : WeasyPrint's alone", seconds / floor, TO_WEASYPRINT)],
+        f"{seconds / invoices * 1000:.0f} ms each with {os.cpu_count()} processes that print",
+    )
+
+
+def _printing_alone(invoices: int) -> float:
+    """Seconds for the same pages when their HTML is ready and the processes that print are running."""
+    documents = [invoice_document(paper) for paper in papers_of(list_issued(YEAR, after=0, limit=invoices))]
+    pdf.render_all(documents[: 2 * (os.cpu_count() or 1)])
+    began = time.monotonic()
+    pdf.render_all(documents)
+    return time.monotonic() - began
+
+
+def _job(invoices: int) -> float:
     start_making(SYSTEM, INVOICES_ZIP, "Invoices", arguments={"year": YEAR}, total=count_issued(YEAR))
     db.session.commit()
     db.session.remove()
@@ -36,21 +59,10 @@ def document_rows(inst: Installation, invoices: int) -> Iterator[Row]:
     while run_chains():
         pass
     seconds = time.monotonic() - began
-    pdf.printers.close()
     making = get_making(1)
     if making.done != invoices or making.file_id is None:
         raise RuntimeError(f"{making.done} of {invoices} invoices were made: {making.fault}")
-    yield Row(
-        "Documents",
-        f"{invoices:,} invoices as PDF, {inst.label}",
-        seconds,
-        SECONDS * invoices / 1000,
-        "at most",
-        "s",
-        floor="",
-        detail=f"{seconds / invoices * 1000:.0f} ms each with {os.cpu_count()} processes that print",
-    )
-    db.session.rollback()
+    return seconds
 
 
 def _issue(count: int) -> None:

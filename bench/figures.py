@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from statistics import median
 from typing import Literal
 
-Sense = Literal["at least", "at most", "equal", "shown"]
+Sense = Literal["at least", "at most"]
 
 
 def percentile(values: Sequence[float], share: float) -> float:
@@ -23,32 +23,30 @@ def paired(values: Sequence[float], floors: Sequence[float]) -> float:
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
-    """One line of the table.
+class Figure:
+    """A value and its target; ``unit`` stands behind both."""
 
-    ``value`` is compared with ``target`` in the ``sense`` given; ``shown`` says nothing is promised. ``unit`` stands
-    behind both; ``floor`` and ``detail`` are words for the reader.
-    """
-
-    group: str
     name: str
     value: float
-    target: float = 0
-    sense: Sense = "shown"
+    target: float
     unit: str = ""
-    floor: str = ""
+    sense: Sense = "at most"
+
+    @property
+    def met(self) -> bool:
+        """Whether the value is on the right side of the target, or on it."""
+        return self.value >= self.target if self.sense == "at least" else self.value <= self.target
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """One question of the table; ``detail`` is words for the reader."""
+
+    question: str
+    figures: Sequence[Figure]
     detail: str = ""
 
     @property
-    def met(self) -> bool | None:
-        """Whether the target is met; None where there is none."""
-        if self.sense == "shown":
-            return None
-        if self.sense == "equal":
-            return self.value == self.target
-        return self.value >= self.target if self.sense == "at least" else self.value <= self.target
-
-    @property
-    def verdict(self) -> str:
-        """One word."""
-        return {None: "", True: "met", False: "MISSED"}[self.met]
+    def met(self) -> bool:
+        """Whether all its targets are."""
+        return all(figure.met for figure in self.figures)

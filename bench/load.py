@@ -1,7 +1,7 @@
 """A small load generator: prebuilt requests over kept-alive connections, one loop in this process.
 
-It does as little as it can per request, so that the server is what is measured; ``Outcome.own_share`` shows how much of
-a processor it needed itself. Each connection asks again as soon as it has its answer (a closed loop).
+It does as little as it can per request, so that the server is what is measured. Each connection asks again as soon as
+it has its answer (a closed loop).
 """
 
 import gc
@@ -20,22 +20,15 @@ Address = tuple[str, int]
 
 @dataclass
 class Outcome:
-    """What a run saw: the seconds each request took, the answers by status, and the generator's own processor time."""
+    """What a run saw: the seconds each request took, and the answers by status."""
 
     seconds: float = 0.0
-    own_cpu: float = 0.0
     latencies: list[float] = field(default_factory=list)
     statuses: dict[int, int] = field(default_factory=dict)
-
-    @property
-    def answers(self) -> int:
-        """How many came."""
-        return len(self.latencies)
 
     def add(self, other: "Outcome") -> None:
         """Count the run ``other`` as part of this one."""
         self.seconds += other.seconds
-        self.own_cpu += other.own_cpu
         self.latencies += other.latencies
         for status, count in other.statuses.items():
             self.statuses[status] = self.statuses.get(status, 0) + count
@@ -44,11 +37,6 @@ class Outcome:
     def per_second(self) -> float:
         """Answers per second."""
         return len(self.latencies) / self.seconds
-
-    @property
-    def own_share(self) -> float:
-        """The part of one processor the generator used: near 1 it is the generator that is measured."""
-        return self.own_cpu / self.seconds
 
     def at(self, share: float) -> float:
         """Milliseconds within which ``share`` of the requests were answered."""
@@ -108,7 +96,7 @@ def run(connections: Sequence[Connection], requests: Sequence[bytes]) -> Outcome
         selector.register(connection.socket, selectors.EVENT_READ, connection)
     gc.collect()
     gc.disable()
-    began, own = time.perf_counter(), time.process_time()
+    began = time.perf_counter()
     try:
         for connection in working:
             connection.send(next(waiting))
@@ -116,7 +104,7 @@ def run(connections: Sequence[Connection], requests: Sequence[bytes]) -> Outcome
     finally:
         gc.enable()
         selector.close()
-    outcome.seconds, outcome.own_cpu = time.perf_counter() - began, time.process_time() - own
+    outcome.seconds = time.perf_counter() - began
     return outcome
 
 
@@ -142,12 +130,9 @@ def _silent() -> list[tuple[selectors.SelectorKey, int]]:
     raise TimeoutError(f"the server did not answer for {PATIENCE_SECONDS} seconds")
 
 
-def get(path: str, host: str, cookie: str = "", *, accept: str = "") -> bytes:
-    """A GET request as bytes; ``accept`` names the encodings taken."""
-    lines = [f"GET {path} HTTP/1.1", f"Host: {host}"]
-    lines += [f"Accept-Encoding: {accept}"] if accept else []
-    lines += [f"Cookie: {cookie}"] if cookie else []
-    return ("\r\n".join(lines) + "\r\n\r\n").encode()
+def get(path: str, host: str) -> bytes:
+    """A GET request as bytes."""
+    return f"GET {path} HTTP/1.1\r\nHost: {host}\r\n\r\n".encode()
 
 
 def post(path: str, host: str, body: str = "", cookie: str = "") -> bytes:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import Integer, LargeBinary, bindparam, insert, text
+from sqlalchemy import Integer, bindparam, insert, text
 
 from bench.browser import Person
 from govern.database import Instant
@@ -58,13 +58,7 @@ SELECT id, vote_id, block, CASE id % 10 WHEN 0 THEN 'abstain' WHEN 1 THEN 'no' W
        id + 100000000, '0123456789abcdef0123456789abcdef', '0123-4567-89AB-CDEF'
 FROM elector WHERE vote_id = :vote AND code LIKE 'X%'
 """
-MORE_ENTRIES = """
-INSERT INTO audit_entry (at, user_id, capacity, actor_name, action, object_kind, object_id, payload, mac)
-SELECT cast_at, user_id, 'member:1', 'Delegate', 'ballot.stored', 'vote', CAST(vote_id AS TEXT), :payload, :payload
-FROM ballot WHERE vote_id = :vote AND user_id > 100000000
-"""
-PAYLOAD = b"x" * 450
-TYPES: dict[str, Any] = {"vote": Integer(), "count": Integer(), "now": Instant(), "payload": LargeBinary()}
+TYPES: dict[str, Any] = {"vote": Integer(), "count": Integer(), "now": Instant()}
 
 
 @dataclass
@@ -149,19 +143,16 @@ def _roll_guards() -> list[tuple[str, str]]:
     return [(name, table) for name, table in found if table in {"vote", "elector", "roll_block"} and "_frozen_" in name]
 
 
-def store_ballots(vote: int, count: int, *, logged: bool = True) -> None:
-    """``count`` more electors on the roll of ``vote``, each with a ballot and, when ``logged``, a log entry; commits.
+def store_ballots(vote: int, count: int) -> None:
+    """``count`` more electors on the roll of ``vote``, each with a ballot; commits.
 
     Triggers keep an opened vote and its roll; no ballot meets them, and this database is thrown away: they are removed.
-
-    The log entries are the right size and otherwise meaningless: nothing here verifies them.
     """
     for trigger, table in _roll_guards():
         where = f" ON {table}" if db.engine.dialect.name == "postgresql" else ""
         db.session.execute(text(f"DROP TRIGGER {trigger}{where}"))
-    values = {"vote": vote, "count": count, "now": clock.now(), "payload": PAYLOAD}
-    steps = [MORE_ELECTORS, LONGER_BLOCKS, MORE_BALLOTS, *([MORE_ENTRIES] if logged else [])]
-    for step in steps:
+    values = {"vote": vote, "count": count, "now": clock.now()}
+    for step in (MORE_ELECTORS, LONGER_BLOCKS, MORE_BALLOTS):
         asked = text(step)
         typed = [bindparam(name, type_=kind) for name, kind in TYPES.items() if f":{name}" in step]
         db.session.execute(asked.bindparams(*typed), {name: values[name] for name in TYPES if f":{name}" in step})

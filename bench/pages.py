@@ -1,78 +1,69 @@
-"""Every page: how many statements it sends at 10, 100 and 1,000 rows; time of lists; weight; memory."""
+"""Every page: the statements it sends at 10, 100 and 1,000 rows; time; memory; the weight of the first."""
 
 import gzip
 import re
+import time
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import closing
 from http import HTTPStatus
-from statistics import median
+from http.client import HTTPConnection
 
-from sqlalchemy import select
+from sqlalchemy import func, select
 
-from bench import filling, load
+from bench import filling
 from bench.browser import Browsers
-from bench.figures import Row
-from bench.installation import Installation
+from bench.figures import Figure, Row
+from bench.installation import SQLITE, Installation, installed
 from bench.serving import Server, serving
 from bench.statements import asked
 from govern.extensions import db
+from govern.people.members.models import Member
 from govern.voting.votes.models import Decision
 
 MOST_STATEMENTS, MOST_MILLISECONDS, MOST_MEGABYTES = 25, 100, 150
-LISTS = ("/members/", "/tasks/", "/decisions", "/votes/", "/audit/")
-KILO = 1000
 FIRST_VIEW, FIRST_REQUESTS = 60, 6
-REPETITIONS = 3
+KILO = 1000
+MEMBERS = 240
+SLOWEST, TIMES = 8, 10
+"""So many pages that took longest when all were opened are opened so many times more."""
 LEFT_OUT = ("/static/", "/sign-in", "/invitations/", "/styleguide")
+Page = tuple[str, str]
+"""Who asks, and the path."""
 
 
-@dataclass(frozen=True)
-class Sizes:
-    """Further rows of everything at each measurement, and requests in one turn."""
-
-    rows: Sequence[int] = (10, 100, 1000)
-    requests: int = 60
-
-
-def page_rows(inst: Installation, sizes: Sizes) -> Iterator[Row]:
-    """The rows of one engine."""
-    story = filling.tell()
-    seen: dict[tuple[str, str], list[int]] = defaultdict(list)
-    for size in sizes.rows:
-        story.grow(size)
-        _ask_everything(inst, story, seen)
-    yield from _statement_rows(inst, sizes, seen)
-    with serving(inst.environment, inst.folder) as server:
-        browsers = Browsers(inst.app, story.people["secretariat"])
-        cookie = browsers.cookie(story.people["secretariat"])
-        db.session.remove()
-        yield _list_row(inst, server, cookie, sizes)
-        yield from _weight_rows(inst, server, cookie)
-        yield Row(
-            f"Pages, {inst.label}",
-            "resident memory of a worker after all this",
-            max(server.resident()),
-            MOST_MEGABYTES,
-            "at most",
-            "MB",
-            detail="the floor's own code included",
-        )
+def page_rows(most: int) -> Iterator[Row]:
+    """On SQLite, with up to ``most`` further rows of everything; RuntimeError when a page answers 500."""
+    with installed(SQLITE) as inst:
+        story = filling.tell()
+        cookies = {name: Browsers(inst.app, person).cookie(person) for name, person in story.people.items()}
+        paths = _paths(inst)
+        pages = [(name, path) for name in cookies for path in paths]
+        counted = sorted({min(size, most) for size in (10, 100, most)})
+        served = min(MEMBERS - _members(), most)
+        seen: dict[Page, list[int]] = defaultdict(list)
+        for size in sorted({*counted, served}):
+            story.grow(size)
+            if size in counted:
+                found = {(name, path): asked(inst.app, path, cookies[name]) for name, path in pages}
+                refuse_broken((page, one.status) for page, one in found.items())
+                pages = [page for page in pages if found[page].status != HTTPStatus.FORBIDDEN]
+                for page in (page for page in pages if found[page].is_page):
+                    seen[page].append(found[page].statements)
+            if size == served:
+                yield from _served_rows(inst, cookies, list(seen))
+        yield _statement_row(counted, seen)
 
 
-def _ask_everything(inst: Installation, story: filling.Story, seen: dict[tuple[str, str], list[int]]) -> None:
-    """Ask for every page as every persona; one that is closed to a persona is left out, one that fails ends the run."""
-    broken = []
-    for persona, person in story.people.items():
-        cookie = Browsers(inst.app, person).cookie(person)
-        for path in _paths(inst):
-            found = asked(inst.app, "GET", path, cookie)
-            if found.is_page:
-                seen[persona, path].append(found.statements)
-            elif found.status == HTTPStatus.INTERNAL_SERVER_ERROR:
-                broken.append(f"{path} as {persona}")
+def refuse_broken(statuses: Iterable[tuple[Page, int]]) -> None:
+    """RuntimeError that names every page which answered 500."""
+    broken = [f"{path} as {name}" for (name, path), status in statuses if status == HTTPStatus.INTERNAL_SERVER_ERROR]
     if broken:
         raise RuntimeError(f"answered 500: {', '.join(broken)}")
+
+
+def _members() -> int:
+    return db.session.scalars(select(func.count(Member.id))).one()
 
 
 def _paths(inst: Installation) -> list[str]:
@@ -89,70 +80,65 @@ def _paths(inst: Installation) -> list[str]:
     )
 
 
-def _statement_rows(inst: Installation, sizes: Sizes, seen: dict[tuple[str, str], list[int]]) -> Iterator[Row]:
-    group = f"Pages, {inst.label}"
-    whole = {key: counts for key, counts in seen.items() if len(counts) == len(sizes.rows)}
-    worst = max(whole, key=lambda key: max(whole[key]))
-    uneven = {key: counts for key, counts in whole.items() if len(set(counts)) > 1}
-    rows = ", ".join(f"{size:,}" for size in sizes.rows)
-    yield Row(
-        group,
-        "SQL statements of any page",
-        max(max(counts) for counts in whole.values()),
-        MOST_STATEMENTS,
-        "at most",
-        detail=f"{len({path for _persona, path in whole})} pages as {len({p for p, _ in whole})} roles; "
-        f"most: {worst[1]} as {worst[0]}",
-    )
-    yield Row(
-        group,
-        f"pages whose statements differ at {rows} further rows",
-        len(uneven),
-        0,
-        "equal",
-        detail="; ".join(f"{path} as {persona}: {counts}" for (persona, path), counts in list(uneven.items())[:5]),
-    )
-
-
-def _list_row(inst: Installation, server: Server, cookie: str, sizes: Sizes) -> Row:
-    connections, times = server.connect(), {}
-    for path in LISTS:
-        request = load.get(path, server.host, cookie)
-        load.run(connections, [request] * 8)
-        turns = [_microseconds(server, connections, [request] * sizes.requests) for _ in range(REPETITIONS)]
-        times[path] = median(turns) / KILO
+def _statement_row(sizes: Sequence[int], seen: Mapping[Page, Sequence[int]]) -> Row:
+    name, path = worst = max(seen, key=lambda page: max(seen[page]))
+    uneven = [f"{page[1]} as {page[0]}: {counts}" for page, counts in seen.items() if len(set(counts)) > 1]
     return Row(
-        f"Pages, {inst.label}",
-        "processor time of the slowest list of 50",
-        max(times.values()),
-        MOST_MILLISECONDS,
-        "at most",
-        "ms",
-        detail=", ".join(f"{path} {time:.0f}" for path, time in times.items()),
+        f"SQL statements of any page, at {', '.join(f'{size:,}' for size in sizes)} further rows",
+        [Figure("most", max(seen[worst]), MOST_STATEMENTS), Figure("pages where they differ", len(uneven), 0)],
+        "; ".join([f"{len({page[1] for page in seen})} pages; most: {path} as {name}", *uneven[:5]]),
     )
 
 
-def _microseconds(server: Server, connections: Sequence[load.Connection], requests: Sequence[bytes]) -> float:
-    before = server.cpu()
-    outcome = load.run(connections, requests)
-    if set(outcome.statuses) != {200}:
-        raise RuntimeError(f"a page was answered with {sorted(outcome.statuses)}")
-    return (server.cpu() - before) / len(requests) * 1e6
+class Reader:
+    """One kept-alive connection, so that one worker makes all pages."""
+
+    def __init__(self, server: Server, cookies: Mapping[str, str]) -> None:
+        """``cookies``: by who asks."""
+        self.server, self.cookies = server, cookies
+        self.connection = HTTPConnection(*server.address, timeout=60)
+
+    def read(self, page: Page) -> bytes:
+        """The body; RuntimeError for any answer but 200."""
+        name, path = page
+        self.connection.request("GET", path, headers={"Cookie": self.cookies[name]})
+        answer = self.connection.getresponse()
+        if answer.status != HTTPStatus.OK:
+            raise RuntimeError(f"answered {answer.status}: {path} as {name}")
+        return answer.read()
+
+    def seconds(self, page: Page) -> float:
+        """How long it takes when it is not read for the first time."""
+        self.read(page)
+        began = time.perf_counter()
+        self.read(page)
+        return time.perf_counter() - began
+
+    def milliseconds(self, page: Page) -> float:
+        """Processor time of the worker for it."""
+        before = self.server.cpu()
+        for _ in range(TIMES):
+            self.read(page)
+        return (self.server.cpu() - before) / TIMES * KILO
 
 
-def _weight_rows(inst: Installation, server: Server, cookie: str) -> Iterator[Row]:
-    """What travels, as gzip or brotli would send it: pages are compressed by the proxy in front, files here."""
-    group = f"Weight, {inst.label}"
-    connection = server.connect(2)[0]
-
-    def weigh(path: str) -> tuple[float, str]:
-        status, answer = connection.ask(load.get(path, server.host, cookie))
-        if status != 200:  # noqa: PLR2004 - the one good answer
-            raise RuntimeError(f"{path} was answered with {status}")
-        body = answer.partition(b"\r\n\r\n")[2]
-        return len(gzip.compress(body, 6)) / KILO, body.decode(errors="replace")
-
-    home, html = weigh("/")
-    files = set(re.findall(r'(?:href|src)="(/static/[^"#]+)', html))
-    yield Row(group, "first view, gzip", home + sum(weigh(path)[0] for path in files), FIRST_VIEW, "at most", "KB")
-    yield Row(group, "requests of the first view", 1 + len(files), FIRST_REQUESTS, "at most")
+def _served_rows(inst: Installation, cookies: Mapping[str, str], pages: Sequence[Page]) -> Iterator[Row]:
+    members = _members()
+    db.session.remove()
+    with serving(inst.environment, inst.folder) as server:
+        reader = Reader(server, cookies)
+        with closing(reader.connection):
+            times = {page: reader.milliseconds(page) for page in sorted(pages, key=reader.seconds)[-SLOWEST:]}
+            home = reader.read(("secretariat", "/"))
+            files = set(re.findall(r'(?:href|src)="(/static/[^"#]+)', home.decode()))
+            view = [home, *(reader.read(("secretariat", path)) for path in files)]
+        memory = max(server.resident())
+    slowest = sorted(times, key=lambda page: -times[page])[:3]
+    yield Row(
+        f"processor time of the slowest page, with {members} members",
+        [Figure("", max(times.values()), MOST_MILLISECONDS, "ms")],
+        "; ".join(f"{path} as {name} {times[name, path]:.0f} ms" for name, path in slowest),
+    )
+    yield Row("memory of a worker after all pages", [Figure("", memory, MOST_MEGABYTES, "MB")])
+    weight = sum(len(gzip.compress(body, 6)) for body in view) / KILO
+    yield Row("first view", [Figure("gzip", weight, FIRST_VIEW, "KB"), Figure("requests", len(view), FIRST_REQUESTS)])

@@ -10,14 +10,12 @@ from typing import Any
 from sqlalchemy import insert, text, update
 
 from bench import material
-from bench.figures import Row
-from bench.installation import Installation
+from bench.figures import Figure, Row
+from bench.installation import SQLITE, installed
 from govern import database
 from govern.counting.ballots import Ballots
 from govern.counting.irv import count_irv
-from govern.counting.pb import Budget
-from govern.counting.rankings import letter_of, option_of
-from govern.counting.shares import count_equal_shares
+from govern.counting.rankings import letter_of
 from govern.counting.stv_scottish import count_stv_scottish
 from govern.extensions import db
 from govern.kernel import clock
@@ -31,80 +29,56 @@ from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.counting import result_of
 from govern.voting.votes.queries.votes import get_vote
 
-MILLION = 1_000_000
 OPTIONS = tuple("ABCDEFGHIJ")
 SEATS = 3
-SQL, IRV, STV, SHARES, VERIFY = 0.3, 1.0, 3.0, 2.0, 2.0
+MOTION, IRV, STV, VERIFY = 0.3, 1.0, 3.0, 1.5
 CHUNK = 10_000
-# Ten times what the worker seals at once, only to have them sealed sooner; 200 heads are still to be verified.
+# Ten times what the worker seals at once, only to have them sealed sooner.
 SEALED_AT_ONCE = 5_000
 TIMES = 3
-PROJECTS, VOTERS, APPROVED, MINOR = 100, 10_000, 10, 100
 
 
-def recount_rows(inst: Installation, ballots: int) -> Iterator[Row]:
-    """The result of a motion over ``ballots`` stored ballots, by college and weight."""
+def recount_rows(ballots: int) -> Iterator[Row]:
+    """A motion out of the database, and ranked papers of which no two are alike."""
+    with installed(SQLITE):
+        motion = _motion(ballots)
+    papers = all_different(ballots)
+    yield Row(
+        f"recount of {ballots:,} ballots",
+        [
+            Figure("motion", motion, MOTION, "s"),
+            Figure("instant run-off", fastest(lambda: count_irv(papers, 1))[0], IRV, "s"),
+            Figure("Scottish STV", fastest(lambda: count_stv_scottish(papers, SEATS))[0], STV, "s"),
+        ],
+        f"{len(OPTIONS)} candidates, no two rankings alike",
+    )
+
+
+def _motion(ballots: int) -> float:
+    """Seconds for the result of a motion over so many stored ballots, by college and weight."""
     world = material.found_world()
     material.add_members(world, material.CATEGORIES * material.COLLEGES)
     vote = material.open_vote(world, "Large")
-    material.store_ballots(vote, ballots, logged=False)
+    material.store_ballots(vote, ballots)
     db.session.execute(update(Vote).where(Vote.id == vote).values(closes_at=clock.now()))
     db.session.commit()
     scan = text("SELECT choice, count(*) FROM ballot WHERE vote_id = :vote GROUP BY choice")
-    floor, counted = fastest(lambda: db.session.execute(scan, {"vote": vote}).all())
+    counted = db.session.execute(scan, {"vote": vote}).all()
     found = get_vote(vote)
     seconds, result = fastest(lambda: result_of(found))
     yes = sum(number for choice, number in counted if choice == "yes")
     if result.criteria[0].yes != yes:
         raise RuntimeError(f"the result has {result.criteria[0].yes} votes in favour, the ballots {yes}")
-    yield Row(
-        "Recounts",
-        f"{ballots:,} ballots of a motion in SQL, {inst.label}",
-        seconds,
-        SQL,
-        "at most",
-        "s",
-        floor=f"a bare GROUP BY of the same rows {floor:.2f} s",
-        detail=f"{yes:,} in favour, {result.outcome}",
-    )
+    return seconds
 
 
-def counting_rows(_inst: Installation, papers: int) -> Iterator[Row]:
-    """Counts of ranked papers and of a participatory budget; they need no database."""
-    yield from ranked_rows(ranked(papers), f"{papers:,} ballots")
-    yield from ranked_rows(all_different(papers), f"{papers:,} ballots, no two alike,")
-    budget = participatory()
-    floor, _sums = fastest(lambda: [len(marks) * number for marks, number in budget.votes.items()])
-    seconds, result = fastest(lambda: count_equal_shares(budget))
-    yield Row(
-        "Recounts",
-        f"equal shares, {PROJECTS} projects, {VOTERS:,} voters, exact",
-        seconds,
-        SHARES,
-        "at most",
-        "s",
-        floor=f"walking over the votes {floor * 1000:.1f} ms",
-        detail=f"{len(result.winners)} projects selected",
-    )
-
-
-def ranked_rows(ballots: Ballots, name: str) -> Iterator[Row]:
-    """The methods that have a target, over the same papers."""
-    floor, _first = fastest(lambda: first_preferences(ballots))
-    words = f"{len(ballots.rankings.weights):,} different papers"
-    beside = f"adding up first preferences {floor:.2f} s"
-    irv_seconds, irv = fastest(lambda: count_irv(ballots, 1))
-    stv_seconds, stv = fastest(lambda: count_stv_scottish(ballots, SEATS))
-    for method, seconds, target, result in (
-        ("instant run-off", irv_seconds, IRV, irv),
-        ("Scottish STV, 10 candidates for 3 seats", stv_seconds, STV, stv),
-    ):
-        told = f"{words}; elected {', '.join(result.winners)}"
-        yield Row("Recounts", f"{name} by {method}", seconds, target, "at most", "s", beside, told)
-
-
-def verify_rows(inst: Installation, entries: int) -> Iterator[Row]:
+def verify_rows(entries: int) -> Iterator[Row]:
     """Every entry of the log, its seal, every signed head."""
+    with installed(SQLITE):
+        yield _verify_row(entries)
+
+
+def _verify_row(entries: int) -> Row:
     key = mac_key()
     for start in range(0, entries, CHUNK):
         db.session.execute(insert(AuditEntry), [entry(key, n) for n in range(start, min(start + CHUNK, entries))])
@@ -118,15 +92,10 @@ def verify_rows(inst: Installation, entries: int) -> Iterator[Row]:
     database.set_mode(database.WRITE)
     if not report.holds or report.sealed != entries:
         raise RuntimeError(f"{report.sealed} sealed entries, {len(report.faults)} faults")
-    yield Row(
-        "The log",
-        f"verifying {entries:,} sealed entries, {inst.label}",
-        seconds,
-        VERIFY * entries / MILLION,
-        "at most",
-        "s",
-        floor=f"reading and hashing the same entries {floor:.2f} s",
-        detail=f"{report.heads:,} signed heads, no fault",
+    return Row(
+        f"verify a log of {entries:,} entries",
+        [Figure("time : reading and hashing them", seconds / floor, VERIFY)],
+        f"{seconds:.2f} s, {report.heads:,} signed heads",
     )
 
 
@@ -160,19 +129,6 @@ def hash_everything() -> bytes:
     return whole.digest()
 
 
-def ranked(papers: int) -> Ballots:
-    """Papers of voters who like options near one they prefer, and rank some of them; the same in every run."""
-    chance = Random(20_270_101)  # noqa: S311 - a fixed sequence is what is wanted
-    count = len(OPTIONS)
-    ballots = Ballots("bench", OPTIONS, tie_order=tuple(range(count)))
-    for number in range(papers):
-        first = min(chance.randrange(count), chance.randrange(count))
-        others = sorted(range(count), key=lambda option: abs(option - first) + 5 * chance.random())
-        order = (first, *[option for option in others if option != first][: chance.randrange(8)])
-        ballots.rankings.add("".join(map(letter_of, order)), 1, number)
-    return ballots
-
-
 def all_different(papers: int) -> Ballots:
     """Papers that rank nearly everybody, no two alike: the most a count of ten options can have to hold."""
     chance = Random(20_270_103)  # noqa: S311 - a fixed sequence is what is wanted
@@ -184,28 +140,6 @@ def all_different(papers: int) -> Ballots:
         if marks not in ballots.rankings.weights:
             ballots.rankings.add(marks, 1, len(ballots.rankings.weights))
     return ballots
-
-
-def first_preferences(ballots: Ballots) -> dict[int, Any]:
-    """The least any ranked count does."""
-    totals: dict[int, Any] = dict.fromkeys(range(len(ballots.options)), 0)
-    for marks, weight in ballots.rankings.weights.items():
-        totals[option_of(marks[0])] += weight
-    return totals
-
-
-def participatory() -> Budget:
-    """Votes that approve some projects near each other, and some from anywhere; the same in every run."""
-    chance = Random(20_270_102)  # noqa: S311 - a fixed sequence is what is wanted
-    names = tuple(f"P{number:03}" for number in range(PROJECTS))
-    costs = tuple((10_000 + 731 * (number % 37)) * MINOR for number in range(PROJECTS))
-    budget = Budget("bench", "", 1_000_000 * MINOR, names, costs)
-    for _ in range(VOTERS):
-        home = chance.randrange(PROJECTS)
-        near = {(home + chance.randrange(12)) % PROJECTS for _ in range(APPROVED - 3)}
-        marks = tuple(sorted(near | {chance.randrange(PROJECTS) for _ in range(3)}))
-        budget.votes[marks] = budget.votes.get(marks, 0) + 1
-    return budget
 
 
 def fastest(act: Callable[[], Any]) -> tuple[float, Any]:

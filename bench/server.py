@@ -26,6 +26,7 @@ def make_app() -> Wsgi:
     from govern.kernel import memory  # noqa: PLC0415
 
     memory.one_arena()  # as govern.wsgi does
+    memory.collect_rarely()
     settings = config.load()
     govern = create_app(settings)
     bare = make_floor(settings.database_url)
@@ -39,13 +40,9 @@ def make_app() -> Wsgi:
 
 
 def make_floor(database_url: str) -> Flask:
-    """Two routes without any duty: ``hello``, and one durable row."""
+    """Two routes without any duty: which process answers, and one durable row."""
     app = Flask("floor", static_folder=None)
     insert = floor.inserter(database_url)
-
-    @app.get("/floor/hello")
-    def hello() -> str:
-        return "hello"
 
     @app.get("/floor/worker")
     def worker() -> str:

@@ -11,7 +11,7 @@ from govern import database
 from govern.extensions import db
 
 COUNTED = re.compile(r"\s*(SELECT|INSERT|UPDATE|DELETE|WITH)", re.IGNORECASE)
-OK, FIRST_ERROR = 200, 400
+OK = 200
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,7 +28,7 @@ class Asked:
         return self.status == OK and self.media == "text/html"
 
 
-def asked(app: Flask, method: str, path: str, cookie: str, body: str = "") -> Asked:
+def asked(app: Flask, path: str, cookie: str) -> Asked:
     """Send one request to ``app`` in this process."""
     seen: list[str] = []
 
@@ -41,19 +41,9 @@ def asked(app: Flask, method: str, path: str, cookie: str, body: str = "") -> As
         g.pop(name)
     event.listen(db.engine, "before_cursor_execute", note)
     try:
-        client = app.test_client(use_cookies=False)
-        headers = {"Cookie": cookie, "Content-Type": "application/x-www-form-urlencoded"}
-        answer = client.open(path, method=method, data=body or None, headers=headers)
+        answer = app.test_client(use_cookies=False).get(path, headers={"Cookie": cookie})
     finally:
         event.remove(db.engine, "before_cursor_execute", note)
         db.session.remove()
         database.set_mode(database.WRITE)  # the request chose its own
     return Asked(answer.status_code, answer.mimetype or "", len(seen))
-
-
-def counted(app: Flask, method: str, path: str, cookie: str, body: str = "") -> int:
-    """Statements of one request; RuntimeError when the answer is an error, because then it proves nothing."""
-    found = asked(app, method, path, cookie, body)
-    if found.status >= FIRST_ERROR:
-        raise RuntimeError(f"{method} {path} answered {found.status}")
-    return found.statements

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from bench import load, report
-from bench.figures import Row, paired, percentile
+from bench import load, pages, report
+from bench.figures import Figure, Row, paired, percentile
 
 MODULES = sorted(path.stem for path in (Path(__file__).parents[2] / "bench").glob("[a-z]*.py"))
 
@@ -39,27 +39,24 @@ def test_ratios_are_taken_within_a_pair():
 
 
 def test_verdicts():
-    def verdict(value, target, sense):
-        return Row("g", "n", value, target, sense).verdict
-
-    assert verdict(0.55, 0.55, "at least") == "met"
-    assert verdict(0.54, 0.55, "at least") == "MISSED"
-    assert verdict(5, 5, "at most") == "met"
-    assert verdict(6, 5, "at most") == "MISSED"
-    assert verdict(1, 0, "equal") == "MISSED"
-    assert verdict(1, 0, "shown") == ""
+    assert [Figure("", value, 0.55, sense="at least").met for value in (0.54, 0.55)] == [False, True]
+    assert [Figure("", value, 5).met for value in (5, 6)] == [True, False]
 
 
-def test_the_table_names_value_target_and_verdict():
+def test_one_missed_target_puts_its_row_first():
     rows = [
-        Row("A ballot", "ratio", 0.5, 0.55, "at least", floor="2,000/s"),
-        Row("A ballot", "memory", 1234.5, unit="MB", detail="two workers"),
+        Row("memory", [Figure("", 140.4, 150, "MB")], "two workers"),
+        Row("ballot", [Figure("rate", 0.5, 0.55, sense="at least"), Figure("lost", 0, 0)]),
     ]
-    lines = report.table(rows).splitlines()
-    assert [line.split() for line in lines[2:]] == [
-        ["ratio", "0.50", ">=", "0.55", "MISSED", "2,000/s"],
-        ["memory", "1,234", "MB", "two", "workers"],
+    assert report.table(rows).splitlines()[2:] == [
+        "| ballot | MISSED | rate **0.50** (at least 0.55); lost 0 (at most 0) |  |",
+        "| memory | met | 140 MB (at most 150 MB) | two workers |",
     ]
+
+
+def test_a_page_that_answers_500_fails_the_bench():
+    with pytest.raises(RuntimeError, match=r"500: /tasks/ as liaison$"):
+        pages.refuse_broken([(("liaison", "/"), 200), (("liaison", "/dues/"), 403), (("liaison", "/tasks/"), 500)])
 
 
 def test_an_answer_is_complete_with_its_last_byte():
@@ -70,8 +67,8 @@ def test_an_answer_is_complete_with_its_last_byte():
 
 
 def test_runs_add_up():
-    one = load.Outcome(seconds=1.0, own_cpu=0.1, latencies=[0.01, 0.03], statuses={200: 2})
-    one.add(load.Outcome(seconds=3.0, own_cpu=0.3, latencies=[0.02, 0.02], statuses={200: 1, 500: 1}))
-    assert (one.answers, one.per_second, one.own_share) == (4, 1.0, 0.1)
+    one = load.Outcome(seconds=1.0, latencies=[0.01, 0.03], statuses={200: 2})
+    one.add(load.Outcome(seconds=3.0, latencies=[0.02, 0.02], statuses={200: 1, 500: 1}))
+    assert one.per_second == 1.0
     assert one.statuses == {200: 3, 500: 1}
     assert one.at(1.0) == 30.0

@@ -1,0 +1,61 @@
+"""From a checkout to the first page of the demo, by the one command of the README."""
+
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from contextlib import closing, suppress
+from http import HTTPStatus
+from http.client import HTTPConnection
+from pathlib import Path
+
+from bench.figures import Figure, Row
+from bench.serving import HERE, free_port
+
+FIRST, SECOND = 15, 3
+PATIENCE_SECONDS = 300
+NOT_CHECKED_OUT = shutil.ignore_patterns(".*", "__pycache__", "instance", "pictures", "*.egg-info")
+
+
+def start_rows(again: int) -> Iterator[Row]:
+    """The first start of a copy of this folder, and the fastest of so many more."""
+    with tempfile.TemporaryDirectory(prefix="govern-bench-") as name:
+        folder = Path(shutil.copytree(HERE, Path(name) / "govern", ignore=NOT_CHECKED_OUT))
+        first, second = _start(folder), min(_start(folder) for _ in range(again))
+    yield Row(
+        "from checkout to the first page",
+        [Figure("first start", first, FIRST, "s"), Figure("second", second, SECOND, "s")],
+        "packages from wherever pip and uv find them on this machine, their caches included",
+    )
+
+
+def _start(folder: Path) -> float:
+    """Seconds until the page to sign in is there."""
+    port, log = free_port(), folder / "start.log"
+    command = [str(Path(sys.base_prefix, "bin", "python3")), "run.py", "demo", "--port", str(port)]
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("GOVERN_")}
+    began = time.monotonic()
+    with (
+        log.open("wb") as said,
+        subprocess.Popen(command, cwd=folder, env=environment, stdout=said, stderr=said) as demo,
+    ):
+        try:
+            while demo.poll() is None and time.monotonic() < began + PATIENCE_SECONDS:
+                if _answers(port):
+                    return time.monotonic() - began
+                time.sleep(0.05)
+        finally:
+            demo.kill()
+    raise RuntimeError(f"the demo did not start: {log.read_text(errors='replace')[-2000:]}")
+
+
+def _answers(port: int) -> bool:
+    with suppress(ConnectionError), closing(HTTPConnection("127.0.0.1", port, timeout=PATIENCE_SECONDS)) as connection:
+        connection.request("GET", "/sign-in")
+        if (status := connection.getresponse().status) != HTTPStatus.OK:
+            raise RuntimeError(f"answered {status}: /sign-in")
+        return True
+    return False
