@@ -9,6 +9,7 @@ from flask import Flask
 
 from govern import config
 from govern.cli.locks import running
+from govern.kernel import memory
 from govern.services.cluster.queries import today_here
 
 THREADS = 8
@@ -76,4 +77,5 @@ def _serve(app: Flask, host: str, port: int) -> None:
 
     # With proxies in front the application itself reads as many of their headers as there are proxies.
     direct = not app.config["GOVERN"].proxies
+    memory.give_back()
     serve(app, host=host, port=port, threads=THREADS, ident="govern", clear_untrusted_proxy_headers=direct)

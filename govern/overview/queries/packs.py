@@ -13,8 +13,7 @@ from govern.meetings.models import AgendaItem
 from govern.meetings.queries.meetings import MeetingDetail, get_meeting_detail, list_item_lines, list_items
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.queries import get_papers, papers_of
-from govern.services.attachments.rules.merging import Joined
-from govern.services.attachments.rules.renderer import Renderer
+from govern.services.attachments.rules.renderer import Joined, Renderer
 from govern.services.cluster.queries import get_cluster
 from govern.services.files.queries import content_of, get_file
 from govern.services.files.rules import JPEG, PDF, PNG

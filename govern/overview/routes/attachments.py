@@ -6,7 +6,6 @@ from io import BytesIO
 from typing import Any
 
 from flask import redirect, url_for
-from pypdf import PdfReader
 from werkzeug.wrappers import Response
 
 from govern.config import address
@@ -21,7 +20,7 @@ from govern.overview.routes import bp
 from govern.reviews import rules as reviews
 from govern.reviews.queries import ReviewLine, get_line, lock_review
 from govern.services.attachments.rules import PACK, Holder
-from govern.services.attachments.rules.merging import Joined, join
+from govern.services.attachments.rules.renderer import Joined
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.files.actions import Maker, Part, Step, start_making
 from govern.services.files.queries import find_making, get_file
@@ -173,6 +172,10 @@ def make_document(step: Step) -> list[Part]:
     context: dict[str, Any] = {"meeting": meeting, "chapters": chapters, "sender": sender}
     with formats.in_zone(cluster.zone):
         html = render_document("overview/pack_paper.html", language=cluster.locale, address=address, **context)
+    from pypdf import PdfReader  # noqa: PLC0415 - the worker alone needs it
+
+    from govern.services.attachments.rules.merging import join  # noqa: PLC0415 - as above
+
     frame = render(Document(html, seconds=MOST_SECONDS))
     bound = [paper.joined for chapter in chapters for paper in chapter.papers]
     number = len(PdfReader(BytesIO(frame)).pages) - sum(_length(joined) for joined in bound)

@@ -4,29 +4,20 @@ A page is drawn as a whole, as PDF calls it a form: its content is copied withou
 milliseconds, whatever is on it. Which pages would look different so, and go in as pictures, ``rendering`` finds out.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from io import BytesIO
-from typing import Any, NamedTuple
+from typing import Any
 
 from pypdf import PageObject, PdfReader, PdfWriter, Transformation
 from pypdf.annotations import Link
 from pypdf.generic import ArrayObject, DecodedStreamObject, DictionaryObject, FloatObject, NameObject, RectangleObject
 
+from govern.services.attachments.rules.renderer import Joined
+
 MILLIMETRE = 72 / 25.4
 TOP, SIDE, BOTTOM = (15 * MILLIMETRE, 7 * MILLIMETRE, 11 * MILLIMETRE)
 """What a page keeps free around a paper: above it stands whose it is, below it the number of the page."""
 MOST_ENLARGED = 1.5
-
-
-class Joined(NamedTuple):
-    """A PDF that can be joined: whether each of its pages is wider than high.
-
-    ``pictures``: what goes in for a page, by its number from 0, as a PDF of one page.
-    """
-
-    content: bytes
-    wide: Sequence[bool]
-    pictures: Mapping[int, bytes]
 
 
 def join(frame: bytes, papers: Mapping[int, Joined]) -> bytes:

@@ -4,17 +4,29 @@ import pickle
 import subprocess
 import sys
 import time
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 
 import structlog
 
 import govern
-from govern.services.attachments.rules.merging import Joined
 
 log = structlog.get_logger()
 SECONDS_EACH, SECONDS_IN_ALL = 120, 240
 """For the papers of one pack; with its own pages it must be ready while the worker holds the job."""
+
+
+class Joined(NamedTuple):
+    """A PDF that can be joined: whether each of its pages is wider than high.
+
+    ``pictures``: what goes in for a page, by its number from 0, as a PDF of one page.
+    """
+
+    content: bytes
+    wide: Sequence[bool]
+    pictures: Mapping[int, bytes]
 
 
 class Renderer:

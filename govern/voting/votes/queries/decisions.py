@@ -210,8 +210,12 @@ def without_effect() -> ColumnElement[bool]:
     return and_(Decision.outcome.not_in(sorted(TAKES_EFFECT)), Vote.annulled_at.is_(None))
 
 
+_ACT_AND_END = aliased(RegisterAct), aliased(RegisterAct)
+"""Made once: a new alias costs more than the database's answer."""
+
+
 def _standing(kind: ActKind, day: date) -> ColumnElement[bool]:
-    act, end = aliased(RegisterAct), aliased(RegisterAct)
+    act, end = _ACT_AND_END
     return exists().where(
         act.decision_id == Decision.id,
         act.kind == kind,
