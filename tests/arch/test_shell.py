@@ -52,30 +52,32 @@ def app():
 # ---------------------------------------------------------------- templates
 
 
-@pytest.mark.parametrize("name", NAMES)
-def test_a_page_keeps_nothing_outside_its_blocks(app, name):
+@pytest.fixture(scope="module")
+def trees(app):
+    return {name: app.jinja_env.parse(source(name)) for name in NAMES}
+
+
+def test_a_page_keeps_nothing_outside_its_blocks(trees):
     """A fragment is one block rendered alone: it would not see a top-level import or set of its file."""
-    tree = app.jinja_env.parse(source(name))
-    if any(isinstance(node, nodes.Extends) for node in tree.body):
-        assert not [n for n in tree.body if isinstance(n, nodes.Import | nodes.FromImport | nodes.Assign | nodes.Macro)]
+    extending = {name: tree for name, tree in trees.items() if tree.find(nodes.Extends)}
+    assert extending
+    outside = nodes.Import | nodes.FromImport | nodes.Assign | nodes.Macro
+    assert [name for name, tree in extending.items() if any(isinstance(node, outside) for node in tree.body)] == []
 
 
-@pytest.mark.parametrize("name", NAMES)
-def test_what_a_template_names_exists(app, name):
-    tree = app.jinja_env.parse(source(name))
-    assert {used for used in meta.find_referenced_templates(tree) if used} <= set(NAMES)
+def test_what_a_template_names_exists(app, trees):
     macros = vars(app.jinja_env.globals["ui"])
-    used = {node.attr for node in tree.find_all(nodes.Getattr) if getattr(node.node, "name", "") == "ui"}
-    assert used <= set(macros)
+    for name, tree in trees.items():
+        assert {used for used in meta.find_referenced_templates(tree) if used} <= set(NAMES), name
+        used = {node.attr for node in tree.find_all(nodes.Getattr) if getattr(node.node, "name", "") == "ui"}
+        assert used <= set(macros), name
 
 
-@pytest.mark.parametrize("name", NAMES)
-def test_every_icon_is_in_the_sprite(app, name):
-    tree = app.jinja_env.parse(source(name))
-    named = [pair.value for call in tree.find_all(nodes.Call) for pair in call.kwargs if pair.key == "icon"]
-    named += [c.args[0] for c in tree.find_all(nodes.Call) if getattr(c.node, "attr", "") == "icon" and c.args]
-    icons = {value.value for value in named if isinstance(value, nodes.Const) and value.value}
-    assert icons <= SYMBOLS
+def test_every_icon_is_in_the_sprite(trees):
+    for name, tree in trees.items():
+        named = [pair.value for call in tree.find_all(nodes.Call) for pair in call.kwargs if pair.key == "icon"]
+        named += [c.args[0] for c in tree.find_all(nodes.Call) if getattr(c.node, "attr", "") == "icon" and c.args]
+        assert {value.value for value in named if isinstance(value, nodes.Const) and value.value} <= SYMBOLS, name
 
 
 def test_every_icon_of_the_navigation_is_in_the_sprite():
@@ -84,10 +86,9 @@ def test_every_icon_of_the_navigation_is_in_the_sprite():
     assert named <= SYMBOLS
 
 
-@pytest.mark.parametrize("name", [name for name in NAMES if name != "notifications/mail.html"])  # no page of ours
-def test_nothing_inline_that_the_content_security_policy_would_stop(name):
-    text = source(name)
-    assert not re.search(r"<script(?![^>]*\bsrc=)|<style\b|\sstyle=|\son[a-z]+=|hx-on|hx-vals=.js:|javascript:", text)
+def test_nothing_inline_that_the_content_security_policy_would_stop():
+    inline = re.compile(r"<script(?![^>]*\bsrc=)|<style\b|\sstyle=|\son[a-z]+=|hx-on|hx-vals=.js:|javascript:")
+    assert {name for name in NAMES if inline.search(source(name))} <= {"notifications/mail.html"}  # no page of ours
 
 
 # ------------------------------------------------------------- style, script

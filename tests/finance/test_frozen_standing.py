@@ -56,7 +56,7 @@ def test_who_has_paid_since_is_not_asked_to_pay(app, late):
     assert "Get the vote back" not in page
     for told in (page, roll, str(proxy.value), str(ballot.value)):
         assert THEN in told
-        assert "Pay EUR" not in told
+        assert "or ask for instalments or relief" not in told
 
 
 def test_the_proxy_is_offered_to_whoever_can_give_one(app, late):

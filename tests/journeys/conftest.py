@@ -33,7 +33,20 @@ from govern.voting.votes.rules.lifecycle import Choice
 
 CHROMIUM = shutil.which("chromium") or shutil.which("chromium-browser")
 AXE = next((Path(__file__).parents[1] / "vendor").glob("axe-core-*/axe.min.js"))
+LOAD_AXE = f"window.loadAxe = function () {{{AXE.read_text()}\n}}"
+"""Given to a window once, it is compiled once; sent to each page, it took as long as the page."""
+UNWANTED = (
+    # Those of Playwright, whose list this one replaces.
+    "AvoidUnnecessaryBeforeUnloadCheckSync,DestroyProfileOnBrowserClose,HttpsUpgrades,HttpsFirstBalancedModeAutoEnable",
+    "LensOverlay,MediaRouter,PaintHolding,ThirdPartyStoragePartitioning,AvoidCorsURLLoaderRestartOnRedirect,Translate",
+    "OptimizationHints,NetworkTimeServiceQuerying,AimEnabled,PreconnectToSearch,AutofillServerCommunication",
+    # The browser's own bars, which nobody sees, and a new frame for each page.
+    "WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,InitialWebUI,WebUIReloadButton,PreloadTopChromeWebUI",
+    "RenderDocument,SpareRendererForSitePerProcess",
+)
 ARGUMENTS = [
+    f"--disable-features={','.join(UNWANTED)}",
+    "--disable-software-rasterizer",
     "--headless=new",
     "--disable-gpu",
     "--disable-quic",
@@ -47,10 +60,7 @@ ARGUMENTS = [
 DESKTOP = 1280
 LOOKS = ["color-contrast", "target-size", "scrollable-region-focusable", "link-in-text-block"]
 """What depends on colours and sizes; axe spends most of its time on them."""
-MEANING = {
-    "runOnly": ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"],
-    "rules": {name: {"enabled": False} for name in LOOKS},
-}
+WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"]
 PARTS = """[...new Set([...document.querySelectorAll("body *")].map((element) => {
   const look = (node) => [node.localName, node.getAttribute("class"), node.ariaCurrent, node.disabled].join(".");
   return [element, element.parentElement, element.parentElement.parentElement].map(look).join(" in ");
@@ -60,6 +70,13 @@ CLEAN = set()
 """What axe found nothing on: journeys come to the same pages again and again, and pages are made of the same parts."""
 CUT_TABLES = """[...document.querySelectorAll(".tablewrap:not([role])")]
   .filter((wrap) => wrap.scrollWidth > wrap.clientWidth + 1).map((wrap) => wrap.querySelector("caption").innerText)"""
+MEASURES = f"""({{
+  wide: document.documentElement.scrollWidth - document.documentElement.clientWidth,
+  dark: matchMedia("(prefers-color-scheme: dark)").matches,
+  names: [...document.querySelectorAll("[id], [class]")].map((element) => element.id + element.className),
+  cut: {CUT_TABLES},
+  parts: {PARTS},
+}})"""
 
 
 def free_port():
@@ -118,7 +135,7 @@ class House:
                 user_id=user.id,
                 name=user.name,
                 capacity=Capacity.MEMBER,
-                hat_key=f"member:{member.id}",
+                capacity_key=f"member:{member.id}",
                 label=member.name,
                 roles=frozenset({Role.DELEGATE}),
                 member_id=member.id,
@@ -186,6 +203,8 @@ class Visitor:
             reduced_motion="reduce",
         )
         self.javascript = javascript
+        if javascript:
+            self.context.add_init_script(LOAD_AXE)
         self.page = self.context.new_page()
         self.noise = []
         self.page.on("console", lambda message: self.noise.append(message.text) if message.type != "info" else None)
@@ -238,24 +257,20 @@ class Visitor:
         self.noise.clear()
         if not self.javascript:
             return
-        wide = self.page.evaluate("document.documentElement.scrollWidth - document.documentElement.clientWidth")
-        assert wide <= 1, f"{self.page.url} scrolls sideways by {wide} px"
-        if self.page.viewport_size["width"] >= DESKTOP:
-            cut = self.page.evaluate(CUT_TABLES)
-            assert not cut, f"{self.page.url}: tables wider than their room: {cut}"
-        ids = self.page.evaluate("[...document.querySelectorAll('[id], [class]')].map((e) => e.id + e.className)")
-        self._ask_axe({(re.sub(r"\d+", "", self.page.url), frozenset(ids))}, MEANING)
-        screen = (
-            self.page.viewport_size["width"],
-            self.page.evaluate("matchMedia('(prefers-color-scheme: dark)').matches"),
-        )
-        self._ask_axe({(*screen, part) for part in self.page.evaluate(PARTS)}, {"runOnly": LOOKS})
+        seen, width = self.page.evaluate(MEASURES), self.page.viewport_size["width"]
+        assert seen["wide"] <= 1, f"{self.page.url} scrolls sideways by {seen['wide']} px"
+        assert width < DESKTOP or not seen["cut"], f"{self.page.url}: tables wider than their room: {seen['cut']}"
+        meaning = (re.sub(r"\d+", "", self.page.url), frozenset(seen["names"]))
+        looks = {(width, seen["dark"], part) for part in seen["parts"]}
+        if meaning not in CLEAN:
+            self._ask_axe({"runOnly": WCAG, "rules": {name: {"enabled": not looks <= CLEAN} for name in LOOKS}})
+        elif not looks <= CLEAN:
+            self._ask_axe({"runOnly": LOOKS})
+        CLEAN.update({meaning}, looks)
 
-    def _ask_axe(self, parts, options):
-        if not parts <= CLEAN:
-            found = axe(self.page, options)
-            assert not found, f"{self.page.url}: {found}"
-            CLEAN.update(parts)
+    def _ask_axe(self, options):
+        found = axe(self.page, options)
+        assert not found, f"{self.page.url}: {found}"
 
     def check_on_a_phone(self):
         """Check the page once more, on a small screen in the dark theme."""
@@ -274,10 +289,9 @@ class Visitor:
 
 def axe(page, options):
     """axe-core's violations as short texts; it comes by the browser's debugger, so the page's CSP stays strict."""
-    if not page.evaluate("'axe' in window"):
-        page.evaluate(AXE.read_text())
     found = page.evaluate(
         """async (options) => {
+          if (!window.axe) window.loadAxe();
           const {violations} = await axe.run(document, {resultTypes: ["violations"], preload: false, ...options});
           return violations.map((each) => [each.id, each.nodes.slice(0, 3).map((node) => node.target)]);
         }""",

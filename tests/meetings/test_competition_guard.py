@@ -65,13 +65,14 @@ def test_nobody_is_invited_to_fix_prices(house, sign_in):
 
     auditor = sign_in("aud")
     assert f"Agenda item on hold: {FIXING['title']}" in auditor.get("/").text
+    assert f'href="{release}' in auditor.get("/").text
     assert auditor.get(release).status_code == 200
     bare = auditor.post(release)
     assert bare.status_code == 422
     assert "Say why competitors may talk about it" in bare.text
     assert sign_in("hana", f"seat:{house.seats['hana_seat']}").post(release).status_code == 403
     assert auditor.post(release, data={"reason": "Law 12 asks for published prices."}).status_code == 303
-    assert "Release or change" not in auditor.get("/").text
+    assert f'href="{release}' not in auditor.get("/").text
     assert staff.post(f"/meetings/{meeting_id}/call").status_code == 303
     read = sign_in("hana", f"seat:{house.seats['hana_seat']}").get(f"/meetings/{meeting_id}").text
     assert "Law 12 asks for published prices." in read, "who is invited reads why"

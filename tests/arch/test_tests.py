@@ -1,0 +1,58 @@
+"""The tests themselves: the words that they say are absent could be there."""
+
+import ast
+import re
+from functools import cache
+from pathlib import Path
+
+TESTS = Path(__file__).parents[1]
+GOVERN = TESTS.parent / "govern"
+WORDS = re.compile(r"[^\W\d_]{2,}(?: [^\W\d_]+)+")
+"""Several in a row. Figures, addresses and single words are mostly put together as the program runs."""
+
+
+@cache
+def tree_of(file):
+    return ast.parse(file.read_text())
+
+
+def texts_in(tree):
+    return [node for node in ast.walk(tree) if isinstance(node, ast.Constant) and isinstance(node.value, str)]
+
+
+def said_absent(tree):
+    """The texts before an asserted ``not in``."""
+    asserted = (node for claim in ast.walk(tree) if isinstance(claim, ast.Assert) for node in ast.walk(claim.test))
+    absent = (node.left for node in asserted if isinstance(node, ast.Compare) and isinstance(node.ops[0], ast.NotIn))
+    return [text for node in absent if isinstance(node, ast.Constant | ast.JoinedStr) for text in texts_in(node)]
+
+
+def blind(tree, known):
+    """(line, words) said to be absent that stand neither in ``known``, nor in the same test, nor in its helpers."""
+    helpers = [node for node in tree.body if not getattr(node, "name", "").startswith("test_")]
+    for test in tree.body:
+        if absent := said_absent(test):
+            own = "\n".join(text.value for node in (test, *helpers) for text in texts_in(node) if text not in absent)
+            for text in absent:
+                yield from ((text.lineno, w) for w in WORDS.findall(text.value) if w not in own and w not in known)
+
+
+def test_words_that_nothing_could_say_are_noticed():
+    tree = ast.parse(
+        "def test_one():\n"
+        "    assert 'Call it off' in before\n"
+        "    assert 'Call it off' not in after and 'Vote now' not in after\n"
+        "def test_other():\n"
+        "    assert 'Call it off' not in after\n"
+    )
+    assert list(blind(tree, "Vote now")) == [(5, "Call it off")]
+
+
+def test_words_that_are_said_to_be_absent_could_be_there():
+    """After a rewording such an assertion holds for ever. Assert on an id or a link, or see the words first."""
+    code = [*GOVERN.rglob("*.py"), *(file for file in TESTS.rglob("*.py") if not file.name.startswith("test_"))]
+    texts = [text.value for file in code for text in texts_in(ast.parse(file.read_text()))]
+    texts += [file.read_text() for ending in ("html", "txt", "js") for file in GOVERN.rglob(f"*.{ending}")]
+    known = "\n".join(texts)
+    found = [(file.name, *place) for file in TESTS.rglob("test_*.py") for place in blind(tree_of(file), known)]
+    assert found == []
