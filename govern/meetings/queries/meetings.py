@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
+from functools import cache
 from typing import Any, NamedTuple
 
 from flask_babel import gettext as _
@@ -370,6 +371,7 @@ def get_minutes(actor: Actor, sheet: MeetingDetail) -> Minutes:
     return Minutes(sheet, lines, attendance, corrections, objections, movements)
 
 
+@cache
 def _sheets() -> Any:
     later = aliased(Meeting)
     decided_at = select(later.starts_at).where(later.id == Meeting.approved_in_id).scalar_subquery()

@@ -113,9 +113,12 @@ def name_of_member(member_id: int) -> str:
     return str(db.session.scalars(select(Member.name).where(Member.id == member_id)).one())
 
 
+_ORGANISATIONS = aliased(Member, name="theirs"), aliased(Member, name="own")
+
+
 def _organisations(body_id: int, day: date) -> dict[int, tuple[str, int | None]]:
     """Label and organisation of each seat; of somebody who acts for several the one the seat belongs to, if any."""
-    sits, theirs, own = sitting(day).subquery("sits"), aliased(Member, name="theirs"), aliased(Member, name="own")
+    sits, (theirs, own) = sitting(day).subquery("sits"), _ORGANISATIONS
     statement = (
         select(Seat, sits.c.member_id, theirs.name, own.name.label("belongs"))
         .join(sits, sits.c.seat_id == Seat.id)

@@ -52,9 +52,13 @@ CHANGES = table(
 _MEMBERS = table("member", column("id", Integer), column("status", String), column("left_on", Date))
 
 
+_CHANGES = CHANGES.alias(), CHANGES.alias()
+"""Made once: a new alias costs more than the database's answer."""
+
+
 def recorded_status(member_id: Any, day: Any) -> ColumnElement[Any]:
     """The status that the changes of a member give it on ``day``; NULL for one whose status never changed."""
-    begun, coming = CHANGES.alias(), CHANGES.alias()
+    begun, coming = _CHANGES
     last = (
         select(begun.c.status)
         .where(begun.c.member_id == member_id, begun.c.valid_from <= day)
@@ -68,9 +72,12 @@ def recorded_status(member_id: Any, day: Any) -> ColumnElement[Any]:
     return func.coalesce(_one(last, begun), _one(before, coming))
 
 
+_LEAVER = _MEMBERS.alias()
+
+
 def has_left(member_id: Any, day: Any) -> ColumnElement[bool]:
     """Condition: the member had left the cluster by ``day``, its first day outside included; false without a member."""
-    member = _MEMBERS.alias()
+    member = _LEAVER
     is_out = and_(member.c.status.in_(GONE), or_(member.c.left_on.is_(None), member.c.left_on <= day))
     unchanged = select(case((is_out, GONE[0]), else_="")).where(member.c.id == member_id)
     return func.coalesce(recorded_status(member_id, day), _one(unchanged, member), "").in_(GONE)
@@ -165,12 +172,15 @@ def valid_on(day: date, post: Any = Appointment) -> ColumnElement[bool]:
     return and_(agreed_on(day, post), ~lost_by(day, post))
 
 
+_VACATING = MEMBER.alias(), aliased(Appointment), aliased(Appointment), MEMBER.alias()
+
+
 def _fell_vacant(day: Any, post: Any) -> ColumnElement[bool]:
     """Condition: since this seat was taken, a member left that it belongs to or that its holder acted for.
 
     Whoever acted for another member too keeps the seat; whoever comes to one later gets nothing back.
     """
-    gone, acted, other, stayed = MEMBER.alias(), aliased(Appointment), aliased(Appointment), MEMBER.alias()
+    gone, acted, other, stayed = _VACATING
     of_seat = exists().where(SEAT.c.id == post.seat_id, SEAT.c.member_id == gone.c.id).correlate_except(SEAT)
     of_holder = exists().where(
         acted.user_id == post.user_id,

@@ -59,10 +59,13 @@ def is_bound(user_id: Any, vote_id: Any) -> ColumnElement[bool]:
     return or_(_acts_for(user_id, vote_id, line, line.c.recused.is_(True)), _acts_for(user_id, vote_id, conflict))
 
 
+_POSTS = Appointment.__table__.alias("post"), Appointment.__table__.alias("other"), Vote.__table__.alias("run")
+"""Made once: a new alias costs more than the database's answer."""
+
+
 def _acts_for(user_id: Any, vote_id: Any, line: FromClause, *which: ColumnElement[bool]) -> ColumnElement[bool]:
-    post, vote = Appointment.__table__.alias("post"), Vote.__table__.alias("run")
+    post, other, vote = _POSTS
     seats_of_member = select(Seat.id).where(Seat.member_id == line.c.member_id)
-    other = Appointment.__table__.alias("other")
     # A seat says for whom somebody acts only where nothing else does.
     acts_elsewhere = exists().where(
         other.c.user_id == post.c.user_id,
