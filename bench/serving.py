@@ -1,16 +1,13 @@
 """One gunicorn of its own: two gthread workers with four threads each, watched through /proc."""
 
-import atexit
 import os
 import socket
 import subprocess
 import sys
-import tempfile
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from functools import cache
 from pathlib import Path
 
 from bench import load
@@ -76,7 +73,7 @@ def serving(environment: Mapping[str, str], folder: Path) -> Iterator[Server]:
         process = subprocess.Popen(
             command,
             cwd=HERE,
-            env={**os.environ, **bytecode(), **environment},
+            env={**os.environ, **environment},
             stdout=output,
             stderr=output,
             start_new_session=True,
@@ -92,17 +89,6 @@ def serving(environment: Mapping[str, str], folder: Path) -> Iterator[Server]:
             process.wait()
 
 
-@cache
-def bytecode() -> dict[str, str]:
-    """Compiled modules to start from, as an installation has them: compiling leaves a server 2 MB larger."""
-    folder = tempfile.TemporaryDirectory(prefix="govern-bench-bytecode-")
-    atexit.register(folder.cleanup)
-    settings = {"PYTHONPYCACHEPREFIX": folder.name, "PYTHONDONTWRITEBYTECODE": ""}
-    loading = [sys.executable, "-c", "import bench.server, govern.app, gunicorn.app.wsgiapp, gunicorn.workers.gthread"]
-    subprocess.run(loading, cwd=HERE, env={**os.environ, **settings}, check=True)
-    return settings
-
-
 def options(address: load.Address) -> Sequence[str]:
     """Gunicorn's command line behind the application's name."""
     given = {
@@ -111,6 +97,7 @@ def options(address: load.Address) -> Sequence[str]:
         "threads": str(THREADS),
         "bind": f"{address[0]}:{address[1]}",
         "keep-alive": "600",
+        "graceful-timeout": "1",
         "log-level": "warning",
     }
     return [part for name, value in given.items() for part in (f"--{name}", value)]

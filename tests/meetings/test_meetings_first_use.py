@@ -76,8 +76,9 @@ def test_a_vote_in_the_room_waits_now_and_not_until_the_night(app, house):
     with room.at():
         home = hana.get("/").text
     assert "Vote: Room for the secretariat" in home
-    assert "now, in the meeting" in home
-    assert "until Tue 1 Dec" not in home
+    entry = home.partition("Vote: Room for the secretariat")[2].partition("</li>")[0]
+    assert "now, in the meeting" in entry
+    assert "1 Dec" not in entry
 
 
 def test_a_wrong_press_that_was_put_right_at_once_is_not_minuted(house, staff):

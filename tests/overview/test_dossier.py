@@ -174,8 +174,11 @@ def test_the_paper_is_in_the_language_of_the_cluster_whoever_prints_it(app, hous
     house.delegates["M01"].locale = "pt_PT"
     db.session.commit()
     client = app.test_client().as_user(house.delegates["M01"].id)
-    assert "Votou" not in client.get(f"/decisions/{number}/dossier").text
-    assert "Em vigor" not in client.get(f"/decisions/{number}/dossier").text
+    assert '<html lang="pt"' in client.get(f"/decisions/{number}").text
+    paper = client.get(f"/decisions/{number}/dossier").text
+    assert '<html lang="en"' in paper
+    db.session.merge(house.delegates["M01"]).locale = "en"
+    assert client.get(f"/decisions/{number}/dossier").text.partition("<main")[2] == paper.partition("<main")[2] != ""
 
 
 def test_a_portuguese_cluster_reads_how_it_was_counted_in_its_language(app, house, number):

@@ -152,7 +152,8 @@ def test_a_department_reads_and_answers_for_its_tasks_alone(world, app):
     client = app.test_client().as_user(helena.id)
     listed = client.get("/tasks/?owner=all").text
     assert "Send the list of ships" in listed
-    assert "Send the hygiene report" not in listed
+    assert f'href="/tasks/{task}"' in listed
+    assert f'href="/tasks/{other}"' not in listed
     assert client.get(f"/tasks/{other}").status_code == 403
     assert client.post(f"/tasks/{task}/accept").status_code == 303
 

@@ -166,6 +166,7 @@ def test_after_closing_any_get_shows_the_result_whatever_a_job_did(lite_app, hou
         assert count_motion(read.rule, read.electors).outcome == "adopted"
         page = reader(lite_app, people["liaison"]).get(f"/votes/{vote_id}").text
         assert "Adopted" in page
+        assert "Member M02" in reader(lite_app, people["M01"]).get(f"/votes/{vote_id}/roll").text
         assert "Member M02" not in page
         assert reader(lite_app, people["liaison"]).get(f"/votes/{vote_id}/count-file").status_code == 403
         assert reader(lite_app, people["M01"]).get(f"/votes/{vote_id}/roll").status_code == 200
