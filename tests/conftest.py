@@ -25,6 +25,7 @@ from tests.client import CheckedClient
 from tests.pgserver import temp_postgres
 
 quick.install()
+pytest.register_assert_rewrite("tests.support")
 # The same cases every time, so that what fails somewhere fails everywhere. TESTS_AT_RANDOM=1 looks further.
 settings.register_profile("same", derandomize=not os.environ.get("TESTS_AT_RANDOM"))
 settings.load_profile("same")

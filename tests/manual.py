@@ -10,8 +10,8 @@ from govern.counting.parameters import parameters
 from govern.counting.rule import Colleges, Criterion, Quorum, Rule
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from tests.arch.conftest import PERSONAS
-from tests.arch.test_access import TABLE
 from tests.conftest import make_app
+from tests.support.access import TABLE
 
 ROOT = Path(__file__).resolve().parents[1]
 WINGS = ("voting", "finance", "people", "services")

@@ -21,7 +21,7 @@ from govern.cli.running import migrate_database
 from govern.demo.seed import seed_demo
 from tests.arch.access_table._objects import make_objects
 from tests.journeys.conftest import DESKTOP, House, Visitor, chromium
-from tests.journeys.test_every_page import BUTTONS, addresses, is_page
+from tests.support.browsing import BUTTONS, addresses, is_page
 
 FOLDER = Path(__file__).resolve().parents[1] / "pictures"
 WIDTHS = (DESKTOP, 390)

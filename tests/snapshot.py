@@ -20,8 +20,8 @@ from govern.services.audit.rules import details_of
 from govern.services.notifications.models import Mail
 from tests.arch.access_table._objects import make_objects
 from tests.arch.conftest import PERSONAS, appointment_of
-from tests.arch.test_access import TABLE, arguments_of
 from tests.conftest import D, make_app
+from tests.support.access import TABLE, arguments_of
 
 RANDOM = re.compile(r"\b[0-9a-f]{8,}\b|(?:[0-9a-f]{4} ){3,}[0-9a-f]{4}|[\w.-]{40,}|\b[0-9A-Z]{4}(?:-[0-9A-Z]{4}){2,}\b")
 """Fingerprints, tokens and receipts differ in each telling."""

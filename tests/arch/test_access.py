@@ -4,9 +4,7 @@ The table lives in tests/arch/access_table, one file per area; the doors are tri
 of object exists.
 """
 
-import importlib
 import shutil
-from pathlib import Path
 
 import pytest
 from sqlalchemy import select
@@ -21,24 +19,9 @@ from govern.web import access
 from tests import factories
 from tests.arch.access_table import audit as log_table
 from tests.arch.conftest import file_of, kept_of
+from tests.support.access import TABLE, arguments_of
 
-AREAS = sorted(p.stem for p in (Path(__file__).parent / "access_table").glob("[a-z]*.py"))
-TABLE = {
-    endpoint: row
-    for area in AREAS
-    for endpoint, row in importlib.import_module(f"tests.arch.access_table.{area}").TABLE.items()
-}
 SIGNED_OUT = {302, 303, 401}
-
-
-def arguments_of(endpoint, rule, objects):
-    """What stands in the URL: 1, or what the table says; ``@name`` is one of the objects made for it."""
-    given = TABLE[endpoint][2] if len(TABLE[endpoint]) > 2 else {}
-    chosen = {name: given.get(name, 1) for name in rule.arguments}
-    return {
-        name: objects[value[1:]] if isinstance(value, str) and value.startswith("@") else value
-        for name, value in chosen.items()
-    }
 
 
 def _as_before(house):

@@ -3,7 +3,7 @@
 import lxml.html
 import pytest
 
-from tests.arch.test_access import TABLE, arguments_of
+from tests.support.access import TABLE, arguments_of
 
 WHY_UNGUARDED = {
     "it adds something new; what is filled in is a proposal": {

@@ -10,7 +10,7 @@ from sqlalchemy import String, select
 from govern.extensions import db
 from govern.kernel import catalogues
 from govern.kernel.countries import country_names
-from tests.arch.test_access import TABLE, arguments_of
+from tests.support.access import TABLE, arguments_of
 from tests.translations import list_untranslated
 
 OPEN, CLOSE = "⟦", "⟧"

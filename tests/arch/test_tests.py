@@ -1,4 +1,4 @@
-"""The tests themselves: the words that they say are absent could be there."""
+"""The tests themselves: the words that they say are absent could be there, and none imports another."""
 
 import ast
 import re
@@ -56,3 +56,9 @@ def test_words_that_are_said_to_be_absent_could_be_there():
     known = "\n".join(texts)
     found = [(file.name, *place) for file in TESTS.rglob("test_*.py") for place in blind(tree_of(file), known)]
     assert found == []
+
+
+def test_no_file_of_tests_is_imported():
+    """What several need stands in tests/support."""
+    imported = re.compile(r"^\s*(?:from|import) tests\b.*\btest_\w+", re.MULTILINE)
+    assert [line for file in TESTS.rglob("*.py") for line in imported.findall(file.read_text())] == []

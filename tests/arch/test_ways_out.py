@@ -26,7 +26,7 @@ from tests.arch.access_table._told import TOLD, WAYS
 from tests.arch.conftest import PERSONAS, appointment_of
 from tests.arch.matters_material import plant_matters
 from tests.arch.secrets_material import plant
-from tests.arch.test_access import TABLE, arguments_of
+from tests.support.access import TABLE, arguments_of
 
 SECRETS = {secret: re.compile(secret) for secret in TOLD}
 ANY = re.compile("|".join(TOLD))

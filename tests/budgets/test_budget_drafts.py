@@ -21,8 +21,8 @@ from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.queries.motions import list_versions_of
 from govern.voting.votes.queries.votes import subjects_of
 from tests import factories
-from tests.budgets.test_budgets import adopt, line
 from tests.support import votes as story
+from tests.support.budgets import adopt, line
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 REST = {"L1": (38000, 0, 0), "L3": (12000, 12000, 0), "L4": (5000, 5000, 0), "L5": (8000, 0, 14000)} | {

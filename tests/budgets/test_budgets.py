@@ -19,40 +19,14 @@ from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_motion
-from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
+from tests.support import budgets as shared
 from tests.support import votes as story
+from tests.support.budgets import adopt, line
+
+house = shared.house
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
-
-
-@pytest.fixture
-def house(app, at_d):
-    made = story.found(members={"M01"}, weights=False)
-    made.tourism = factories.department()
-    made.health = factories.department("health", "Department of Health")
-    return made
-
-
-def line(code, own, shares=None, cost=""):
-    """Amounts in euros; ``shares`` by the id of the department."""
-    return SubjectDraft(
-        "budget_line",
-        code,
-        f"Line {code}",
-        own * 100,
-        {key: euros * 100 for key, euros in (shares or {}).items()},
-        cost,
-    )
-
-
-def adopt(house, title, *subjects, follows=None):
-    profile = story.adopt(house, story.simple())
-    vote = story.prepare(house, profile, title=title, subjects=list(subjects), follows=follows)
-    story.open_now(house, vote)
-    story.cast_all(house, vote, story.YES)
-    with story.after_closing(vote):
-        return declare(house.staff, vote)
 
 
 def test_a_motion_of_new_years_morning_belongs_to_the_new_year(house):

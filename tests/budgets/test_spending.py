@@ -9,8 +9,8 @@ from govern.budgets.queries import list_lines, list_usage, offer_lines
 from govern.extensions import db
 from govern.kernel import clock
 from govern.services.notifications.models import Mail
-from tests.reviews.test_reviews import on_day
 from tests.support import spending as story
+from tests.support.reviews import on_day
 from tests.support.spending import FREE, HELD, booked
 
 

@@ -12,8 +12,8 @@ from govern.extensions import db
 from govern.finance.ledger.actions import note_delivery, record_promise
 from govern.kernel.actor import SYSTEM
 from govern.services.notifications.models import Mail
-from tests.reviews.test_reviews import on_day
 from tests.support import spending as story
+from tests.support.reviews import on_day
 from tests.support.spending import FREE, booked
 
 PDF = b"%PDF-1.7\n%%EOF\n"

@@ -20,7 +20,7 @@ from govern.finance.dues.queries.invoices import list_unsent
 from govern.people.members.models import Member
 from govern.people.members.queries.membership import list_heirs
 from govern.services.jobs.actions import run_chains
-from tests.finance.test_dues_pages import billed
+from tests.support.dues import billed
 
 SAMPLES = Path(__file__).parents[1] / "samples"
 SAMPLE = SAMPLES / "376f59b"

@@ -17,7 +17,7 @@ from govern.finance.ledger.rules import RECEIVABLES
 from govern.kernel.actor import SYSTEM
 from tests.conftest import make_app
 from tests.faults import room
-from tests.finance.test_dues import cluster  # noqa: F401 - a fixture
+from tests.support.dues import cluster  # noqa: F401 - a fixture
 
 DAY = date(2026, 1, 15)
 MEMBERS, STEP = 24, 5

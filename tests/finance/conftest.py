@@ -1,5 +1,5 @@
-"""The cluster that several tests of dues share."""
+"""The fixtures that several tests of dues share."""
 
-from tests.finance.test_dues import cluster
+from tests.support.dues import cluster, needs_pdf
 
-__all__ = ["cluster"]
+__all__ = ["cluster", "needs_pdf"]

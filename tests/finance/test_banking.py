@@ -35,8 +35,8 @@ from govern.finance.ledger.queries.invariants import check_books
 from govern.finance.ledger.rules import BANK, BANK_CHARGES
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
-from tests.finance.test_documents import SENDER as COLLECTOR
 from tests.support.banking import IBAN, SENDER, billed, bring_in, camt, transaction
+from tests.support.dues import SENDER as COLLECTOR
 
 TODAY = date(2026, 11, 20)
 

@@ -9,8 +9,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.overview.queries.year import get_contribution
 from govern.people.accounts.models import Appointment
 from govern.people.members.models import Member
-from tests.finance.test_documents import needs_pdf, pdf_text  # noqa: F401 - a fixture
-from tests.finance.test_dues_pages import browse
+from tests.support.dues import browse, pdf_text
 
 
 @pytest.fixture

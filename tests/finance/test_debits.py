@@ -45,8 +45,7 @@ from govern.services.audit.rules.names import name_of
 from govern.services.files.queries import content_of, get_file
 from govern.services.notifications.actions.queue import day_text
 from govern.services.notifications.models import Mail
-from tests.finance.test_documents import SENDER
-from tests.finance.test_dues_pages import TODAY, billed, browse
+from tests.support.dues import SENDER, TODAY, billed, browse
 
 IBAN = "DE89 3704 0044 0532 0130 00"
 COLLECT = TODAY + timedelta(days=20)

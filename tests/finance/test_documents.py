@@ -5,7 +5,6 @@ import subprocess
 import sys
 from dataclasses import asdict, replace
 from datetime import date
-from functools import cache
 from pathlib import Path
 
 import pypdf
@@ -22,42 +21,15 @@ from govern.finance.invoices.actions import agree_plan, set_billing
 from govern.finance.invoices.handlers import invoice_document
 from govern.finance.invoices.models import Invoice, InvoiceParty
 from govern.finance.invoices.queries.papers import get_paper
-from govern.finance.invoices.rules import DirectDebit, Item, Party, Sender, write_xml
+from govern.finance.invoices.rules import DirectDebit, Item, Party, write_xml
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.actions.register import change_member
 from govern.web import pdf
 from tests import factories
-from tests.finance.test_dues_pages import billed, browse
+from tests.support.dues import SENDER, billed, browse, missing, pdf_text
 
-SENDER = Sender(
-    seller="Aurel Coast Health Cluster",
-    address="Rua do Farol 12\n8000-123 Faro",
-    country="PT",
-    exemption="Membership dues are outside the scope of VAT.",
-    registration="AC-2019-0412",
-    iban="PT50 0002 0123 1234 5678 9015 4",
-    bic="CGDIPTPL",
-    creditor_id="PT45ZZZ100001",
-    terms="Payable without deduction.",
-)
 EXEMPT = {"tax_category": "E", "vat_id": "PT503504564", "exemption": "Exempt under article 132 of the Directive."}
-
-
-@cache
-def missing():
-    """Why PDF files cannot be made here, or an empty text."""
-    try:
-        pdf.render(pdf.Document("<title>x</title>"))
-    except pdf.PdfMissingError as error:
-        return str(error)
-    return ""
-
-
-@pytest.fixture
-def needs_pdf():
-    if missing():
-        pytest.skip(missing())
 
 
 @pytest.fixture
@@ -319,10 +291,6 @@ def test_a_statement_adds_up_and_is_the_member_s_alone(lite_app, keys, needs_pdf
     text = pdf_text(own.get(f"/dues/statements/{keys['late']}/pdf").data)
     assert "Credit note 2026-0003" in text
     assert own.get("/dues/payments/1/receipt").status_code == 403
-
-
-def pdf_text(content):
-    return pypdfium2.PdfDocument(content)[0].get_textpage().get_text_range().replace("\xa0", " ")
 
 
 def test_a_receipt_names_the_payment(lite_app, keys, needs_pdf):

@@ -8,7 +8,7 @@ from sqlalchemy import func, select
 from govern.extensions import db
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices, reissue_invoice
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
-from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.invoices import InvoiceRow, list_invoices
 from govern.finance.dues.queries.standing import list_standing, standing_of
@@ -24,60 +24,7 @@ from govern.people.members.actions.register import report_units
 from govern.people.members.models import UnitReport
 from govern.people.members.rules import MemberStatus
 from tests import factories
-
-EUR = 100
-STAFF = factories.actor_of(type("Person", (), {"id": 1, "name": "Petra Lund"}), Capacity.STAFF, Role.SECRETARIAT)
-# code: (fixed, per unit, cap, unit), and members: (code, category, units), as in the story of the Aurel Coast
-SCALES = {
-    "HOS": (2000, 12, 8000, "licensed bed"),
-    "CLI": (1200, 60, 3000, "licensed room or chair"),
-    "PRO": (600, 5, 1500, "affiliated professional"),
-    "REC": (1000, 8, 2500, "room"),
-    "TOU": (900, 40, 2000, "employee"),
-    "GOV": (4000, 0, 4000, ""),
-    "KNO": (1500, 0, 1500, ""),
-}
-UNITS = {
-    "HOS": (420, 180, 90, 60),
-    "CLI": (6, 14, 8, 10, 4),
-    "PRO": (260, 84, 40),
-    "REC": (64, 38, 150, 72),
-    "TOU": (12, 18, 3),
-    "GOV": (0, 0, 0),
-    "KNO": (0, 0),
-}
-BANDS = [(1000 * EUR, 1), (2000 * EUR, 2), (4000 * EUR, 3), (None, 4)]
-
-
-def tariff(categories, from_year=2026, **given):
-    rules = [
-        (category, SCALES[code][3], *(amount * EUR for amount in SCALES[code][:3]))
-        for code, category in categories.items()
-    ]
-    values = {"name": "Tariff", "from_year": from_year, "currency": "EUR", "rules": rules, "bands": BANDS}
-    return adopt_tariff(STAFF, adopted_by="General assembly 2025", **values | given)
-
-
-@pytest.fixture
-def cluster(app, at_d):
-    """The 24 members of the story with their units for 2026 and 2027, and the tariff."""
-    factories.cluster()
-    categories, members = {}, {}
-    number = 0
-    for code, units in UNITS.items():
-        categories[code] = factories.category(code, code, unit=SCALES[code][3])
-        for count in units:
-            number += 1
-            name = f"M{number:02}"
-            start_up = name in {"M09", "M19"}
-            joined = date(2025 if start_up else 2019, 3, 1)
-            members[name] = factories.member(categories[code], name, joined_on=joined, start_up=start_up)
-            if count:
-                for year in (2026, 2027):
-                    db.session.add(UnitReport(member_id=members[name].id, year=year, units=count, reported_on=joined))
-    db.session.flush()
-    tariff(categories)
-    return members, categories
+from tests.support.dues import EUR, STAFF
 
 
 def balances():

@@ -12,8 +12,6 @@ from sqlalchemy import func, select
 from govern.extensions import db
 from govern.finance.dues.actions.documents import adopt_decided
 from govern.finance.dues.actions.invoicing import issue_invoices
-from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
 from govern.finance.dues.models import Assessment, InvoicePlan, Payment, Tariff
 from govern.finance.dues.queries.needs import first_unbilled, pending_items
 from govern.finance.dues.queries.standing import standing_of
@@ -26,39 +24,13 @@ from govern.people.members.rules import MemberStatus
 from govern.services.cluster.models import Cluster
 from govern.services.jobs.actions import run_chains
 from tests import factories
-
-TODAY = date(2026, 11, 20)
+from tests.support.dues import TODAY, billed, browse
 
 
 @pytest.fixture
 def keys(app, at_d):
     """Two clinics billed for 2026, the second of them late; keys of what the tests open."""
     return billed(2)
-
-
-def billed(count):
-    factories.cluster()
-    clinics = factories.category("CLI", "Clinics", factories.college(), unit="licensed room or chair")
-    rules = [(clinics, clinics.unit, 1200_00, 60_00, 3000_00)]
-    bands = [(1000_00, 1), (2000_00, 2), (None, 3)]
-    adopt_tariff(
-        SYSTEM, name="Tariff 2026", from_year=2026, currency="EUR", rules=rules, bands=bands, adopted_by="2025-007"
-    )
-    members = [factories.member(clinics, f"M{n:03}", f"Clinic {n:03}", country="PT") for n in range(1, count + 1)]
-    for member in members:
-        for year in (2026, 2027):
-            report_units(SYSTEM, member, year=year, units=6, reported_on=date(2025, 12, 1))
-    open_year(SYSTEM, 2026)
-    invoices = issue_invoices(SYSTEM, 2026, issued_on=date(2026, 1, 10))
-    for member in members[::2]:
-        record_payment(SYSTEM, member, received_on=date(2026, 2, 1), amount_minor=1560_00, reference="=cmd")
-    found = {"staff": factories.staff(), "good": members[0], "late": members[-1], "invoice": invoices[-1]}
-    found["contact"] = factories.delegate(members[-1], role=Role.DUES_CONTACT)
-    return {name: row.id for name, row in found.items()}
-
-
-def browse(app, user, capacity="staff"):
-    return app.test_client().as_user(user, capacity)
 
 
 def test_the_ledger_shows_figures_ages_and_states(app, keys):

@@ -49,7 +49,7 @@ from govern.people.members.actions.register import report_units
 from govern.people.members.models import Category, Member
 from govern.services.notifications.models import Mail
 from tests import factories
-from tests.finance.test_documents import SENDER
+from tests.support.dues import SENDER
 
 TODAY = date(2026, 11, 20)
 BEFORE = date(2026, 3, 25)

@@ -14,7 +14,7 @@ from govern.voting.bylaws.rules.roll import told_later
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import votes as story
-from tests.voting.test_proxies import given, opened
+from tests.support.proxies import given, opened
 
 THEN = "On Fri 20 Nov 2026, when this vote opened, dues were 284 days late"
 

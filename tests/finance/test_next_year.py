@@ -26,7 +26,7 @@ from govern.people.members.queries.membership import list_changes
 from govern.people.members.rules import MemberStatus
 from govern.services.jobs.actions import run_chains
 from tests import factories
-from tests.finance.test_dues_pages import billed
+from tests.support.dues import billed
 
 JANUARY = datetime(2027, 1, 5, 9, tzinfo=UTC)
 

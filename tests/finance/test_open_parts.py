@@ -17,7 +17,7 @@ from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import RuleBrokenError
 from govern.people.members.models import Member
-from tests.finance.test_dues_pages import billed
+from tests.support.dues import billed
 
 DEEDS, DAYS = 40, 300
 

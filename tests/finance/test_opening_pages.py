@@ -11,8 +11,7 @@ from govern.voting.votes.actions.lifecycle import announce_vote
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import votes as story
-from tests.voting.test_discussion import liaison
-from tests.voting.test_votes_life_pages import sign_in
+from tests.support.motions import liaison, sign_in
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 QUORUM = [{"count": "heads", "share": "1/2"}]

@@ -16,8 +16,7 @@ from govern.finance.invoices.rules import Sender, reference_of
 from govern.kernel.texts import in_fours
 from govern.people.members.models import Member
 from tests import factories
-from tests.finance.test_dues import STAFF
-from tests.finance.test_tariffs import OTHER
+from tests.support.dues import OTHER, STAFF
 
 SENDER = Sender(
     seller="Aurel Coast",

@@ -24,8 +24,7 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.people.accounts.queries.people import get_user
 from govern.services.notifications.models import Mail
 from tests import factories
-from tests.finance.test_dues import STAFF
-from tests.finance.test_tariffs import OTHER
+from tests.support.dues import OTHER, STAFF
 
 ON = date(2026, 11, 20)
 

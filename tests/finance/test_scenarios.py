@@ -12,7 +12,7 @@ from govern.finance.dues.queries.tariffs import find_tariff
 from govern.people.members.models import Member
 from govern.services.audit.models import AuditEntry
 from tests import factories
-from tests.finance.test_dues import STAFF
+from tests.support.dues import STAFF
 
 
 def test_shocks_on_the_dues_show_what_is_missing(at_d, cluster):

@@ -24,7 +24,7 @@ from govern.services.jobs.actions import run_chains
 from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
 from tests import factories
-from tests.finance.test_dues_pages import billed
+from tests.support.dues import billed
 
 TODAY = date(2026, 11, 20)
 

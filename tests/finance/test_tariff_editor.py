@@ -14,9 +14,8 @@ from govern.finance.dues.queries.payers import document_of, read_document
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.tariffs import read_tariff
 from tests import factories
-from tests.finance.test_dues import STAFF
-from tests.rules.tariffs.test_published_schedules import BY_STAFF, NEW_MEMBERS
-from tests.rules.tariffs.test_sharing import BUDGET
+from tests.support.dues import STAFF
+from tests.support.tariffs import BUDGET, BY_STAFF, NEW_MEMBERS
 
 
 def fields_of(text):

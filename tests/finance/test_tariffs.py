@@ -32,16 +32,13 @@ from govern.finance.dues.queries.trials import try_draft
 from govern.finance.dues.queries.years import get_year
 from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind
 from govern.finance.invoices.queries import find_live_invoice
-from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
+from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.people.members.actions.status import merge_member
 from tests import factories
-from tests.finance.test_dues import STAFF
+from tests.support.dues import OTHER, STAFF
 
 ON = date(2026, 11, 20)
-OTHER = Actor(
-    user_id=77, name="Second Person", capacity=Capacity.STAFF, capacity_key="staff", roles=frozenset({Role.SECRETARIAT})
-)
 
 
 def changed(**given):

@@ -21,9 +21,7 @@ from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.queries import preview
 from govern.finance.invoices.actions import set_billing
 from tests import factories
-from tests.finance.test_documents import SENDER
-from tests.finance.test_dues import STAFF
-from tests.finance.test_tariffs import OTHER
+from tests.support.dues import OTHER, SENDER, STAFF
 
 ON = date(2026, 11, 20)
 DAYS = {"valid_from": date(2026, 1, 1), "valid_to": date(2026, 12, 31)}

@@ -22,8 +22,8 @@ from govern.voting.votes.queries.checks import check_motions
 from govern.voting.votes.queries.votes import find_call_after, get_vote, subjects_of
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
-from tests.overview.test_bundle import seal_all
 from tests.support import votes as story
+from tests.support.audit import seal_all
 from tests.support.votes import YES
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")

@@ -26,8 +26,8 @@ from govern.services.audit.models import AuditEntry
 from govern.tasks.models import Task
 from govern.voting.votes.models import Elector, Vote
 from tests import factories
-from tests.budgets.test_budgets import adopt, line
 from tests.support import votes as story
+from tests.support.budgets import adopt, line
 
 
 def text(node):

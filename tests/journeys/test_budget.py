@@ -3,7 +3,7 @@
 import re
 from datetime import timedelta
 
-from tests.journeys.test_standards import IN_GOOD_STANDING, said
+from tests.support.browsing import IN_GOOD_STANDING, said
 
 
 def share(olga, own, tourism):

@@ -3,27 +3,11 @@
 import shutil
 
 import pytest
-from playwright.sync_api import Error as PlaywrightError
 
 from govern import database
 from tests.arch.access_table._objects import make_objects
-from tests.arch.test_access import TABLE, arguments_of
 from tests.journeys.conftest import House
-
-# persona: who signs in with the demo's button for that role
-BUTTONS = {
-    "delegate": ", delegate",
-    "alternate": ", deputy",
-    "dues_contact": ", dues contact",
-    "seat": ", holder of a seat",
-    "chair": ", chair",
-    "secretariat": ", secretariat",
-    "treasurer": ", treasurer",
-    "auditor": ", auditor",
-    "liaison": ", liaison",
-    "observer": ", observer",
-}
-NOT_PAGES = {"static", "installation.health", "installation.health_all"}
+from tests.support.browsing import BUTTONS, addresses, is_page
 
 
 @pytest.fixture(scope="module")
@@ -45,30 +29,9 @@ def house(served):
     return served[0]
 
 
-def addresses(house, objects):
-    """(endpoint, path, who may open it in the order of BUTTONS) of every page, in the order of their paths."""
-    adapter = house.app.url_map.bind("localhost")
-    for rule in sorted(house.app.url_map.iter_rules(), key=lambda rule: rule.rule):
-        if "GET" in rule.methods and rule.endpoint not in NOT_PAGES:
-            roles = TABLE[rule.endpoint][1]
-            who = ["nobody"] if roles is None else [name for name in BUTTONS if name in roles]
-            yield rule.endpoint, adapter.build(rule.endpoint, arguments_of(rule.endpoint, rule, objects)), who
-
-
 def pages(house, objects, persona):
     """Paths of the pages this persona is the first of the list to be allowed to open."""
     return [path for _, path, who in addresses(house, objects) if who[:1] == [persona]]
-
-
-def is_page(who, path):
-    """Open what is there; whether it is a page: calendars, tables and PDFs are files to be kept."""
-    try:
-        answer = who.page.goto(who.address + path)
-    except PlaywrightError as error:
-        if "Download is starting" not in str(error):
-            raise
-        return False
-    return answer.headers["content-type"].startswith("text/html")
 
 
 PARTS = {"secretariat": 6, "delegate": 2}

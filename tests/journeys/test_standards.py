@@ -3,13 +3,10 @@
 import re
 from datetime import timedelta
 
+from tests.support.browsing import IN_GOOD_STANDING, said
+
 COMMITTEE, MINISTRY = "aylin.demir@example.org", "tomas.arden@example.org"
 NEW = "The sterilisation log is shown to every patient who asks for it."
-IN_GOOD_STANDING = [f"M{number:02}" for number in range(1, 25) if number not in {6, 11, 12, 19}]
-
-
-def said(visitor):
-    return visitor.page.get_by_role("main").inner_text()
 
 
 def draft(aylin):

@@ -34,14 +34,11 @@ from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
 from govern.tasks.actions import reassign
 from govern.tasks.queries import tasks_of
-from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
-from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Decision
 from govern.voting.votes.rules.lifecycle import Choice
-from tests.support.meetings import START, circulated, found, hold, minute, plan
+from tests.support.meetings import START, circulated, found, hold, mails, minute, plan, vote_on
 
 AFTER = START + timedelta(hours=3)
 
@@ -53,11 +50,6 @@ def house(app, at_d):
 
 def titles(meeting):
     return [(item.position, item.title) for item in list_items(meeting.id)]
-
-
-def mails(prefix):
-    statement = select(Mail.to, Mail.subject, Mail.text).where(Mail.key.startswith(prefix)).order_by(Mail.id)
-    return db.session.execute(statement).all()
 
 
 def test_the_agenda_is_ordered_until_the_call(house):
@@ -315,35 +307,6 @@ def test_whoever_changes_approved_minutes_is_found_out(house, change):
     found_out = check_minutes()
     assert found_out.count == 1
     assert f"minutes of meeting {meeting.id} (Board meeting) no longer match" in found_out.faults[0]
-
-
-def vote_on(house, *, recusals=None, opened=True):
-    """A vote of the board on an admission, open for an hour."""
-    rule = {
-        "criteria": [
-            {"name": "seats", "count": "heads", "base": "cast", "threshold": "1/2", "comparison": "more_than"}
-        ],
-        "quorum": [],
-    }
-    profile = store_version(
-        house["staff"],
-        ProfileDraft(
-            code="admission",
-            name="Admission",
-            body=house.board,
-            rule=rule,
-            counting="heads",
-            opening_days=0,
-            review_days=0,
-            source="article 7",
-            in_force_from=date(2020, 1, 1),
-        ),
-    )
-    motion = draft_motion(house["staff"], title="Admit X", text="X is admitted.", mover="Board", subjects=[])
-    vote = prepare_vote(house["staff"], motion, profile)
-    if opened:
-        open_vote(house["staff"], vote, closes_at=clock.now() + timedelta(hours=1), recusals=recusals or {})
-    return vote
 
 
 def test_a_decision_item_embeds_its_vote_and_waits_for_its_declaration(house):

@@ -20,8 +20,7 @@ from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
-from tests.meetings.test_meetings import vote_on
-from tests.support.meetings import START, circulated, found, hold, plan
+from tests.support.meetings import START, circulated, found, hold, plan, vote_on
 
 AFTER = START + timedelta(hours=3)
 SWAP = {"HX-Request": "true"}

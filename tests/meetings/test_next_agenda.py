@@ -29,8 +29,7 @@ from govern.services.cluster.queries import get_cluster
 from govern.services.notifications.models import Mail
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import announce_vote, open_vote, withdraw_vote
-from tests.meetings.test_meetings import vote_on
-from tests.support.meetings import START, found, hold, minute, plan
+from tests.support.meetings import START, found, hold, minute, plan, pressed, vote_on
 
 AFTER = START + timedelta(hours=3)
 AGENDA = './/textarea[@name="agenda"]'
@@ -44,17 +43,6 @@ def house(app, at_d):
 @pytest.fixture
 def sign_in(app, house):
     return lambda name, capacity="": app.test_client().as_user(house.people[name], capacity)
-
-
-def pressed(client, page, button):
-    """Press a link or a button of a page as it stands there, with every field as it is filled in."""
-    page = html.fromstring(page)
-    if links := [link for link in page.iter("a") if button in link.text_content()]:
-        return client.get(links[0].get("href")).text
-    form = next(form for form in page.forms if any(button in each.text_content() for each in form.iter("button")))
-    answer = client.post(form.action, data={name: value for name, value in form.fields.items() if value is not None})
-    assert answer.status_code == 303, button
-    return client.get(answer.location).text
 
 
 def test_the_next_meeting_is_called_in_five_presses_with_nothing_typed(house, sign_in):

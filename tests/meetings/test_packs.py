@@ -20,8 +20,8 @@ from govern.services.jobs.actions import run_chains
 from govern.voting.votes.actions.lifecycle import open_vote
 from govern.voting.votes.queries.votes import get_vote
 from govern.web.pdf import Document, render
-from tests.meetings.test_meetings import vote_on
 from tests.support import meetings as material
+from tests.support.meetings import vote_on
 
 NOW = material.START + timedelta(minutes=5)
 

@@ -27,8 +27,7 @@ from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.queries.votes import find_certificate, list_recused
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories as make
-from tests.meetings.test_next_agenda import pressed
-from tests.support.meetings import START, circulated, found, plan
+from tests.support.meetings import START, circulated, found, plan, pressed
 from tests.support.room import Room, fields
 
 PURPOSE = "Choose between two offers."

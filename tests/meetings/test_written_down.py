@@ -37,7 +37,7 @@ from govern.tasks.models import TaskEvent
 from govern.tasks.rules import SECRETARIAT
 from govern.voting.bylaws.rules.roll import member_line
 from govern.web.sheets import csv_file, xlsx_file
-from tests.rules.test_votes import MEMBER
+from tests.support.counting import MEMBER
 from tests.support.meetings import START, circulated, found, hold, plan
 
 OWED = "Nothing is owed."

@@ -8,7 +8,7 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes, sha256_hex
-from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.errors import RuleBrokenError
 from govern.overview.queries.dossier import bundle
 from govern.overview.rules.verification import pack, unpack, verify
 from govern.people.accounts.models import User
@@ -16,12 +16,7 @@ from govern.services.audit.actions import seal
 from govern.services.audit.queries import find_latest_head
 from govern.services.audit.rules.heads import head_document, parse_head
 from govern.voting.votes.queries.decisions import get_decision_by_number, list_decisions
-
-
-def seal_all():
-    while seal():
-        db.session.commit()
-    db.session.commit()
+from tests.support.audit import refusal, seal_all
 
 
 @pytest.fixture
@@ -29,13 +24,6 @@ def budget(demo_app):
     seal_all()
     number = next(row.Decision.number for row in list_decisions() if row.Decision.title.startswith("Budget 2"))
     return bundle([get_decision_by_number(number)], in_folders=False)
-
-
-def refusal(data):
-    try:
-        return verify(data).faults
-    except InputError as error:
-        return error.faults
 
 
 def test_a_bundle_holds_and_is_the_same_twice(budget, demo_app):

@@ -13,8 +13,8 @@ from govern.people.members.models import Member
 from govern.tasks.actions import assign_task
 from govern.voting.votes.actions.lifecycle import open_vote
 from tests import factories as make
-from tests.finance.test_dues_pages import billed
 from tests.support import votes as story
+from tests.support.dues import billed
 
 OVERDUE = "/tasks/?owner=all&amp;show=overdue"
 

@@ -17,9 +17,7 @@ from govern.people.accounts.actions.login import forget_expired
 from govern.people.accounts.models import Appointment, SignInLink, SignInSession, User
 from govern.services.notifications.models import Mail
 from tests import factories
-from tests.support.accounts import PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
-
-LINK = re.compile(r"http://127\.0\.0\.1:8000(/\S+)")
+from tests.support.accounts import LINK, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
 
 
 @pytest.fixture

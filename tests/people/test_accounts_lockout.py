@@ -17,8 +17,7 @@ from govern.people.accounts.models import SignInLink, User
 from govern.people.accounts.routes.login import let_in
 from govern.services.notifications.models import Mail
 from tests import factories
-from tests.people.test_accounts_links import LINK
-from tests.support.accounts import HASHED, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
+from tests.support.accounts import HASHED, LINK, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
 
 HALL = 200
 """24 members with their delegates and alternates, guests and the secretariat, behind one Wi-Fi."""

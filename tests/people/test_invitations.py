@@ -34,8 +34,7 @@ from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions import ProfileDraft, store_version
 from tests import factories as make
-from tests.meetings.test_meetings import mails, vote_on
-from tests.support.meetings import START, found, plan
+from tests.support.meetings import START, found, mails, plan, vote_on
 
 
 @pytest.fixture

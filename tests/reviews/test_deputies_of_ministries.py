@@ -16,7 +16,7 @@ from govern.reviews.queries import pending_items
 from govern.reviews.rules import Answer
 from govern.services.notifications.models import Mail
 from tests import factories as make
-from tests.reviews.test_reviews import DAY_0, _world, budget, decide, on_day, review
+from tests.support.reviews import DAY_0, _world, budget, decide, on_day, review
 
 SINCE = DAY_0 - timedelta(days=300)
 

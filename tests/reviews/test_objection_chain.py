@@ -16,7 +16,7 @@ from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import votes as story
-from tests.voting.test_annulment import decide
+from tests.support.motions import decide
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 

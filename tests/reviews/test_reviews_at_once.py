@@ -14,7 +14,7 @@ from govern.reviews import queries
 from govern.reviews.actions import answer, ask, record_deemings, reply
 from govern.reviews.models import Review, ReviewPause
 from govern.reviews.rules import Answer, Ground
-from tests.reviews.test_reviews import _world, on_day, review
+from tests.support.reviews import _world, on_day, review
 
 SOON = 60
 

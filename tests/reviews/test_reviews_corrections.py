@@ -13,7 +13,7 @@ from govern.reviews.queries import check_record
 from govern.reviews.rules import Answer, Ground, ReviewState
 from govern.services.notifications.models import Mail
 from govern.tasks.queries import tasks_of
-from tests.reviews.test_reviews import _world, on_day, review, state
+from tests.support.reviews import _world, on_day, review, state
 
 
 @pytest.fixture

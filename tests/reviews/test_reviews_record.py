@@ -16,8 +16,8 @@ from govern.voting.discussion.models import Comment
 from govern.voting.discussion.queries import check_comments
 from govern.voting.discussion.rules import Disposition
 from govern.voting.votes.queries.decisions import list_decisions
-from tests.overview.test_bundle import refusal, seal_all
-from tests.reviews.test_reviews import _world, on_day, review
+from tests.support.audit import refusal, seal_all
+from tests.support.reviews import _world, on_day, review
 
 
 @pytest.fixture

@@ -12,7 +12,7 @@ from govern.people.accounts.models import Appointment
 from govern.reviews.actions import answer, ask, remind_departments, reply
 from govern.reviews.rules import Answer
 from govern.services.notifications.models import Mail
-from tests.reviews.test_reviews import DAY_0, _world, on_day, review
+from tests.support.reviews import DAY_0, _world, on_day, review
 
 
 @pytest.fixture

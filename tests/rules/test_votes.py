@@ -12,7 +12,7 @@ from govern.finance.dues.rules.standing import Due, Policy, Standing, label_of, 
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.people.bodies.rules import BodyKind, check_seat
-from govern.people.members.rules import MemberStatus, RollMember
+from govern.people.members.rules import MemberStatus
 from govern.voting.bylaws.rules.roll import ElectorKind, RollLine, check_mandates, check_roll, member_line
 from govern.voting.votes.rules.access import may_cast, may_declare, may_see, may_see_ballots
 from govern.voting.votes.rules.lifecycle import (
@@ -31,22 +31,11 @@ from govern.voting.votes.rules.lifecycle import (
     state_of,
 )
 from govern.voting.votes.rules.recusals import by_code
+from tests.support.counting import MEMBER
 
 T = datetime(2026, 11, 24, 16, tzinfo=UTC)
 TICK = timedelta(microseconds=1)
 MAJORITY = Rule((Criterion("Majority", "weight", "cast", Fraction(1, 2), "more_than"),))
-MEMBER = RollMember(
-    id=1,
-    code="M01",
-    name="Alpha",
-    category_code="HOS",
-    category_name="Hospitals",
-    college_code="I",
-    college_name="Care",
-    status=MemberStatus.ACTIVE,
-    needs_mandate=False,
-    public_body=False,
-)
 GOOD = Standing(good=True, days_overdue=0, owed_minor=0, overdue_minor=0, reason="Nothing is owed.", way_out="")
 OVERDUE = Standing(
     good=False,

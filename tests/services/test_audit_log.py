@@ -10,9 +10,17 @@ from govern.kernel.errors import RuleBrokenError
 from govern.services.audit import queries
 from govern.services.audit.actions import seal
 from govern.services.audit.models import AuditEntry
+from govern.services.audit.queries import leaves, verification
 from govern.services.audit.queries.verification import verify_log
 from govern.services.audit.rules.merkle import leaf_hash
 from tests.support.audit import ODD, fill, named, raw, tamper, texts, write
+
+
+@pytest.fixture(autouse=True, params=["alone", "with a helper"])
+def verifier(request, monkeypatch):
+    """Everything the verification finds, it finds with a process beside it too."""
+    if request.param == "with a helper":
+        monkeypatch.setattr(verification, "WORTH_A_HELPER", 0)
 
 
 @pytest.fixture
@@ -224,3 +232,22 @@ def test_nothing_is_built_on_an_altered_head():
     tamper("UPDATE audit_head SET peaks = root WHERE size = 10")
     with pytest.raises(RuleBrokenError, match="was altered"):
         seal()
+
+
+@pytest.mark.parametrize("verifier", ["with a helper"], indirect=True)
+@pytest.mark.usefixtures("app")
+def test_nothing_is_read_twice_where_the_helper_is_content(monkeypatch):
+    fill()
+    monkeypatch.setattr(leaves, "checked", None)  # what this process would ask
+    assert verify_log().holds
+
+
+@pytest.mark.parametrize("verifier", ["with a helper"], indirect=True)
+@pytest.mark.usefixtures("app")
+def test_a_helper_that_fails_leaves_the_work_to_its_master(monkeypatch, tmp_path):
+    fill()
+    broken = tmp_path / "broken.py"
+    broken.write_text("raise SystemExit(3)")
+    monkeypatch.setattr(leaves, "__file__", str(broken))
+    report = verify_log()
+    assert (report.holds, report.sealed) == (True, 10)

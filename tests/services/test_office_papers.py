@@ -33,10 +33,10 @@ from govern.voting.discussion.rules import Disposition
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import announce_vote, open_vote
 from govern.voting.votes.queries.votes import get_vote
-from tests.meetings.test_meetings import vote_on
-from tests.overview.test_bundle import seal_all
 from tests.support import meetings as material
 from tests.support import votes as story
+from tests.support.audit import seal_all
+from tests.support.meetings import vote_on
 
 PHOTO = b"\xff\xd8\xff\xe0\x00\x10JFIF"
 

@@ -18,8 +18,8 @@ from govern.services.jobs.queries import list_faults
 from govern.voting.votes.actions.declaring import declare, declare_due
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.signals import declared
-from tests.reviews.test_reviews import _world, on_day
 from tests.support import votes as story
+from tests.support.reviews import _world, on_day
 
 
 @pytest.fixture

@@ -18,7 +18,7 @@ from govern.services.attachments.queries import find_place
 from govern.services.jobs.actions import run_chains
 from govern.tables.sheet import read_sheet
 from tests.support import votes as story
-from tests.voting.test_proxies import opened
+from tests.support.proxies import opened
 
 TABLE, PAPER = "govern.tables.sheet._table_in", "govern.services.attachments.actions.check_paper"
 MEMBERS = b"code;name;category\nN1;Sorriso;Dentists\n"

@@ -13,8 +13,7 @@ from govern.services.notifications.models import Mail
 from govern.standards.actions.evidence import follow_commitments
 from govern.standards.models import Standard
 from tests import factories as make
-from tests.standards.test_evidence import add, file
-from tests.support.commitments import CARE, TODAY, adopt, client_of, say
+from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, say
 
 
 def row(client, name):

@@ -2,7 +2,6 @@
 
 import re
 from datetime import timedelta
-from io import BytesIO
 
 from sqlalchemy import select
 
@@ -15,27 +14,12 @@ from govern.services.notifications.models import Mail
 from govern.standards.models import Evidence
 from govern.standards.queries import open_book
 from tests import factories as make
-from tests.support.commitments import TODAY, client_of, say
-
-
-def add(client, world, name, code, **given):
-    values = {
-        "source": "papers",
-        "title": "Log",
-        "covers_from": TODAY.isoformat(),
-        "clauses": f"{world['care']}-{code}",
-    }
-    address = f"/standards/commitments/{world[name]}/evidence/new"
-    return client.post(address, data=values | given, content_type="multipart/form-data")
+from tests.support.commitments import TODAY, add, client_of, file, say
 
 
 def state(world, name, code, days=0):
     lines = open_book(TODAY + timedelta(days=days), world[name]).lines_of(world[name], "CLI")
     return next(line for line in lines if line.clause.code == code).state
-
-
-def file():
-    return (BytesIO(b"Autoclave 1: every run passed.\n"), "log.txt")
 
 
 def test_papers_count_for_the_time_they_cover_and_not_from_the_upload(world):

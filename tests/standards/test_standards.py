@@ -29,8 +29,8 @@ from govern.voting.votes.queries.votes import get_motion, subjects_of
 from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories as make
-from tests.budgets.test_budgets import adopt, house  # noqa: F401 - a fixture
 from tests.factories import actor_of
+from tests.support.budgets import adopt, house  # noqa: F401 - a fixture
 
 
 def _client(app, member):

@@ -55,3 +55,6 @@ def make_session(user):
     token = open_session(user, method="password", address="192.0.2.7", browser="Firefox on Windows")
     db.session.commit()
     return token
+
+
+LINK = re.compile(r"http://127\.0\.0\.1:8000(/\S+)")

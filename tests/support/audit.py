@@ -7,6 +7,8 @@ import psycopg
 
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.errors import InputError
+from govern.overview.rules.verification import verify
 from govern.services.audit.actions import record, seal
 
 PETRA = Actor(7, "Petra Lund", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
@@ -60,3 +62,16 @@ def named(report):
 
 def texts(report):
     return " ".join(fault.text for fault in report.faults)
+
+
+def seal_all():
+    while seal():
+        db.session.commit()
+    db.session.commit()
+
+
+def refusal(data):
+    try:
+        return verify(data).faults
+    except InputError as error:
+        return error.faults

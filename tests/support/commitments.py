@@ -2,6 +2,7 @@
 
 import re
 from datetime import date, timedelta
+from io import BytesIO
 
 import pytest
 
@@ -71,3 +72,18 @@ def say(client, world, name, code, choice="kept", **given):
     address = f"/standards/commitments/{world[name]}/{world['care']}/{code}"
     words = re.search(r'name="words" value="(\w+)"', client.get(address).text)[1]
     return client.post(address, data={"words": words, "choice": choice, **given})
+
+
+def add(client, world, name, code, **given):
+    values = {
+        "source": "papers",
+        "title": "Log",
+        "covers_from": TODAY.isoformat(),
+        "clauses": f"{world['care']}-{code}",
+    }
+    address = f"/standards/commitments/{world[name]}/evidence/new"
+    return client.post(address, data=values | given, content_type="multipart/form-data")
+
+
+def file():
+    return (BytesIO(b"Autoclave 1: every run passed.\n"), "log.txt")

@@ -1,17 +1,34 @@
 """A small cluster that meets: an assembly of three members, a board of a chair and two members' seats."""
 
 from dataclasses import dataclass, field
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 
+from lxml import html
+from sqlalchemy import select
+
+from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
-from govern.meetings.actions.agenda import add_item, plan_meeting
+from govern.meetings.actions.agenda import (
+    add_item,
+    plan_meeting,
+)
 from govern.meetings.actions.attendance import record_attendance
 from govern.meetings.actions.calling import call_meeting
-from govern.meetings.actions.minutes import circulate, write_minute
-from govern.meetings.queries.meetings import list_attendance, list_items
+from govern.meetings.actions.minutes import (
+    circulate,
+    write_minute,
+)
+from govern.meetings.queries.meetings import (
+    list_attendance,
+    list_items,
+)
 from govern.meetings.rules.lifecycle import ItemKind, Presence
 from govern.people.bodies.rules import BodyKind
+from govern.services.notifications.models import Mail
+from govern.voting.bylaws.actions import ProfileDraft, store_version
+from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
+from govern.voting.votes.actions.motions import draft_motion
 from tests import factories as make
 
 START = datetime(2026, 11, 30, 14, tzinfo=UTC)
@@ -109,3 +126,48 @@ def circulated(house, **given):
     minute(house, meeting)
     circulate(house["staff"], meeting)
     return meeting
+
+
+def mails(prefix):
+    statement = select(Mail.to, Mail.subject, Mail.text).where(Mail.key.startswith(prefix)).order_by(Mail.id)
+    return db.session.execute(statement).all()
+
+
+def vote_on(house, *, recusals=None, opened=True):
+    """A vote of the board on an admission, open for an hour."""
+    rule = {
+        "criteria": [
+            {"name": "seats", "count": "heads", "base": "cast", "threshold": "1/2", "comparison": "more_than"}
+        ],
+        "quorum": [],
+    }
+    profile = store_version(
+        house["staff"],
+        ProfileDraft(
+            code="admission",
+            name="Admission",
+            body=house.board,
+            rule=rule,
+            counting="heads",
+            opening_days=0,
+            review_days=0,
+            source="article 7",
+            in_force_from=date(2020, 1, 1),
+        ),
+    )
+    motion = draft_motion(house["staff"], title="Admit X", text="X is admitted.", mover="Board", subjects=[])
+    vote = prepare_vote(house["staff"], motion, profile)
+    if opened:
+        open_vote(house["staff"], vote, closes_at=clock.now() + timedelta(hours=1), recusals=recusals or {})
+    return vote
+
+
+def pressed(client, page, button):
+    """Press a link or a button of a page as it stands there, with every field as it is filled in."""
+    page = html.fromstring(page)
+    if links := [link for link in page.iter("a") if button in link.text_content()]:
+        return client.get(links[0].get("href")).text
+    form = next(form for form in page.forms if any(button in each.text_content() for each in form.iter("button")))
+    answer = client.post(form.action, data={name: value for name, value in form.fields.items() if value is not None})
+    assert answer.status_code == 303, button
+    return client.get(answer.location).text

@@ -9,7 +9,7 @@ from govern.reviews.actions import start_reviews
 from govern.voting.votes.models import Subject, SubjectShare
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories as make
-from tests.reviews.test_reviews import decide, on_day
+from tests.support.reviews import decide, on_day
 
 LINES = {
     "L1": (38_000_00, {}),

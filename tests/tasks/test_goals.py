@@ -22,7 +22,7 @@ from govern.tasks.queries import get_goal
 from govern.tasks.rules import GoalState, Owner, goal_state
 from tests import factories as make
 from tests.support.meetings import START, found, plan
-from tests.tasks.test_tasks import TODAY, _world
+from tests.support.tasks import TODAY, _world
 
 
 @pytest.fixture

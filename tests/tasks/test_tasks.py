@@ -13,44 +13,18 @@ from govern.people.accounts.models import User
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
 from govern.tasks import queries
-from govern.tasks.actions import accept, assign_task, cancel, complete, decline, reassign, reopen
+from govern.tasks.actions import accept, cancel, complete, decline, reassign, reopen
 from govern.tasks.models import Task
 from govern.tasks.queries import Show, TaskFilter
 from govern.tasks.rules import TaskAction, TaskState, open_deeds
 from govern.tasks.signals import source_links
 from tests import factories as make
-
-TODAY = date(2026, 11, 20)
+from tests.support.tasks import TODAY, _world, assign
 
 
 @pytest.fixture
 def world(app, at_d):
     return _world()
-
-
-def _world():
-    make.cluster()
-    care = make.category(in_college=make.college())
-    lumen, chamber = make.member(care, name="Lumen Eye Clinic"), make.member(care, name="Medical Chamber")
-    petra, hana, sofia = make.staff(), make.delegate(lumen, "Hana Brandt"), make.delegate(chamber, "Sofia Leal")
-    staff = make.actor_of(petra, Capacity.STAFF, Role.SECRETARIAT, label="Secretariat")
-    owner = make.actor_of(hana, Capacity.MEMBER, Role.DELEGATE, member_id=lumen.id, label=lumen.name)
-    other = make.actor_of(sofia, Capacity.MEMBER, Role.DELEGATE, member_id=chamber.id)
-    return {
-        "staff": staff,
-        "owner": owner,
-        "other": other,
-        "lumen": lumen.id,
-        "chamber": chamber.id,
-        "petra": petra.id,
-        "hana": hana.id,
-        "sofia": sofia.id,
-    }
-
-
-def assign(world, days=7, **given):
-    values = {"title": "Send the hygiene report", "due_on": TODAY + timedelta(days=days), "member_id": world["lumen"]}
-    return assign_task(world["staff"], **values | given)
 
 
 def test_the_life_of_a_task_is_told_by_its_history(world):

@@ -16,7 +16,7 @@ from govern.tasks.actions import ask_longer, cancel, complete, decline, remind_o
 from govern.tasks.models import Task
 from govern.tasks.rules import TaskState
 from tests import factories as make
-from tests.tasks.test_tasks import TODAY, _world, assign
+from tests.support.tasks import TODAY, _world, assign
 
 
 @pytest.fixture

@@ -10,8 +10,8 @@ from govern.meetings.actions.agenda import attach_vote
 from govern.meetings.queries.access import SOURCE
 from govern.meetings.queries.meetings import list_items
 from govern.tasks.actions import assign_task, decline
-from tests.meetings.test_meetings import vote_on
 from tests.support import meetings as story
+from tests.support.meetings import vote_on
 
 WHY = "We have no guests after surgery this season"
 READERS = {

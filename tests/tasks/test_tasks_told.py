@@ -8,7 +8,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.services.notifications.models import Mail
 from govern.tasks.actions import cancel, complete, decline, reassign, reopen
-from tests.tasks.test_tasks import TODAY, _world, assign
+from tests.support.tasks import TODAY, _world, assign
 
 
 @pytest.fixture

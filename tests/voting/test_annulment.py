@@ -23,7 +23,6 @@ from govern.services.cluster.models import Cluster
 from govern.services.notifications.models import Mail
 from govern.tasks.actions import assign_task
 from govern.tasks.rules import TaskState
-from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.elections.actions import seat_elected
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.register import annul_decision, enter_act
@@ -33,24 +32,15 @@ from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import contests as contests_material
 from tests.support import votes as story
+from tests.support.motions import CHAIR, decide
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 REASON = "The roll left out a member."
-CHAIR = Terms(annulling="chair")
 
 
 @pytest.fixture
 def house(app, at_d):
     return story.found(weights=False, board=True)
-
-
-def decide(house, *subjects, code="budget", **given):
-    """An adopted motion that a chair may annul."""
-    profile = story.adopt(house, story.simple(), code=code, terms=CHAIR)
-    vote = story.open_now(house, story.prepare(house, profile, subjects=list(subjects), **given))
-    story.cast_all(house, vote, story.YES)
-    with story.after_closing(vote):
-        return declare(house.staff, vote)
 
 
 def annul(house, decision):

@@ -17,8 +17,8 @@ from govern.voting.votes.actions.register import annul_decision
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_vote, list_waiting_calls
 from tests.support import votes as story
+from tests.support.motions import fields_of
 from tests.support.votes import NO, STATUTES, YES
-from tests.voting.test_bylaws import fields_of
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 

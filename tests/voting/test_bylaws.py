@@ -22,6 +22,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.queries.votes import get_vote
 from tests import factories
 from tests.support import votes as story
+from tests.support.motions import attached, fields_of
 from tests.support.votes import YES
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
@@ -35,14 +36,6 @@ def house(lite_app, at_d):
 @pytest.fixture
 def client(lite_app, house):
     return lite_app.test_client().as_user(house.staff_user, "staff")
-
-
-def attached(house):
-    """The same house after a request, which ends the session its rows belonged to."""
-    for rows in (house.members, house.delegates):
-        rows.update({code: db.session.merge(row) for code, row in rows.items()})
-    house.staff_user, house.assembly = db.session.merge(house.staff_user), db.session.merge(house.assembly)
-    return house
 
 
 def filled(house, **given):
@@ -178,11 +171,6 @@ def test_names_that_nobody_typed_are_those_that_everybody_reads(client, house):
     more = {name.replace("-0-", "-1-"): value for name, value in first.items()} | {"criteria-1-name": ""}
     rule = saved(client, house, **{"criteria-0-name": ""}, **more)
     assert [each.name for each in rule.criteria] == ["Majority", "Condition 2"]
-
-
-def fields_of(page):
-    form = next(form for form in lxml.html.fromstring(page.text).forms if form.get("id") == "rule-form")
-    return {name: value for name, value in form.form_values() if name != "csrf_token"}
 
 
 @pytest.mark.parametrize(

@@ -19,7 +19,7 @@ from govern.voting.votes.actions.lifecycle import announce_vote
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories as make
 from tests.support import votes as story
-from tests.voting.test_discussion import TEXT
+from tests.support.motions import TEXT
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 

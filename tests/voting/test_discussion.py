@@ -28,45 +28,15 @@ from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import votes as story
+from tests.support.motions import TEXT, YEAR, announced, liaison, propose, speaker
 from tests.support.votes import NO, YES
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
-TEXT = "The assembly decides this:\n\n1. The register is checked every year by the board.\n2. It begins in May."
 
 
 @pytest.fixture
 def house(app, at_d):
     return story.found()
-
-
-def announced(house, text=TEXT, **terms):
-    """A forum whose vote has notice."""
-    profile = story.adopt(house, story.simple(), terms=replace(Terms(), **terms))
-    vote = story.prepare(house, profile, text=text)
-    announce_vote(house.staff, vote)
-    return read.get_forum(vote.id)
-
-
-def speaker(house, code):
-    return replace(house.delegate(code), name=f"Delegate {code}", label=f"Member {code}")
-
-
-def liaison():
-    department = factories.department()
-    person = factories.user("Rui Mendes")
-    roles = frozenset({Role.LIAISON})
-    return Actor(
-        person.id, person.name, Capacity.LIAISON, label=department.name, roles=roles, department_id=department.id
-    )
-
-
-def propose(house, forum, new, *, code="M01", key="/1"):
-    return amendments.propose_amendment(
-        speaker(house, code), forum, clause_key=key, new_text=new, reason="It reads better"
-    )
-
-
-YEAR = "1. The register is checked every year by the board."
 
 
 def test_no_vote_opens_while_a_comment_lacks_its_disposition(house):

@@ -17,9 +17,8 @@ from govern.voting.votes.actions.lifecycle import announce_vote
 from govern.voting.votes.queries import motions
 from tests.support import contests
 from tests.support import votes as story
+from tests.support.motions import YEAR, announced, opened, propose, sign_in
 from tests.support.votes import NO, YES
-from tests.voting.test_discussion import YEAR, announced, propose
-from tests.voting.test_votes_life_pages import opened, sign_in
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 SIGNED_OFF = "It binds small houses beyond their means."

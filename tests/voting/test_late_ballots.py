@@ -11,7 +11,7 @@ from govern.voting.votes.models import Ballot, BallotReceipt, OptionBallot
 from tests.support import contests
 from tests.support import secrecy as secret
 from tests.support import votes as story
-from tests.voting.test_proxies import accepted, opened
+from tests.support.proxies import accepted, opened
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 CLOSED = "This vote closed on Fri 4 Dec 2026, 09:00"

@@ -36,25 +36,10 @@ from tests import factories
 from tests.support import contests
 from tests.support import secrecy as secret
 from tests.support import votes as story
+from tests.support.proxies import accepted, given, opened
 from tests.support.votes import ABSTAIN, NO, YES
 
 pytestmark = pytest.mark.usefixtures("at_d")
-
-
-def opened(house, cap=1, code="rule", **given):
-    profile = story.adopt(house, story.simple(), terms=Terms(proxies=cap), code=code)
-    return story.open_now(house, story.prepare(house, profile), **given)
-
-
-def given(house, vote, principal, holder, **more):
-    paper = {"holder": house.delegates[holder], "document": "Letter of 18 November"} | more
-    return grant_proxy(house.delegate(principal), vote, member_id=house.members[principal].id, **paper)
-
-
-def accepted(house, vote, principal, holder):
-    proxy = given(house, vote, principal, holder)
-    answer_proxy(house.delegate(holder), proxy, accept=True)
-    return proxy
 
 
 def meet_on(house, votes):

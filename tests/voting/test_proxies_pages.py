@@ -18,8 +18,8 @@ from govern.voting.votes.rules.ballots import PROXY
 from tests.support import contests
 from tests.support import secrecy as sealing
 from tests.support import votes as story
+from tests.support.proxies import accepted, given, opened
 from tests.support.votes import ABSTAIN, YES
-from tests.voting.test_proxies import accepted, given, opened
 
 pytestmark = pytest.mark.usefixtures("at_d")
 

@@ -1,14 +1,12 @@
 """Recusals that follow from declared interests: proposed, contested before opening, ruled on, counted nowhere."""
 
 from dataclasses import replace
-from datetime import date
 
 import pytest
 
 from govern.extensions import db
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
-from govern.people.interests.actions import declare
-from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
+from govern.people.interests.rules import Counterparty, InterestKind
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.queries import find_newest_profile
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
@@ -23,17 +21,13 @@ from govern.voting.votes.queries.roll import get_recusals
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import votes as story
+from tests.support.motions import tie
 from tests.support.votes import NO, YES
 
 pytestmark = pytest.mark.usefixtures("at_d")
 L3 = SubjectDraft("budget_line", "L3", "Fairs", 12_000_00, {})
 L4 = SubjectDraft("budget_line", "L4", "Information", 5_000_00, {})
 REST = SubjectDraft("budget_line", "L1", "Office", 140_000_00, {})
-
-
-def tie(house, who, kind, **given):
-    values = {"counterparty": Counterparty.SUBJECT, "name": "", "since": date(2026, 1, 1)}
-    declare(house.delegate(who), InterestDraft(kind, **values | given), member_id=house.members[who].id)
 
 
 def prepared(house, *subjects, rule=None, **given):

@@ -29,8 +29,8 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories
 from tests.support import votes as story
+from tests.support.motions import tie
 from tests.support.votes import YES
-from tests.voting.test_recusals import tie
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 ORIGIN = "http://127.0.0.1:8000"

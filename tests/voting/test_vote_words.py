@@ -16,7 +16,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import contests
 from tests.support import secrecy as sealing
 from tests.support import votes as story
-from tests.voting.test_proxies import accepted
+from tests.support.proxies import accepted
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 

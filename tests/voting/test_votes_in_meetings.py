@@ -34,8 +34,7 @@ from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.checks import check_present
 from govern.voting.votes.queries.electors import list_carriers
-from tests.meetings.test_meetings import vote_on
-from tests.support.meetings import START, found, hold
+from tests.support.meetings import START, found, hold, vote_on
 from tests.support.room import Room, hand
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")

@@ -22,8 +22,8 @@ from tests import factories
 from tests.support import contests
 from tests.support import secrecy as material
 from tests.support import votes as story
+from tests.support.motions import attached, opened, sign_in
 from tests.support.votes import ABSTAIN, NO, YES
-from tests.voting.test_bylaws import attached
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 
@@ -31,18 +31,6 @@ pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 @pytest.fixture
 def house(lite_app, at_d):
     return story.found()
-
-
-def sign_in(app, house, who):
-    attached(house)
-    if who == "staff":
-        return app.test_client().as_user(house.staff_user, "staff")
-    return app.test_client().as_user(house.delegates[who], f"member:{house.members[who].id}")
-
-
-def opened(house, **terms):
-    profile = story.adopt(house, story.simple(), terms=replace(Terms(), **terms))
-    return story.open_now(house, story.prepare(house, profile))
 
 
 def test_the_ballot_page_asks_for_the_resolution(lite_app, house):

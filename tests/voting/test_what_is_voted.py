@@ -34,8 +34,8 @@ from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_re
 from tests.support import contests as elections
 from tests.support import secrecy as secrets
 from tests.support import votes as story
+from tests.support.motions import fields_of
 from tests.support.votes import YES
-from tests.voting.test_bylaws import fields_of
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 LATER = date(2100, 1, 1)

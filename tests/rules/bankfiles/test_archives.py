@@ -11,7 +11,7 @@ from govern.bankfiles import archive
 from govern.bankfiles.reading import read_bank_file
 from govern.kernel.errors import InputError
 from govern.tables import sheet
-from tests.rules.bankfiles.test_camt import balance, entry, statement
+from tests.support.camt import balance, entry, statement
 
 
 def packed(**files):

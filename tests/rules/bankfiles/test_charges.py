@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.rules.bankfiles.test_camt import entry, only, statement
+from tests.support.camt import entry, only, statement
 
 KEPT = '<Chrgs><Rcrd><Amt Ccy="EUR">5.00</Amt><CdtDbtInd>DBIT</CdtDbtInd>{included}</Rcrd></Chrgs>'
 CHARGES = KEPT.format(included="<ChrgInclInd>true</ChrgInclInd>")

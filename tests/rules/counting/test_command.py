@@ -17,7 +17,7 @@ from tests.rules.counting.material import (
     ranked,
     tennessee,
 )
-from tests.rules.counting.test_condorcet import LEGRAND
+from tests.support.counting import LEGRAND
 
 
 @pytest.fixture

@@ -11,6 +11,7 @@ from govern.counting.ballots import parse_ballots
 from govern.counting.condorcet import count_schulze
 from govern.counting.errors import CountingError
 from tests.rules.counting.material import approval, ranked, tennessee
+from tests.support.counting import LEGRAND, WIKIPEDIA
 
 # Published examples: papers, options, winners by winning votes.
 EXAMPLES = [
@@ -75,31 +76,6 @@ EXAMPLES = [
         "E",
     ),
 ]
-WIKIPEDIA = {
-    "A>C>B>E>D": 5,
-    "A>D>E>C>B": 5,
-    "B>E>D>A>C": 8,
-    "C>A>B>E>D": 3,
-    "C>A>E>B>D": 7,
-    "C>B>A>D>E": 2,
-    "D>C>E>B>A": 7,
-    "E>B>A>D>C": 8,
-}
-LEGRAND = {
-    "A>C>E>D>B": 98,
-    "B>A>E>C>D": 64,
-    "B>A>E>D>C": 12,
-    "B>E>A>C>D": 98,
-    "B>E>A>D>C": 13,
-    "B>E>D>A>C": 125,
-    "C>A>E>D>B": 124,
-    "C>E>A>D>B": 76,
-    "D>A>B>E>C": 21,
-    "D>B>A>E>C": 30,
-    "D>B>E>C>A": 98,
-    "D>C>A>B>E": 139,
-    "D>C>B>A>E": 23,
-}
 
 
 def count(data: dict[str, Any], strength: str = "winning") -> dict[str, Any]:

@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 
 from govern.counting.electors import parse_motion
 from govern.counting.motion import count_motion
-from tests.rules.counting.test_motion_recount import ELECTOR, RULE, VOTE
+from tests.support.counting import ELECTOR, RULE, VOTE
 
 ROLL = st.lists(ELECTOR, max_size=12)
 

@@ -8,40 +8,7 @@ from hypothesis import strategies as st
 
 from govern.counting.electors import parse_motion
 from govern.counting.motion import count_motion
-
-VOTE = st.sampled_from(["yes", "no", "abstain", "blank", "invalid", None])
-SHARE = st.sampled_from(["0", "1/5", "1/3", "1/2", "2/3", "3/4", "1"])
-SCOPE = st.sampled_from([None, "college:I", "college:II"])
-COUNT = st.sampled_from(["heads", "weight"])
-ELECTOR = st.fixed_dictionaries(
-    {
-        "vote": VOTE,
-        "college": st.sampled_from(["I", "II", None]),
-        "weight": st.sampled_from([1, 2, "3", "1/2"]),
-        "recused": st.sampled_from([False, False, True]),
-    }
-)
-CRITERION = st.fixed_dictionaries(
-    {
-        "name": st.just("c"),
-        "of": st.sampled_from(["yes", "yes", "no"]),
-        "count": COUNT,
-        "within": SCOPE,
-        "base": st.sampled_from(["cast", "present", "entitled"]),
-        "threshold": SHARE,
-        "comparison": st.sampled_from(["at_least", "more_than", "at_most"]),
-    }
-)
-QUORUM = st.fixed_dictionaries(
-    {
-        "count": COUNT,
-        "share": st.one_of(st.none(), SHARE),
-        "number": st.integers(0, 6),
-        "whichever": st.sampled_from(["greater", "less"]),
-        "comparison": st.sampled_from(["at_least", "more_than"]),
-        "within": st.one_of(SCOPE, st.just("each_college")),
-    }
-)
+from tests.support.counting import ELECTOR, RULE
 
 
 def brute_sum(electors: list[dict[str, Any]], how: str, votes: list[Any], within: str | None) -> Fraction:
@@ -117,19 +84,6 @@ def brute_outcome(data: dict[str, Any]) -> str:
         return "adopted" if holds else "rejected"
     casting = [e["vote"] for e in electors if e["casting"] and not e["recused"]]
     return {"yes": "adopted", "no": "rejected"}.get(casting[0] if casting else None, "rejected")
-
-
-RULE = st.fixed_dictionaries(
-    {
-        "criteria": st.lists(CRITERION, min_size=1, max_size=2),
-        "quorum": st.lists(QUORUM, max_size=2),
-        "tie": st.sampled_from(["rejected", "casting_vote"]),
-    },
-    optional={
-        "colleges": st.fixed_dictionaries({"needed": st.integers(1, 2), "count": COUNT}),
-        "blocking_minority": st.fixed_dictionaries({"heads": st.integers(1, 4)}),
-    },
-)
 
 
 @settings(max_examples=800, deadline=None)

@@ -11,7 +11,7 @@ from govern.counting.ballots import parse_ballots
 from govern.counting.errors import CountingError
 from govern.counting.ranked_pairs import count_ranked_pairs
 from tests.rules.counting.material import ranked, tennessee
-from tests.rules.counting.test_condorcet import LEGRAND, WIKIPEDIA
+from tests.support.counting import LEGRAND, WIKIPEDIA
 
 
 def count(data: dict[str, Any], strength: str = "winning") -> dict[str, Any]:

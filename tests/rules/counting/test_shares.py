@@ -9,15 +9,7 @@ import pytest
 from govern.counting.pb import Budget, read_pb
 from govern.counting.shares import count_equal_shares
 from tests.rules.counting.material import PB
-
-
-def made(budget: int, costs: dict[str, int], *votes: str) -> Budget:
-    """A budget in whole currency units; each vote names its projects by letter."""
-    found = Budget("city.pb", "", budget * 100, tuple(costs), tuple(cost * 100 for cost in costs.values()))
-    for vote in votes:
-        marks = tuple(sorted(list(costs).index(letter) for letter in vote))
-        found.votes[marks] = found.votes.get(marks, 0) + 1
-    return found
+from tests.support.counting import made
 
 
 def count(budget: Budget, order: str = "", **options: Any) -> dict[str, Any]:

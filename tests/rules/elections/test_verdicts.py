@@ -3,7 +3,7 @@
 from govern.counting.shares import count_equal_shares
 from govern.counting.versions import FIRST, NOW
 from govern.voting.votes.rules.decisions import correction
-from tests.rules.counting.test_shares import made
+from tests.support.counting import made
 
 
 def test_the_same_projects_in_another_order_are_no_other_result():

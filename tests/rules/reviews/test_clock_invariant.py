@@ -6,7 +6,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from govern.reviews import rules
-from tests.rules.reviews.test_review_rules import DAY_0, ZONE, Asked, Stored, on_day
+from tests.support.review_rules import DAY_0, ZONE, Asked, Stored, on_day
 
 DAYS = 15
 

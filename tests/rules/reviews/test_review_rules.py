@@ -1,41 +1,15 @@
 """The clock of a department: pure computation from stored acts and an instant."""
 
-from dataclasses import dataclass
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
 
 import pytest
 
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.kernel.clock import at_local
 from govern.kernel.errors import RuleBrokenError
 from govern.reviews import rules
 from govern.reviews.rules import Answer, EffectState, Ground, ReviewState
-
-ZONE = "Europe/Lisbon"
-DAY_0 = date(2026, 10, 20)  # summer time ends on day 5
-NOTIFIED = at_local(DAY_0, datetime(2026, 1, 1, 17, 5).time(), ZONE)  # noqa: DTZ001 - a wall clock time
-END = datetime(2026, 11, 5, 0, 0, tzinfo=UTC)
-
-
-@dataclass
-class Stored:
-    days: int = 15
-    notified_at: datetime = NOTIFIED
-    ends_at: datetime = END
-    answer: Answer | None = None
-    answered_at: datetime | None = None
-    withdrawn_at: datetime | None = None
-
-
-@dataclass
-class Asked:
-    asked_at: datetime
-    answered_at: datetime | None = None
-
-
-def on_day(number, hour=12):
-    return at_local(DAY_0 + timedelta(days=number), datetime(2026, 1, 1, hour).time(), ZONE)  # noqa: DTZ001
+from tests.support.review_rules import DAY_0, END, NOTIFIED, ZONE, Asked, Stored, on_day
 
 
 def read(stored, now, *pauses):

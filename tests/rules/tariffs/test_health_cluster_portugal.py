@@ -1,34 +1,8 @@
 """600 + 11 per qualifying employee, cap 7,200; joining fee one annual fee; start-ups and patient associations 600."""
 
-from tests.rules.tariffs.material import amounts, document, joining
+from tests.rules.tariffs.material import amounts, joining
+from tests.support.tariffs import TARIFF
 
-TARIFF = document(
-    name="Health Cluster Portugal",
-    source="healthclusterportugal.pt/pt/diretorio/como-aderir",
-    units={"employees": {"label": "qualifying employee"}},
-    attributes={"revenue": {"default": "no"}},
-    rules=[
-        {"name": "Adherent", "for": {"class": "adherent"}, "components": [{"fixed": 2500}]},
-        {
-            "name": "Patient associations",
-            "for": {"kind": "patient association"},
-            "components": [{"fixed": 600}],
-            "joining_fee": 0,
-        },
-        {"name": "Members", "components": [{"fixed": 600}, {"per_unit": "employees", "amount": 11}], "cap": 7200},
-    ],
-    joining_fee={"annual_fees": 1},
-    reliefs=[
-        {
-            "name": "Start-up",
-            "when": "start_up and age < 5 and employees <= 10",
-            "annual_fees": 3,
-            "until": "revenue",
-            "amount": 600,
-            "joining_fee": False,
-        }
-    ],
-)
 HEADER = "code,class,kind,joined,founded,start_up,employees,revenue"
 
 

@@ -1,29 +1,7 @@
 """Schedules as associations print them (sources beside each), amounts reckoned by hand or taken from their examples."""
 
 from tests.rules.tariffs.material import amounts, document, joining, run
-
-HOME_CARE = document(
-    currency="USD",
-    source="homecareofcolorado.org, provider dues worksheet",
-    rules=[
-        {
-            "components": [
-                {
-                    "bands": "revenue",
-                    "mode": "excess",
-                    "steps": [
-                        {"to": "2 m", "rate": "0.002626"},
-                        {"to": "7.5 m", "amount": 5252, "rate": "0.000328"},
-                        {"amount": 7036, "rate": "0.000201"},
-                    ],
-                }
-            ],
-            "floor": 572,
-            "cap": 7772,
-            "rounding": "half up to 1",
-        }
-    ],
-)
+from tests.support.tariffs import BY_STAFF, HOME_CARE, NEW_MEMBERS
 
 
 def test_a_base_and_a_rate_for_what_lies_above_it():
@@ -32,29 +10,6 @@ def test_a_base_and_a_rate_for_what_lies_above_it():
     assert found == {"A": "572", "B": "2626", "C": "6236", "D": "7539", "E": "7772"}
     (step, *_rest) = run(HOME_CARE, "code,revenue", "C,5000000").fees[0].steps
     assert step.text.endswith("5,252.00 + 3,000,000 x 0.000328 above 2,000,000 = 6,236.00")
-
-
-STAFF = [(1, 9, 650), (10, 29, 1000), (30, 49, 1800), (50, 99, 2100), (100, 249, 2400), (250, 499, 3000)]
-BY_STAFF = document(
-    source="aiw.de, Mitgliedsbeitrag",
-    attributes={"kind": {"default": "company"}},
-    rules=[
-        {"for": {"kind": ["city", "county"]}, "exempt": {"reason": "public bodies", "approved_by": "statutes"}},
-        {"for": {"class": "supporting"}, "components": [650], "votes": 0},
-        {
-            "components": [
-                {
-                    "bands": "full_time + 0.75 * to_30_hours + 0.5 * to_20_hours + 0.3 * minor",
-                    "steps": [
-                        *({"from": low, "to": high, "amount": fee} for low, high, fee in STAFF),
-                        {"amount": 3500},
-                    ],
-                }
-            ]
-        },
-    ],
-    proration="month",
-)
 
 
 def test_part_time_staff_counts_in_parts_between_bands_as_they_are_printed():
@@ -156,14 +111,6 @@ def test_a_table_printed_from_the_largest_down():
     }
 
 
-NEW_MEMBERS = document(
-    rules=[{"components": [1000]}],
-    reliefs=[
-        {"name": "First year", "annual_fees": 1, "share": "50%"},
-        {"name": "Second year", "for": "all", "annual_fees": 2, "share": "75%"},
-        {"name": "Crisis", "for": "all", "share": "90%"},
-    ],
-)
 START_UPS = document(rules=[{"components": [2000]}], start_up={"annual_fees": 3, "amount": 600})
 
 

@@ -11,25 +11,8 @@ from govern.kernel.errors import InputError
 from govern.tariffs import compute_all, figures_read, read_roster, read_tariff
 from govern.tariffs.rounding import apportion
 from tests.rules.tariffs.material import amounts, document, joining, run
+from tests.support.tariffs import BUDGET
 
-BUDGET = document(
-    name="Owners' association",
-    rules=[
-        {
-            "name": "Hospitals",
-            "for": "HOS",
-            "components": [{"fixed": 100}, {"share_of": 10000, "by": "beds", "label": "Running costs"}],
-        },
-        {
-            "name": "Clinics",
-            "for": "CLI",
-            "components": [{"share_of": 10000, "by": "2 * chairs", "label": "running costs"}, {"share_of": 100}],
-        },
-    ],
-    reliefs=[{"name": "Start-up", "for": {"start_up": True}, "share": "half", "annual_fees": 3}],
-    proration={"by": "half_year", "after": "07-01"},
-    joining_fee={"annual_fees": 1},
-)
 VOTES = document(
     name="By votes",
     rules=[

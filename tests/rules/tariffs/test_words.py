@@ -11,8 +11,7 @@ from govern.tariffs.words import (
     rules_in_words,
 )
 from tests.rules.tariffs.material import document
-from tests.rules.tariffs.test_health_cluster_portugal import TARIFF
-from tests.rules.tariffs.test_published_schedules import BY_STAFF, HOME_CARE
+from tests.support.tariffs import BY_STAFF, HOME_CARE, TARIFF
 
 
 def read(tariff):

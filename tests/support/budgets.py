@@ -1,0 +1,37 @@
+"""A cluster that adopts a budget."""
+
+import pytest
+
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.rules.lifecycle import SubjectDraft
+from tests import factories
+from tests.support import votes as story
+
+
+@pytest.fixture
+def house(app, at_d):
+    made = story.found(members={"M01"}, weights=False)
+    made.tourism = factories.department()
+    made.health = factories.department("health", "Department of Health")
+    return made
+
+
+def line(code, own, shares=None, cost=""):
+    """Amounts in euros; ``shares`` by the id of the department."""
+    return SubjectDraft(
+        "budget_line",
+        code,
+        f"Line {code}",
+        own * 100,
+        {key: euros * 100 for key, euros in (shares or {}).items()},
+        cost,
+    )
+
+
+def adopt(house, title, *subjects, follows=None):
+    profile = story.adopt(house, story.simple())
+    vote = story.prepare(house, profile, title=title, subjects=list(subjects), follows=follows)
+    story.open_now(house, vote)
+    story.cast_all(house, vote, story.YES)
+    with story.after_closing(vote):
+        return declare(house.staff, vote)

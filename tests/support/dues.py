@@ -1,0 +1,138 @@
+"""A cluster with a tariff, billed, and what its papers say."""
+
+from datetime import date
+from functools import cache
+
+import pypdfium2
+import pytest
+
+from govern.extensions import db
+from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.payments import record_payment
+from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.invoices.rules import Sender
+from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
+from govern.people.members.actions.register import report_units
+from govern.people.members.models import UnitReport
+from govern.web import pdf
+from tests import factories
+
+SENDER = Sender(
+    seller="Aurel Coast Health Cluster",
+    address="Rua do Farol 12\n8000-123 Faro",
+    country="PT",
+    exemption="Membership dues are outside the scope of VAT.",
+    registration="AC-2019-0412",
+    iban="PT50 0002 0123 1234 5678 9015 4",
+    bic="CGDIPTPL",
+    creditor_id="PT45ZZZ100001",
+    terms="Payable without deduction.",
+)
+
+
+@cache
+def missing():
+    """Why PDF files cannot be made here, or an empty text."""
+    try:
+        pdf.render(pdf.Document("<title>x</title>"))
+    except pdf.PdfMissingError as error:
+        return str(error)
+    return ""
+
+
+@pytest.fixture
+def needs_pdf():
+    if missing():
+        pytest.skip(missing())
+
+
+def pdf_text(content):
+    return pypdfium2.PdfDocument(content)[0].get_textpage().get_text_range().replace("\xa0", " ")
+
+
+EUR = 100
+STAFF = factories.actor_of(type("Person", (), {"id": 1, "name": "Petra Lund"}), Capacity.STAFF, Role.SECRETARIAT)
+# code: (fixed, per unit, cap, unit), and members: (code, category, units), as in the story of the Aurel Coast
+SCALES = {
+    "HOS": (2000, 12, 8000, "licensed bed"),
+    "CLI": (1200, 60, 3000, "licensed room or chair"),
+    "PRO": (600, 5, 1500, "affiliated professional"),
+    "REC": (1000, 8, 2500, "room"),
+    "TOU": (900, 40, 2000, "employee"),
+    "GOV": (4000, 0, 4000, ""),
+    "KNO": (1500, 0, 1500, ""),
+}
+UNITS = {
+    "HOS": (420, 180, 90, 60),
+    "CLI": (6, 14, 8, 10, 4),
+    "PRO": (260, 84, 40),
+    "REC": (64, 38, 150, 72),
+    "TOU": (12, 18, 3),
+    "GOV": (0, 0, 0),
+    "KNO": (0, 0),
+}
+BANDS = [(1000 * EUR, 1), (2000 * EUR, 2), (4000 * EUR, 3), (None, 4)]
+
+
+def tariff(categories, from_year=2026, **given):
+    rules = [
+        (category, SCALES[code][3], *(amount * EUR for amount in SCALES[code][:3]))
+        for code, category in categories.items()
+    ]
+    values = {"name": "Tariff", "from_year": from_year, "currency": "EUR", "rules": rules, "bands": BANDS}
+    return adopt_tariff(STAFF, adopted_by="General assembly 2025", **values | given)
+
+
+@pytest.fixture
+def cluster(app, at_d):
+    """The 24 members of the story with their units for 2026 and 2027, and the tariff."""
+    factories.cluster()
+    categories, members = {}, {}
+    number = 0
+    for code, units in UNITS.items():
+        categories[code] = factories.category(code, code, unit=SCALES[code][3])
+        for count in units:
+            number += 1
+            name = f"M{number:02}"
+            start_up = name in {"M09", "M19"}
+            joined = date(2025 if start_up else 2019, 3, 1)
+            members[name] = factories.member(categories[code], name, joined_on=joined, start_up=start_up)
+            if count:
+                for year in (2026, 2027):
+                    db.session.add(UnitReport(member_id=members[name].id, year=year, units=count, reported_on=joined))
+    db.session.flush()
+    tariff(categories)
+    return members, categories
+
+
+TODAY = date(2026, 11, 20)
+
+
+def billed(count):
+    factories.cluster()
+    clinics = factories.category("CLI", "Clinics", factories.college(), unit="licensed room or chair")
+    rules = [(clinics, clinics.unit, 1200_00, 60_00, 3000_00)]
+    bands = [(1000_00, 1), (2000_00, 2), (None, 3)]
+    adopt_tariff(
+        SYSTEM, name="Tariff 2026", from_year=2026, currency="EUR", rules=rules, bands=bands, adopted_by="2025-007"
+    )
+    members = [factories.member(clinics, f"M{n:03}", f"Clinic {n:03}", country="PT") for n in range(1, count + 1)]
+    for member in members:
+        for year in (2026, 2027):
+            report_units(SYSTEM, member, year=year, units=6, reported_on=date(2025, 12, 1))
+    open_year(SYSTEM, 2026)
+    invoices = issue_invoices(SYSTEM, 2026, issued_on=date(2026, 1, 10))
+    for member in members[::2]:
+        record_payment(SYSTEM, member, received_on=date(2026, 2, 1), amount_minor=1560_00, reference="=cmd")
+    found = {"staff": factories.staff(), "good": members[0], "late": members[-1], "invoice": invoices[-1]}
+    found["contact"] = factories.delegate(members[-1], role=Role.DUES_CONTACT)
+    return {name: row.id for name, row in found.items()}
+
+
+def browse(app, user, capacity="staff"):
+    return app.test_client().as_user(user, capacity)
+
+
+OTHER = Actor(
+    user_id=77, name="Second Person", capacity=Capacity.STAFF, capacity_key="staff", roles=frozenset({Role.SECRETARIAT})
+)

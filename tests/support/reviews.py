@@ -1,0 +1,114 @@
+"""A decided budget whose lines departments review."""
+
+from contextlib import contextmanager
+from datetime import date, time, timedelta
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
+from govern.kernel.clock import at_local
+from govern.reviews import queries
+from govern.reviews.actions import start_reviews
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.votes.models import Decision, Motion, Vote
+from govern.voting.votes.rules.lifecycle import SubjectDraft
+from tests import factories as make
+
+ZONE = "Europe/Lisbon"
+DAY_0 = date(2026, 10, 23)
+
+
+@contextmanager
+def on_day(number, hour=12):
+    with clock.frozen_at(at_local(DAY_0 + timedelta(days=number), time(hour), ZONE)) as now:
+        yield now
+
+
+def decide(number="2026-001", outcome="adopted"):
+    """A declared decision as votes leaves it, without going through a vote."""
+    now = clock.now()
+    body = db.session.scalar(select(make.Body)) or make.body()
+    profile = make.add(
+        RuleProfile(
+            code=number, version=1, name="Budget", rule="{}", counting="heads", body_id=body.id, in_force_from=DAY_0
+        )
+    )
+    motion = make.add(Motion(title="Budget 2027", text="The budget is adopted.\n\nLine by line.", created_at=now))
+    vote = make.add(
+        Vote(
+            motion_id=motion.id,
+            profile_id=profile.id,
+            body_id=body.id,
+            counting="heads",
+            rule="{}",
+            text=motion.text,
+            opens_at=now - timedelta(days=14),
+            closes_at=now,
+            declared_at=now,
+            created_at=now,
+        )
+    )
+    sequence = int(number[-3:])
+    decision = make.add(
+        Decision(
+            number=number,
+            year=2026,
+            sequence=sequence,
+            vote_id=vote.id,
+            title=motion.title,
+            outcome=outcome,
+            result="{}",
+            result_hash="",
+            decided_at=now,
+            declared_at=now,
+        )
+    )
+    return decision, vote, profile
+
+
+def budget(tourism, health):
+    """The lines of the demo's budget with their departments."""
+    shares = {
+        "L1": {},
+        "L2": {tourism: 1_800_000},
+        "L3": {tourism: 1_200_000},
+        "L4": {tourism: 500_000},
+        "L5": {health: 1_400_000},
+        "L6": {tourism: 800_000, health: 1_000_000},
+        "L7": {health: 400_000},
+        "L8": {},
+    }
+    return [SubjectDraft("budget_line", code, f"Line {code}", 100, part) for code, part in shares.items()]
+
+
+def _world():
+    make.cluster()
+    tourism, health = make.department(), make.department("health", "Department of Health")
+    helena, tomas = make.liaison(tourism, "Helena Voss"), make.liaison(health, "Tomas Arden")
+    petra = make.staff()
+    decision, vote, profile = decide()
+    start_reviews(decision, vote, profile, budget(tourism.id, health.id))
+    return {
+        "decision": decision.id,
+        "tourism": make.actor_of(
+            helena, Capacity.LIAISON, Role.LIAISON, department_id=tourism.id, label="Department of Tourism"
+        ),
+        "health": make.actor_of(tomas, Capacity.LIAISON, Role.LIAISON, department_id=health.id),
+        "staff": make.actor_of(petra, Capacity.STAFF, Role.SECRETARIAT, label="Secretariat"),
+        "helena": helena.id,
+        "tomas": tomas.id,
+        "petra": petra.id,
+    }
+
+
+def review(world, department, code):
+    found = queries.reviews_of(world["decision"])
+    wanted = (world[department].department_id, code)
+    return next(each for each in found if (each.department_id, each.subject_code) == wanted)
+
+
+def state(world, department, code):
+    line = queries.get_line(review(world, department, code).id)
+    return line.state
