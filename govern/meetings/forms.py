@@ -225,7 +225,7 @@ class TimeForm(BodyForm):
     title = StringField(
         _l("Title"), validators=[InputRequired(_l("Give the meeting a title.")), Length(max=LONGEST_TITLE)]
     )
-    place = StringField(_l("Place or link"), validators=[Length(max=LONGEST_TITLE)])
+    place = StringField(_l("Place"), validators=[Length(max=LONGEST_TITLE)])
 
     def period(self, zone: str) -> tuple[datetime, datetime]:
         """Start and end as instants (the form was validated)."""
@@ -243,6 +243,7 @@ class MeetingForm(TimeForm, EditForm):
     starts = TimeField(_l("Starts at"), validators=[InputRequired(_l("Say when it starts."))])
     ends = TimeField(_l("Ends at"), validators=[InputRequired(_l("Say when it ends."))])
     mode = SelectField(_l("How people take part"), choices=[SelectChoice(m.value, text) for m, text in MODES.items()])
+    dial_in = StringField(_l("Link and password of the video call"), validators=[Length(max=LONGEST_NOTE)])
     short_notice = TextAreaField(_l("Why the notice is shorter"), validators=[Length(max=LONGEST_NOTE)])
     agenda = TextAreaField(_l("Agenda"), validators=[Length(max=LONGEST_TEXT)])
     seen = HiddenField()

@@ -12,7 +12,7 @@ from govern.meetings.rules.minutes import without_access
 from govern.services.audit.models import certified
 
 
-@certified(without=("changes",))
+@certified(without=("changes", "dial_in"))
 class Meeting(Model):
     """A meeting of a body. Its agenda is fixed once it is called, its minutes once they are approved.
 
@@ -26,6 +26,7 @@ class Meeting(Model):
     ``approved_in_id``: the later meeting that approved the minutes, none where silence did. ``signed_by``: by whom the
     approved minutes are signed. ``minuted_place``: the place as they were approved with it; older ones have ``place``.
     ``late_notices``: how often somebody got the notice after the call, for calendars.
+    ``dial_in``: link and password of a video call, for invitations alone: neither minutes nor the log hold it.
     """
 
     __tablename__ = "meeting"
@@ -38,6 +39,7 @@ class Meeting(Model):
     body_id: Mapped[int] = mapped_column(ForeignKey("body.id"))
     title: Mapped[str]
     place: Mapped[str] = mapped_column(default="")
+    dial_in: Mapped[str] = mapped_column(default="", server_default="")
     mode: Mapped[Mode] = mapped_column(choice_type(Mode), default=Mode.HYBRID)
     starts_at: Mapped[datetime] = mapped_column(Instant, index=True)
     ends_at: Mapped[datetime] = mapped_column(Instant)
@@ -69,15 +71,20 @@ class Meeting(Model):
 
     @property
     def place_in_minutes(self) -> str:
-        """The place without the way into a video call; approved minutes say what they said then."""
+        """The room, if people met in one; approved minutes say what they said then.
+
+        ``without_access`` is for a link that was typed as the place, as it had to be in earlier versions.
+        """
         if self.minutes_state is not MinutesState.APPROVED:
-            return without_access(self.place)
+            return "" if self.mode is Mode.ONLINE else without_access(self.place)
         return self.place if self.minuted_place is None else self.minuted_place
 
     @property
     def shown_place(self) -> str:
-        """The place on pages: as it was typed, until the minutes are out."""
-        return self.place if self.minutes_state is MinutesState.DRAFT else self.place_in_minutes
+        """The place on pages and in invitations: with the way into the call, until the minutes are out."""
+        if self.minutes_state is MinutesState.DRAFT:
+            return ", ".join(filter(None, (self.place, self.dial_in)))
+        return self.place_in_minutes
 
 
 @certified()

@@ -3,7 +3,7 @@
 from flask import Flask
 
 from govern.meetings.actions import invitations
-from govern.meetings.actions.agenda import follow_missed
+from govern.meetings.actions.agenda import follow_missed, hide_item_from_tasks
 from govern.meetings.actions.attendance import follow_appointments, warn_of_quorum
 from govern.meetings.actions.minutes import forget_mistake
 from govern.meetings.queries.meetings import check_unheld
@@ -16,7 +16,7 @@ from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import enclosures
 from govern.tasks.signals import given_by_mistake, missed_goals_changed
-from govern.voting.votes.signals import before_opening
+from govern.voting.votes.signals import before_opening, closed_to_others
 
 
 def register(app: Flask) -> None:
@@ -30,6 +30,7 @@ def register(app: Flask) -> None:
     )
     holders.fill(app, {"agenda_item": PAPERS})
     before_opening.connect(app, check_unheld)
+    closed_to_others.connect(app, hide_item_from_tasks)
     given_by_mistake.connect(app, forget_mistake)
     missed_goals_changed.connect(app, follow_missed)
     checks.connect(app, check_minutes)

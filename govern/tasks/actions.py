@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from datetime import date
-from typing import Any
+from typing import Any, Unpack
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -14,8 +14,8 @@ from govern.people.bodies.queries import list_seats
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, in_cluster_language, today_here
 from govern.tasks import mails, queries, signals
-from govern.tasks.models import Goal, Task, TaskEvent
-from govern.tasks.queries import find_goal, get_goal
+from govern.tasks.models import Goal, Task, TaskDraft, TaskEvent
+from govern.tasks.queries import find_goal, get_goal, tasks_of
 from govern.tasks.rules import (
     TO_DO,
     TRANSITIONS,
@@ -51,46 +51,35 @@ PAST = {
 }
 
 
-def assign_task(  # noqa: PLR0913 - the fields of a task
+def assign_task(
     actor: Actor,
     *,
-    title: str,
-    due_on: date,
-    member_id: int | None = None,
-    body_id: int | None = None,
-    department_id: int | None = None,
-    detail: str = "",
     source_kind: str = "",
     source_id: int | None = None,
     source_label: str = "",
+    **draft: Unpack[TaskDraft],
 ) -> Task:
-    """A task for a member, a body or a department (none: the secretariat), due at the end of ``due_on``.
+    """Give a task, and tell the people who answer for its owner; raise RuleBrokenError without a title.
 
-    ``source_kind`` and ``source_id`` name where it was decided, ``source_label`` says it in words.
-    The people who answer for its owner are told by mail. RuleBrokenError without a title. Who may assign is decided by
-    the caller (secretariat, or a rule of another area).
+    ``source_kind`` and ``source_id`` name where it was decided, ``source_label`` says it in words. Who may assign is
+    decided by the caller (secretariat, or a rule of another package).
     """
-    check_title(title)
-    task = Task(
-        title=in_cluster_language(title).strip(),
-        detail=in_cluster_language(detail).strip(),
-        member_id=member_id,
-        body_id=body_id,
-        department_id=department_id,
-        due_on=due_on,
-        reminded_on=told_with(due_on, today_here()),
-        source_kind=source_kind,
-        source_id=source_id,
-        source_label=in_cluster_language(source_label),
-        given_by=giver_of(actor),
-        created_at=clock.now(),
-    )
+    check_title(draft["title"])
+    task = Task(**draft, source_kind=source_kind, source_id=source_id, given_by=giver_of(actor), created_at=clock.now())
+    task.title, task.detail = (in_cluster_language(text).strip() for text in (task.title, task.detail or ""))
+    task.source_label, task.reminded_on = in_cluster_language(source_label), told_with(task.due_on, today_here())
     db.session.add(task)
     db.session.flush()
     mails.assigned(actor, task, add_history(actor, task, "assigned"))
-    after = _told(task) | {"source": [source_kind, source_id]}
-    record(actor, "task.assigned", "task", task.id, after=after)
+    record(actor, "task.assigned", "task", task.id, after=_told(task) | {"source": [source_kind, source_id]})
     return task
+
+
+def relabel_tasks(source_kind: str, source_id: int, label: str) -> None:
+    """Give other words to where these tasks came from."""
+    for task, _owner in tasks_of(source_kind, source_id):
+        task.source_label = label
+    db.session.flush()
 
 
 def accept(actor: Actor, task: Task) -> None:
@@ -302,12 +291,11 @@ def comment(actor: Actor, task: Task, text: str) -> None:
 # --- Goals: set with a measure and a judge, judged, and closed when they were missed.
 
 
-def set_goal(  # noqa: PLR0913 - the fields of a goal
-    actor: Actor, *, title: str, measure: str, due_on: date, owner: Owner, judge: Owner, detail: str = ""
-) -> Task:
+def set_goal(actor: Actor, *, measure: str, owner: Owner, judge: Owner, **draft: Unpack[TaskDraft]) -> Task:
     """A task whose result somebody else judges by ``measure``; RuleBrokenError where one of these is missing."""
     check_goal(measure, owner, judge)
-    task = assign_task(actor, title=title, due_on=due_on, detail=detail, **owner._asdict())
+    draft["member_id"], draft["body_id"], draft["department_id"] = owner
+    task = assign_task(actor, **draft)
     keys: dict[str, Any] = {f"judge_{name}": key for name, key in judge._asdict().items()}
     goal = Goal(task_id=task.id, measure=measure.strip(), **keys)
     db.session.add(goal)

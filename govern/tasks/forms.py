@@ -2,17 +2,18 @@
 
 from collections.abc import Sequence
 from datetime import date
-from typing import Any
+from typing import cast
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from werkzeug.datastructures import MultiDict
-from wtforms import BooleanField, SelectField, StringField, TextAreaField
+from wtforms import BooleanField, Field, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
 from govern.kernel.actor import Actor
 from govern.services.cluster.forms import DayToCome
+from govern.tasks.models import TaskDraft
 from govern.tasks.queries import Show, TaskFilter
 from govern.tasks.rules import SECRETARIAT, Owner, answers_for
 from govern.web.forms import EditForm
@@ -81,7 +82,7 @@ class ReassignForm(OwnerForm):
 
 
 class TaskForm(OwnerForm, EditForm):
-    """A new task."""
+    """A new task, on a page of its own or under an item of the minutes."""
 
     title = StringField(
         _l("What has to be done"), validators=[InputRequired(_l("Say what has to be done.")), Length(max=LONGEST_TITLE)]
@@ -89,13 +90,16 @@ class TaskForm(OwnerForm, EditForm):
     detail = TextAreaField(_l("Details"), validators=[Length(max=LONGEST)])
 
     @property
-    def given(self) -> dict[str, Any]:
-        """What ``actions.assign_task`` is told."""
-        return {
-            "title": self.title.data,
-            "detail": self.detail.data or "",
-            "due_on": self.due_on.data,
-        } | self.chosen._asdict()
+    def draft(self) -> TaskDraft:
+        """What was typed: each field fills the column of its name."""
+        typed = {name: self[name].data for name in TaskDraft.__annotations__ if name in self}
+        return cast("TaskDraft", typed | self.chosen._asdict())
+
+    @property
+    def further_fields(self) -> list[Field]:
+        """The fields of the draft that pages give no place of their own."""
+        placed = {"title", "detail", "due_on"}
+        return [self[name] for name in TaskDraft.__annotations__ if name in self and name not in placed]
 
 
 class GoalForm(TaskForm):
@@ -114,18 +118,6 @@ class GoalForm(TaskForm):
         named = [SelectChoice(str(key), name) for key, name in owners]
         self.owner.choices = [SelectChoice("", _l("Choose the owner")), *named]
         self.judge.choices = [SelectChoice("", _l("Choose the judge")), SelectChoice("0", _l("Secretariat")), *named]
-
-    @property
-    def given(self) -> dict[str, Any]:
-        """What ``actions.set_goal`` is told."""
-        return {
-            "title": self.title.data,
-            "detail": self.detail.data or "",
-            "due_on": self.due_on.data,
-            "measure": self.measure.data or "",
-            "owner": self.chosen,
-            "judge": owner_named(self.judge.data),
-        }
 
 
 def task_filter(args: "MultiDict[str, str]", actor: Actor) -> TaskFilter:

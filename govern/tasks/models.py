@@ -1,6 +1,7 @@
 """Tasks owned by member organisations or the secretariat, with their history."""
 
 from datetime import date, datetime
+from typing import NotRequired, TypedDict
 
 from sqlalchemy import ForeignKey, Index
 from sqlalchemy.orm import Mapped, mapped_column
@@ -41,6 +42,17 @@ class Task(Model):
     source_id: Mapped[int | None]
     source_label: Mapped[str] = mapped_column(default="")
     created_at: Mapped[datetime] = mapped_column(Instant)
+
+
+class TaskDraft(TypedDict):
+    """The columns of a task that whoever gives it fills in, in the minutes or anywhere else."""
+
+    title: str
+    due_on: date
+    detail: NotRequired[str]
+    member_id: NotRequired[int | None]
+    body_id: NotRequired[int | None]
+    department_id: NotRequired[int | None]
 
 
 @certified()

@@ -27,12 +27,13 @@ from govern.tasks.forms import (
     ReassignForm,
     TaskForm,
     key_of,
+    owner_named,
     task_filter,
 )
 from govern.tasks.models import Goal, Task
 from govern.tasks.rules import TaskAction, TaskState
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, date_value, flash_message, prefilled
+from govern.web.forms import accepted, attempt, date_value, flash_message, prefilled, text_value
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE, cut
 from govern.web.sheets import Cell
@@ -94,7 +95,7 @@ def _state(task: Task, today: date) -> str:
 def new() -> Response | Redirect:
     """Assign a task that comes from no meeting; an address may name its ``title``."""
     form = _with_owners(prefilled(TaskForm, title=request.args.get("title")))
-    if form.validate_on_submit() and (task := attempt(form, lambda: assign_task(actor(), **form.given))):
+    if form.validate_on_submit() and (task := attempt(form, lambda: assign_task(actor(), **form.draft))):
         flash_message(_("The task is assigned."))
         return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new.html", form=form)
@@ -117,7 +118,12 @@ def goals() -> Response:
 def new_goal() -> Response | Redirect:
     """Set a goal."""
     form = _with_owners(GoalForm())
-    if form.validate_on_submit() and (task := attempt(form, lambda: set_goal(actor(), **form.given))):
+
+    def act() -> Task:
+        judge = owner_named(form.judge.data)
+        return set_goal(actor(), measure=text_value(form.measure), owner=form.chosen, judge=judge, **form.draft)
+
+    if form.validate_on_submit() and (task := attempt(form, act)):
         flash_message(_("The goal is set. Its owner is asked to accept it."))
         return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new_goal.html", form=form)

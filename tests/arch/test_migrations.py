@@ -19,7 +19,14 @@ from govern.finance.dues.models import Relief
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.kernel import clock
 from govern.services.audit.queries.verification import check_triggers
+from govern.voting.proxies.actions import cast_by_proxy
+from govern.voting.proxies.queries import get_proxy
+from govern.voting.votes.actions.casting import cast_ballot
+from govern.voting.votes.models import Ballot
+from govern.voting.votes.queries.checks import check_commitments
 from tests import factories
+from tests.support import votes
+from tests.voting import test_proxies
 
 ROOT = Path(__file__).resolve().parents[2]
 MERGED = "tests/arch/merged_migrations.txt"
@@ -229,3 +236,26 @@ def test_whoever_wanted_no_reminders_gets_none_of_any_kind():
     migrate(upgrade)
     found = db.session.execute(text("SELECT user_id, kind FROM mail_opt_out ORDER BY 1, 2")).all()
     assert found == [(2, "tasks"), (2, "votes")]
+
+
+@pytest.mark.usefixtures("at_d")
+def test_ballots_under_a_proxy_and_raised_hands_lose_their_negative_person_and_get_it_back(empty):
+    migrate(upgrade)
+    house = votes.found(members=("M01", "M02", "M13"), weights=False)
+    vote = test_proxies.opened(house)
+    proxy = test_proxies.accepted(house, vote, "M01", "M02").id
+    cast_by_proxy(house.delegate("M02"), vote.id, get_proxy(proxy), votes.YES)
+    for code in ("M02", "M13"):
+        cast_ballot(house.delegate(code), vote, votes.NO)
+    _first, own, hand = db.session.scalars(db.select(Ballot).order_by(Ballot.elector_id))
+    hand.user_id, person, raised = None, own.user_id, hand.elector_id
+    db.session.commit()
+    db.session.remove()
+    migrate(downgrade, revision="0067")
+    stored = db.session.scalars(text("SELECT user_id FROM ballot ORDER BY elector_id")).all()
+    assert stored == [-proxy, person, -1_000_000_000 - raised]
+    db.session.remove()
+    migrate(upgrade)
+    stored = db.session.execute(text("SELECT user_id, proxy_id FROM ballot ORDER BY elector_id")).all()
+    assert stored == [(None, proxy), (person, None), (None, None)]
+    assert not check_commitments().faults

@@ -211,8 +211,9 @@ def test_the_month_in_a_title_moves_on_whatever_language_the_secretary_reads(hou
         assert 'value="Direção de janeiro de 2027"' in sign_in("petra").get(f"/meetings/new?after={key}").text
 
 
+@pytest.mark.parametrize("title", ["Rooms for the secretariat", "Our future home"])
 @pytest.mark.parametrize("withdrawn", [False, True])
-def test_papers_and_vote_go_along_although_the_title_is_worded_anew(house, sign_in, withdrawn):
+def test_papers_and_vote_go_along_although_the_title_is_worded_anew(house, sign_in, withdrawn, title):
     meeting, vote = plan(house), vote_on(house, opened=False)
     item = list_items(meeting.id)[0]
     add_papers(house["staff"], find_place("agenda_item", item.id), [Upload("Offers.txt", b"A and B")])
@@ -225,11 +226,23 @@ def test_papers_and_vote_go_along_although_the_title_is_worded_anew(house, sign_
     form = next(
         form for form in html.fromstring(staff.get(f"/meetings/new?after={key}").text).forms if form.xpath(AGENDA)
     )
-    form.fields["agenda"] = form.fields["agenda"].replace("Room for the", "Rooms for the")
+    form.fields["agenda"] = form.fields["agenda"].replace("Room for the secretariat", title)
     staff.post("/meetings/new", data=dict(form.form_values()))
     again = list_items(key + 1)[0]
-    assert (again.title, again.vote_id) == ("Rooms for the secretariat", voted)
+    assert (again.title, again.vote_id) == (title, voted)
     assert [paper.title for paper in papers_of("agenda_item", again.id)] == ["Offers"]
+
+
+def test_papers_that_stay_behind_are_pointed_out(house, sign_in):
+    meeting = plan(house)
+    key, item = meeting.id, list_items(meeting.id)[0].id
+    add_papers(house["staff"], find_place("agenda_item", item), [Upload("Offers.txt", b"A and B")])
+    cancel_meeting(house["staff"], meeting, reason="Storm")
+    staff = sign_in("petra")
+    form = next(one for one in html.fromstring(staff.get(f"/meetings/new?after={key}").text).forms if one.xpath(AGENDA))
+    planned = staff.post("/meetings/new", data=dict(form.form_values()) | {"agenda": "Our future home - Two offers."})
+    assert html.fromstring(staff.get(planned.location).text).xpath(f"//a[contains(@href, '#item-{item}')]/@href")
+    assert papers_of("agenda_item", list_items(key + 1)[0].id) == []
 
 
 def test_a_meeting_may_end_after_midnight_and_no_afternoon_is_taken_for_one(house, sign_in):

@@ -11,7 +11,9 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings.actions.minutes import approve
+from govern.meetings.actions.agenda import attach_vote
+from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.minutes import approve, assign_task, circulate
 from govern.meetings.queries.attendance import rules_of
 from govern.meetings.queries.meetings import get_meeting, get_meeting_detail, list_items
 from govern.meetings.queries.minutes import content_of
@@ -21,13 +23,14 @@ from govern.overview.queries.packs import ask_pack, read_pack
 from govern.people.interests.actions import declare as declare_interest
 from govern.people.interests.actions import end as end_interest
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
+from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions import adopt_ordinary
 from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote, set_confidential, withdraw_vote
 from govern.voting.votes.actions.motions import draft_motion
-from govern.voting.votes.queries.votes import find_certificate, list_recused
+from govern.voting.votes.queries.votes import find_certificate, get_vote, list_recused
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories as make
-from tests.support.meetings import START, circulated, found, plan, pressed
+from tests.support.meetings import START, circulated, found, minute, plan, pressed
 from tests.support.room import Room, fields
 
 PURPOSE = "Choose between two offers."
@@ -212,3 +215,49 @@ def test_an_item_with_a_conflict_is_not_carried_on_in_words_that_lose_it(app, ho
         refused = staff.post(form.action, data=sent | {"agenda": other})
         assert (refused.status_code, "Room for the secretariat" in refused.text) == (422, True)
         assert staff.post(form.action, data=sent).status_code == 303
+
+
+@pytest.mark.parametrize("closed", ["in the room", "on the page of the vote"])
+def test_a_task_forgets_the_title_of_an_item_that_is_closed_later(app, house, reads, closed):
+    room = Room(app, house)
+    with room.at():
+        item = list_items(room.meeting)[0]
+        motion = draft_motion(house["staff"], title="Offer", text="We take it.", mover="", subjects=[])
+        vote = prepare_vote(house["staff"], motion, rules_of(house.board.id)[0]).id
+        if closed != "in the room":
+            attach_vote(house["staff"], item, vote)
+        given = {"title": "Call back", "due_on": date(2026, 12, 15), "member_id": house.members["M03"]}
+        addresses = (f"/tasks/{assign_task(house['staff'], item, **given).id}", "/tasks/", "/")
+        assert all("Room for the secretariat" in reads("grace", address) for address in addresses)
+    if closed == "in the room":
+        decide(room, **{"b1-confidential": "y"})
+    else:
+        set_confidential(house["staff"], get_vote(vote), confidential=True)
+    with room.at():
+        pages = [reads("grace", address) for address in addresses]
+    assert [("Call back" in page, "Room for the secretariat" in page) for page in pages] == [(True, False)] * 3
+
+
+@pytest.mark.parametrize(("mode", "minuted"), [("hybrid", "Hall 3"), ("online", "")])
+def test_the_way_into_a_call_is_in_the_notice_and_in_no_minutes_however_it_is_worded(app, house, reads, mode, minuted):
+    key, staff = plan(house).id, app.test_client().as_user(house.people["petra"], "staff")
+    form = next(one for one in html.fromstring(staff.get(f"/meetings/{key}/edit").text).forms if "agenda" in one.fields)
+    staff.post(form.action, data=dict(form.form_values()) | {"place": "Hall 3", "dial_in": "say sesame", "mode": mode})
+    call_meeting(house["staff"], get_meeting(key))
+    assert "sesame" in db.session.scalars(db.select(Mail.text).where(Mail.key.startswith("meeting-called"))).first()
+    assert all("sesame" in reads("owen", f"/meetings/{key}{page}") for page in ("", "/calendar.ics"))
+    with clock.frozen_at(START + timedelta(hours=3)):
+        minute(house, get_meeting(key))
+        circulate(house["staff"], get_meeting(key))
+    with clock.frozen_at(START + timedelta(days=12)):
+        approve(house["staff"], get_meeting(key))
+        assert content_of(get_meeting(key))["place"] == minuted
+        pages = [reads("owen", f"/meetings/{key}{page}") for page in ("", "/minutes", "/minutes/print")]
+    log = db.session.execute(db.text("SELECT * FROM audit_entry")).all()
+    assert [("Board meeting" in text, "sesame" in text) for text in (*pages, str(log))] == [(True, False)] * 4
+
+
+def test_a_member_is_recused_from_a_vote_of_the_board_by_its_own_name(app, house):
+    room = Room(app, house)
+    decide(room, **{"b1-recusals": "clinic m01: rents out the room"})
+    assert list_recused(room.vote().id) == {f"S{house.seats['hana_seat']}": "rents out the room"}

@@ -3,6 +3,7 @@
 import re
 from datetime import timedelta
 
+import lxml.html
 import pytest
 
 from govern.extensions import db
@@ -192,6 +193,9 @@ def test_the_check_before_opening_says_how_an_election_is_decided(lite_app, hous
     text = staff(lite_app, house).post(f"/votes/{vote.id}/check", data=closing).text
     assert "Each ballot may have several marks, and those with the most marks win." in text
     assert "2 seats are reserved for college II" in text
+    facts = {term.text_content(): term.getnext().text_content() for term in lxml.html.fromstring(text).iter("dt")}
+    assert "Majority" not in facts
+    assert "most marks" in facts["Method"]
     for of_a_motion in ("Majority:", "A tie rejects the motion"):
         assert of_a_motion not in text
 

@@ -22,11 +22,10 @@ from govern.services.audit.actions import seal
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.elections.queries import get_contest, list_named_contents
 from govern.voting.proxies.actions import answer_proxy, cast_by_proxy, grant_proxy, mark_by_proxy, revoke_proxy
-from govern.voting.proxies.models import Proxy
 from govern.voting.secret_ballots.queries import find_own_receipt, list_opened
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.models import Ballot, Elector
+from govern.voting.votes.models import Ballot, Elector, Proxy
 from govern.voting.votes.queries.counting import count_file, turnout_of
 from govern.voting.votes.queries.decisions import get_decision_by_number
 from govern.voting.votes.queries.electors import is_bound, list_carriers

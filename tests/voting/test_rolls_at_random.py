@@ -19,9 +19,8 @@ from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.voting.bylaws.queries import find_newest_profile
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.proxies.actions import answer_proxy, cast_by_proxy, grant_proxy, revoke_proxy
-from govern.voting.proxies.models import Proxy
 from govern.voting.votes.actions.casting import cast_ballot
-from govern.voting.votes.models import Ballot, Elector
+from govern.voting.votes.models import Ballot, Elector, Proxy
 from govern.voting.votes.queries.counting import count_file, result_of, turnout_of
 from govern.voting.votes.rules.ballots import PROXY
 from govern.voting.votes.rules.lifecycle import Choice
@@ -122,7 +121,7 @@ class Play:
             return
         holder = next(actor for each in self.actors.values() for actor in each if actor.user_id == proxy.holder_id)
         if self.tried(self.model.may_carry(code), lambda: cast_by_proxy(holder, self.vote.id, proxy, choice)):
-            self.model.standing[code] = (PROXY, -proxy.id, choice)
+            self.model.standing[code] = (PROXY, f"proxy {proxy.id}", choice)
             self.model.by[code] = proxy.holder_id
 
     def revoke(self, code):
@@ -196,10 +195,11 @@ def test_whatever_the_order(house, recused, cap, final, taken):
             else:
                 play.model.hours += hours
     standing = play.model.standing
-    columns = (Elector.code, Ballot.rank, Ballot.user_id, Ballot.choice)
+    columns = (Elector.code, Ballot.rank, Ballot.user_id, Ballot.proxy_id, Ballot.choice)
     rows = db.session.execute(db.select(*columns).join(Ballot).where(Ballot.vote_id == vote.id)).all()
-    assert {row[0]: tuple(row[1:]) for row in rows} == standing
-    assert len(rows) == len({row.user_id for row in rows})
+    assert {row.code: (row.rank, row.user_id or f"proxy {row.proxy_id}", row.choice) for row in rows} == standing
+    assert len(rows) == len({(row.user_id, row.proxy_id) for row in rows})
+    assert all((row.user_id is None) != (row.proxy_id is None) for row in rows)
     with story.after_closing(vote):
         result, turnout = result_of(vote), turnout_of(vote)
         cast = [choice for _rank, _person, choice in standing.values()]

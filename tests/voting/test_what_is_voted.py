@@ -1,6 +1,7 @@
 """What members vote on is what comes into force, and only a vote replaces what a vote adopted."""
 
 import json
+from dataclasses import replace
 from datetime import date
 from fractions import Fraction
 from io import BytesIO
@@ -14,7 +15,11 @@ from govern.finance.dues.actions.documents import save_draft
 from govern.finance.dues.models import Tariff, TariffDraft
 from govern.finance.dues.queries.payers import document_of
 from govern.kernel import clock
+from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
+from govern.overview.queries.dossier import load_dossier
+from govern.overview.queries.register import states_on
+from govern.overview.rules.__init__ import DecisionState
 from govern.people.accounts.actions.closing import confirm_erasure, request_erasure
 from govern.people.members.actions.applications import complete, propose
 from govern.people.members.models import Application, Member
@@ -22,15 +27,17 @@ from govern.services.attachments.models import Attachment
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.models import PaperVote
 from govern.voting.bylaws.queries import find_profile_in_force, rule_data
-from govern.voting.bylaws.rules.terms import SecondCall, Terms
+from govern.voting.bylaws.rules.terms import ProfileStatus, SecondCall, Terms
 from govern.voting.discussion.actions.amendments import propose_amendment
 from govern.voting.discussion.queries import get_forum
 from govern.voting.secret_ballots.queries import get_box
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import announce_vote, change_profile, withdraw_vote
 from govern.voting.votes.actions.motions import keep_version, revise_motion
-from govern.voting.votes.models import Vote
+from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.decisions import decisions_statement, get_decision_by_number, stands, untouched
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_recused, list_waiting_calls, subjects_of
+from govern.voting.votes.rules.decisions import ActKind
 from tests.support import contests as elections
 from tests.support import secrecy as secrets
 from tests.support import votes as story
@@ -401,3 +408,45 @@ def test_the_copy_of_a_withdrawn_vote_keeps_who_was_recused_by_hand(house, clerk
     )
     clerk.post(f"/votes/{key}/open", data=dict(form.form_values()))
     assert list_recused(key) == {"M01": "supplier"}
+
+
+def state_in_register(number, day):
+    """Return the state of a decision on which its line, its page and the filter of the register agree."""
+    decision, reader = (
+        get_decision_by_number(number),
+        replace(SYSTEM, capacity=Capacity.STAFF, roles={Role.SECRETARIAT}),
+    )
+    state = states_on([decision], day)[decision.id][0]
+    assert load_dossier(reader, get_vote_detail(decision.vote_id), day).state is state
+    filters = {DecisionState.IN_FORCE: untouched(day), DecisionState.SUPERSEDED: stands(ActKind.SUPERSEDED, day)}
+    listed = decisions_statement().where(Decision.id == decision.id)
+    assert [found for found, which in filters.items() if db.session.scalar(listed.where(which))] == [state]
+    return state.value
+
+
+@pytest.mark.usefixtures("voted_rule")
+@pytest.mark.parametrize("adoption", ["motion", "paper"])
+def test_a_decision_on_a_rule_is_replaced_from_the_day_of_the_next_version(house, clerk, second, adoption):
+    first, days = newest(Decision).number, (date(2026, 12, 31), date(2027, 1, 1))
+    page = send_rule(clerk, "3/4", adoption).location
+    assert state_in_register(first, LATER) == "effective"
+    if adoption == "motion":
+        adopted(house, newest(Vote))
+        assert state_in_register(newest(Decision).number, LATER) == "effective"
+    else:
+        add_minutes(clerk, newest(PaperVote).id)
+        second.post(f"{page}/confirm")
+    assert [state_in_register(first, day) for day in days] == ["effective", "superseded"]
+    find_profile_in_force("ordinary", LATER).status = ProfileStatus.DROPPED  # as an annulment leaves it
+    assert state_in_register(first, LATER) == "effective"
+
+
+@pytest.mark.parametrize(("year", "in_2027"), [(2027, "superseded"), (2028, "effective")])
+def test_a_decision_on_a_tariff_is_replaced_with_it(house, clerk, tariff_vote, year, in_2027):
+    adopted(house, get_vote(tariff_vote))
+    first = newest(Decision).number
+    clerk.post(f"/votes/tariffs/{save_draft(house.staff, tariff(5000), from_year=year).id}")
+    assert state_in_register(first, LATER) == "effective"
+    adopted(house, newest(Vote))
+    assert [state_in_register(first, day) for day in (date(2027, 6, 1), date(2028, 1, 1))] == [in_2027, "superseded"]
+    assert state_in_register(newest(Decision).number, LATER) == "effective"

@@ -16,7 +16,7 @@ from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.competition import hold_again
 from govern.meetings.models import AgendaItem, Meeting, Proposal
-from govern.meetings.queries.access import guarded_tasks
+from govern.meetings.queries.access import SOURCE, guarded_tasks
 from govern.meetings.queries.agenda import is_about_tasks, is_confidential, list_left, task_lines
 from govern.meetings.queries.attendance import is_embedded
 from govern.meetings.queries.lists import find_prepared_meeting
@@ -33,8 +33,9 @@ from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.actions import carry_papers, forget_place
 from govern.services.attachments.queries import papers_of
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import translated_for
+from govern.services.cluster.queries import in_cluster_language, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
+from govern.tasks.actions import relabel_tasks
 from govern.tasks.models import Task
 from govern.tasks.queries import list_missed
 from govern.voting.votes.actions.lifecycle import follow, set_confidential
@@ -54,6 +55,7 @@ def plan_meeting(  # noqa: PLR0913 - the fields of a meeting
     starts_at: datetime,
     ends_at: datetime,
     place: str = "",
+    dial_in: str = "",
     mode: Mode = Mode.HYBRID,
 ) -> Meeting:
     """A meeting with an empty agenda that nobody has been invited to yet; instants in UTC."""
@@ -62,6 +64,7 @@ def plan_meeting(  # noqa: PLR0913 - the fields of a meeting
         body_id=body.id,
         title=title.strip(),
         place=place.strip(),
+        dial_in=dial_in.strip(),
         mode=mode,
         starts_at=starts_at,
         ends_at=ends_at,
@@ -82,13 +85,14 @@ def change_meeting(  # noqa: PLR0913 - the fields of a meeting
     ends_at: datetime,
     place: str,
     mode: Mode,
+    dial_in: str = "",
 ) -> Meeting:
     """Another title, time or place, until the meeting is called."""
     lock_prepared(meeting)
     check_period(starts_at, ends_at)
     before = _values(meeting)
     meeting.title, meeting.place, meeting.mode = title.strip(), place.strip(), mode
-    meeting.starts_at, meeting.ends_at = starts_at, ends_at
+    meeting.starts_at, meeting.ends_at, meeting.dial_in = starts_at, ends_at, dial_in.strip()
     db.session.flush()
     record(actor, "meeting.changed", "meeting", meeting.id, before=before, after=_values(meeting))
     return meeting
@@ -198,6 +202,20 @@ def join_vote(actor: Actor, item: AgendaItem, *, reopened: bool = False) -> None
         if item.earlier_vote_id is not None:
             follow(vote, item.earlier_vote_id)
     db.session.flush()
+    if is_confidential(item):
+        relabel_tasks(SOURCE, item.id, source_label(item))
+
+
+def hide_item_from_tasks(vote: Vote) -> None:
+    """Take the title of its agenda item out of the tasks given there, when a vote is closed to others."""
+    for item in db.session.scalars(select(AgendaItem).where(AgendaItem.vote_id == vote.id)).all():
+        relabel_tasks(SOURCE, item.id, source_label(item))
+
+
+def source_label(item: AgendaItem) -> str:
+    """Name the item as the owner of a task may know it, who need not belong to the body."""
+    title = in_cluster_language(_("Closed item")) if is_confidential(item) else item.title
+    return f"{get_meeting(item.meeting_id).title}, {item.position}. {title}"
 
 
 def move_item(actor: Actor, item: AgendaItem, *, up: bool) -> None:
@@ -363,19 +381,24 @@ def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, s
     follow_missed(actor)
 
 
-def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> None:
-    """What text cannot carry: votes, papers and readers of what was left, a line in the minutes for each task."""
+def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> list[AgendaItem]:
+    """Bring along what text cannot carry: votes, papers and readers of what was left, and a line for each task.
+
+    Return the items of the last meeting whose papers stay behind, because nothing on the agenda is like them.
+    """
     earlier = list_left(last)
     left = {item.title.casefold(): item for item in earlier}
     items = list_items(meeting.id)
     same = {item.id: left.pop(item.title.casefold(), None) for item in items}
     unknown = set(earlier)
     for item in items:
-        if (was := same[item.id] or _renamed(item.title, left)) is not None:
+        alike = [one for one in earlier if one.purpose and one.purpose == item.purpose]
+        reworded = (left.pop(one.title.casefold()) for one in alike if one.title.casefold() in left)
+        if was := same[item.id] or _renamed(item.title, left) or next(reworded, None):
             if item.kind is ItemKind.DECISION and (last.cancelled_at or was.outcome is Outcome.NOT_REACHED):
                 item.vote_id = was.vote_id if was.vote_id and not _has_ended(was.vote_id) else None
             carry_papers(actor, "agenda_item", was.id, item.id)
-        if was := was or next((one for one in earlier if one.purpose and one.purpose == item.purpose), None):
+        if was := was or next(iter(alike), None):  # an item that was split: both parts keep its readers
             item.confidential |= is_confidential(was)
             item.earlier_vote_id = was.earlier_vote_id if was.vote_id in {None, item.vote_id} else was.vote_id
             join_vote(actor, item)
@@ -384,6 +407,7 @@ def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> None:
             item.minute = "\n\n".join(f"{line}:" for line in task_lines(meeting.body_id))
     _check_recognised([one for one in earlier if one in unknown])
     db.session.flush()
+    return [item for item in left.values() if papers_of("agenda_item", item.id)]
 
 
 def _check_recognised(lost: Sequence[AgendaItem]) -> None:

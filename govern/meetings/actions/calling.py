@@ -78,6 +78,7 @@ def move_meeting(  # noqa: PLR0913 - what can move
     ends_at: datetime,
     place: str,
     mode: Mode,
+    dial_in: str = "",
     short_notice: str = "",
 ) -> None:
     """Another time, place or form of a called meeting: everybody invited is told once, and their calendars follow.
@@ -93,8 +94,9 @@ def move_meeting(  # noqa: PLR0913 - what can move
         raise RuleBrokenError(_("This time has passed. Choose a later one."))
     before, was = _place(meeting), meeting.starts_at
     meeting.starts_at, meeting.ends_at, meeting.place, meeting.mode = starts_at, ends_at, place.strip(), mode
-    if (after := _place(meeting)) == before:
+    if (after := _place(meeting)) == before and dial_in.strip() == meeting.dial_in:
         return
+    meeting.dial_in = dial_in.strip()
     meeting.moves += 1
     if days["now"] != days["was"]:
         meeting.short_notice = _why_short(body.kind, clock.today(zone), days["now"], short_notice)

@@ -142,7 +142,7 @@ def called(meeting: Meeting, body: str, items: Sequence[AgendaItem], people: Ite
                 body=body,
                 title=meeting.title,
                 when=_when(meeting.starts_at),
-                place=meeting.place,
+                place=meeting.shown_place,
             ),
             button=(_("Say whether you are coming"), reply_address(meeting.id, person.user_id)),
             more=_(
@@ -168,7 +168,7 @@ def moved(meeting: Meeting, body: str, people: Iterable[Participant], *, was: da
                 "The meeting of the %(body)s has moved.\n\nNow: %(when)s\n%(place)s\n\nBefore: %(was)s",
                 body=body,
                 when=_when(meeting.starts_at),
-                place=meeting.place,
+                place=meeting.shown_place,
                 was=_when(was),
             ),
             button=(_("Say whether you are coming"), reply_address(meeting.id, person.user_id)),

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
+from typing import Unpack
 
 from sqlalchemy import select
 
@@ -11,7 +12,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
-from govern.meetings.actions.agenda import plan_meeting
+from govern.meetings.actions.agenda import plan_meeting, source_label
 from govern.meetings.actions.attendance import (
     add_attendee,
     count_room,
@@ -24,7 +25,6 @@ from govern.meetings.queries.access import SOURCE
 from govern.meetings.queries.agenda import approval_title, day_of
 from govern.meetings.queries.attendance import list_participants
 from govern.meetings.queries.meetings import (
-    get_item_line,
     get_item_sheet,
     get_meeting,
     get_meeting_detail,
@@ -59,9 +59,9 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here, translated_for
-from govern.tasks import actions
+from govern.tasks import actions as tasks
 from govern.tasks.actions import correct_task, drop
-from govern.tasks.models import Task
+from govern.tasks.models import Task, TaskDraft
 from govern.tasks.queries import get_task, name_of
 from govern.tasks.rules import Owner, owner_of
 
@@ -123,36 +123,15 @@ def _keep_unknown(item: AgendaItem) -> None:
 # --- Attendance, minutes and the tasks that come out of them, until the minutes are approved.
 
 
-def assign_task(
-    actor: Actor, item: AgendaItem, *, title: str, due_on: date, detail: str = "", **owner: int | None
-) -> Task:
-    """A task agreed under an item, due at the end of ``due_on``.
-
-    ``owner``: ``member_id``, ``body_id`` or ``department_id``; without any the secretariat owns it.
-
-    The minutes keep it as agreed, whatever becomes of the task later.
-    """
+def assign_task(actor: Actor, item: AgendaItem, **draft: Unpack[TaskDraft]) -> Task:
+    """Give a task that was agreed under an item; the minutes keep it as agreed, whatever becomes of it later."""
     meeting = _lock(get_meeting(item.meeting_id))
     check_tasks(state_of(meeting, clock.now()), meeting.minutes_state)
-    task = actions.assign_task(
-        actor,
-        title=title,
-        due_on=due_on,
-        detail=detail,
-        source_kind=SOURCE,
-        source_id=item.id,
-        source_label=f"{meeting.title}, {item.position}. {_named(actor, item)}",
-        **owner,
-    )
+    task = tasks.assign_task(actor, source_kind=SOURCE, source_id=item.id, source_label=source_label(item), **draft)
     name = name_of(owner_of(task))
-    db.session.add(ActionItem(item_id=item.id, task_id=task.id, title=task.title, owner=name, due_on=due_on))
+    db.session.add(ActionItem(item_id=item.id, task_id=task.id, title=task.title, owner=name, due_on=task.due_on))
     db.session.flush()
     return task
-
-
-def _named(actor: Actor, item: AgendaItem) -> str:
-    """As the owner of a task may know the item, who need not belong to the body."""
-    return in_cluster_language(_("Closed item")) if get_item_line(actor, item).confidential else item.title
 
 
 def circulate(actor: Actor, meeting: Meeting) -> None:

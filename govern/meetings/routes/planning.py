@@ -94,7 +94,13 @@ def _plan(form: MeetingForm) -> Meeting:
     made = plan_meeting(actor(), get_body_by_id(form.body.data), **_values(form))
     _write(made, form)
     if (last := form.after.data or "").isdecimal():
-        carry_over(actor(), made, get_meeting(int(last)))
+        for item in carry_over(actor(), made, get_meeting(int(last))):
+            flash_message(
+                _("The papers of “%(title)s” stay with the last meeting: no item here is like it.", title=item.title),
+                kind="warn",
+                href=url_for(".show", meeting_id=item.meeting_id, _anchor=f"item-{item.id}"),
+                href_text=_("See the meeting"),
+            )
     return made
 
 
@@ -153,6 +159,7 @@ def _values(form: MeetingForm) -> dict[str, Any]:
         "starts_at": starts_at,
         "ends_at": ends_at,
         "place": form.place.data or "",
+        "dial_in": form.dial_in.data or "",
         "mode": Mode(form.mode.data),
     }
 
@@ -161,7 +168,7 @@ def _kept(meeting: Meeting) -> dict[str, object]:
     zone = clock.zone_of(current_user.cluster.zone)
     starts, ends = meeting.starts_at.astimezone(zone), meeting.ends_at.astimezone(zone)
     kept = {"body": meeting.body_id, "title": meeting.title, "place": meeting.place, "mode": meeting.mode.value}
-    return kept | {"day": starts.date(), "starts": starts.time(), "ends": ends.time()}
+    return kept | {"dial_in": meeting.dial_in, "day": starts.date(), "starts": starts.time(), "ends": ends.time()}
 
 
 def _with_bodies(form: MeetingForm) -> MeetingForm:

@@ -173,10 +173,8 @@ def _save(agenda_item: ItemSheet, forms: ItemForms, *, with_task: bool) -> Respo
     said = _("The minutes of item %(number)s are saved.", number=item.position)
     if minute.minute.name in request.form and minute.validate():
         _store(agenda_item, minute)
-    if with_task and not minute.errors and task.validate() and task.due_on.data:
-        given: dict[str, Any] = {"title": task.title.data or "", "detail": task.detail.data or ""}
-        given["due_on"] = task.due_on.data
-        attempt(task, lambda: minutes.assign_task(actor(), item, **task.chosen._asdict(), **given))
+    if with_task and not minute.errors and task.validate():
+        attempt(task, lambda: minutes.assign_task(actor(), item, **task.draft))
         said = _("The task is assigned.")
     return _written(agenda_item, forms, said)
 

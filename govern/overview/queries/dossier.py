@@ -39,12 +39,11 @@ from govern.voting.votes.queries.ballots import (
     list_salted_contents,
 )
 from govern.voting.votes.queries.counting import Corrected, corrected_of, count_bytes, count_file, with_corrections
-from govern.voting.votes.queries.decisions import ActLine, DossierContents, acts_of, read_dossier_contents
+from govern.voting.votes.queries.decisions import ActLine, DossierContents, acts_of, read_dossier_contents, statuses_of
 from govern.voting.votes.queries.electors import Notes, list_notes
 from govern.voting.votes.queries.motions import Step, list_chain
 from govern.voting.votes.queries.votes import VoteDetail, find_certificate, get_vote_detail, select_details, subjects_of
 from govern.voting.votes.rules.access import may_see_roll
-from govern.voting.votes.rules.decisions import standing_act
 from govern.voting.votes.rules.lifecycle import VoteKind
 
 # --- Everything the record knows about one decision.
@@ -120,7 +119,6 @@ def load_dossier(
     papers = read_dossier_contents(actor, sheet, decision, electors=electors if may_see_roll(actor, sheet) else 0)
     reviews, items = lines_of(decision.id), items_of_vote(decision.vote_id, None if official else actor, barred)
     effect, acts = _effect(reviews, len(papers.subjects)), acts_of(decision.id)
-    own = standing_act((line.act for line in acts if line.act.decision_id == decision.id), today)
     found = Dossier(
         sheet=sheet,
         decision=decision,
@@ -133,7 +131,7 @@ def load_dossier(
         state=state_of(
             decision.outcome,
             annulled=papers.annulment is not None,
-            act=own.kind if own else None,
+            act=statuses_of([decision.id], today)[decision.id].kind,
             effect=effect.overall.state,
         ),
         acts=acts,

@@ -27,15 +27,14 @@ from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.access import Barred, barred_for
 from govern.voting.votes.queries.counting import with_corrections
 from govern.voting.votes.queries.decisions import (
-    Mark,
     RegisterFilter,
     acts_of,
     is_annulled,
     list_newest,
-    marks_of,
     numbered_like,
     register_statement,
     stands,
+    statuses_of,
     untouched,
     without_effect,
 )
@@ -93,31 +92,28 @@ def list_register(statement: Select[Any]) -> Sequence[Row[Any]]:
 
 def states_on(decisions: Sequence[Decision], day: date) -> Mapping[int, tuple[DecisionState, Effect]]:
     """The state of each decision on ``day``, and what reviews leave of it."""
-    return _states(decisions, marks_of([decision.id for decision in decisions], day))
-
-
-def newest(
-    actor: Actor, limit: int, day: date
-) -> tuple[Sequence[Row[Any]], Mapping[int, tuple[DecisionState, Effect]]]:
-    """The newest decisions (Decision, body_name, closed) with their states."""
-    rows, marks = list_newest(actor, limit, day)
-    return rows, _states([row.Decision for row in rows], marks)
-
-
-def _states(decisions: Sequence[Decision], marks: Mapping[int, Mark]) -> Mapping[int, tuple[DecisionState, Effect]]:
-    effects = states_of([decision.id for decision in decisions])
+    keys = [decision.id for decision in decisions]
+    statuses, effects = statuses_of(keys, day), states_of(keys)
     return {
         decision.id: (
             state_of(
                 decision.outcome,
-                annulled=marks[decision.id].annulled,
-                act=act.kind if (act := marks[decision.id].act) else None,
+                annulled=statuses[decision.id].annulled,
+                act=statuses[decision.id].kind,
                 effect=effects[decision.id].overall.state,
             ),
             effects[decision.id],
         )
         for decision in decisions
     }
+
+
+def newest(
+    actor: Actor, limit: int, day: date
+) -> tuple[Sequence[Row[*tuple[Any, ...]]], Mapping[int, tuple[DecisionState, Effect]]]:
+    """The newest decisions (Decision, body_name, closed) with their states."""
+    rows = list_newest(actor, limit)
+    return rows, states_on([row.Decision for row in rows], day)
 
 
 # --- What became of a decision, as an export holds it.

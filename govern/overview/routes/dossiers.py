@@ -94,7 +94,7 @@ def decision(decision: Declared) -> Response:
         today=today,
         notes=decision.notes.told_to(actor()),
         chain=decision.chain,
-        mine=own_vote(mine.elector, mine.choice, mine.cast_by) if mine else None,
+        mine=own_vote(mine.elector, mine.choice, mine.ballot) if mine else None,
         counted=url_for("votes.count", vote_id=decision.sheet.vote.id),
         corrected=decision.corrected if may_manage_register(actor()) else None,
         **told,

@@ -227,8 +227,6 @@ def _barred(why: str) -> mails.Letter:
 
 # --- Casting a ballot between options, and giving seats to those who were elected.
 
-_COLUMNS = ("vote_id", "block", "content", "cast_at", "user_id", "rank", "salt", "receipt")
-
 
 def cast_content(actor: Actor, vote_id: int, content: Content, *, mandate: str = "") -> str:
     """Cast or replace the ballot of the member or seat ``actor`` acts for; returns the receipt code.
@@ -260,11 +258,11 @@ def put_content(actor: Actor, vote_id: int, content: Content, slot: BallotSlot) 
     salt, written = token_hex(16), ballots.to_bytes(content)
     committed = commitment_of(vote_id, slot.code, written, salt)
     receipt = lifecycle.receipt(committed)
-    values = (vote_id, slot.block, written.decode(), slot.at, slot.user_id, slot.rank, salt, receipt)
-    if not replace_ballot(OptionBallot, slot, dict(zip(_COLUMNS, values, strict=True))):
+    values = {"vote_id": vote_id, "content": written.decode(), "salt": salt, "receipt": receipt}
+    if not replace_ballot(OptionBallot, slot, values):
         return None
-    action = "marks.cast" if slot.standing is None else "marks.replaced"
-    record(actor, action, "vote", vote_id, after=slot.told(committed))
+    action = "marks.replaced" if slot.replaces else "marks.cast"
+    record(actor, action, "vote", vote_id, after=slot.audit_values(committed))
     return receipt
 
 

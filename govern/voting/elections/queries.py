@@ -56,10 +56,10 @@ from govern.voting.elections.rules import (
     shown_groups,
 )
 from govern.voting.secret_ballots.queries import opened_piles
-from govern.voting.votes.models import Decision, Elector, Motion, OptionBallot, RollBlock, Vote
+from govern.voting.votes.models import Decision, Elector, Motion, OptionBallot, Proxy, RollBlock, Vote
 from govern.voting.votes.queries.ballots import MOST_SHOWN, casting_paper
 from govern.voting.votes.queries.counting import Turnout, turnout_of
-from govern.voting.votes.queries.electors import PROXIES, own
+from govern.voting.votes.queries.electors import own
 from govern.voting.votes.queries.lists import in_state, running_votes
 from govern.voting.votes.rules.ballots import BallotPaper, Content, is_blank, numbers_of, parse
 from govern.voting.votes.rules.lifecycle import VoteState, check_closed, receipt, state_of
@@ -271,9 +271,9 @@ def list_named_contents(
     """The roll by code: elector, content (None where there is none), who carried its proxy; refused before closing."""
     check_closed(state_of(vote, clock.now()))
     statement = (
-        select(Elector, OptionBallot.content, PROXIES.c.holder_name)
+        select(Elector, OptionBallot.content, Proxy.holder_name)
         .outerjoin(OptionBallot, OptionBallot.elector_id == Elector.id)
-        .outerjoin(PROXIES, PROXIES.c.id == -OptionBallot.user_id)
+        .outerjoin(Proxy, Proxy.id == OptionBallot.proxy_id)
         .where(Elector.vote_id == vote.id, Elector.code > after)
         .order_by(Elector.code)
         .limit(limit)

@@ -17,7 +17,6 @@ from govern.voting.bylaws.queries import get_profile, terms_of
 from govern.voting.bylaws.rules.roll import check_resolution, told_later
 from govern.voting.elections.actions import put_content
 from govern.voting.proxies import rules
-from govern.voting.proxies.models import Proxy
 from govern.voting.proxies.queries import (
     find_covered,
     find_elector,
@@ -32,7 +31,7 @@ from govern.voting.secret_ballots.actions import put_sealed
 from govern.voting.secret_ballots.queries import get_box
 from govern.voting.votes.actions import mails
 from govern.voting.votes.actions.casting import BallotSlot, put_ballot, until_stored
-from govern.voting.votes.models import Vote
+from govern.voting.votes.models import Proxy, Vote
 from govern.voting.votes.queries.votes import get_vote_detail, lock_vote
 from govern.voting.votes.rules.ballots import PROXY, Content, check_rank
 from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_open, state_of
@@ -224,10 +223,10 @@ def _check_casting(actor: Actor, vote_id: int, proxy: Proxy, kind: VoteKind, man
     check_confirmed(actor)
     if own.ballot is not None:
         _check_standing(vote, own.ballot.rank)
-    standing = None if own.ballot is None else own.ballot.user_id
+    standing = None if own.ballot is None else own.ballot.rank
     named = check_resolution(elector.code, mandate, own.mandate.number) if own.mandate else ""
-    slot = BallotSlot(elector.id, elector.code, elector.block or 0, -proxy.id, PROXY, standing, now, named, proxy.id)
-    return vote, slot
+    slot = BallotSlot(elector.id, elector.code, elector.block or 0, PROXY, now, proxy_id=proxy.id)
+    return vote, slot._replace(standing_rank=standing, resolution=named)
 
 
 def _check_standing(vote: Vote, rank: int) -> None:

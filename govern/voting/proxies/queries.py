@@ -8,20 +8,17 @@ from typing import Any, NamedTuple
 from sqlalchemy import (
     ColumnElement,
     Date,
-    Integer,
     Row,
     Select,
     String,
     and_,
     cast,
-    column,
     exists,
     func,
     literal,
     null,
     or_,
     select,
-    table,
     union_all,
 )
 from sqlalchemy.orm import aliased
@@ -29,6 +26,7 @@ from sqlalchemy.orm import aliased
 from govern.database import at_this_instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor, Role
+from govern.meetings.models import AgendaItem
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import has_left, valid_on
 from govern.people.members.models import Member
@@ -36,8 +34,7 @@ from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries import terms_of
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.proxies import rules
-from govern.voting.proxies.models import Proxy
-from govern.voting.votes.models import Ballot, BallotMandate, BallotReceipt, Elector, Motion, OptionBallot, Vote
+from govern.voting.votes.models import Ballot, BallotMandate, BallotReceipt, Elector, Motion, OptionBallot, Proxy, Vote
 from govern.voting.votes.queries.ballots import Exported, ballots_of
 from govern.voting.votes.queries.electors import cast_under, is_bound
 from govern.voting.votes.queries.lists import running_votes
@@ -45,8 +42,6 @@ from govern.voting.votes.queries.room import Carrier
 from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.rules.ballots import PROXY
 
-# Agendas belong to an area above this one: read by column, so that no import runs upwards.
-_ITEMS = table("agenda_item", column("vote_id", Integer), column("meeting_id", Integer))
 MOST_SHOWN = 200
 EXPORTED = "proxies.json"
 
@@ -58,7 +53,7 @@ def get_proxy(proxy_id: int) -> Proxy:
 
 def covers(vote_id: Any) -> ColumnElement[bool]:
     """Condition: the proxy holds for this vote, by itself or through its meeting."""
-    on_agenda = exists().where(_ITEMS.c.meeting_id == Proxy.meeting_id, _ITEMS.c.vote_id == vote_id)
+    on_agenda = exists().where(AgendaItem.meeting_id == Proxy.meeting_id, AgendaItem.vote_id == vote_id)
     return or_(Proxy.vote_id == vote_id, on_agenda)
 
 
@@ -123,7 +118,7 @@ def held_by(member_id: int, day: date) -> Select[*tuple[Any, ...]]:
 
 def find_meeting_of(vote_id: int) -> int | None:
     """The meeting on whose agenda the vote stands, or None."""
-    return db.session.scalar(select(_ITEMS.c.meeting_id).where(_ITEMS.c.vote_id == vote_id).limit(1))
+    return db.session.scalar(select(AgendaItem.meeting_id).where(AgendaItem.vote_id == vote_id).limit(1))
 
 
 def list_carried(user_id: int, vote_id: int) -> Sequence[Row[int, str]]:
@@ -178,7 +173,7 @@ class Carried(NamedTuple):
     @property
     def stands(self) -> bool:
         """Whether the ballot was cast under this proxy."""
-        return self.ballot is not None and self.ballot.user_id == -self.proxy.id
+        return self.ballot is not None and self.ballot.proxy_id == self.proxy.id
 
     @property
     def is_own(self) -> bool:
@@ -200,7 +195,7 @@ def list_ballots_carried(actor: Actor, vote: Vote) -> list[Carried]:
         .outerjoin(BallotMandate, BallotMandate.elector_id == Elector.id)
         .where(Elector.entitled.is_(True), Elector.recused.is_(False))
         .where(Proxy.holder_id == actor.user_id, Proxy.accepted_at.is_not(None))
-        .where(or_(holds, cast_ballot.user_id == -Proxy.id))
+        .where(or_(holds, cast_ballot.proxy_id == Proxy.id))
         .order_by(Proxy.accepted_at, Proxy.id)
     )
     rows = db.session.execute(statement, execution_options={"populate_existing": True})
@@ -209,7 +204,7 @@ def list_ballots_carried(actor: Actor, vote: Vote) -> list[Carried]:
 
 def find_given(member_id: int, vote_id: int, meeting_id: int | None) -> Proxy | None:
     """The proxy of a member that stands for this vote, or for any vote of the meeting where one is named; or None."""
-    on_agenda = select(_ITEMS.c.vote_id).where(_ITEMS.c.meeting_id == meeting_id, _ITEMS.c.vote_id.is_not(None))
+    on_agenda = select(AgendaItem.vote_id).where(AgendaItem.meeting_id == meeting_id, AgendaItem.vote_id.is_not(None))
     same = covers(vote_id) if meeting_id is None else or_(covers(vote_id), Proxy.vote_id.in_(on_agenda))
     return db.session.scalar(select(Proxy).where(Proxy.member_id == member_id, alive(), same).limit(1))
 

@@ -16,7 +16,6 @@ from govern.services.cluster.queries import today_here
 from govern.voting.proxies import actions, rules
 from govern.voting.proxies.actions import mark_by_proxy
 from govern.voting.proxies.forms import CarriedForm, ProxyForm
-from govern.voting.proxies.models import Proxy
 from govern.voting.proxies.queries import (
     Carried,
     get_proxy,
@@ -27,6 +26,7 @@ from govern.voting.proxies.queries import (
     list_proxies,
     place_of,
 )
+from govern.voting.votes.models import Proxy
 from govern.voting.votes.queries.ballots import OwnElector
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, terms_of_vote
 from govern.voting.votes.routes import words

@@ -38,8 +38,6 @@ from govern.voting.votes.signals import vote_kinds
 
 # --- Secret votes: who holds the key, sealing a ballot, opening all of them, and what must leave the disk afterwards.
 
-_COLUMNS = ("vote_id", "block", "user_id", "rank", "cast_at", "commitment")
-
 
 @dataclass(frozen=True, slots=True)
 class Locked:
@@ -162,15 +160,14 @@ def put_sealed(actor: Actor, vote: Vote, content: Content, slot: BallotSlot, pub
     written = ballots.padded(paper_of_vote(vote), content)
     sealed = sealing.seal(bytes.fromhex(public_key), written, secrecy.bound(vote_id, slot.code))
     committed = secrecy.commitment_to(sealed)
-    values = dict(zip(_COLUMNS, (vote_id, slot.block, slot.user_id, slot.rank, slot.at, committed), strict=True))
-    if not replace_ballot(BallotReceipt, slot, values):
+    if not replace_ballot(BallotReceipt, slot, {"vote_id": vote_id, "commitment": committed}):
         return None
     ballot = upsert_into(SealedBallot.__table__).values(elector_id=slot.elector_id, vote_id=vote_id, sealed=sealed)
     db.session.execute(
         ballot.on_conflict_do_update(index_elements=["elector_id"], set_={"sealed": ballot.excluded["sealed"]})
     )
-    action = "sealed_ballot.cast" if slot.standing is None else "sealed_ballot.replaced"
-    record(actor, action, "vote", vote_id, after=slot.told(committed))
+    action = "sealed_ballot.replaced" if slot.replaces else "sealed_ballot.cast"
+    record(actor, action, "vote", vote_id, after=slot.audit_values(committed))
     return committed
 
 

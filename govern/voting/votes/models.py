@@ -3,7 +3,7 @@
 from datetime import date, datetime
 
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, false, text, true
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
@@ -239,23 +239,60 @@ class RollBlock(Model):
     electors: Mapped[int]
 
 
-class Ballot(Model):
-    """The one ballot of an elector; changing it replaces it. ``salt`` opens the commitment kept in the audit log.
+@certified()
+class Proxy(Model):
+    """A member's vote put into another person's hands, in writing, for one vote or for the votes of one meeting.
 
-    ``block`` repeats the elector's. Nobody votes for two electors of one vote: ``user_id`` is the
-    person, or minus the key of the proxy it was cast under. ``rank``: of whom it was cast by, see rules.ballots.
+    ``document``: what the paper says and where it lies. It counts once its holder accepts it, until it is revoked.
+    Ballots and certificates name it, so it stands here; govern.voting.proxies writes it.
     """
 
-    __tablename__ = "ballot"
-    __table_args__ = (UniqueConstraint("vote_id", "user_id"), Index("ix_ballot_tally", "vote_id", "block", "choice"))
+    __tablename__ = "proxy"
+    __table_args__ = (
+        CheckConstraint("(vote_id IS NULL) <> (meeting_id IS NULL)", name="scope"),
+        Index("ix_proxy_member", "member_id"),
+        Index("ix_proxy_holder", "holder_id"),
+        Index("ix_proxy_vote", "vote_id"),
+        Index("ix_proxy_meeting", "meeting_id"),
+    )
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
+    holder_id: Mapped[int] = mapped_column(ForeignKey("user.id"))
+    holder_name: Mapped[str]
+    vote_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"))
+    meeting_id: Mapped[int | None]
+    document: Mapped[str]
+    granted_at: Mapped[datetime] = mapped_column(Instant)
+    granted_by: Mapped[str]
+    accepted_at: Mapped[datetime | None] = mapped_column(Instant)
+    declined_at: Mapped[datetime | None] = mapped_column(Instant)
+    revoked_at: Mapped[datetime | None] = mapped_column(Instant)
+
+
+class CastBallot:
+    """What the ballots of all kinds share: one for each elector, and changing it replaces it.
+
+    ``user_id``: who cast it on its own account; nobody does so for two electors of one vote. None under a proxy, and
+    for a hand raised in a meeting. ``block`` repeats the elector's; ``rank``: see rules.ballots.
+    """
 
     elector_id: Mapped[int] = mapped_column(ForeignKey("elector.id"), primary_key=True, autoincrement=False)
     vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"))
     block: Mapped[int]
-    choice: Mapped[Choice] = mapped_column(choice_type(Choice))
     cast_at: Mapped[datetime] = mapped_column(Instant)
-    user_id: Mapped[int]
+    user_id: Mapped[int | None]
+    proxy_id: Mapped[int | None] = mapped_column(ForeignKey("proxy.id"))
     rank: Mapped[int] = mapped_column(default=0, server_default="0")
+
+
+class Ballot(CastBallot, Model):
+    """A named ballot on a motion. ``salt`` opens the commitment kept in the audit log."""
+
+    __tablename__ = "ballot"
+    __table_args__ = (UniqueConstraint("vote_id", "user_id"), Index("ix_ballot_tally", "vote_id", "block", "choice"))
+
+    choice: Mapped[Choice] = mapped_column(choice_type(Choice))
     salt: Mapped[str]
     receipt: Mapped[str]
 
@@ -280,43 +317,26 @@ class Decision(Model):
     declared_at: Mapped[datetime] = mapped_column(Instant)
     declared_by: Mapped[str] = mapped_column(default="")
 
+    acts: Mapped[list["RegisterAct"]] = relationship(foreign_keys="RegisterAct.decision_id", viewonly=True)
 
-class OptionBallot(Model):
-    """The one named ballot of an elector between options; changing it replaces it, as with Ballot.
 
-    ``content``: canonical JSON (rules.ballots); ``block`` repeats the elector's; ``salt`` opens the commitment in the
-    audit log. Nobody votes for two electors of one vote.
-    """
+class OptionBallot(CastBallot, Model):
+    """A named ballot between options. ``content``: canonical JSON (rules.ballots); ``salt`` as of a Ballot."""
 
     __tablename__ = "option_ballot"
     __table_args__ = (UniqueConstraint("vote_id", "user_id"), Index("ix_option_ballot_tally", "vote_id", "block"))
 
-    elector_id: Mapped[int] = mapped_column(ForeignKey("elector.id"), primary_key=True, autoincrement=False)
-    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"))
-    block: Mapped[int]
     content: Mapped[str]
-    cast_at: Mapped[datetime] = mapped_column(Instant)
-    user_id: Mapped[int]
-    rank: Mapped[int] = mapped_column(default=0, server_default="0")
     salt: Mapped[str]
     receipt: Mapped[str]
 
 
-class BallotReceipt(Model):
-    """That an elector took part in a secret vote; how, no row says. ``commitment``: hash of the sealed ballot.
-
-    ``block`` and ``rank`` as of named ballots. Nobody votes for two electors of one vote.
-    """
+class BallotReceipt(CastBallot, Model):
+    """That an elector took part in a secret vote; how, no row says. ``commitment``: hash of the sealed ballot."""
 
     __tablename__ = "ballot_receipt"
     __table_args__ = (UniqueConstraint("vote_id", "user_id"), Index("ix_ballot_receipt_tally", "vote_id", "block"))
 
-    elector_id: Mapped[int] = mapped_column(ForeignKey("elector.id"), primary_key=True, autoincrement=False)
-    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"))
-    block: Mapped[int]
-    user_id: Mapped[int]
-    rank: Mapped[int] = mapped_column(default=0)
-    cast_at: Mapped[datetime] = mapped_column(Instant)
     commitment: Mapped[str]
 
 

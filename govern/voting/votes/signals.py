@@ -30,6 +30,8 @@ announced: Signal[[Vote, bool], None] = Signal()
 """Notice of a vote is given, and whether by mail."""
 reworded: Signal[[Actor, Motion, Rewording], None] = Signal()
 """The text of a motion has a new version."""
+closed_to_others: Signal[[Vote], None] = Signal()
+"""The words of a vote stay with its body from now on."""
 withdrawn: Signal[[Vote], None] = Signal()
 """A vote is withdrawn."""
 before_opening: Signal[[Vote, Opening], None] = Signal()

@@ -41,11 +41,10 @@ from govern.voting.discussion.actions.comments import write_comment
 from govern.voting.discussion.queries import get_forum
 from govern.voting.elections.actions import prepare_contest
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft
-from govern.voting.proxies.models import Proxy
 from govern.voting.votes.actions.lifecycle import announce_vote, open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.actions.register import enter_act
-from govern.voting.votes.models import Decision, Recount, Vote
+from govern.voting.votes.models import Decision, Proxy, Recount, Vote
 from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.lifecycle import VoteKind
 from tests.arch.access_table._secret_votes import secret_votes

@@ -9,7 +9,7 @@ from functools import cache
 from secrets import token_hex
 from typing import Any, NamedTuple
 
-from sqlalchemy import Integer, bindparam, update
+from sqlalchemy import Integer, and_, bindparam, update
 
 from govern.compiled import Compiled, Work
 from govern.database import upsert_into
@@ -32,33 +32,41 @@ from govern.voting.votes.rules.ballots import FIRST, check_final, check_gates, c
 from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_elector, check_open, commitment, state_of
 
 CAST_FOR = "votes.tell_delegate"
-_COLUMNS = ("vote_id", "block", "choice", "cast_at", "user_id", "rank", "salt", "receipt")
+_OF_SLOT = ("block", "cast_at", "user_id", "proxy_id", "rank")
+_COLUMNS = ("vote_id", "choice", "salt", "receipt", *_OF_SLOT)
 _SAID = ("elector_id", "vote_id", "receipt", "text", "written_at")
 
 
 class BallotSlot(NamedTuple):
-    """Where a checked ballot goes: its elector, who casts it at which rank, and the key of the proxy it is cast under.
+    """Where a checked ballot goes: its elector, and who casts it at which rank, as in models.CastBallot.
 
-    ``user_id`` as in models.Ballot; ``standing``: that of the ballot it replaces, None where none was cast.
+    ``standing_rank`` and ``standing_user``: those of the ballot that it replaces; no rank where none was cast.
     ``resolution``: the one of the elector's own organ that the ballot names, "" where none is asked.
     """
 
     elector_id: int
     code: str
     block: int
-    user_id: int
     rank: int
-    standing: int | None
-    at: datetime
+    cast_at: datetime
+    user_id: int | None = None
+    proxy_id: int | None = None
+    standing_rank: int | None = None
+    standing_user: int | None = None
     resolution: str = ""
-    proxy: int | None = None
 
-    def told(self, committed: str) -> dict[str, object]:
-        """What the log says of it."""
+    @property
+    def replaces(self) -> bool:
+        return self.standing_rank is not None
+
+    def columns(self) -> dict[str, object]:
+        return {name: getattr(self, name) for name in _OF_SLOT}
+
+    def audit_values(self, committed: str) -> dict[str, object]:
         said: dict[str, object] = {"elector": self.code, "commitment": committed}
         if self.resolution:
             said["resolution"] = self.resolution
-        return said if self.proxy is None else said | {"proxy": self.proxy}
+        return said if self.proxy_id is None else said | {"proxy": self.proxy_id}
 
 
 def until_stored(cast: Callable[[], str | None]) -> str:
@@ -73,11 +81,11 @@ def until_stored(cast: Callable[[], str | None]) -> str:
 
 def replace_ballot(table: type[OptionBallot | BallotReceipt], slot: BallotSlot, values: Mapping[str, object]) -> bool:
     """Put a ballot in the place of the one that was read before; False where another has come between."""
+    values = {**values, **slot.columns()}
     statement = upsert_into(table.__table__).values(elector_id=slot.elector_id, **values)
     new = {name: statement.excluded[name] for name in values}
-    statement = statement.on_conflict_do_update(
-        index_elements=["elector_id"], set_=new, where=table.user_id == slot.standing
-    )
+    same = and_(table.user_id.is_not_distinct_from(slot.standing_user), table.rank == slot.standing_rank)
+    statement = statement.on_conflict_do_update(index_elements=["elector_id"], set_=new, where=same)
     if db.session.scalar(statement.returning(table.elector_id)) is None:
         return False
     _follow(slot)
@@ -89,8 +97,9 @@ def _follow(slot: BallotSlot, work: Work | None = None) -> None:
     if slot.resolution:
         _NAMING.run({"key": slot.elector_id, "given": slot.resolution}, work)
     if slot.rank != FIRST:
-        told = {"elector": slot.elector_id, "user": slot.user_id}
-        enqueue(f"cast-for:{slot.elector_id}:{slot.user_id}", CAST_FOR, told, work=work)
+        told = {"elector": slot.elector_id, "user": slot.user_id, "proxy": slot.proxy_id}
+        caster = slot.user_id or f"proxy-{slot.proxy_id}"
+        enqueue(f"cast-for:{slot.elector_id}:{caster}", CAST_FOR, told, work=work)
 
 
 @cache
@@ -98,7 +107,10 @@ def _replacing(_engine: str) -> Compiled:
     """The ballot, put in the place of the one that was read before."""
     statement = upsert_into(Ballot.__table__)
     new = {name: statement.excluded[name] for name in _COLUMNS}
-    same = Ballot.user_id == bindparam("standing", type_=Integer)
+    same = and_(
+        Ballot.user_id.is_not_distinct_from(bindparam("standing_user", type_=Integer)),
+        Ballot.rank == bindparam("standing_rank", type_=Integer),
+    )
     return Compiled(
         statement.on_conflict_do_update(index_elements=["elector_id"], set_=new, where=same), ("elector_id", *_COLUMNS)
     )
@@ -191,7 +203,8 @@ def check_paper(actor: Actor, paper: Any, now: datetime, mandate: str) -> Ballot
     rank = check_gates(actor, paper, now)
     check_final(paper)
     named = "" if paper.mandate is None else check_resolution(paper.code, mandate, str(paper.mandate))
-    return BallotSlot(paper.elector_id, paper.code, paper.block, actor.user_id, rank, paper.standing_user, now, named)
+    standing = {"standing_rank": paper.standing_rank, "standing_user": paper.standing_user}
+    return BallotSlot(paper.elector_id, paper.code, paper.block, rank, now, actor.user_id, resolution=named, **standing)
 
 
 def put_ballot(  # noqa: PLR0913 - the parts of a ballot
@@ -204,27 +217,14 @@ def put_ballot(  # noqa: PLR0913 - the parts of a ballot
     salt = token_hex(16)
     committed = commitment(vote_id, slot.code, choice, salt)
     receipt = lifecycle.receipt(committed)
-    values = {
-        "elector_id": slot.elector_id,
-        "vote_id": vote_id,
-        "block": slot.block,
-        "choice": choice,
-        "cast_at": slot.at,
-        "user_id": slot.user_id,
-        "rank": slot.rank,
-        "salt": salt,
-        "receipt": receipt,
-        "standing": slot.standing,
-    }
+    values = slot._asdict() | {"vote_id": vote_id, "choice": choice, "salt": salt, "receipt": receipt}
     if not _replacing(db.engine.dialect.name).run(values, work):
         return None
     _follow(slot, work)
-    after = slot.told(committed)
+    after = slot.audit_values(committed)
     if said:
         told = {"elector_id": slot.elector_id, "vote_id": vote_id, "receipt": receipt, "text": said}
-        _saying(db.engine.dialect.name).run(told | {"written_at": slot.at}, work)
+        _saying(db.engine.dialect.name).run(told | {"written_at": slot.cast_at}, work)
         after["reason_hash"] = sha256_hex(said.encode())
-    record(
-        actor, "ballot.cast" if slot.standing is None else "ballot.replaced", "vote", vote_id, after=after, work=work
-    )
+    record(actor, "ballot.replaced" if slot.replaces else "ballot.cast", "vote", vote_id, after=after, work=work)
     return receipt

@@ -233,6 +233,8 @@ def set_confidential(actor: Actor, vote: Vote, *, confidential: bool) -> None:
     if vote.confidential != confidential:
         vote.confidential = confidential
         record(actor, "vote.readers_changed", "vote", vote.id, after={"closed": confidential})
+        if confidential:
+            signals.closed_to_others.send(vote)
     db.session.flush()
 
 

@@ -19,9 +19,8 @@ from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import closing_text, link, queue_mail, zone_text
 from govern.voting.bylaws.queries import get_profile
-from govern.voting.votes.models import Elector, Vote
+from govern.voting.votes.models import Elector, Proxy, Vote
 from govern.voting.votes.queries.access import find_ground, seat_holder
-from govern.voting.votes.queries.electors import name_of_carrier
 from govern.voting.votes.queries.roll import roll_of_prepared
 from govern.voting.votes.queries.votes import get_motion, get_vote
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
@@ -102,8 +101,8 @@ def tell_elector(vote: Vote, member_id: int | None, seat_id: int | None, key: st
 def tell_delegate(arguments: Mapping[str, Any]) -> None:
     """The job behind a ballot that somebody else has cast: tell the member's delegate who it was, never how."""
     elector, caster = db.session.get_one(Elector, arguments["elector"]), arguments["user"]
-    # Below nought: minus the key of the proxy it was cast under.
-    name = get_user(caster).name if caster > 0 else name_of_carrier(-caster)
+    proxy_id = arguments.get("proxy", max(-(caster or 0), 0))  # a job of version 0.1 has it as a negative person
+    name = db.session.get_one(Proxy, proxy_id).holder_name if proxy_id else get_user(caster).name
     posts = list_voting_posts([elector.member_id or 0], [], today_here())
     delegates = [(user, capacity_of(post)) for post, user in posts if post.role is Role.DELEGATE and user.id != caster]
 
@@ -111,7 +110,7 @@ def tell_delegate(arguments: Mapping[str, Any]) -> None:
         said = _("%(name)s has cast the vote of %(member)s.", name=name, member=elector.label)
         return Letter(_("Somebody else has cast your vote"), said, _("See whether you can still change it"))
 
-    tell(get_vote(elector.vote_id), delegates, f"cast-for-{elector.id}-{caster}", write)
+    tell(get_vote(elector.vote_id), delegates, f"cast-for-{elector.id}-{caster or -proxy_id}", write)
 
 
 def _people(electors: Iterable[Any]) -> Sequence[Reader]:

@@ -14,7 +14,13 @@ from govern.voting.bylaws.queries import terms_of
 from govern.voting.votes import signals
 from govern.voting.votes.actions import mails
 from govern.voting.votes.models import Annulment, Decision, RegisterAct
-from govern.voting.votes.queries.decisions import acts_of, get_decision, get_decision_by_number, list_done_by, marks_of
+from govern.voting.votes.queries.decisions import (
+    acts_of,
+    get_decision,
+    get_decision_by_number,
+    list_done_by,
+    statuses_of,
+)
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_appeal_bodies, lock_vote
 from govern.voting.votes.rules.access import check_annulling
 from govern.voting.votes.rules.decisions import BY_DECISION, ActKind, check_act, check_other
@@ -48,7 +54,7 @@ def enter_act(  # noqa: PLR0913 - the fields of an act
         decided_on=clock.local_day(decision.decided_at, zone),
     )
     other = _other(decision, by) if kind in BY_DECISION else None
-    present = marks_of([decision.id], effective_on)[decision.id].act
+    present = statuses_of([decision.id], effective_on)[decision.id].act
     if present is not None and present.kind is kind:
         raise RuleBrokenError(_("The register already contains this entry."))
     act = RegisterAct(

@@ -21,7 +21,6 @@ from govern.voting.votes.queries.votes import get_vote_detail, lock_vote
 from govern.voting.votes.rules.ballots import FIRST, PROXY
 from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind, VoteState, state_of
 from govern.voting.votes.rules.room import (
-    HANDS_FROM,
     LATEST,
     TICK,
     WAY_OUT,
@@ -108,12 +107,8 @@ def _raise_hands(
 
 
 def _slot(voice: Voice, at: datetime) -> BallotSlot:
-    elector, carrier = voice.elector, voice.carrier
-    if carrier is not None:
-        caster, rank, proxy = -carrier.proxy_id, PROXY, carrier.proxy_id
-    else:
-        caster, rank, proxy = -(HANDS_FROM + elector.id), FIRST, None
-    return BallotSlot(elector.id, elector.code, elector.block or 0, caster, rank, None, at, proxy=proxy)
+    elector, proxy_id = voice.elector, voice.carrier.proxy_id if voice.carrier else None
+    return BallotSlot(elector.id, elector.code, elector.block or 0, PROXY if proxy_id else FIRST, at, proxy_id=proxy_id)
 
 
 def _keep_numbers(vote: Vote, voices: Sequence[Voice], numbers: Numbers) -> None:

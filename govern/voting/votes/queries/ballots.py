@@ -19,11 +19,12 @@ from govern.voting.votes.models import (
     BallotReceipt,
     Elector,
     OptionBallot,
+    Proxy,
     RollBlock,
     Vote,
 )
 from govern.voting.votes.queries.access import find_ground
-from govern.voting.votes.queries.electors import PROXIES, Cast, behind_gates, gate_columns, own
+from govern.voting.votes.queries.electors import Cast, behind_gates, gate_columns, own
 from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_closed, state_of
 
 # --- The roll, who took part, and - after closing only - how the votes fell.
@@ -153,13 +154,14 @@ def check_has_closed(vote: Vote) -> None:
 
 def list_electors(vote_id: int, *, after: str = "", limit: int = MOST_SHOWN) -> Sequence[Row[Elector, bool, str]]:
     """The roll by code from behind the code ``after`` on: elector, whether it took part, who carried its proxy."""
-    cast_by = func.coalesce(Ballot.user_id, OptionBallot.user_id, BallotReceipt.user_id)
+    proxy_id = func.coalesce(Ballot.proxy_id, OptionBallot.proxy_id, BallotReceipt.proxy_id)
+    cast_at = func.coalesce(Ballot.cast_at, OptionBallot.cast_at, BallotReceipt.cast_at)
     statement = (
-        select(Elector, cast_by.is_not(None), PROXIES.c.holder_name)
+        select(Elector, cast_at.is_not(None), Proxy.holder_name)
         .outerjoin(Ballot, Ballot.elector_id == Elector.id)
         .outerjoin(OptionBallot, OptionBallot.elector_id == Elector.id)
         .outerjoin(BallotReceipt, BallotReceipt.elector_id == Elector.id)
-        .outerjoin(PROXIES, PROXIES.c.id == -cast_by)
+        .outerjoin(Proxy, Proxy.id == proxy_id)
         .where(Elector.vote_id == vote_id, Elector.code > after)
         .order_by(Elector.code)
         .limit(limit)
@@ -172,9 +174,7 @@ def list_named_ballots(
 ) -> Sequence[Row[Elector, Choice | None, str]]:
     """The roll by code: elector, answer (None where there is none), who carried its proxy; refused before closing."""
     check_has_closed(vote)
-    statement = (
-        select_choices(vote).add_columns(PROXIES.c.holder_name).outerjoin(PROXIES, PROXIES.c.id == -Ballot.user_id)
-    )
+    statement = select_choices(vote).add_columns(Proxy.holder_name).outerjoin(Proxy, Proxy.id == Ballot.proxy_id)
     return db.session.execute(statement.where(Elector.code > after).limit(limit)).all()
 
 

@@ -1,23 +1,28 @@
 """The register of decisions, with the dossier and the certificate of each."""
 
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import lru_cache
 from json import loads
 from typing import Any
 
 from flask_babel import get_locale
-from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, or_, select
-from sqlalchemy.orm import InstrumentedAttribute, aliased
+from sqlalchemy import ColumnElement, Row, Select, String, and_, cast, exists, or_, select, tuple_
+from sqlalchemy.orm import InstrumentedAttribute, aliased, selectinload
 
 from govern.database import fetch
 from govern.extensions import db
+from govern.finance.dues.handlers import TARIFF
+from govern.finance.dues.models import Tariff, TariffDraft
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import NotFoundError
 from govern.people.bodies.models import Body
+from govern.voting.bylaws.models import RuleDraft, RuleProfile
 from govern.voting.bylaws.rules.sentences import sentences
+from govern.voting.bylaws.rules.terms import ProfileStatus
 from govern.voting.votes import signals
 from govern.voting.votes.models import (
     Annulment,
@@ -32,6 +37,7 @@ from govern.voting.votes.models import (
     SubjectShare,
     Vote,
 )
+from govern.voting.votes.queries.ballots import ballots_of
 from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.electors import list_carriers, own
 from govern.voting.votes.queries.lists import closed_to, visible
@@ -134,49 +140,70 @@ def list_done_by(decision_id: int) -> Sequence[Row[RegisterAct, str]]:
 
 
 @dataclass(frozen=True, slots=True)
-class Mark:
-    """What the register says of a decision on a day beside its reviews."""
+class RegisterStatus:
+    """What the register says of a decision on a day beside its reviews. ``replaced``: see ``is_replaced``."""
 
     annulled: bool
     act: RegisterAct | None
+    replaced: bool
+
+    @property
+    def kind(self) -> ActKind | None:
+        """What stands against the decision, whether somebody entered it or not."""
+        entered = self.act.kind if self.act else None
+        return ActKind.SUPERSEDED if self.replaced and entered is not ActKind.RESCINDED else entered
 
 
-def marks_of(decision_ids: Collection[int], day: date) -> Mapping[int, Mark]:
-    """Annulment and standing act of each of these decisions on ``day``."""
-    statement = select(Decision, Vote.annulled_at, RegisterAct).join(Vote, Vote.id == Decision.vote_id)
-    return _marks(statement.where(Decision.id.in_(decision_ids)), day)
+def statuses_of(decision_ids: Collection[int], day: date) -> dict[int, RegisterStatus]:
+    statement = select(Decision, is_annulled(), is_replaced(day)).join(Vote, Vote.id == Decision.vote_id)
+    statement = statement.where(Decision.id.in_(decision_ids)).options(selectinload(Decision.acts))
+    return {
+        decision.id: RegisterStatus(annulled, standing_act(decision.acts, day), replaced)
+        for decision, annulled, replaced in db.session.execute(statement.execution_options(populate_existing=True))
+    }
 
 
-def list_newest(actor: Actor, limit: int, day: date) -> tuple[Sequence[Row[*tuple[Any, ...]]], Mapping[int, Mark]]:
-    """The newest decisions (Decision, body_name, closed) with what the register says of each on ``day``."""
-    newest = select(Decision.id).order_by(Decision.id.desc()).limit(limit).subquery()
-    columns = (
-        Decision,
-        Vote.annulled_at,
-        RegisterAct,
-        Body.name.label("body_name"),
-        closed_to(actor).label("closed"),
+def list_newest(actor: Actor, limit: int) -> Sequence[Row[Decision, str, bool]]:
+    """Return the newest decisions, each with ``body_name`` and whether it is ``closed`` to the actor."""
+    statement = select(Decision, Body.name.label("body_name"), closed_to(actor).label("closed"))
+    statement = statement.join(Vote, Vote.id == Decision.vote_id).join(Body, Body.id == Vote.body_id)
+    return db.session.execute(statement.order_by(Decision.id.desc()).limit(limit)).all()
+
+
+@lru_cache(maxsize=2)  # its aliases cost more than the answer
+def is_replaced(day: date) -> ColumnElement[bool]:
+    """Return the condition on Decision that another rule or tariff holds on ``day`` in the place of the one it adopted.
+
+    Nobody enters that in the register: it follows from what is in force, also after a vote on paper or an annulment.
+    """
+    return or_(_rule_replaced(day), _tariff_replaced(day))
+
+
+def _rule_replaced(day: date) -> ColumnElement[bool]:
+    own, later = aliased(RuleProfile), aliased(RuleProfile)
+    return exists().where(
+        RuleDraft.number == Decision.number,
+        own.id == RuleDraft.profile_id,
+        later.code == own.code,
+        later.status == ProfileStatus.ADOPTED,
+        later.in_force_from <= day,
+        tuple_(later.in_force_from, later.version) > tuple_(own.in_force_from, own.version),
     )
-    statement = select(*columns).join(Vote, Vote.id == Decision.vote_id).join(Body, Body.id == Vote.body_id)
-    rows = db.session.execute(_with_acts(statement.where(Decision.id.in_(select(newest.c.id))))).all()
-    return list({row.Decision.id: row for row in rows}.values()), _marks_in(rows, day)
 
 
-def _with_acts(statement: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...]]:
-    joined = statement.outerjoin(RegisterAct, RegisterAct.decision_id == Decision.id)
-    return joined.order_by(Decision.id.desc(), RegisterAct.id)
-
-
-def _marks(statement: Select[*tuple[Any, ...]], day: date) -> Mapping[int, Mark]:
-    return _marks_in(db.session.execute(_with_acts(statement)).all(), day)
-
-
-def _marks_in(rows: Sequence[Row[*tuple[Any, ...]]], day: date) -> Mapping[int, Mark]:
-    annulled = {row.Decision.id: row.annulled_at is not None for row in rows}
-    acts: dict[int, list[RegisterAct]] = {}
-    for row in rows:
-        acts.setdefault(row.Decision.id, []).extend([row.RegisterAct] if row.RegisterAct is not None else [])
-    return {key: Mark(annulled[key], standing_act(acts[key], day)) for key in annulled}
+def _tariff_replaced(day: date) -> ColumnElement[bool]:
+    """A decision that settled more than a tariff stays in force for the rest."""
+    vote, subject, other = aliased(Vote), aliased(Subject), aliased(Subject)
+    return exists().where(
+        vote.id == Decision.vote_id,
+        Decision.outcome == "adopted",
+        subject.motion_id == vote.motion_id,
+        subject.kind == TARIFF,
+        subject.code == cast(TariffDraft.id, String),
+        ~exists().where(other.motion_id == vote.motion_id, other.id != subject.id),
+        Tariff.adopted_by != Decision.number,
+        or_(Tariff.from_year == TariffDraft.from_year, Tariff.from_year.between(TariffDraft.from_year, day.year)),
+    )
 
 
 def stands(kind: ActKind, day: date) -> ColumnElement[bool]:
@@ -216,13 +243,14 @@ _ACT_AND_END = aliased(RegisterAct), aliased(RegisterAct)
 
 def _standing(kind: ActKind, day: date) -> ColumnElement[bool]:
     act, end = _ACT_AND_END
-    return exists().where(
+    entered = exists().where(
         act.decision_id == Decision.id,
         act.kind == kind,
         act.effective_on <= day,
         or_(act.ends_on.is_(None), act.ends_on >= day),
         ~exists().where(end.ends_id == act.id, end.effective_on <= day),
     )
+    return or_(entered, is_replaced(day)) if kind is ActKind.SUPERSEDED else entered
 
 
 @dataclass(frozen=True, slots=True)
@@ -275,16 +303,22 @@ def readable_votes(actor: Actor) -> Select[int]:
 
 @dataclass(frozen=True, slots=True)
 class RollEntry:
-    """An elector with what the record says of its ballot: choice, content, or the commitment of a secret one.
-
-    ``cast_by``: who cast it, minus the key of the proxy where it was cast under one; None where there is none.
-    """
+    """An elector with what the record says of its ballot: choice, content, or the commitment of a secret one."""
 
     elector: Elector
-    choice: Choice | None = None
-    content: Content | None = None
-    commitment: str = ""
-    cast_by: int | None = None
+    ballot: Ballot | OptionBallot | BallotReceipt | None
+
+    @property
+    def choice(self) -> Choice | None:
+        return self.ballot.choice if isinstance(self.ballot, Ballot) else None
+
+    @property
+    def content(self) -> Content | None:
+        return loads(self.ballot.content) if isinstance(self.ballot, OptionBallot) else None
+
+    @property
+    def commitment(self) -> str:
+        return self.ballot.commitment if isinstance(self.ballot, BallotReceipt) else ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -305,26 +339,18 @@ class DossierContents:
 
 def read_dossier_contents(actor: Actor, sheet: VoteDetail, decision: Decision, *, electors: int) -> DossierContents:
     """The papers of a declared decision with at most ``electors`` lines of its roll, and the actor's own."""
-    cast_by = func.coalesce(Ballot.user_id, OptionBallot.user_id, BallotReceipt.user_id).label("cast_by")
-    entries = select(Elector, Ballot.choice, OptionBallot.content, BallotReceipt.commitment, cast_by)
-    for table in (Ballot, OptionBallot, BallotReceipt):
-        entries = entries.outerjoin(table, table.elector_id == Elector.id)
+    table = ballots_of(sheet.vote)
+    entries: Select[Elector, Any] = select(Elector, table).outerjoin(table, table.elector_id == Elector.id)
     entries = entries.where(Elector.vote_id == sheet.vote.id).order_by(Elector.code)
-    roll = [_entry(row) for row in db.session.execute(entries.limit(electors + 1))]
+    roll = [RollEntry(*row) for row in db.session.execute(entries.limit(electors + 1))]
     return DossierContents(
         motion_id=sheet.motion.id,
         subjects=list_subject_lines(sheet.motion.id),
         versions=list_versions_of(sheet.motion),
-        own=next(map(_entry, db.session.execute(entries.where(own(actor)))), None),
+        own=next((RollEntry(*row) for row in db.session.execute(entries.where(own(actor)))), None),
         roll=roll[:electors],
         more=len(roll) > electors,
         annulment=db.session.scalar(select(Annulment).filter_by(decision_id=decision.id)),
-    )
-
-
-def _entry(row: Any) -> RollEntry:
-    return RollEntry(
-        row.Elector, row.choice, loads(row.content) if row.content else None, row.commitment or "", row.cast_by
     )
 
 

@@ -8,19 +8,15 @@ from typing import Any, NamedTuple
 from sqlalchemy import (
     ColumnElement,
     FromClause,
-    Integer,
     Row,
     Select,
-    String,
     Subquery,
     and_,
-    column,
     exists,
     false,
     func,
     or_,
     select,
-    table,
     union_all,
 )
 
@@ -31,7 +27,17 @@ from govern.people.bodies.models import Seat
 from govern.people.interests.models import InterestConfirmation, InterestDuty
 from govern.services.audit.queries import Filters, list_entries, run
 from govern.voting.bylaws.rules.roll import ElectorKind
-from govern.voting.votes.models import Ballot, BallotReceipt, Conflict, Decision, Elector, OptionBallot, Vote, VoteCall
+from govern.voting.votes.models import (
+    Ballot,
+    BallotReceipt,
+    Conflict,
+    Decision,
+    Elector,
+    OptionBallot,
+    Proxy,
+    Vote,
+    VoteCall,
+)
 from govern.voting.votes.rules.access import reads_grounds
 
 # --- Which line of a roll an actor votes for, who votes for none, and whether a ballot was cast for one.
@@ -119,10 +125,6 @@ def behind_gates(statement: Select[*tuple[Any, ...]], user_id: Any) -> Select[*t
 
 
 # --- What is said beside a vote: who was recused and why, whose ballot was cast by proxy, why it was withdrawn.
-#
-# A ballot names the proxy it was cast under (models.Ballot); proxies belong to an area above and are read by column.
-
-PROXIES = table("proxy", column("id", Integer), column("holder_name", String))
 
 
 class Notes(NamedTuple):
@@ -151,8 +153,8 @@ def cast_under(*vote_ids: Any) -> Subquery:
     ``vote_ids``: keys, or the column of a statement around it.
     """
     parts = (
-        select(cast_ballot.elector_id, (-cast_ballot.user_id).label("proxy_id"))
-        .where(cast_ballot.vote_id.in_(vote_ids), cast_ballot.user_id < 0)
+        select(cast_ballot.elector_id, cast_ballot.proxy_id)
+        .where(cast_ballot.vote_id.in_(vote_ids), cast_ballot.proxy_id.is_not(None))
         .correlate(Vote)
         for cast_ballot in (Ballot, OptionBallot, BallotReceipt)
     )
@@ -163,17 +165,12 @@ def list_carriers(vote_id: int) -> Sequence[Row[str, str, str]]:
     """(code, name, holder) of every ballot that was cast by proxy, by code."""
     under = cast_under(vote_id)
     statement = (
-        select(Elector.code, Elector.label, PROXIES.c.holder_name)
+        select(Elector.code, Elector.label, Proxy.holder_name)
         .join(under, under.c.elector_id == Elector.id)
-        .join(PROXIES, PROXIES.c.id == under.c.proxy_id)
+        .join(Proxy, Proxy.id == under.c.proxy_id)
         .order_by(Elector.code)
     )
     return db.session.execute(statement).all()
-
-
-def name_of_carrier(proxy_id: int) -> str:
-    """Who holds the proxy that a ballot was cast under."""
-    return str(db.session.scalars(select(PROXIES.c.holder_name).where(PROXIES.c.id == proxy_id)).one())
 
 
 def list_notes(vote_ids: Collection[int]) -> dict[int, Notes]:
@@ -181,9 +178,9 @@ def list_notes(vote_ids: Collection[int]) -> dict[int, Notes]:
     recused = select(Elector.vote_id, Elector.label, Elector.recusal_ground).where(Elector.recused.is_(True))
     under = cast_under(*vote_ids)
     proxied = (
-        select(Elector.vote_id, Elector.label, PROXIES.c.holder_name)
+        select(Elector.vote_id, Elector.label, Proxy.holder_name)
         .join(under, under.c.elector_id == Elector.id)
-        .join(PROXIES, PROXIES.c.id == under.c.proxy_id)
+        .join(Proxy, Proxy.id == under.c.proxy_id)
     )
     earlier = select(VoteCall.vote_id, Decision.number).join(Decision, Decision.vote_id == VoteCall.earlier_id)
     further = select(VoteCall.earlier_id, Vote.id).join(Vote, Vote.id == VoteCall.vote_id)

@@ -235,7 +235,7 @@ def plan_opening(vote: Vote, *, closes_at: datetime, recusals: Mapping[str, str]
     roll_rules.check_method(terms, asks_motion=vote.kind is VoteKind.MOTION)
     earlier = find_earlier_call(motion, profile.code, before=vote.id)
     roll = roll_of_prepared(vote, profile, day)
-    roll = recuse(roll, settled(list_proposals(vote, roll, day), by_code(roll, recusals)))
+    roll = recuse(roll, settled(list_proposals(vote, roll, day), by_code(roll, recusals, _seated_members(roll))))
     kind = signals.vote_kinds.find(vote.kind)
     if kind and parse_rule(loads(profile.rule)).weight_cap is not None:
         raise RuleBrokenError(_("This rule is for motions only. Choose a rule for elections."))
@@ -256,6 +256,11 @@ def plan_opening(vote: Vote, *, closes_at: datetime, recusals: Mapping[str, str]
         check_proposal(motion, profile, day)
     signals.before_opening.send(vote, planned)
     return planned
+
+
+def _seated_members(roll: Sequence[RollLine]) -> dict[int, str]:
+    keys = {line.member_id for line in roll if line.seat_id and line.member_id}
+    return dict(db.session.execute(select(Member.id, Member.name).where(Member.id.in_(keys))).all()) if keys else {}
 
 
 def roll_of_prepared(vote: Vote, profile: RuleProfile, day: date) -> list[RollLine]:

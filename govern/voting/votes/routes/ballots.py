@@ -527,17 +527,13 @@ def _result(vote: VoteDetail, own: OwnElector) -> Response:
         more=len(lines) > MOST_SHOWN,
         may_see_ballots=named,
         statements=list_statements(vote.vote) if named and not own.recused else [],
-        mine=own_vote(own.elector, None if vote.vote.secret else own.ballot and own.ballot.choice, _caster(own)),
+        mine=own_vote(own.elector, None if vote.vote.secret else own.ballot and own.ballot.choice, own.ballot),
         counted=url_for("votes.count", vote_id=vote.vote.id),
         **opened_beside(vote),
         **declared(vote),
         **common(vote),
         **papers(vote, own),
     )
-
-
-def _caster(own: OwnElector) -> int | None:
-    return own.gates.standing_user if own.ballot else None
 
 
 def _own_first(lines: Sequence[Any], own: OwnElector) -> list[Any]:

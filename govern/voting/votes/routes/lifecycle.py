@@ -24,6 +24,7 @@ from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries import bylaw_of, terms_of
 from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.bylaws.rules.sentences import sentences
+from govern.voting.bylaws.rules.terms import HELD
 from govern.voting.votes import signals
 from govern.voting.votes.actions import lifecycle
 from govern.voting.votes.actions import recusals as recusals_actions
@@ -201,7 +202,8 @@ def _shown(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "recused": [line for line in planned.roll if line.recused],
         "without": [line for line in planned.roll if not line.entitled],
         "sentences": sentences(bylaw),
-        "majority": words.majority(bylaw.rule) if bylaw.rule.criteria else bylaw.question[0],
+        "majority": None if kind else words.majority(bylaw.rule),
+        "method": next((each for each in bylaw.question if each in HELD.values()), None),
         "quorum": [words.quorum_words(each) for each in count_motion(planned.rule, electors).quorum],
         "reviewing": reviewing,
         "words": words,

@@ -9,7 +9,7 @@ from flask_babel import gettext as _
 
 from govern.counting.motion import CriterionResult, MotionResult
 from govern.counting.rule import Criterion, Rule
-from govern.voting.votes.models import Elector
+from govern.voting.votes.models import CastBallot, Elector
 from govern.voting.votes.queries.counting import recount
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.routes import bp, words
@@ -47,18 +47,15 @@ def _absent(result: MotionResult, criterion: Criterion, found: CriterionResult) 
     return next((each.entitled - each.took_part for each in alike), None)
 
 
-def own_vote(elector: Elector | None, choice: Choice | None, cast_by: int | None) -> tuple[str, str, str] | None:
-    """(tone, sentence, icon) of what the reader's member or seat did; None for whoever could not vote.
-
-    ``cast_by``: who cast the ballot, also where nobody can read it; None where there is none.
-    """
+def own_vote(elector: Elector | None, choice: Choice | None, ballot: CastBallot | None) -> tuple[str, str, str] | None:
+    """(tone, sentence, icon) of what the reader's member or seat did; None for whoever could not vote."""
     if elector is None or elector.recused or not elector.entitled:
         return None
-    name = "" if cast_by is None or cast_by == actor().user_id else elector.label
+    name = "" if ballot is None or ballot.user_id == actor().user_id else elector.label
     if choice is not None:
         tone, _word, icon = words.VOTED[choice]
         return tone, words.voted(choice, name), icon
-    if cast_by is None:
+    if ballot is None:
         return "mute", str(_("You did not vote")), "minus"
     return "ok", str(_("%(name)s voted", name=name) if name else _("You voted")), "check"
 

@@ -155,13 +155,20 @@ def propose(
     return found
 
 
-def by_code(roll: Sequence[RollLine], by_hand: Mapping[str, str]) -> dict[str, str]:
+def by_code(
+    roll: Sequence[RollLine], by_hand: Mapping[str, str], members: Mapping[int, str] | None = None
+) -> dict[str, str]:
     """``by_hand`` with the code of each elector that was written by its name; an unknown one stays as it is.
 
     Names and grounds may have colons in them: "Board: Lake Hospital: supplier", "M17 supplier: line L3".
+    ``members``: names by key. A member's name stands for every seat with a vote that it fills.
     """
     # In small letters a name stays as long as it is written; case folding makes two letters of one.
-    codes = {line.label.lower(): line.code for line in roll} | {line.code.lower(): line.code for line in roll}
+    codes: dict[str, list[str]] = {}
+    for line in roll:
+        if members and line.entitled and (name := members.get(line.member_id or 0)):
+            codes.setdefault(name.lower(), []).append(line.code)
+    codes |= {line.label.lower(): [line.code] for line in roll} | {line.code.lower(): [line.code] for line in roll}
     found = {}
     for written, ground in by_hand.items():
         whole = f"{written}: {ground}"
@@ -170,7 +177,7 @@ def by_code(roll: Sequence[RollLine], by_hand: Mapping[str, str]) -> dict[str, s
         if longest is None:
             found[written] = ground
         else:
-            found[codes[longest]] = whole[len(longest) + 1 :].strip()
+            found |= dict.fromkeys(codes[longest], whole[len(longest) + 1 :].strip())
     return found
 
 

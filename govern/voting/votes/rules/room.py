@@ -19,8 +19,6 @@ LATEST = timedelta(hours=3)
 """Nobody casts a ballot so long after the opening, even when the chair forgot to close."""
 WAY_OUT = _("To decide today, choose another rule. Or prepare the vote under Voting and give notice there.")
 TICK = timedelta(microseconds=1)
-HANDS_FROM = 1_000_000_000
-"""A hand is no account's ballot: ``Ballot.user_id`` holds minus this and the elector's key, below every proxy's."""
 
 
 @dataclass(frozen=True, slots=True)
