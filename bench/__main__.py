@@ -20,10 +20,10 @@ PARTS: dict[str, tuple[Callable[[int], Iterator[Row]], int, int]] = {
     "ballot": (ballot_rows, 1000, 100),
     "pages": (page_rows, 1000, 30),
     "recount": (recount_rows, 1_000_000, 20_000),
-    "verify": (verify_rows, 300_000, 10_000),
-    "documents": (document_rows, 200, 10),
+    "verify": (verify_rows, 200_000, 10_000),
+    "documents": (document_rows, 100, 10),
     "bank": (bank_rows, 10_000, 1000),
-    "start": (start_rows, 3, 1),
+    "start": (start_rows, 2, 1),
 }
 """What measures, its size, and its size with --quick."""
 
