@@ -168,7 +168,7 @@ class OrderForm(FlaskForm):
     amount = StringField(_l("Amount"), [InputRequired(_l("Type the amount.")), Length(max=40)])
 
 
-class CostForm(FlaskForm):
+class CostForm(EditForm):
     """What a cost was for."""
 
     use = SelectField(_l("Budget line"), [InputRequired(_l("Choose the line."))], validate_choice=False)

@@ -9,7 +9,7 @@ from fractions import Fraction
 from typing import Any, NamedTuple
 
 from sqlalchemy import Date, Row, Select, String, cast, func, literal, null, or_, select
-from sqlalchemy.orm import aliased
+from sqlalchemy.orm import aliased, joinedload
 
 from govern.budgets.models import Booking, Budget, Limit, Notice, Order, Statement, StatementBooking
 from govern.budgets.rules import (
@@ -45,7 +45,7 @@ from govern.services.cluster.queries import get_cluster, get_department_by_id, t
 from govern.voting.votes.models import Decision, Motion, Subject, SubjectShare, Vote
 from govern.voting.votes.queries.decisions import took_effect, untouched
 from govern.voting.votes.queries.roll import Opening
-from govern.voting.votes.queries.votes import drafts_of, subjects_of
+from govern.voting.votes.queries.votes import subjects_of
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 # --- To which year's budget a motion belongs.
@@ -168,18 +168,18 @@ def get_limit(limit_id: int) -> Limit:
 
 def list_limits(year: int) -> list[AgreedLimit]:
     """What holds in ``year``, that of single lines first."""
-    statement = select(Limit, Department.name).outerjoin(Department, Department.id == Limit.department_id)
-    rows = db.session.execute(statement.where(Limit.from_year <= year).order_by(Limit.from_year, Limit.id))
-    return _latest_limits((row, name) for row, name in rows)
+    statement = select(Limit).options(joinedload(Limit.department)).where(Limit.from_year <= year)
+    return _latest_limits(db.session.scalars(statement.order_by(Limit.from_year, Limit.id)))
 
 
-def _latest_limits(rows: Iterable[tuple[Limit, str | None]]) -> list[AgreedLimit]:
+def _latest_limits(rows: Iterable[Limit]) -> list[AgreedLimit]:
     """Of several limits for the same the last one."""
     found = {}
-    for row, name in rows:
+    for row in rows:
+        name = row.department.name if row.department else PUBLIC
         share = Fraction(row.share) if row.share else None
         held = AgreedLimit(
-            row.id, row.department_id, name or PUBLIC, row.cost, row.on_total, share, row.ceiling_minor, row.document
+            row.id, row.department_id, name, row.cost, row.on_total, share, row.ceiling_minor, row.document
         )
         found[row.department_id, row.cost.casefold(), row.on_total] = held
     return sorted(found.values(), key=lambda each: (each.on_total, each.payer is None, each.name, each.cost))
@@ -199,19 +199,13 @@ def find_public_limit(motion: Motion) -> tuple[Fraction, str] | None:
 
 def measure_reviewed(line: ReviewLine) -> list[Use]:
     """The closest limit of the line under review, and those of all lines where several were decided."""
-    motion = select(Vote.motion_id).where(Vote.id == line.vote_id).scalar_subquery()
-    year = select(Budget.year).where(Budget.motion_id == motion).scalar_subquery()
-    statement = (
-        select(Subject, SubjectShare.department_id, SubjectShare.minor, Limit, Department.name)
-        .outerjoin(SubjectShare, SubjectShare.subject_id == Subject.id)
-        .join(Limit, Limit.from_year <= year)
-        .outerjoin(Department, Department.id == Limit.department_id)
-        .where(Subject.motion_id == motion, Subject.kind == BUDGET_LINE)
-        .order_by(Subject.id, SubjectShare.department_id, Limit.from_year, Limit.id)
+    budget = db.session.scalar(
+        select(Budget).join(Vote, Vote.motion_id == Budget.motion_id).where(Vote.id == line.vote_id)
     )
-    rows = db.session.execute(statement).all()  # each share stands beside each limit
-    lines = drafts_of(dict.fromkeys(row[:3] for row in rows))
-    uses = measure(lines, _latest_limits(dict.fromkeys(row[3:] for row in rows)))
+    if budget is None:
+        return []
+    lines = [each for each in subjects_of(budget.motion_id) if each.kind == BUDGET_LINE]
+    uses = measure(lines, list_limits(budget.year))
     own = [use for use in uses if use.limit.payer in {None, line.review.department_id}]
     on_line = sorted((use for use in own if use.code == line.review.subject_code), key=lambda use: not use.is_broken)
     return on_line[:1] + [use for use in own if not use.code and len(lines) > 1]

@@ -56,14 +56,14 @@ def backup(file: Path, keep: int | None) -> None:
     if verdict is None:
         click.echo("The copy is not checked, because the database is of another version. Run: govern upgrade")
     elif verdict.flaws:
-        note_outcome(app, failed=Event.CHECK_FAILED, mended=[Event.BACKUP_FAILED])
+        note_outcome(app, failed=Event.BACKUP_FLAWED, mended=[Event.BACKUP_FAILED])
         refuse(
             *verdict.flaws,
             f"THE RECORD DOES NOT PASS THE CHECK. {written} holds it with these flaws, "
             "and is restored only with --accept-flaws. Keep the older copies.",
         )
     else:
-        note_outcome(app, mended=[Event.BACKUP_FAILED, Event.CHECK_FAILED])
+        note_outcome(app, mended=[Event.BACKUP_FAILED, Event.BACKUP_FLAWED, Event.CHECK_FAILED])
         click.echo("The copy passes every check.")
 
 

@@ -1,5 +1,6 @@
 """Make a new installation: database, profile of the cluster, first administrator, and the link that lets it in."""
 
+import sys
 from collections.abc import Callable
 
 import click
@@ -180,6 +181,9 @@ def answer(
     try:
         return str(click.prompt(question, default=default, show_default=False, value_proc=check))
     except click.Abort:
+        if default == "" and not sys.stdin.isatty():  # nobody can be asked, and the answer may stay empty
+            click.echo()
+            return ""
         raise click.UsageError(f"Nothing was founded: give {option}, or answer when asked.") from None
 
 

@@ -86,12 +86,12 @@ def _apply(world: World) -> None:
 
 
 def _bright_arch() -> Application:
-    return next(row for row, _category in list_applications(open_only=True) if row.name == APPLICANT[0])
+    return next(row for row in list_applications(open_only=True) if row.name == APPLICANT[0])
 
 
 def _examine(world: World) -> None:
     staff, application = world.staff(FINANCE), _bright_arch()
-    met = {criterion.id: (Finding.MET, "") for _said, criterion in list_answers(application.id)}
+    met = {answer.criterion_id: (Finding.MET, "") for answer in list_answers(application.id)}
     examine(staff, application, met)
     complete(staff, application)
 

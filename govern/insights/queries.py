@@ -126,7 +126,7 @@ def board(day: date) -> Sequence[Item]:
     held = exists().where(Appointment.seat_id == Seat.id, valid_on(day))
     statement = (
         select(Seat.label, Body.id, held)
-        .join(Body, Body.id == Seat.body_id)
+        .join(Seat.body)
         .where(Body.kind == BodyKind.BOARD)
         .order_by(Body.id, Seat.position)
     )

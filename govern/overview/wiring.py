@@ -7,6 +7,7 @@ from govern.finance.dunning.signals import exclusions_proposed
 from govern.overview.handlers import answer_shortfall, end_tasks, propose_admission, propose_exclusions
 from govern.overview.queries.register import check_register
 from govern.overview.queries.search import open_objects, open_with_tasks
+from govern.overview.queries.year import holds_amounts
 from govern.overview.routes import attachments, bp, year
 from govern.overview.routes.attachments import HOLDERS
 from govern.overview.routes.dossiers import decision_href
@@ -14,6 +15,7 @@ from govern.people.members.handlers import decide_application
 from govern.people.members.signals import admission_proposer, shortfall
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks, readable_objects
+from govern.services.cluster.signals import has_amounts
 from govern.services.files.signals import makers
 from govern.tasks.signals import readable_sources, source_links
 from govern.voting.votes.signals import annulled, declared
@@ -32,4 +34,5 @@ def register(app: Flask) -> None:
     # Dues and members stand below votes, and cannot connect to its signals themselves.
     declared.connect(app, adopt_tariffs, decide_application)
     annulled.connect(app, withdraw_tariffs, end_tasks)
+    has_amounts.fill(app, holds_amounts)
     checks.connect(app, check_register)

@@ -44,7 +44,7 @@ from govern.web.forms import CheckboxList, EditForm, text_value
 LONGEST = 2000
 
 
-class AnswerForm(FlaskForm):
+class AnswerForm(EditForm):
     """What the member does with the clause whose words were shown: ``words`` is their hash."""
 
     words = HiddenField()

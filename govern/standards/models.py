@@ -3,10 +3,11 @@
 from datetime import date, datetime
 
 from sqlalchemy import ForeignKey, Index, UniqueConstraint
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
+from govern.people.members.models import Member
 from govern.services.audit.models import certified
 from govern.standards.rules import Choice
 
@@ -54,6 +55,10 @@ class Evidence(Model):
     ended_by: Mapped[str] = mapped_column(default="")
     added_at: Mapped[datetime] = mapped_column(Instant)
     added_by: Mapped[str]
+
+    member: Mapped[Member] = relationship(foreign_keys=member_id, viewonly=True)
+    partner: Mapped[Member | None] = relationship(foreign_keys=partner_id, viewonly=True)
+    clauses: Mapped[list["EvidenceClause"]] = relationship(viewonly=True)
 
 
 @certified()
@@ -128,6 +133,8 @@ class Edition(Model):
     adopted_by: Mapped[str] = mapped_column(default="")
     made_at: Mapped[datetime] = mapped_column(Instant)
     made_by: Mapped[str]
+
+    standard: Mapped[Standard] = relationship(viewonly=True)
 
 
 @certified()

@@ -23,9 +23,10 @@ from sqlalchemy import (
     true,
     union_all,
 )
+from sqlalchemy.orm import joinedload, selectinload
 
 from govern import texts
-from govern.database import Instant
+from govern.database import Instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
@@ -33,6 +34,7 @@ from govern.kernel.clock import local_day
 from govern.kernel.errors import NotFoundError
 from govern.kernel.findings import Finding
 from govern.people.accounts.queries.signed_in import has_left
+from govern.people.members.models import Member
 from govern.people.members.queries.register import LICENCES, list_categories, member_card
 from govern.reviews.queries import states_of
 from govern.reviews.rules import Effect, EffectState
@@ -42,7 +44,6 @@ from govern.standards.models import (
     Answer,
     Edition,
     Evidence,
-    EvidenceClause,
     Instrument,
     SourceChange,
     Standard,
@@ -117,13 +118,11 @@ class Draft:
 
 
 def get_draft(edition_id: int) -> Draft:
-    """The edition while it is a draft, or NotFoundError."""
-    drafts = select(Standard, Edition, Standard.body_id).join(Edition, Edition.standard_id == Standard.id)
-    drafts = drafts.where(Edition.motion_id.is_(None), Edition.adopted_on.is_(None))
-    found = db.session.execute(drafts.where(Edition.id == edition_id)).one_or_none()
-    if found is None:
+    """Return the edition while it is a draft, or raise NotFoundError."""
+    edition = fetch(Edition, edition_id)
+    if edition.motion_id is not None or edition.adopted_on is not None:
         raise NotFoundError
-    return Draft(*found)
+    return Draft(edition.standard, edition, edition.standard.body_id)
 
 
 @dataclass(frozen=True, slots=True)
@@ -154,7 +153,7 @@ class Course:
 
 
 def list_courses(day: date) -> list[Course]:
-    """Every edition in the order in which they were drafted, by standard; the register as of ``day``. Two reads."""
+    """Every edition in the order in which they were drafted, by standard; the register as of ``day``."""
     rows = db.session.execute(_votes(day)).all()
     effects = states_of([row.Decision.id for row in rows if row.Decision is not None])
     found: list[Course] = []
@@ -329,8 +328,6 @@ def _said(clause: Clause) -> str:
 
 # --- What members showed to prove that they keep clauses.
 
-OWNER = member_card.alias("owner")
-
 
 def get_proof(evidence_id: int) -> Proof:
     """The piece of evidence, or NotFoundError."""
@@ -349,44 +346,35 @@ def lock_evidence(evidence_id: int) -> Evidence:
 
 
 def list_proofs(wanted: ColumnElement[bool]) -> list[Proof]:
-    """Proofs of all members that fulfil this condition, the oldest first; they end when a side leaves the cluster.
-
-    One statement.
-    """
+    """Proofs of all members that fulfil this condition, the oldest first; they end when a side leaves the cluster."""
     today = today_here()
     gone = or_(has_left(Evidence.member_id, today), has_left(Evidence.partner_id, today))
     statement = (
-        select(Evidence, EvidenceClause, member_card.c.name, OWNER.c.name.label("owner"), LICENCES, gone.label("gone"))
-        .join(EvidenceClause, EvidenceClause.evidence_id == Evidence.id)
-        .join(OWNER, OWNER.c.id == Evidence.member_id)
-        .outerjoin(member_card, member_card.c.id == Evidence.partner_id)
+        select(Evidence, LICENCES, gone.label("gone"))
         .outerjoin(LICENCES, LICENCES.c.id == Evidence.licence_id)
+        .options(joinedload(Evidence.member), joinedload(Evidence.partner), selectinload(Evidence.clauses))
         .where(wanted)
-        .order_by(Evidence.id, EvidenceClause.standard_id, EvidenceClause.code)
     )
-    pieces: dict[int, list[Row[*tuple[Any, ...]]]] = {}
-    for row in db.session.execute(statement):
-        pieces.setdefault(row.Evidence.id, []).append(row)
-    return [_proof(rows) for rows in pieces.values()]
+    return [_proof(row) for row in db.session.execute(statement.order_by(Evidence.id))]
 
 
-def _proof(rows: Sequence[Row[*tuple[Any, ...]]]) -> Proof:
-    """Of its rows, one for each clause; a licence has days of its own."""
-    piece, row = rows[0].Evidence, rows[0]
+def _proof(row: Row[*tuple[Any, ...]]) -> Proof:
+    """A licence has days of its own."""
+    piece = row.Evidence
     licensed = piece.licence_id is not None
     return Proof(
         id=piece.id,
         member_id=piece.member_id,
-        owner=row.owner,
+        owner=piece.member.name,
         title=piece.title,
         first=(row.valid_from if licensed else None) or piece.covers_from,
         last=row.valid_to if licensed else piece.covers_to,
         licensed=licensed,
         partner_id=piece.partner_id,
-        partner=row.name or "",
+        partner=piece.partner.name if piece.partner else "",
         confirmed=piece.partner_id is None or piece.confirmed_at is not None,
         ended=piece.ended_at is not None or bool(row.gone),
-        serves=frozenset((each.EvidenceClause.standard_id, each.EvidenceClause.code) for each in rows),
+        serves=frozenset((each.standard_id, each.code) for each in piece.clauses),
     )
 
 
@@ -492,7 +480,7 @@ def binding(held: Iterable[Held], category: str) -> Iterator[tuple[Held, Clause]
 
 
 def open_book(day: date, member_id: int | None = None) -> Book:
-    """Of one member, or of all: two statements beside those of ``in_force``."""
+    """Read the answers and proofs of one member, or of all."""
     answers, sides = select(Answer).order_by(Answer.id), (Evidence.member_id, Evidence.partner_id)
     if member_id is not None:
         answers = answers.where(Answer.member_id == member_id)
@@ -526,9 +514,9 @@ def pending_items(actor: Actor) -> Select[Any] | None:
         return None
     due_on, open_clauses = func.min(Waiting.due_on, type_=Date), cast(func.sum(Waiting.clauses), String)
     waiting = _need("commitments", Waiting.member_id, open_clauses, literal(""), due_on).group_by(Waiting.member_id)
-    asked = _need("agreement", Evidence.id, OWNER.c.name, Evidence.title, cast(null(), Date))
+    asked = _need("agreement", Evidence.id, Member.name, Evidence.title, cast(null(), Date))
     unanswered = (Evidence.partner_id == own, Evidence.confirmed_at.is_(None), Evidence.ended_at.is_(None))
-    asked = asked.join(OWNER, OWNER.c.id == Evidence.member_id).where(*unanswered)
+    asked = asked.join(Evidence.member).where(*unanswered)
     law = _need("law", SourceChange.id, NAME, SourceChange.note, SourceChange.from_on).join(Instrument)
     law = law.where(UNSETTLED, binds(own))
     return select(union_all(waiting.where(Waiting.member_id == own), asked, law).subquery("standard_needs"))

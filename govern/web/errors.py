@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 import structlog
 from flask import Flask, current_app, g, make_response, redirect, render_template, request, url_for
 from flask_babel import gettext as _
-from flask_login import AnonymousUserMixin, current_user
+from flask_login import current_user
 from flask_wtf.csrf import CSRFError
 from sqlalchemy.exc import DataError, IntegrityError
 from werkzeug.exceptions import HTTPException
@@ -29,8 +29,8 @@ BALLOTS = ("/ballots", "/marks", "/sealed-ballots")
 
 
 def _ask_nothing() -> None:
-    """Go on as for a visitor: name, language and zone of the reader would have to be asked of what has just failed."""
-    g._login_user = AnonymousUserMixin()
+    """Keep the loader of the signed-in person from asking the database, which has just failed."""
+    g.database_failed = True
 
 
 def _holds_ballot() -> bool:

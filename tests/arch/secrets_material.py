@@ -138,7 +138,7 @@ def _application(staff):
     category = db.session.scalars(select(Category).order_by(Category.id)).first()
     who = {"contact": "Ada Brook", "email": "ada@example.org"}
     made = submit_application(staff, name="Aldermoor Clinic", category=category, **who)
-    answers = {criterion.id: (Finding.NOT_MET, "Coldfinding") for _answer, criterion in list_answers(made.id)}
+    answers = {answer.criterion_id: (Finding.NOT_MET, "Coldfinding") for answer in list_answers(made.id)}
     examine(staff, made, answers)
     return made.id
 

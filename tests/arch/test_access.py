@@ -82,14 +82,14 @@ def _rows(text):
 
 WHY_OBJECTLESS = {
     "nobody in the story is administrator; test_mail_settings opens these": {
-        *("installation.mail", "installation.set_mail", "installation.try_mail"),
+        *("installation.mail", "installation.try_mail"),
     },
     "nobody in the story is administrator; test_record_safe opens these": {
         *("installation.alarms", "installation.confirm_restore"),
     },
     "nobody in the story is administrator; test_mail_providers opens it": {"installation.microsoft"},
     "the picture is there only while a second step is being set up": {"accounts.second_step_qr"},
-    "the category stands in the query": {"members.create_application"},
+    "the category stands in the query": {"members.new_application"},
     "an appeal stays the budget; test_how_we_stand opens this": {"insights.assign"},
     "a worker makes files; test_files opens these": {"files.show", "files.download", "files.cancel"},
     "the story restricts nobody; test_membership opens these": {"members.lift"},

@@ -1,9 +1,9 @@
 """Every form that edits something stored stops a second writer, and keeps both texts."""
 
-import lxml.html
 import pytest
 
 from tests.support.access import TABLE, arguments_of
+from tests.support.edits import forms_of, guarded, mark_of, meanwhile, opened, save, texts_of
 
 WHY_UNGUARDED = {
     "it adds something new; what is filled in is a proposal": {
@@ -12,50 +12,14 @@ WHY_UNGUARDED = {
         *("members.invite_all", "members.new_class", "members.new_units", "members.renew_licence"),
     },
     "it is one person's own": {
-        *("accounts.account_update", "accounts.password", "discussion.edit_comment"),
+        *("accounts.password", "discussion.edit_comment"),
         *("secret_ballots.assign_key", "secret_ballots.open_ballots", "secret_ballots.store_passphrase"),
     },
     "the earlier version stays": {"attachments.update"},
     "its action checks the text that it was written on": {"meetings.answer_correction"},
-    "no guard yet; it holds figures and no text": {"budgets.assign_cost", "discussion.order_amendment", "dues.plan"},
+    "no guard yet; it holds figures and no text": {"discussion.order_amendment", "dues.plan"},
 }
 """Where forms are sent that come filled in and need no guard, or have none yet."""
-
-
-def forms_of(answer):
-    return [form for form in lxml.html.fromstring(answer.text).forms if form.method == "POST"]
-
-
-def mark_of(form):
-    return form.xpath("string(.//input[@data-mark]/@name)")
-
-
-def texts_of(form):
-    return form.xpath(".//textarea[@name] | .//input[@name][not(@type) or @type='text' or @type='number']")
-
-
-def opened(client, address):
-    """The guarded form of a page."""
-    return guarded(client.get(address))
-
-
-def guarded(answer):
-    (form,) = [form for form in forms_of(answer) if mark_of(form)]
-    return form
-
-
-def save(client, form, **typed):
-    """Send the form as a browser does, with ``typed`` in it."""
-    for name, value in typed.items():
-        form.fields[name] = value
-    sent = {}
-    for name, value in form.form_values():
-        sent.setdefault(name, []).append(value)
-    return client.post(form.action, data=sent)
-
-
-def meanwhile(answer):
-    return [each.text_content() for each in lxml.html.fromstring(answer.text).xpath("//*[@id='meanwhile']//dd")]
 
 
 @pytest.fixture
@@ -84,7 +48,7 @@ def test_a_form_that_comes_filled_in_is_guarded(house, personas, objects):
             stale = {mark_of(form): "0"} | {each.name: "7" for each in texts}
             refused = save(client, form, **stale)
             (stopped if refused.status_code == 422 and meanwhile(refused) else unguarded).add(target)
-    assert {"votes.edit", "members.edit"} <= stopped
+    assert {"votes.edit", "members.edit", "accounts.account", "budgets.assign_cost"} <= stopped
     assert unguarded.difference(*WHY_UNGUARDED.values()) == set()
 
 

@@ -23,6 +23,8 @@ from govern.cli.locks import running
 from govern.extensions import db
 from govern.kernel import clock
 from govern.people.accounts.models import User
+from govern.people.installation.queries import list_alarms
+from govern.people.installation.rules import Event
 from govern.services.audit.models import AuditEntry
 from govern.services.cluster.queries import list_departments
 from govern.services.notifications.models import Mail
@@ -228,6 +230,22 @@ def test_a_restored_copy_works_where_it_was_put_and_never_on_the_old_database(li
     assert services.find_plan(trial) == services.Plan(8123, machine / "backups", 60)
     assert (machine / "backups").is_dir()
     assert [path for path in (*trial.glob("services/*"), trial / "govern") if str(live) in path.read_text()] == []
+
+
+def alarms(folder):
+    with opened(folder):
+        return [alarm.event for alarm in list_alarms()]
+
+
+@on_sqlite
+def test_only_a_sound_backup_ends_the_alarm_of_a_flawed_one(live, machine):
+    damage(machine / "govern.db", "UPDATE appointment SET user_id = user_id + 4711 WHERE id = 2")
+    run(live, "backup", machine / "first.zip", status=1)
+    damage(machine / "govern.db", "UPDATE appointment SET user_id = user_id - 4711 WHERE id = 2")
+    run(live, "check")
+    assert alarms(live) == [Event.BACKUP_FLAWED]
+    run(live, "backup", machine / "second.zip")
+    assert alarms(live) == []
 
 
 @on_sqlite

@@ -114,6 +114,7 @@ def test_what_is_not_given_is_asked_for(folder):
         ("mail.example.org", "smtp+starttls://mail.example.org:587"),
         ("mail.example.org:465", "smtps://mail.example.org:465"),
         ("localhost", "smtp://localhost:25"),
+        ("localhost:465", "smtps://localhost:465"),
         ("smtps://ada%40example.org:a%2Fb@mail.example.org", "smtps://ada%40example.org:a%2Fb@mail.example.org:465"),
     ],
 )
@@ -121,6 +122,12 @@ def test_a_mail_server_is_named_as_people_know_it(folder, server, url):
     assert run(mail=server).exit_code == 0
     sender = "ada@example.org" if "ada" in server else "govern@govern.example.org"
     assert (stored(folder)["GOVERN_MAIL_URL"], stored(folder)["GOVERN_MAIL_FROM"]) == (url, sender)
+
+
+def test_without_a_terminal_the_mail_server_is_left_for_later(folder):
+    result = run({name: value for name, value in ANSWERS.items() if name != "--mail"})
+    assert result.exit_code == 0, result.output
+    assert "GOVERN_MAIL_URL" not in stored(folder)
 
 
 def test_a_sender_that_no_server_takes_is_refused(folder):

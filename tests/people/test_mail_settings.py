@@ -15,10 +15,13 @@ from govern.areas import deliver
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
-from govern.people.installation.actions import note_round
+from govern.people.installation.actions import note_restored, note_round, raise_alarm
+from govern.people.installation.rules import Event
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.models import Mail
 from tests import factories
+from tests.support import edits
 
 PASSWORD = "a/long#secret?"
 
@@ -171,3 +174,32 @@ def test_monitoring_hears_whether_the_worker_runs(app):
     assert (answer.status_code, answer.text) == (200, "ok\n")
     with clock.frozen_at(clock.now() + timedelta(hours=1)):
         assert client.get("/health").status_code == 503
+
+
+def test_a_restored_copy_sends_no_test_mail_until_it_is_confirmed(administrator, inbox):
+    save(administrator, typed(inbox))
+    note_restored()
+    db.session.commit()
+    assert administrator.post("/settings/mail/test").status_code == 422
+    assert save(administrator, typed(inbox)).status_code == 422
+    assert len(inbox.got) == 1
+    administrator.post("/settings/alarms/restore")
+    assert administrator.post("/settings/mail/test").status_code == 303
+    assert len(inbox.got) == 2
+
+
+def test_without_an_administrator_the_secretariat_hears_of_an_alarm(app):
+    factories.cluster()
+    petra = factories.staff()
+    raise_alarm(Event.BACKUP_FAILED, "disk 7 is away")
+    db.session.commit()
+    assert db.session.scalars(select(Mail.to)).all() == [petra.email]
+    assert "disk 7 is away" in app.test_client().as_user(petra, "staff").get("/settings/").text
+
+
+def test_a_second_writer_does_not_replace_the_sender_unseen(administrator, inbox):
+    save(administrator, typed(inbox))
+    first, second = (edits.opened(administrator, "/settings/mail") for _tab in range(2))
+    assert edits.save(administrator, first, sender="board@example.org").status_code == 303
+    refused = edits.save(administrator, second)
+    assert (refused.status_code, edits.meanwhile(refused)) == (422, ["board@example.org"])

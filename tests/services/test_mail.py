@@ -3,6 +3,7 @@
 import socket
 import ssl
 import warnings
+from contextlib import contextmanager
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from email import message_from_bytes, policy
@@ -16,14 +17,17 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from sqlalchemy import select, update
 
+from govern import config
 from govern.config import SettingsError
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.actor import Capacity, Role
 from govern.services.jobs.rules import wait_before_next
 from govern.services.notifications.actions.queue import claim, mark_failed, queue_mail
 from govern.services.notifications.actions.sending import Letterhead, compose, read_server, send_due
 from govern.services.notifications.models import Mail
 from govern.services.notifications.rules import LEASE, MOST_TRIES, WIPED
+from tests import factories
 
 USER, PASSWORD = "govern", "p@ss/word"
 ENCODED = "p%40ss%2Fword"
@@ -297,6 +301,21 @@ def test_an_address_that_cannot_be_trusted_is_refused(address):
 def test_a_relay_on_this_machine_may_be_plain():
     assert (read_server("smtp://localhost").port, read_server("smtps://m.example.org").port) == (25, 465)
     assert read_server(f"smtp+starttls://{USER}:{ENCODED}@m.example.org").password == PASSWORD
+
+
+def test_the_mail_form_finds_that_a_server_on_this_machine_wants_starttls(app, certificate):
+    factories.cluster()
+    ada = factories.user(email="ada@example.org")
+    factories.appointment(ada, Capacity.STAFF, Role.ADMIN)
+    db.session.commit()
+    browser, instance = app.test_client().as_user(ada, "staff"), app.config["GOVERN"].instance
+    config.store(instance, {"GOVERN_MAIL_CA_FILE": str(certificate[0])})
+    with contextmanager(serve)("smtp+starttls", certificate) as (inbox, address):
+        typed = {"host": "localhost", "port": address.rpartition(":")[2], "user": USER, "sender": "govern@example.org"}
+        assert browser.post("/settings/mail", data=typed | {"password": PASSWORD}).status_code == 303
+        assert browser.post("/settings/mail", data=typed).status_code == 303  # the password is kept
+    assert [(encrypted, to) for encrypted, _signed_in, to, _message in inbox.got] == [(True, ["ada@example.org"])] * 2
+    assert config.read_file(instance / config.FILE)["GOVERN_MAIL_URL"].startswith("smtp+starttls://")
 
 
 def test_a_server_without_starttls_gets_nothing(app, certificate):

@@ -6,6 +6,7 @@ from datetime import timedelta
 from govern.extensions import db
 from govern.kernel import clock
 from govern.standards.models import Answer, Standard
+from tests.support import edits
 from tests.support.commitments import CARE, TODAY, adopt, client_of, say
 
 
@@ -88,3 +89,12 @@ def test_other_members_read_nothing_and_the_auditor_answers_nothing(world):
     assert "Dissent" in auditor.get(address).text
     assert "listed building" in auditor.get(f"{address}/{world['care']}/C-01").text
     assert auditor.post(f"{address}/{world['care']}/C-01", data={"choice": "kept"}).status_code == 403
+
+
+def test_an_answer_is_not_replaced_by_somebody_who_never_saw_it(world):
+    client, address = client_of(world, "lumen"), f"/standards/commitments/{world['lumen']}/{world['care']}/C-05"
+    first, second = edits.opened(client, address), edits.opened(client, address)
+    assert edits.save(client, first, choice="dissent", reason="Too costly").status_code == 303
+    refused = edits.save(client, second, choice="kept")
+    assert (refused.status_code, edits.meanwhile(refused)[1:]) == (422, ["Too costly"])
+    assert edits.save(client, edits.guarded(refused)).status_code == 303

@@ -39,7 +39,7 @@ from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
 from govern.web.documents import render_document, render_print
-from govern.web.forms import PlainForm, attempt, flash_message, run_and_flash, text_value
+from govern.web.forms import PlainForm, attempt, editing, flash_message, run_and_flash, submitted, text_value
 from govern.web.pages import page
 from govern.web.pdf import Attachment, Document
 
@@ -99,11 +99,15 @@ def end_order(order: Order) -> Response:
 @bp.get("/costs/<int:cost_id>")
 @allow(may_read_books, cost=budgets_queries.get_cost)
 def cost(cost: Row[Any]) -> Response:
-    """What a cost was for."""
-    if not (booking := cost.Booking):
-        return _cost(cost, CostForm(formdata=None))
+    """Show what a cost was for."""
+    return _cost(cost, _cost_form(cost.Booking))
+
+
+def _cost_form(booking: Booking | None) -> CostForm:
+    if booking is None:
+        return editing(CostForm)
     line, order = f"{budgets_queries.LINE}:{booking.year}-{booking.line}", f"{budgets_queries.ORDER}:{booking.order_id}"
-    return _cost(cost, CostForm(formdata=None, obj=booking, use=order if booking.order_id else line))
+    return editing(CostForm, obj=booking, use=order if booking.order_id else line)
 
 
 def _cost(cost: Row[Any], form: CostForm) -> Response:
@@ -118,31 +122,21 @@ def _cost(cost: Row[Any], form: CostForm) -> Response:
 @allow(rules.may_manage, cost=budgets_queries.get_cost)
 def assign_cost(cost: Row[Any]) -> Response:
     """Give it a line, or another one."""
-    form, key = CostForm(), cost.id
-    if form.validate_on_submit() and attempt(form, lambda: _assign(key, form)):
-        flash_message(_("The cost belongs to this line now."))
+    form, key = _cost_form(cost.Booking), cost.id
+    use = Use(text_value(form.use), text_value(form.supplier), text_value(form.invoice))
+    if submitted(form, lambda: actions.assign_cost(actor(), key, use), _("The cost belongs to this line now.")):
         return redirect(url_for(".cost", cost_id=key), code=303)
     return _cost(budgets_queries.get_cost(key), form)
 
 
-def _assign(leg_id: int, form: CostForm) -> Booking:
-    use = Use(text_value(form.use), text_value(form.supplier), text_value(form.invoice))
-    return actions.assign_cost(actor(), leg_id, use)
-
-
-@bp.get("/held/<int:cost_id>")
+@bp.route("/held/<int:cost_id>", methods=["GET", "POST"])
 @allow(may_read_held, cost=get_held)
 def held(cost: Held) -> Response:
-    """A payment on a line that was not free."""
-    return page("budgets/held.html", held=cost, waits=find_notice(actor(), cost.cost.id) is not None)
-
-
-@bp.post("/held/<int:cost_id>")
-@allow(may_read_held, cost=get_held)
-def note_held(cost: Held) -> Response:
-    """It is known now, and leaves home."""
+    """Show a payment on a line that was not free; once it is noted, it leaves home."""
     notice = find_notice(actor(), cost.cost.id)
-    if PlainForm().validate_on_submit() and notice is not None:
+    if not PlainForm().validate_on_submit():
+        return page("budgets/held.html", held=cost, waits=notice is not None)
+    if notice is not None:
         actions.note_held(actor(), notice)
         flash_message(_("Saved."))
     return redirect(url_for("overview.home"), code=303)

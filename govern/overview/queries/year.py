@@ -259,3 +259,8 @@ def get_contribution(member: Member, year: int) -> Contribution:
         excused=row[6],
         tasks=(row[4], row[5]),
     )
+
+
+def holds_amounts() -> bool:
+    """Tell whether a tariff or the books hold amounts."""
+    return any(db.session.scalar(select(model.id).limit(1)) is not None for model in (Entry, Tariff))

@@ -33,7 +33,7 @@ from govern.voting.votes.queries.lists import count_extensions, list_closings
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.rules.access import may_see
 from govern.web.access import actor, allow, public
-from govern.web.forms import flash_message
+from govern.web.forms import editing, flash_message, submitted
 from govern.web.pages import page
 
 # --- One person's calendar: its meetings, the closings of its votes, and the days on which its tasks are due.
@@ -152,23 +152,16 @@ def _calendar(events: "Iterable[Event]", name: str) -> Response:
 # --- What somebody is sent: reminders, the private calendar, and the way out of both without signing in.
 
 
-@bp.get("/reminders")
+@bp.route("/reminders", methods=["GET", "POST"])
 @allow(is_signed_in)
-def reminders() -> Response:
-    """What is sent to this person, and its calendar."""
+def reminders() -> Response | Redirect:
+    """Choose the kinds of mails, and show the calendar's address."""
     me = actor().user_id
-    feed = queue.feed_address(me)
-    form = MailsForm(kinds=[kind.value for kind in set(MailKind) - queue.list_unwanted(me)])
-    return page("overview/reminders.html", form=form, meanings=MEANINGS, feed=feed)
-
-
-@bp.post("/reminders")
-@allow(is_signed_in)
-def reminders_update() -> Redirect:
-    """Choose the kinds of mails."""
-    queue.choose_mails(actor().user_id, {kind for kind in MailKind if kind.value in (MailsForm().kinds.data or ())})
-    flash_message(_("Saved."))
-    return redirect(url_for(".reminders"), code=303)
+    form = editing(MailsForm, kinds=[kind.value for kind in set(MailKind) - queue.list_unwanted(me)])
+    wanted = {kind for kind in MailKind if kind.value in (form.kinds.data or ())}
+    if submitted(form, lambda: queue.choose_mails(me, wanted), _("Saved.")):
+        return redirect(url_for(".reminders"), code=303)
+    return page("overview/reminders.html", form=form, meanings=MEANINGS, feed=queue.feed_address(me))
 
 
 @bp.post("/reminders/calendar")

@@ -493,17 +493,12 @@ def _holders(post: Appointment) -> list[Term]:
 # --- Mails that did not arrive: which address, why, and what to do.
 
 
-@bp.get("/undelivered")
+@bp.route("/undelivered", methods=["GET", "POST"])
 @allow(rules.may_see_undelivered)
-def undelivered() -> Response:
-    """Every address that takes no mail, or why none goes out."""
-    return page("overview/undelivered.html", lines=list_undelivered(), pause=find_pause())
-
-
-@bp.post("/undelivered")
-@allow(rules.may_see_undelivered)
-def undelivered_update() -> Redirect:
-    """Send the mails to one address again, or take them off the list."""
+def undelivered() -> Response | Redirect:
+    """List the addresses that take no mail; send the mails to one again, or take them off the list."""
+    if request.method != "POST":
+        return page("overview/undelivered.html", lines=list_undelivered(), pause=find_pause())
     to = request.form.get("to", "")
     if request.form.get("deed") == "settle":
         settle(to)

@@ -15,7 +15,7 @@ from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import acts_for, find_person, list_held, list_people_at
 from govern.services.cluster.forms import DayToCome
 from govern.services.cluster.queries import today_here
-from govern.web.forms import text_value
+from govern.web.forms import EditForm, text_value
 
 NEW = "new"
 LONGEST_NAME = 120
@@ -84,7 +84,7 @@ class EndSessionForm(FlaskForm):
     session = StringField(validators=[Regexp(r"^(others|\d{1,18})$", message=_l("Choose a device of the list."))])
 
 
-class ProfileForm(FlaskForm):
+class ProfileForm(EditForm):
     """What a person says about itself."""
 
     name = StringField(_l("Your name"), [*filled(_l("Type your name.")), Length(max=LONGEST_NAME)])

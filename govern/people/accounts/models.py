@@ -3,7 +3,7 @@
 from datetime import date, datetime
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
@@ -88,6 +88,8 @@ class Appointment(Model):
     awaits: Mapped[Awaits | None] = mapped_column(choice_type(Awaits))
     recorded_at: Mapped[datetime] = mapped_column(Instant)
 
+    user: Mapped[User] = relationship(viewonly=True)
+
 
 class SignInSession(Model):
     """One browser signed in. The cookie holds a random token, the table only its hash."""
@@ -125,6 +127,8 @@ class SignInLink(Model):
     created_at: Mapped[datetime] = mapped_column(Instant)
     expires_at: Mapped[datetime] = mapped_column(Instant)
     used_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    user: Mapped[User] = relationship(viewonly=True)
 
 
 class RecoveryCode(Model):

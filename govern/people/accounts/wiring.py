@@ -4,8 +4,12 @@ from flask import Flask
 
 from govern.people.accounts.actions.appointments import AFTER_JOB, FIRST_DAY_JOB, tell_after_deputy, tell_first_day
 from govern.people.accounts.actions.login import LINK_JOB, forget_expired, mail_sign_in_link
+from govern.people.accounts.queries.people import name_in_shared_mailbox
+from govern.people.accounts.queries.terms import list_liaison_posts
 from govern.people.accounts.routes import bp, people_bp
+from govern.services.cluster.signals import liaison_posts
 from govern.services.jobs.signals import daily_jobs, jobs
+from govern.services.notifications.signals import reader_name
 
 
 def register(app: Flask) -> None:
@@ -13,3 +17,5 @@ def register(app: Flask) -> None:
     app.register_blueprint(people_bp)
     jobs.fill(app, {LINK_JOB: mail_sign_in_link, FIRST_DAY_JOB: tell_first_day, AFTER_JOB: tell_after_deputy})
     daily_jobs.fill(app, {"accounts.forget_expired": forget_expired})
+    liaison_posts.fill(app, list_liaison_posts)
+    reader_name.fill(app, name_in_shared_mailbox)

@@ -1,7 +1,7 @@
 """Organs of the cluster and their seats. Who holds a seat is an appointment (accounts)."""
 
 from sqlalchemy import ForeignKey, UniqueConstraint, true
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import choice_type
 from govern.extensions import Model
@@ -43,3 +43,5 @@ class Seat(Model):
     college_id: Mapped[int | None] = mapped_column(ForeignKey("college.id"))
     votes: Mapped[bool] = mapped_column(default=True)
     is_chair: Mapped[bool] = mapped_column(default=False)
+
+    body: Mapped[Body] = relationship(viewonly=True)

@@ -150,7 +150,7 @@ def list_ending(body_id: int, day: date) -> Sequence[Row[Appointment, User, date
     """(appointment, person, last day) of the terms in a body that end soon or are over, by seat."""
     statement = (
         select(Appointment, User, _LAST)
-        .join(User, User.id == Appointment.user_id)
+        .join(Appointment.user)
         .join(Seat, Seat.id == Appointment.seat_id)
         .where(Seat.body_id == body_id, _ending(day))
     )
@@ -203,4 +203,4 @@ def _seat(kind: str) -> Select[*tuple[Any, ...]]:
         Body.name.label("detail"),
         cast(null(), Instant).label("due_at"),
         cast(null(), Date).label("due_on"),
-    ).join(Body, Body.id == Seat.body_id)
+    ).join(Seat.body)

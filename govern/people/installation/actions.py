@@ -14,12 +14,12 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.queries.people import list_holders
 from govern.people.installation.models import ServerEvent
-from govern.people.installation.queries import find_instant, find_server
-from govern.people.installation.rules import ALARMS, ROUND_NOTED, Event, explain
+from govern.people.installation.queries import awaits_confirmation, find_instant, find_server
+from govern.people.installation.rules import ALARMS, ROUND_NOTED, Event, alarm_sign, asks_for_tls, explain
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import end_pause, link, queue_mail
-from govern.services.notifications.actions.sending import SenderError, guess_server, send_now, told
+from govern.services.notifications.actions.sending import PLAIN, STARTTLS, SenderError, guess_server, send_now, told
 from govern.services.notifications.rules import Server
 
 
@@ -31,19 +31,24 @@ def note_round() -> None:
 
 
 def raise_alarm(event: Event, reason: str = "") -> None:
-    """Put a failure on the administrators' Home, and mail it to them, once a day at most."""
+    """Put a failure on the administrators' Home, and mail it to them, once a day at most.
+
+    Where nobody is administrator, the secretariat gets the mail and reads the alarm under Settings.
+    """
     _note(event, reason)
     if find_cluster() is None:
         return
     (happened, todo), today = ALARMS[event], today_here()
-    for user in list_holders({Role.ADMIN}, today):
+    administrators = list_holders({Role.ADMIN}, today)
+    path = "/settings/alarms" if administrators else "/settings/"
+    for user in administrators or list_holders({Role.SECRETARIAT}, today):
         with translated_for(user):
             queue_mail(
                 key=f"alarm:{event}:{today}:{user.id}",
                 to=user.email,
                 subject=str(happened),
                 text=_("%(happened)s. %(todo)s", happened=happened, todo=todo),
-                button=(_("See what to do"), link("/settings/alarms", "staff")),
+                button=(_("See what to do"), link(path, "staff")),
                 small=reason,
                 user_id=user.id,
             )
@@ -85,20 +90,24 @@ def choose_server(place: str, user: str, password: str, *, tenant: str = "", cli
     except SettingsError:
         raise InputError(_("%(place)s is no mail server. Type a name such as mail.example.org.", place=place)) from None
     kept = find_server()
-    if not password and kept and replace(kept, password="") == server:
+    if not password and kept and replace(kept, password="", scheme=server.scheme) == server:
         password = kept.password
     if user and not password:
         raise InputError(_("Type the client secret.") if tenant else _("Type the password of %(user)s.", user=user))
     return replace(server, password=password)
 
 
-def try_server(settings: Settings, to: str, subject: str, text: str, *, language: str) -> None:
-    """Send a mail while somebody waits; InputError says in plain words why the server did not take it.
+def try_server(settings: Settings, to: str, *, language: str, upgrade: bool = False) -> Settings:
+    """Send a test mail while somebody waits, and return the settings that worked; InputError says why none did.
 
-    Must be called while no transaction is open: the server may take its time. A mail that is taken ends a pause.
+    With ``upgrade``, a server on this machine that refuses plain text is tried again with STARTTLS. Must be called
+    while no transaction is open: the server may take its time. A mail that is taken ends a pause.
     """
+    if awaits_confirmation():
+        raise RuleBrokenError(alarm_sign(Event.RESTORED, "").text)
+    subject, text = _("Test mail"), _("Mails from Govern reach you. There is nothing to do.")
     try:
-        send_now(settings, to, subject, text, language=language)
+        send_now(settings, to, str(subject), str(text), language=language)
     except SenderError:
         raise InputError(
             _(
@@ -107,8 +116,12 @@ def try_server(settings: Settings, to: str, subject: str, text: str, *, language
             )
         ) from None
     except (OSError, SettingsError, MessageError, ValueError) as error:
+        if upgrade and settings.mail_url.startswith(f"{PLAIN}:") and asks_for_tls(error, told(error)):
+            encrypted = replace(settings, mail_url=STARTTLS + settings.mail_url.removeprefix(PLAIN))
+            return try_server(encrypted, to, language=language)
         raise InputError(explain(error, told(error))) from None
     end_pause()
+    return settings
 
 
 def set_mail(actor: Actor, settings: Settings) -> None:

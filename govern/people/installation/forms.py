@@ -1,9 +1,10 @@
 """Shape of what is typed about the mail server."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms import IntegerField, PasswordField, StringField
 from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, Regexp
+
+from govern.web.forms import EditForm
 
 LONG = 300
 LARGEST_PORT = 65535
@@ -15,7 +16,7 @@ COPY_ID = _l("Copy this ID from the page of the application.")
 IDENTIFIER = (InputRequired(COPY_ID), Regexp(r"^\s*[A-Za-z0-9.-]{1,300}\s*$", message=COPY_ID))
 
 
-class MailForm(FlaskForm):
+class MailForm(EditForm):
     """The server, the account there, and the address that mails come from."""
 
     host = StringField(
@@ -39,7 +40,7 @@ class MailForm(FlaskForm):
     sender = StringField(_l("Sender"), ADDRESS)
 
 
-class MicrosoftForm(FlaskForm):
+class MicrosoftForm(EditForm):
     """The application that is registered for Govern in a tenant of Microsoft 365, and the mailbox it sends from."""
 
     tenant = StringField(_l("Directory (tenant) ID"), IDENTIFIER)

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from flask import Blueprint, Response, current_app, redirect, url_for
+from flask import Blueprint, Response, current_app, redirect, request, url_for
 from flask_babel import get_locale
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
@@ -18,7 +18,7 @@ from govern.services.notifications.actions.sending import server_url
 from govern.services.notifications.queries import find_pause
 from govern.services.notifications.rules import Server
 from govern.web.access import actor, allow, public
-from govern.web.forms import PlainForm, accepted, flash_message, text_value
+from govern.web.forms import PlainForm, accepted, editing, flash_message, text_value
 from govern.web.pages import page
 from govern.web.transaction import release
 
@@ -80,15 +80,26 @@ def _settings() -> Settings:
     return settings
 
 
-@bp.get("/settings/mail")
+@bp.route("/settings/mail", methods=["GET", "POST"])
 @allow(rules.may_set_mail)
-def mail() -> Response:
-    """Through which server mails go out."""
-    server, form = queries.find_server(), MailForm(formdata=None)
-    if server is not None and not server.tenant:
-        form.host.data, form.port.data, form.user.data = server.host, server.port, server.user
-        form.sender.data = config.sender()
-    return _mail(form)
+def mail() -> Response | Redirect:
+    """Choose the mail server; it is kept if it takes a mail to whoever sets it."""
+    if request.method == "POST" and (fixed := _fixed()):
+        raise RuleBrokenError(fixed)
+    form = editing(MailForm, data=_stored())
+
+    def act() -> None:
+        place = f"{text_value(form.host)}:{form.port.data}"
+        _use(actions.choose_server(place, text_value(form.user), form.password.data or ""), text_value(form.sender))
+
+    return _sent() if form.validate_on_submit() and accepted(form, act) else _mail(form)
+
+
+def _stored() -> dict[str, object]:
+    server = queries.find_server()
+    if server is None or server.tenant:
+        return {}
+    return {"host": server.host, "port": server.port, "user": server.user, "sender": config.sender()}
 
 
 def _mail(form: MailForm) -> Response:
@@ -107,23 +118,6 @@ def _fixed() -> str:
     return rules.why_fixed(settings.mail_url, demo=settings.is_demo)
 
 
-@bp.post("/settings/mail")
-@allow(rules.may_set_mail)
-def set_mail() -> Response | Redirect:
-    """Try it with a mail to whoever sets it, and keep it if the server takes that."""
-    if fixed := _fixed():
-        raise RuleBrokenError(fixed)
-    form = MailForm()
-    if form.validate_on_submit() and accepted(form, lambda: _set(form)):
-        return _sent()
-    return _mail(form)
-
-
-def _set(form: MailForm) -> None:
-    place = f"{text_value(form.host)}:{form.port.data}"
-    _use(actions.choose_server(place, text_value(form.user), form.password.data or ""), text_value(form.sender))
-
-
 @bp.route("/settings/mail/microsoft", methods=["GET", "POST"])
 @allow(rules.may_set_mail)
 def microsoft() -> Response | Redirect:
@@ -134,7 +128,7 @@ def microsoft() -> Response | Redirect:
     kept = (
         {"tenant": server.tenant, "client": server.client, "mailbox": server.user} if server and server.tenant else {}
     )
-    form = MicrosoftForm(data=kept)
+    form = editing(MicrosoftForm, data=kept)
     if form.validate_on_submit() and accepted(form, lambda: _set_microsoft(form)):
         return _sent()
     return page("installation/microsoft.html", form=form, has_secret=bool(kept))
@@ -148,16 +142,13 @@ def _set_microsoft(form: MicrosoftForm) -> None:
 
 def _use(server: Server, sender: str) -> None:
     settings = replace(config.current(), mail_url=server_url(server), mail_from=sender)
-    _try(settings)
-    actions.set_mail(actor(), settings)
+    actions.set_mail(actor(), _try(settings, upgrade=True))
 
 
-def _try(settings: Settings) -> None:
-    to, subject = _email(), _("Test mail")
-    text = _("Mails from Govern reach you. There is nothing to do.")
-    language = str(get_locale())
+def _try(settings: Settings, *, upgrade: bool = False) -> Settings:
+    to, language = _email(), str(get_locale())
     release()  # the server may take its time, and others want to write
-    actions.try_server(settings, to, subject, text, language=language)
+    return actions.try_server(settings, to, language=language, upgrade=upgrade)
 
 
 def _sent() -> Redirect:
@@ -169,7 +160,7 @@ def _sent() -> Redirect:
 @allow(rules.may_set_mail)
 def try_mail() -> Response | Redirect:
     """Send a mail to oneself through the server that is set."""
-    form = MailForm(formdata=None)
+    form = MailForm(formdata=None, data=_stored())
     if accepted(form, lambda: _try(config.current())):
         return _sent()
     return _mail(form)

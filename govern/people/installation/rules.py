@@ -37,6 +37,7 @@ class Event(StrEnum):
 
     ROUND = "round"
     BACKUP_FAILED = "backup"
+    BACKUP_FLAWED = "flawed-backup"
     CHECK_FAILED = "check"
     WITNESS_FAILED = "witness"
     RESTORED = "restore"
@@ -44,6 +45,10 @@ class Event(StrEnum):
 
 ALARMS = {
     Event.BACKUP_FAILED: (_("The last backup failed"), _("On the server, remove the cause and make a backup again.")),
+    Event.BACKUP_FLAWED: (
+        _("The last backup has errors"),
+        _("Keep the older backups. On the server, run govern check, correct the errors and make a backup again."),
+    ),
     Event.CHECK_FAILED: (
         _("The check found errors in the record"),
         _("Keep all backups. To see the errors, run on the server: govern check"),
@@ -183,6 +188,11 @@ def refused_sign(addresses: list[str]) -> Sign:
         named.append(_("%(number)s more", number=more))
     text = _("Mails to %(addresses)s do not arrive. The secretariat finds on Home what to do.", addresses=named)
     return Sign(WARN, "mail", text)
+
+
+def asks_for_tls(error: Exception, answer: str) -> bool:
+    """Tell whether a server that was spoken to in plain text takes an account or a mail only after STARTTLS."""
+    return isinstance(error, smtplib.SMTPNotSupportedError) or "STARTTLS" in answer.upper()
 
 
 def explain(error: Exception, answer: str) -> str:

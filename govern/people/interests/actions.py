@@ -74,7 +74,7 @@ def end(actor: Actor, interest: Interest) -> None:
 def confirm(actor: Actor) -> None:
     """The actor says that its declarations are complete as they stand; this counts for a year."""
     _confirm(actor)
-    held = [row.Interest.id for row in queries.list_own(actor)]
+    held = [interest.id for interest in queries.list_own(actor)]
     record(actor, "interests.confirmed", "user", actor.user_id, after={"declarations": held})
 
 

@@ -11,6 +11,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, Optional
 
 from govern.people.interests.rules import LONGEST_NAME, LONGEST_NOTE, Counterparty, InterestDraft, InterestKind
+from govern.web.forms import EditForm
 
 KINDS = {
     InterestKind.SUPPLIER: _l("Supplier"),
@@ -87,7 +88,7 @@ class ConfirmForm(FlaskForm):
     next = HiddenField()
 
 
-class DutyForm(FlaskForm):
+class DutyForm(EditForm):
     """From which day confirmations are asked for; empty: they are not."""
 
     since = DateField(_l("Ask for yearly confirmations from"), validators=[Optional()])

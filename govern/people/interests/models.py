@@ -3,11 +3,13 @@
 from datetime import date, datetime
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
+from govern.people.accounts.models import User
 from govern.people.interests.rules import Counterparty, InterestKind
+from govern.people.members.models import Member
 from govern.services.audit.models import certified
 
 
@@ -42,6 +44,15 @@ class Interest(Model):
     declared_at: Mapped[datetime] = mapped_column(Instant)
     declared_by: Mapped[str]
     ended_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    member: Mapped[Member | None] = relationship(foreign_keys=member_id, viewonly=True)
+    user: Mapped[User | None] = relationship(viewonly=True)
+
+    @property
+    def holder(self) -> str:
+        """The name of the member or the person that declared it."""
+        holder = self.member or self.user
+        return holder.name if holder else ""
 
 
 @certified()

@@ -7,7 +7,6 @@ from typing import Any
 from sqlalchemy import (
     ColumnElement,
     Date,
-    Row,
     Select,
     String,
     and_,
@@ -18,7 +17,7 @@ from sqlalchemy import (
     or_,
     select,
 )
-from sqlalchemy.orm import aliased
+from sqlalchemy.orm import aliased, contains_eager
 
 from govern.database import at_this_instant, fetch
 from govern.extensions import db
@@ -43,21 +42,14 @@ def holds_on(day: date, interest: Any = Interest) -> Any:
     return and_(in_time, interest.ended_at.is_(None))
 
 
-def interests_statement(
-    actor: Actor, *, words: str = "", kind: str = "", past: bool = False
-) -> Select[*tuple[Any, ...]]:
-    """Rows (key, Interest, holder, holder_code) the actor may read, newest first; ``past``: also what is over."""
-    statement: Select[*tuple[Any, ...]] = (
-        select(
-            Interest.id.label("key"),
-            Interest,
-            func.coalesce(Member.name, User.name).label("holder"),
-            func.coalesce(Member.code, "").label("holder_code"),
-        )
-        .outerjoin(Member, Member.id == Interest.member_id)
-        .outerjoin(User, User.id == Interest.user_id)
-        .order_by(Interest.id.desc())
-    )
+def _with_holders() -> Select[Interest]:
+    joined = select(Interest).outerjoin(Interest.member).outerjoin(Interest.user)
+    return joined.options(contains_eager(Interest.member), contains_eager(Interest.user))
+
+
+def interests_statement(actor: Actor, *, words: str = "", kind: str = "", past: bool = False) -> Select[Interest]:
+    """Select the interests that the actor may read, newest first; ``past``: also what is over."""
+    statement = _with_holders().order_by(Interest.id.desc())
     if not rules.reads_register(actor):
         statement = statement.where(own(actor))
     if not past:
@@ -77,22 +69,15 @@ def own(actor: Actor) -> Any:
     return mine if actor.member_id is None else or_(mine, Interest.member_id == actor.member_id)
 
 
-def list_own(actor: Actor) -> Sequence[Row[Any]]:
+def list_own(actor: Actor) -> Sequence[Interest]:
     """What the actor confirms: the own declarations and its member's that are not over, newest first."""
-    return db.session.execute(interests_statement(actor).where(own(actor)).limit(200)).all()
+    return db.session.scalars(interests_statement(actor).where(own(actor)).limit(200)).all()
 
 
-def list_offices(day: date) -> Sequence[Row[Interest, str]]:
-    """(Interest, holder) of the offices held on ``day``, by holder: what the public reads."""
-    statement = (
-        select(Interest, func.coalesce(Member.name, User.name).label("holder"))
-        .outerjoin(Member, Member.id == Interest.member_id)
-        .outerjoin(User, User.id == Interest.user_id)
-        .where(Interest.kind == InterestKind.OFFICE, holds_on(day))
-        .order_by("holder", Interest.id)
-        .limit(500)
-    )
-    return db.session.execute(statement).all()
+def list_offices(day: date) -> Sequence[Interest]:
+    """Return the offices held on ``day``, by holder: what the public reads."""
+    offices = _with_holders().where(Interest.kind == InterestKind.OFFICE, holds_on(day))
+    return db.session.scalars(offices.order_by(func.coalesce(Member.name, User.name), Interest.id).limit(500)).all()
 
 
 def tied_to(user_id: Any, code: Any, day: date) -> ColumnElement[bool]:
@@ -117,8 +102,8 @@ def list_ties(day: date) -> list[tuple[Any, ...]]:
     parts = (Interest.kind, Interest.counterparty, Interest.with_member_id, Interest.code, Interest.name)
     statement = (
         select(Interest.member_id, Interest.user_id, func.coalesce(Member.name, User.name), *parts)
-        .outerjoin(Member, Member.id == Interest.member_id)
-        .outerjoin(User, User.id == Interest.user_id)
+        .outerjoin(Interest.member)
+        .outerjoin(Interest.user)
         .where(holds_on(day))
         .order_by(Interest.id)
     )

@@ -16,7 +16,7 @@ from govern.people.interests.models import Interest
 from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import list_departments, today_here
 from govern.web.access import actor, allow, public
-from govern.web.forms import flash_message, prefilled, submitted
+from govern.web.forms import editing, flash_message, prefilled, submitted
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
 
@@ -33,7 +33,7 @@ def index() -> Response:
     return page(
         "interests/index.html",
         fragment="list",
-        lines=cut(db.session.execute(statement).all(), backwards=backwards, key="key"),
+        lines=cut(db.session.scalars(statement).all(), backwards=backwards),
         chosen=chosen,
         may_end=rules.may_end,
         may_manage=rules.may_manage(actor()),
@@ -44,22 +44,14 @@ def index() -> Response:
     )
 
 
-@bp.get("/confirmation")
+@bp.route("/confirmation", methods=["GET", "POST"])
 @allow(rules.may_open)
-def confirmation() -> Response:
-    """The own declarations, to be confirmed as they stand."""
-    form = ConfirmForm(data={"next": local_path(request.args.get("next"))})
-    lines = queries.list_own(actor())
-    return page("interests/confirmation.html", form=form, lines=lines, **_standing(), **_words())
-
-
-@bp.post("/confirmation")
-@allow(rules.may_open)
-def confirm() -> Redirect:
-    """Nothing has changed: this counts for a year, and leads back to where it was asked for."""
-    actions.confirm(actor())
-    flash_message(_("Your interests are confirmed for a year."))
-    return redirect(local_path(request.form.get("next")) or url_for(".index"), code=303)
+def confirmation() -> Response | Redirect:
+    """Confirm the own declarations as they stand, for a year, and go back to where that was asked for."""
+    form = prefilled(ConfirmForm, next=local_path(request.args.get("next")))
+    if submitted(form, lambda: actions.confirm(actor()), _("Your interests are confirmed for a year.")):
+        return redirect(local_path(form.next.data) or url_for(".index"), code=303)
+    return page("interests/confirmation.html", form=form, lines=queries.list_own(actor()), **_standing(), **_words())
 
 
 @bp.route("/new", methods=["GET", "POST"])
@@ -86,29 +78,16 @@ def end(interest: Interest) -> Redirect:
     return redirect(url_for(".index"), code=303)
 
 
-@bp.get("/yearly")
+@bp.route("/yearly", methods=["GET", "POST"])
 @allow(rules.may_manage)
-def yearly() -> Response:
-    """From when confirmations are asked for."""
+def yearly() -> Response | Redirect:
+    """Ask for confirmations from a day on, or stop asking."""
     asked_at, _confirmed, _until = queries.find_confirmation(actor().user_id)
-    since = clock.local_day(asked_at, current_user.cluster.zone) if asked_at else None
-    return page("interests/yearly.html", form=DutyForm(data={"since": since}), since=since)
-
-
-@bp.post("/yearly")
-@allow(rules.may_manage)
-def ask_yearly() -> Response | Redirect:
-    """Ask, or stop asking."""
-    form = DutyForm()
-    if not form.validate_on_submit():
-        return page("interests/yearly.html", form=form, since=None)
-    actions.ask_yearly(actor(), form.since.data)
-    flash_message(
-        _("Everybody confirms their interests once a year.")
-        if form.since.data
-        else _("Yearly confirmation is turned off.")
-    )
-    return redirect(url_for(".index"), code=303)
+    form = editing(DutyForm, since=clock.local_day(asked_at, current_user.cluster.zone) if asked_at else None)
+    on, off = _("Everybody confirms their interests once a year."), _("Yearly confirmation is turned off.")
+    if submitted(form, lambda: actions.ask_yearly(actor(), form.since.data), on if form.since.data else off):
+        return redirect(url_for(".index"), code=303)
+    return page("interests/yearly.html", form=form)
 
 
 @bp.get("/offices")

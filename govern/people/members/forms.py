@@ -327,22 +327,22 @@ class ApplicationForm(FlaskForm):
         return {criterion.id: text_value(self[f"answer_{criterion.id}"]) for criterion in criteria}
 
 
-def ask(criteria: Iterable[Any], *, blank: bool) -> ApplicationForm:
+def ask(criteria: Iterable[Any]) -> ApplicationForm:
     """The form with one required text for each criterion."""
     needed = InputRequired(_l("Answer this question."))
     fields = {f"answer_{c.id}": TextAreaField(c.question, [needed, Length(max=MOST_TEXT)]) for c in criteria}
     made: type[ApplicationForm] = type("AskedForm", (ApplicationForm,), fields)
-    return made(formdata=None) if blank else made()
+    return made()
 
 
-class ExamineForm(FlaskForm):
+class ExamineForm(EditForm):
     """What was found; the criteria are added by ``examination``."""
 
     def findings(self, answers: Iterable[Any]) -> dict[int, tuple[Finding, str]]:
         """(finding, reason) of each criterion."""
         return {
             criterion.id: (Finding(self[f"finding_{criterion.id}"].data), text_value(self[f"reason_{criterion.id}"]))
-            for _answer, criterion in answers
+            for criterion in (answer.criterion for answer in answers)
         }
 
 
@@ -350,13 +350,14 @@ def examination(answers: Iterable[Any], *, blank: bool) -> ExamineForm:
     """A choice and a reason for each criterion, as it stands now."""
     choices = {finding.value: str(FINDING_NAMES[finding]) for finding in Finding}
     fields: dict[str, Any] = {}
-    for answer, criterion in answers:
+    for answer in answers:
+        criterion = answer.criterion
         fields[f"finding_{criterion.id}"] = RadioField(
             criterion.question, choices=choices, default=answer.finding.value
         )
         fields[f"reason_{criterion.id}"] = StringField(_("Reason"), [Length(max=LONG)], default=answer.reason)
     made: type[ExamineForm] = type("ExaminationForm", (ExamineForm,), fields)
-    return made(formdata=None) if blank else made()
+    return (made(formdata=None) if blank else made()).guard(made(formdata=None))
 
 
 class AnswerForm(FlaskForm):

@@ -74,6 +74,8 @@ class Application(Model):
     withdrawn_on: Mapped[date | None]
     member_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
 
+    category: Mapped["Category"] = relationship(viewonly=True)
+
 
 @certified()
 class ApplicationAnswer(Model):
@@ -88,6 +90,8 @@ class ApplicationAnswer(Model):
     evidence: Mapped[str] = mapped_column(default="")
     finding: Mapped[Finding] = mapped_column(choice_type(Finding), default=Finding.OPEN)
     reason: Mapped[str] = mapped_column(default="")
+
+    criterion: Mapped[Criterion] = relationship(viewonly=True)
 
 
 # --- Minima of the membership's composition, renewals of licences, and saved maps of import columns.
@@ -175,6 +179,9 @@ class Contact(Model):
     email: Mapped[str] = mapped_column(default="")
     phone: Mapped[str] = mapped_column(default="")
     role: Mapped[Role | None] = mapped_column(choice_type(Role))
+
+    member: Mapped["Member"] = relationship(viewonly=True)
+    run: Mapped["ImportRun"] = relationship(viewonly=True)
 
 
 # --- What a member may do and how that changed: classes, dated changes of status, restrictions, successions.
@@ -310,6 +317,8 @@ class Category(Model):
     unit: Mapped[str] = mapped_column(default="")
     college_id: Mapped[int | None] = mapped_column(ForeignKey("college.id"))
 
+    college: Mapped[College | None] = relationship(viewonly=True)
+
 
 @certified()
 class Member(Model):
@@ -337,6 +346,7 @@ class Member(Model):
     sites: Mapped[list["Site"]] = relationship(order_by="Site.name, Site.id", viewonly=True)
     unit_reports: Mapped[list["UnitReport"]] = relationship(order_by="UnitReport.year.desc()", viewonly=True)
     contacts: Mapped[list[Contact]] = relationship(order_by=(Contact.name, Contact.id), viewonly=True)
+    category: Mapped[Category] = relationship(viewonly=True)
 
 
 @certified()
@@ -353,6 +363,9 @@ class Site(Model):
     jurisdiction: Mapped[str] = mapped_column(default="")
     valid_from: Mapped[date | None]
     valid_to: Mapped[date | None]
+
+    def is_open_on(self, day: date) -> bool:
+        return (self.valid_from or day) <= day <= (self.valid_to or day)
 
 
 @certified()

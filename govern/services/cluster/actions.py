@@ -14,7 +14,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.audit.handlers import enter_as_found
-from govern.services.cluster import queries, rules
+from govern.services.cluster import queries, rules, signals
 from govern.services.cluster.models import Cluster, Department, Holiday, Logo, NumberSeries, SetupSkip, StageChange
 
 
@@ -78,7 +78,7 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
         "help_email": help_email.strip(),
         "competition_statement": competition_statement.strip(),
     }
-    if currency != cluster.currency and queries.has_amounts():
+    if currency != cluster.currency and signals.has_amounts.get()():
         raise RuleBrokenError(
             _("The books are in %(currency)s. The currency can no longer change.", currency=cluster.currency)
         )
@@ -163,7 +163,7 @@ def rename_department(actor: Actor, department: Department, *, name: str) -> Non
 def end_department(actor: Actor, department: Department, *, on: date, reason: str) -> None:
     """From ``on`` no new decision is put before it. RuleBrokenError while somebody holds its liaison post."""
     db.session.refresh(department, with_for_update=True)
-    posts = [post.name for post in queries.list_posts(on) if post.department_id == department.id]
+    posts = [post.user.name for post in signals.liaison_posts.get()(on) if post.department_id == department.id]
     rules.check_ending(department.ended_on, posts, reason)
     department.ended_on = on
     db.session.flush()

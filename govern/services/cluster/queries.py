@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any, NamedTuple, Protocol
 
 from flask_babel import force_locale
-from sqlalchemy import Date, Row, column, nulls_first, or_, select, table, union_all
+from sqlalchemy import Row, nulls_first, select
 from sqlalchemy.orm import make_transient_to_detached
 
 from govern import database
@@ -17,14 +17,6 @@ from govern.kernel.errors import GovernError, NotFoundError
 from govern.kernel.messages import Message
 from govern.services.cluster.models import Cluster, Department, Holiday, Logo, StageChange
 
-# Names of things that live in areas above this one: read by column, so that no import runs upwards.
-_ENTRIES, _TARIFFS = table("entry", column("id")), table("tariff", column("id"))
-_USERS = table("user", column("id"), column("name"))
-_POSTS = table(
-    "appointment",
-    *(column(name) for name in ("id", "user_id", "department_id", "ended_at")),
-    *(column(name, Date) for name in ("valid_from", "valid_to")),
-)
 _PREFIX = "cluster_"
 CLUSTER_COLUMNS = (
     *(column.label(_PREFIX + column.name) for column in Cluster.__table__.c),
@@ -55,15 +47,6 @@ class Reader(Protocol):
     @property
     def locale(self) -> str:
         """The language this one chose; "" for the cluster's."""
-
-
-class Post(NamedTuple):
-    """Somebody who answers for a department now."""
-
-    appointment_id: int
-    department_id: int
-    name: str
-    valid_from: date
 
 
 def in_cluster_language(text: str | GovernError) -> str:
@@ -145,33 +128,10 @@ def get_holiday(holiday_id: int) -> Holiday:
     return fetch(Holiday, holiday_id)
 
 
-def has_amounts() -> bool:
-    """Whether a tariff or the books hold amounts, so that the currency is fixed."""
-    first = (select(part.c.id).limit(1).subquery() for part in (_ENTRIES, _TARIFFS))
-    return db.session.execute(union_all(*(select(part.c.id) for part in first)).limit(1)).first() is not None
-
-
 def list_departments(*, ended: bool = False) -> Sequence[Department]:
     """Departments by name: those that can be named in new decisions, or with ``ended`` all there ever were."""
     statement = select(Department).order_by(Department.name, Department.id)
     return db.session.scalars(statement if ended else statement.where(Department.ended_on.is_(None))).all()
-
-
-def list_posts(day: date) -> Sequence[Post]:
-    """Who holds a liaison post on ``day``, by name."""
-    post = _POSTS.c
-    statement = (
-        select(post.id, post.department_id, _USERS.c.name, post.valid_from)
-        .join(_USERS, _USERS.c.id == post.user_id)
-        .where(
-            post.department_id.is_not(None),
-            post.valid_from <= day,
-            or_(post.valid_to.is_(None), post.valid_to >= day),
-            post.ended_at.is_(None),
-        )
-        .order_by(_USERS.c.name, post.id)
-    )
-    return [Post(*row) for row in db.session.execute(statement)]
 
 
 def find_stage(day: date) -> StageChange | None:

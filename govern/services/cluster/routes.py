@@ -27,7 +27,6 @@ from govern.services.cluster.forms import (
     StageForm,
 )
 from govern.services.cluster.models import Department, Holiday
-from govern.services.cluster.queries import Post
 from govern.web.access import actor, allow, public
 from govern.web.forms import accepted, attempt, date_value, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
@@ -41,7 +40,7 @@ class DepartmentLine:
     """A department with who answers for it now."""
 
     department: Department
-    posts: list[Post]
+    posts: list[Any]
 
 
 def _to(endpoint: str) -> Redirect:
@@ -75,7 +74,7 @@ def edit() -> Response | Redirect:
     if form.validate_on_submit() and accepted(form, lambda: _change(form)):
         flash_message(_("The profile is saved."))
         return _to("cluster.index")
-    return page("cluster/edit.html", form=form, fixed=queries.has_amounts(), cluster=queries.get_cluster())
+    return page("cluster/edit.html", form=form, fixed=signals.has_amounts.get()(), cluster=queries.get_cluster())
 
 
 def _change(form: ProfileForm) -> None:
@@ -245,7 +244,7 @@ def remove_holiday(holiday: Holiday) -> Redirect:
 @allow(rules.may_administer)
 def departments() -> Response:
     """Which public bodies review decisions, and who answers for them."""
-    posts = queries.list_posts(clock.today(current_user.cluster.zone))
+    posts = signals.liaison_posts.get()(clock.today(current_user.cluster.zone))
     lines = [
         DepartmentLine(department, [post for post in posts if post.department_id == department.id])
         for department in queries.list_departments(ended=True)

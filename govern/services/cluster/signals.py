@@ -1,6 +1,7 @@
 """What packages above this one hear of it, and answer for it."""
 
 from collections.abc import Callable, Sequence
+from datetime import date
 from typing import Any
 
 from govern.config import Settings
@@ -8,3 +9,7 @@ from govern.hooks import Slot
 
 server_signs: Slot[Callable[[Settings], Sequence[Any]]] = Slot()
 """Looks at the server: each sign has a ``level`` (ok, warn, bad) and a ``text``."""
+has_amounts: Slot[Callable[[], bool]] = Slot()
+"""Tells whether a tariff or the books hold amounts, so that the currency is fixed."""
+liaison_posts: Slot[Callable[[date], Sequence[Any]]] = Slot()
+"""Lists the appointments of liaisons on a day, each with its ``user``, by name."""

@@ -1,11 +1,10 @@
 """Which mails somebody wants."""
 
 from flask_babel import lazy_gettext as _l
-from flask_wtf import FlaskForm
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.services.notifications.rules import MailKind
-from govern.web.forms import CheckboxList
+from govern.web.forms import CheckboxList, EditForm
 
 NAMES = {MailKind.VOTES: _l("Reminders to vote"), MailKind.TASKS: _l("Reminders of tasks")}
 MEANINGS = {
@@ -14,7 +13,7 @@ MEANINGS = {
 }
 
 
-class MailsForm(FlaskForm):
+class MailsForm(EditForm):
     """The kinds that a person can do without."""
 
     kinds = CheckboxList(_l("You also get"), choices=[SelectChoice(*one) for one in NAMES.items()])

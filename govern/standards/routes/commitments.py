@@ -46,7 +46,7 @@ from govern.standards.rules import (
 )
 from govern.tasks.rules import answers_for
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message, text_value
+from govern.web.forms import attempt, editing, flash_message, text_value
 from govern.web.pages import page, wants_fragment
 from govern.web.transaction import reads_first, take_files
 
@@ -65,15 +65,16 @@ def commitments(member: Party) -> Response:
 def commitment(member: Party, standard_id: int, code: str) -> Response:
     """One clause: what the member answered so far, what proves it, and any other answer."""
     line = _find(member, open_book(today_here(), member.id), standard_id, code)
-    return _one(member, line, AnswerForm(formdata=None, obj=line.answer))
+    return _one(member, line, editing(AnswerForm, obj=line.answer))
 
 
 @bp.post("/commitments/<int:member_id>/<int:standard_id>/<string:code>")
 @allow(may_answer, member=find_party)
 def answer(member: Party, standard_id: int, code: str) -> Response | Redirect:
     """Take the answer, and go on to the next clause that waits."""
-    book, form = open_book(today_here(), member.id), AnswerForm()
+    book = open_book(today_here(), member.id)
     line = _find(member, book, standard_id, code)
+    form = editing(AnswerForm, obj=line.answer)
     if form.validate_on_submit() and attempt(form, lambda: _answer(member, line, form)):
         book = open_book(today_here(), member.id)
         count_waiting(book, [member.id])

@@ -23,7 +23,6 @@ SPENDING = {
     "budgets.cost": ("may_read_books", READERS, COST),
     "budgets.assign_cost": ("may_manage", KEEPERS, COST),
     "budgets.held": ("may_read_held", READERS | {"liaison"}, {"cost_id": "@held_cost"}),
-    "budgets.note_held": ("may_read_held", READERS | {"liaison"}, {"cost_id": "@held_cost"}),
 }
 TABLE |= SPENDING
 TABLE |= {

@@ -1,7 +1,7 @@
 """Doors of the installation's own pages."""
 
 # In the story nobody of the secretariat is its administrator; test_mail_settings opens these as one.
-NAMES = ("mail", "set_mail", "try_mail", "microsoft")
+NAMES = ("mail", "try_mail", "microsoft")
 TABLE = {f"installation.{name}": ("may_set_mail", set()) for name in NAMES} | {
     "installation.health": ("public: Anybody may ask whether the server and its worker run", None),
     "installation.health_all": ("public: Anybody may ask whether backups, checks and mail are in order too", None),

@@ -16,10 +16,8 @@ STAFF = {"secretariat"}
 TABLE = {
     "interests.index": ("may_open", EVERYBODY),
     "interests.confirmation": ("may_open", EVERYBODY),
-    "interests.confirm": ("may_open", EVERYBODY),
     "interests.new": ("may_open", EVERYBODY),
     "interests.end": ("may_end", STAFF),
     "interests.yearly": ("may_manage", STAFF),
-    "interests.ask_yearly": ("may_manage", STAFF),
     "interests.offices": ("public: Anybody may read who holds which office elsewhere", None),
 }

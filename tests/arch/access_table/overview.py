@@ -34,10 +34,8 @@ TABLE = {
     "overview.end_entry": ("may_manage_register", {"secretariat"}, {"act_id": "@stay"}),
     "overview.recount": ("may_manage_register", {"secretariat"}),
     "overview.reminders": ("is_signed_in", EVERYBODY),
-    "overview.reminders_update": ("is_signed_in", EVERYBODY),
     "overview.feed_update": ("is_signed_in", EVERYBODY),
     "overview.undelivered": ("may_see_undelivered", {"secretariat"}),
-    "overview.undelivered_update": ("may_see_undelivered", {"secretariat"}),
     "overview.closing": ("may_see", EVERYBODY),
     "overview.calendar": (
         "public: Whoever holds a person's private calendar address may read its days",

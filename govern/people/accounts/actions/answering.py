@@ -77,9 +77,9 @@ def accept_invitation(token: str, *, name: str, hashed: str | None) -> tuple[Use
     db.session.flush()
     self_actor = Actor(user_id=user.id, name=user.name)
     record(self_actor, "invitation.accepted", "user", user.id, after={"password": hashed is not None})
-    if found.SignInLink.appointment_id is None:
+    if found.appointment_id is None:
         return user, ""
-    appointment = get_appointment(found.SignInLink.appointment_id)
+    appointment = get_appointment(found.appointment_id)
     if appointment.awaits is Awaits.PERSON:
         agree(self_actor, appointment)
     return user, capacity_of(appointment)

@@ -31,9 +31,11 @@ from govern.people.accounts.queries.people import (
     list_holders,
     list_mandates,
 )
-from govern.people.accounts.queries.signed_in import MEMBER, SEAT, stands_on
+from govern.people.accounts.queries.signed_in import stands_on
 from govern.people.accounts.queries.terms import list_deputies, list_members_of
 from govern.people.accounts.rules import AGREED_FIRST, Awaits
+from govern.people.bodies.models import Seat
+from govern.people.members.models import Member
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 
@@ -134,7 +136,7 @@ def end_appointment(actor: Actor, appointment: Appointment, *, document: str = "
     note_change()
     record(actor, "appointment.ended", "appointment", appointment.id, after={"document": document})
     if appointment.role is Role.DELEGATE and appointment.member_id is not None:
-        for deputy, _user in list_deputies(appointment.member_id, today_here()):
+        for deputy in list_deputies(appointment.member_id, today_here()):
             dismiss(actor, deputy, document=document)
 
 
@@ -281,9 +283,7 @@ def check_mandate(user: User, role: Role, member_id: int, days: tuple[date, date
 def _check_seat(user: User, seat_id: int, day: date) -> None:
     """RuleBrokenError where the seat belongs to one member and the person acts for others alone."""
     owner = db.session.execute(
-        select(SEAT.c.member_id, MEMBER.c.name)
-        .join(MEMBER, MEMBER.c.id == SEAT.c.member_id)
-        .where(SEAT.c.id == seat_id)
+        select(Seat.member_id, Member.name).join(Member, Member.id == Seat.member_id).where(Seat.id == seat_id)
     ).one_or_none()
     acts_for = {member_id for _user, member_id in list_members_of([user.id], day)}
     if owner is not None and acts_for and owner.member_id not in acts_for:

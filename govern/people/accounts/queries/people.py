@@ -9,6 +9,7 @@ from sqlalchemy import (
     ColumnElement,
     Date,
     Row,
+    ScalarSelect,
     Select,
     String,
     and_,
@@ -22,6 +23,7 @@ from sqlalchemy import (
     select,
     union_all,
 )
+from sqlalchemy.orm import aliased, contains_eager
 
 from govern.database import Instant, fetch
 from govern.extensions import db
@@ -30,10 +32,13 @@ from govern.kernel.actor import STAFF_ROLES, Actor, Capacity, Role
 from govern.kernel.errors import NotFoundError
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, RecoveryCode, Rescue, SignInLink, SignInSession, User
-from govern.people.accounts.queries.signed_in import MEMBER, SEAT, has_left, stands_on, valid_on
+from govern.people.accounts.queries.signed_in import has_left, stands_on, valid_on
 from govern.people.accounts.rules import CONFIRMS, Awaits, plain_words, same_name
+from govern.people.bodies.models import Seat
+from govern.people.members.models import Member
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.notifications.models import Mail
 
 # --- People and their appointments.
 
@@ -74,7 +79,7 @@ def list_representatives(member_id: int, day: date, *, awaited: bool = False) ->
     """
     statement = (
         select(Appointment, User)
-        .join(User, User.id == Appointment.user_id)
+        .join(Appointment.user)
         .where(Appointment.member_id == member_id, stands_on(day) if awaited else valid_on(day))
         .order_by(Appointment.role, Appointment.rank, Appointment.id)
     )
@@ -91,7 +96,7 @@ def list_seat_holders(
     later = and_(Appointment.valid_from > day, Appointment.ended_at.is_(None))
     statement = (
         select(Appointment, User)
-        .join(User, User.id == Appointment.user_id)
+        .join(Appointment.user)
         .where(Appointment.seat_id.in_(seat_ids), or_(valid_on(day), later) if coming else valid_on(day))
         .order_by(Appointment.seat_id, Appointment.id)
     )
@@ -114,10 +119,10 @@ def list_mandates(user_id: int, member_id: int, day: date) -> Sequence[Row[Appoi
     Person and member are locked first, so that what is found stays true until the caller has appointed.
     """
     db.session.execute(select(User.id).where(User.id == user_id).with_for_update(key_share=True))
-    db.session.execute(select(MEMBER.c.id).where(MEMBER.c.id == member_id).with_for_update(key_share=True))
+    db.session.execute(select(Member.id).where(Member.id == member_id).with_for_update(key_share=True))
     statement = (
-        select(Appointment, MEMBER.c.name)
-        .join(MEMBER, MEMBER.c.id == Appointment.member_id)
+        select(Appointment, Member.name)
+        .join(Member, Member.id == Appointment.member_id)
         .where(
             or_(Appointment.user_id == user_id, Appointment.member_id == member_id),
             Appointment.role.in_((Role.DELEGATE, Role.ALTERNATE)),
@@ -136,13 +141,13 @@ def get_appointment(appointment_id: int) -> Appointment:
 
 def _label() -> ColumnElement[str]:
     """What an appointment is for, in words."""
-    return func.coalesce(MEMBER.c.name, SEAT.c.label, Department.name, Appointment.title)
+    return func.coalesce(Member.name, Seat.label, Department.name, Appointment.title)
 
 
 def _with_targets(statement: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, ...]]:
     return (
-        statement.outerjoin(MEMBER, MEMBER.c.id == Appointment.member_id)
-        .outerjoin(SEAT, SEAT.c.id == Appointment.seat_id)
+        statement.outerjoin(Member, Member.id == Appointment.member_id)
+        .outerjoin(Seat, Seat.id == Appointment.seat_id)
         .outerjoin(Department, Department.id == Appointment.department_id)
     )
 
@@ -156,7 +161,7 @@ def people_statement(actor: Actor, day: date, *, words: str = "", awaited: bool 
     statement = _with_targets(
         select(Appointment.id, Appointment, User, _label().label("label"))
         .select_from(Appointment)
-        .join(User, User.id == Appointment.user_id)
+        .join(Appointment.user)
     ).where(stands_on(day) if awaited else valid_on(day))
     if not actor.is_staff:
         statement = statement.where(Appointment.member_id == actor.member_id)
@@ -186,14 +191,14 @@ def list_targets(actor: Actor) -> Sequence[tuple[Capacity, int, str]]:
     """(kind, key, name) of what ``actor`` may invite people for: members, seats and departments, in that order."""
     members = select(
         literal(Capacity.MEMBER.value).label("kind"),
-        MEMBER.c.id,
-        MEMBER.c.name.label("name"),
+        Member.id,
+        Member.name.label("name"),
         literal(1).label("place"),
     )
     if not actor.is_staff:
-        found = db.session.execute(members.where(MEMBER.c.id == actor.member_id))
+        found = db.session.execute(members.where(Member.id == actor.member_id))
     else:
-        seats = select(literal(Capacity.SEAT.value), SEAT.c.id, SEAT.c.label, literal(2))
+        seats = select(literal(Capacity.SEAT.value), Seat.id, Seat.label, literal(2))
         departments = select(literal(Capacity.LIAISON.value), Department.id, Department.name, literal(3)).where(
             Department.ended_on.is_(None)
         )
@@ -212,9 +217,7 @@ def list_demo_people(day: date) -> list[DemoPerson]:
     )
     place = case({role: number for number, role in enumerate(DEMO_ROLES)}, value=Appointment.role)
     statement = _with_targets(
-        select(Appointment.id, User.name, Appointment.role, _label())
-        .select_from(Appointment)
-        .join(User, User.id == Appointment.user_id)
+        select(Appointment.id, User.name, Appointment.role, _label()).select_from(Appointment).join(Appointment.user)
     )
     rows = db.session.execute(statement.where(Appointment.id.in_(first)).order_by(place))
     return [DemoPerson(*row) for row in rows]
@@ -223,9 +226,7 @@ def list_demo_people(day: date) -> list[DemoPerson]:
 def list_demo_appointments(day: date) -> list[DemoPerson]:
     """Everybody of the demonstration in office on ``day``, by name."""
     statement = _with_targets(
-        select(Appointment.id, User.name, Appointment.role, _label())
-        .select_from(Appointment)
-        .join(User, User.id == Appointment.user_id)
+        select(Appointment.id, User.name, Appointment.role, _label()).select_from(Appointment).join(Appointment.user)
     )
     rows = db.session.execute(statement.where(valid_on(day)).order_by(User.name, Appointment.id))
     return [DemoPerson(*row) for row in rows]
@@ -264,6 +265,13 @@ def _others(user: User) -> Any:
     return and_(User.email == user.email, User.active.is_(True), User.id != user.id, can_come)
 
 
+def name_in_shared_mailbox() -> ScalarSelect[str]:
+    """Select, beside a ``Mail``, the name of the person it is for, where others have the same mailbox."""
+    other = aliased(User)
+    shared = exists().where(other.email == User.email, other.id != User.id, other.active.is_(True))
+    return select(User.name).where(User.id == Mail.user_id, User.email == func.lower(Mail.to), shared).scalar_subquery()
+
+
 def has_own_proof(user: User) -> bool:
     """Whether the person has a password or an authenticator."""
     return user.password_hash is not None or user.totp_secret is not None
@@ -290,11 +298,12 @@ def get_session(actor: Actor, session_id: int) -> SignInSession:
     return found
 
 
-def find_link(token: str, purpose: str) -> Row[SignInLink, User] | None:
-    """The link and its person while it can be used; reading it does not use it up."""
+def find_link(token: str, purpose: str) -> SignInLink | None:
+    """Return the link while it can be used; reading it does not use it up."""
     statement = (
-        select(SignInLink, User)
-        .join(User, User.id == SignInLink.user_id)
+        select(SignInLink)
+        .join(SignInLink.user)
+        .options(contains_eager(SignInLink.user))
         .where(
             SignInLink.token_hash == token_hash(token),
             SignInLink.purpose == purpose,
@@ -303,7 +312,7 @@ def find_link(token: str, purpose: str) -> Row[SignInLink, User] | None:
             User.active.is_(True),
         )
     )
-    return db.session.execute(statement).first()
+    return db.session.scalar(statement)
 
 
 def count_recovery_codes(user_id: int) -> int:

@@ -9,20 +9,17 @@ from typing import Any, ClassVar
 from sqlalchemy import (
     ColumnElement,
     Date,
-    Integer,
     Row,
     Select,
     String,
     and_,
     bindparam,
     case,
-    column,
     exists,
     func,
     literal_column,
     or_,
     select,
-    table,
 )
 from sqlalchemy.orm import aliased
 
@@ -32,27 +29,18 @@ from govern.kernel.actor import Actor, Capacity, Role
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.accounts.rules import capacity_key
+from govern.people.bodies.models import Seat
+from govern.people.members.models import Member, StatusChange
 from govern.services.cluster.models import Cluster, Department
 from govern.services.cluster.queries import CLUSTER_COLUMNS, ClusterProfile, cluster_of
 
 # --- Whether a member has left the cluster on a day: the one rule that its people, seats and proxies follow.
-#
-# Members live in an area above this one: their tables are read by column, so that no import runs upwards.
 
 GONE = (literal_column("'resigned'", String), literal_column("'excluded'", String))
 """The statuses of a member that has left."""
-CHANGES = table(
-    "status_change",
-    column("id", Integer),
-    column("member_id", Integer),
-    column("before", String),
-    column("status", String),
-    column("valid_from", Date),
-)
-_MEMBERS = table("member", column("id", Integer), column("status", String), column("left_on", Date))
 
 
-_CHANGES = CHANGES.alias(), CHANGES.alias()
+_CHANGES = StatusChange.__table__.alias(), StatusChange.__table__.alias()
 """Made once: a new alias costs more than the database's answer."""
 
 
@@ -72,7 +60,7 @@ def recorded_status(member_id: Any, day: Any) -> ColumnElement[Any]:
     return func.coalesce(_one(last, begun), _one(before, coming))
 
 
-_LEAVER = _MEMBERS.alias()
+_LEAVER = Member.__table__.alias()
 
 
 def has_left(member_id: Any, day: Any) -> ColumnElement[bool]:
@@ -89,10 +77,6 @@ def _one(statement: Select[Any], own: Any) -> ColumnElement[Any]:
 
 
 # --- Who is behind a session, and what the person may act as.
-
-# Names of things that live in areas above this one: read by column, so that no import runs upwards.
-MEMBER = table("member", column("id"), column("name"), column("left_on", Date))
-SEAT = table("seat", column("id"), column("label"), column("body_id"), column("member_id"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,7 +108,7 @@ class HeldCapacity:
 class SignedIn:
     """The person behind a valid session, as Flask-Login wants it (its four attributes are written out).
 
-    ``chosen``: the capacity that the session wears where a page names no other.
+    ``chosen``: the capacity of the session, which counts where a page names no other.
     """
 
     token: str
@@ -144,7 +128,7 @@ class SignedIn:
 
     def actor_as(self, capacity: HeldCapacity) -> Actor:
         """The person under another of its capacities."""
-        return replace(self.actor, **_worn(capacity))
+        return replace(self.actor, **_actor_fields(capacity))
 
     def get_id(self) -> str:
         """What the signed cookie holds: the session's token, never the person's key."""
@@ -172,7 +156,7 @@ def valid_on(day: date, post: Any = Appointment) -> ColumnElement[bool]:
     return and_(agreed_on(day, post), ~lost_by(day, post))
 
 
-_VACATING = MEMBER.alias(), aliased(Appointment), aliased(Appointment), MEMBER.alias()
+_VACATING = Member.__table__.alias(), aliased(Appointment), aliased(Appointment), Member.__table__.alias()
 
 
 def _fell_vacant(day: Any, post: Any) -> ColumnElement[bool]:
@@ -181,7 +165,7 @@ def _fell_vacant(day: Any, post: Any) -> ColumnElement[bool]:
     Whoever acted for another member too keeps the seat; whoever comes to one later gets nothing back.
     """
     gone, acted, other, stayed = _VACATING
-    of_seat = exists().where(SEAT.c.id == post.seat_id, SEAT.c.member_id == gone.c.id).correlate_except(SEAT)
+    of_seat = exists().where(Seat.id == post.seat_id, Seat.member_id == gone.c.id).correlate_except(Seat)
     of_holder = exists().where(
         acted.user_id == post.user_id,
         acted.member_id == gone.c.id,
@@ -208,7 +192,7 @@ def _fell_vacant(day: Any, post: Any) -> ColumnElement[bool]:
 def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
     """The person whose session token this is, or None when it is unknown, expired or revoked.
 
-    ``wanted``: the capacity to wear now, where the person has it; else the one that the session wears.
+    ``wanted``: the capacity to act in now, where the person has it; else that of the session.
     """
     found = _read(token)
     if not found:
@@ -218,13 +202,13 @@ def load_signed_in(token: str, wanted: str = "") -> SignedIn | None:
     today = clock.today(cluster.zone)
     posts = [row for row in found if row.kind is not None and _holds(row, today)]
     capacities = _capacities(posts, wanted, first.hat_key)
-    worn = next((capacity for capacity in capacities if capacity.current), None)
+    current = next((capacity for capacity in capacities if capacity.current), None)
     actor = Actor(user_id=first.user_id, name=first.user_name)
-    if worn is not None:
+    if current is not None:
         actor = Actor(
             user_id=first.user_id,
             name=first.user_name,
-            **_worn(worn),
+            **_actor_fields(current),
             members=_members(posts),
             seats=frozenset(row.seat_id for row in posts if row.seat_id),
         )
@@ -283,10 +267,10 @@ def _statement() -> Select[*tuple[Any, ...]]:
             post.rank,
             post.valid_from,
             post.valid_to,
-            MEMBER.c.name.label("member_name"),
-            SEAT.c.label.label("seat_label"),
-            SEAT.c.body_id,
-            SEAT.c.member_id.label("seat_member_id"),
+            Member.name.label("member_name"),
+            Seat.label.label("seat_label"),
+            Seat.body_id,
+            Seat.member_id.label("seat_member_id"),
             has_left(post.member_id, day).label("member_left"),
             and_(post.seat_id.is_not(None), _fell_vacant(day, post)).label("vacated"),
             Department.name.label("department_name"),
@@ -295,8 +279,8 @@ def _statement() -> Select[*tuple[Any, ...]]:
         .join(User.__table__, user.id == session.user_id)
         .join(Cluster, Cluster.id == 1)
         .outerjoin(Appointment.__table__, and_(post.user_id == user.id, post.ended_at.is_(None), post.awaits.is_(None)))
-        .outerjoin(MEMBER, MEMBER.c.id == post.member_id)
-        .outerjoin(SEAT, SEAT.c.id == post.seat_id)
+        .outerjoin(Member, Member.id == post.member_id)
+        .outerjoin(Seat, Seat.id == post.seat_id)
         .outerjoin(Department, Department.id == post.department_id)
         .where(
             session.token_hash == bindparam("token_hash"),
@@ -359,7 +343,7 @@ def _capacity(key: str, group: Sequence[Row[*tuple[Any, ...]]], *, current: bool
     )
 
 
-def _worn(capacity: HeldCapacity) -> dict[str, Any]:
+def _actor_fields(capacity: HeldCapacity) -> dict[str, Any]:
     """What an actor takes from its capacity."""
     same = ("label", "roles", "member_id", "seat_id", "body_id", "department_id", "rank", "left_id")
     return {"capacity": capacity.kind, "capacity_key": capacity.key} | {name: getattr(capacity, name) for name in same}

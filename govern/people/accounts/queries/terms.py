@@ -8,23 +8,20 @@ from typing import Any
 from sqlalchemy import (
     ColumnElement,
     Date,
-    Integer,
     Row,
     Select,
     String,
     and_,
     case,
     cast,
-    column,
     exists,
     func,
     literal,
     null,
     or_,
     select,
-    table,
 )
-from sqlalchemy.orm import aliased
+from sqlalchemy.orm import aliased, contains_eager, joinedload
 
 from govern.database import Instant
 from govern.extensions import db
@@ -34,10 +31,7 @@ from govern.people.accounts import signals
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.accounts.queries.people import get_user, list_held
 from govern.people.accounts.queries.signed_in import (
-    CHANGES,
     GONE,
-    MEMBER,
-    SEAT,
     agreed_on,
     has_left,
     lost_by,
@@ -45,12 +39,12 @@ from govern.people.accounts.queries.signed_in import (
     valid_on,
 )
 from govern.people.accounts.rules import is_deputy, may_end_appointment, may_sign_out, seat_label
+from govern.people.bodies.models import Body, Seat
+from govern.people.members.models import Member, StatusChange
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
 
 # --- Who held which office and seat, from when to when: read from the appointments, whatever became of them since.
-
-_BODY = table("body", column("id", Integer), column("name", String))
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,27 +85,27 @@ def list_terms(
 
     Who presides over a body has its seat in two roles: that is one term.
     """
-    wanted: dict[Any, Any] = {Appointment.member_id: member_id, Appointment.user_id: user_id, SEAT.c.body_id: body_id}
+    wanted: dict[Any, Any] = {Appointment.member_id: member_id, Appointment.user_id: user_id, Seat.body_id: body_id}
     wanted |= {Appointment.department_id: department_id, Appointment.role: role}
-    owner, acted = MEMBER.alias(), aliased(Appointment)
+    owner, acted = aliased(Member), aliased(Appointment)
     acted_then = and_(acted.user_id == Appointment.user_id, _held_on(acted, Appointment.valid_from))
-    acted_for = select(MEMBER.c.name).join(acted, acted.member_id == MEMBER.c.id).where(acted_then).order_by(acted.id)
-    for_owner = select(acted.id).where(acted_then, acted.member_id == SEAT.c.member_id).correlate(Appointment, SEAT)
+    acted_for = select(Member.name).join(acted, acted.member_id == Member.id).where(acted_then).order_by(acted.id)
+    for_owner = select(acted.id).where(acted_then, acted.member_id == Seat.member_id).correlate(Appointment, Seat)
     statement = (
         select(
             Appointment,
             User,
-            func.coalesce(MEMBER.c.name, SEAT.c.label, Department.name, Appointment.title),
-            _BODY.c.name,
-            owner.c.name,
-            case((for_owner.exists(), owner.c.name), else_=acted_for.limit(1).correlate(Appointment).scalar_subquery()),
+            func.coalesce(Member.name, Seat.label, Department.name, Appointment.title),
+            Body.name,
+            owner.name,
+            case((for_owner.exists(), owner.name), else_=acted_for.limit(1).correlate(Appointment).scalar_subquery()),
             _left_on(),
         )
-        .join(User, User.id == Appointment.user_id)
-        .outerjoin(MEMBER, MEMBER.c.id == Appointment.member_id)
-        .outerjoin(SEAT, SEAT.c.id == Appointment.seat_id)
-        .outerjoin(owner, owner.c.id == SEAT.c.member_id)
-        .outerjoin(_BODY, _BODY.c.id == SEAT.c.body_id)
+        .join(Appointment.user)
+        .outerjoin(Member, Member.id == Appointment.member_id)
+        .outerjoin(Seat, Seat.id == Appointment.seat_id)
+        .outerjoin(owner, owner.id == Seat.member_id)
+        .outerjoin(Seat.body)
         .outerjoin(Department, Department.id == Appointment.department_id)
         .where(Appointment.awaits.is_(None), *(key == value for key, value in wanted.items() if value is not None))
         .order_by(Appointment.valid_from.desc(), (Appointment.role != Role.CHAIR), Appointment.id.desc())
@@ -125,13 +119,13 @@ def _held_on(post: Any, day: Any) -> ColumnElement[bool]:
     return and_(post.valid_from <= day, lasted, or_(post.ended_at.is_(None), func.date(post.ended_at) >= day))
 
 
-def _left_on() -> ColumnElement[date | None]:
+def _left_on() -> ColumnElement[date]:
     """The day on which the appointment ended because a member left: its own, or the one its holder sat for."""
-    gone, acted, other = CHANGES.alias(), aliased(Appointment), aliased(Appointment)
-    day = gone.c.valid_from
-    seat_of = select(SEAT.c.id).where(SEAT.c.id == Appointment.seat_id, SEAT.c.member_id == gone.c.member_id)
+    gone, acted, other = aliased(StatusChange), aliased(Appointment), aliased(Appointment)
+    day = gone.valid_from
+    seat_of = select(Seat.id).where(Seat.id == Appointment.seat_id, Seat.member_id == gone.member_id)
     sat_for = select(acted.id).where(
-        acted.user_id == Appointment.user_id, acted.member_id == gone.c.member_id, _held_on(acted, day)
+        acted.user_id == Appointment.user_id, acted.member_id == gone.member_id, _held_on(acted, day)
     )
     acts_for_another = select(other.id).where(
         other.user_id == Appointment.user_id,
@@ -146,8 +140,8 @@ def _left_on() -> ColumnElement[date | None]:
     )
     return (
         select(func.min(day))
-        .where(gone.c.status.in_(GONE), day > Appointment.valid_from, has_left(gone.c.member_id, day))
-        .where(or_(gone.c.member_id == Appointment.member_id, vacated))
+        .where(gone.status.in_(GONE), day > Appointment.valid_from, has_left(gone.member_id, day))
+        .where(or_(gone.member_id == Appointment.member_id, vacated))
         .correlate(Appointment)
         .scalar_subquery()
     )
@@ -176,7 +170,7 @@ def list_voting_posts(members: Collection[int], seats: Collection[int], day: dat
     of_member = and_(Appointment.kind == Capacity.MEMBER, Appointment.member_id.in_(members))
     statement = (
         select(Appointment, User)
-        .join(User, User.id == Appointment.user_id)
+        .join(Appointment.user)
         .where(Appointment.role.in_(VOTING_ROLES), or_(of_member, Appointment.seat_id.in_(seats)), valid_on(day))
         .where(User.active.is_(True))
         .order_by((Appointment.role != Role.DELEGATE), Appointment.rank, Appointment.id)
@@ -184,15 +178,15 @@ def list_voting_posts(members: Collection[int], seats: Collection[int], day: dat
     return db.session.execute(statement).all()
 
 
-def list_deputies(member_id: int, day: date) -> list[tuple[Appointment, User]]:
-    """Who has the delegate's place for a short time, on ``day`` or later, by first day; agreed to or not."""
+def list_deputies(member_id: int, day: date) -> list[Appointment]:
+    """Return who has the delegate's place for a short time, on ``day`` or later, by first day; agreed to or not."""
     statement = (
-        select(Appointment, User)
-        .join(User, User.id == Appointment.user_id)
+        select(Appointment)
+        .options(joinedload(Appointment.user))
         .where(Appointment.member_id == member_id, Appointment.role == Role.ALTERNATE, stands_on(day))
         .order_by(Appointment.valid_from, Appointment.id)
     )
-    return [(post, user) for post, user in db.session.execute(statement) if is_deputy(post)]
+    return [post for post in db.session.scalars(statement) if is_deputy(post)]
 
 
 def list_members_of(people: Collection[int], day: date) -> Sequence[Row[int, int | None]]:
@@ -213,9 +207,9 @@ def sitting(day: date) -> Select[int, int | None]:
     """
     post = aliased(Appointment)
     statement = (
-        select(SEAT.c.id.label("seat_id"), func.coalesce(post.member_id, SEAT.c.member_id).label("member_id"))
-        .select_from(SEAT)
-        .outerjoin(Appointment, and_(Appointment.seat_id == SEAT.c.id, valid_on(day)))
+        select(Seat.id.label("seat_id"), func.coalesce(post.member_id, Seat.member_id).label("member_id"))
+        .select_from(Seat)
+        .outerjoin(Appointment, and_(Appointment.seat_id == Seat.id, valid_on(day)))
         .outerjoin(post, and_(post.user_id == Appointment.user_id, post.member_id.is_not(None), valid_on(day, post)))
     )
     return statement.distinct()
@@ -225,7 +219,7 @@ def liaisons(day: date) -> Select[int, int | None]:
     """(user_id, department_id) of everybody who answers for a department on ``day``."""
     return (
         select(Appointment.user_id, Appointment.department_id)
-        .join(User, User.id == Appointment.user_id)
+        .join(Appointment.user)
         .where(Appointment.role == Role.LIAISON, valid_on(day), User.active.is_(True))
     )
 
@@ -234,7 +228,7 @@ def list_posts_of(user_id: int, day: date, roles: Collection[Role] = VOTING_ROLE
     """The person's appointments with one of these roles, on ``day``; none while the account is closed."""
     statement = (
         select(Appointment)
-        .join(User, User.id == Appointment.user_id)
+        .join(Appointment.user)
         .where(Appointment.user_id == user_id, Appointment.role.in_(roles), valid_on(day))
         .where(User.active.is_(True))
         .order_by(Appointment.id)
@@ -248,7 +242,7 @@ def list_posts_of(user_id: int, day: date, roles: Collection[Role] = VOTING_ROLE
 def list_lost(member_id: int, day: date) -> Sequence[Appointment]:
     """Appointments that give no right on ``day`` because this member has left: its own people's, and their seats."""
     people = select(Appointment.user_id).where(Appointment.member_id == member_id, stands_on(day))
-    seats = select(SEAT.c.id).where(SEAT.c.member_id == member_id)
+    seats = select(Seat.id).where(Seat.member_id == member_id)
     sits = and_(Appointment.seat_id.is_not(None), or_(Appointment.user_id.in_(people), Appointment.seat_id.in_(seats)))
     theirs = or_(Appointment.member_id == member_id, sits)
     statement = select(Appointment).where(stands_on(day), theirs, lost_by(day))
@@ -274,8 +268,8 @@ def people_of(member_id: int, day: date) -> Select[*tuple[Any, ...]]:
 def list_acting(people: Collection[int], day: date) -> Sequence[Row[int, int, str, bool]]:
     """(person, member, its name, whether it has left by ``day``) of everybody among ``people``, by appointment."""
     statement = (
-        select(Appointment.user_id, MEMBER.c.id, MEMBER.c.name, has_left(MEMBER.c.id, day))
-        .join(MEMBER, MEMBER.c.id == Appointment.member_id)
+        select(Appointment.user_id, Member.id, Member.name, has_left(Member.id, day))
+        .join(Member, Member.id == Appointment.member_id)
         .where(Appointment.user_id.in_(people), agreed_on(day))
     )
     return db.session.execute(statement.order_by(Appointment.id)).all()
@@ -345,3 +339,10 @@ def list_idle() -> Sequence[User]:
     return db.session.scalars(
         select(User).where(User.active.is_(True), ~acts).order_by(User.name).limit(MOST_IDLE)
     ).all()
+
+
+def list_liaison_posts(day: date) -> Sequence[Appointment]:
+    """Return the appointments of those who answer for a department on ``day``, by name."""
+    statement = select(Appointment).join(Appointment.user).options(contains_eager(Appointment.user))
+    held = statement.where(Appointment.department_id.is_not(None), Appointment.valid_from <= day, stands_on(day))
+    return db.session.scalars(held.order_by(User.name, Appointment.id)).all()

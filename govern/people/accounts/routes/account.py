@@ -56,14 +56,12 @@ from govern.web.transaction import release
 # --- My account: profile, password, sessions, and for whom I act.
 
 
-def _languages() -> dict[str, str]:
-    return {"": _("As the cluster")} | languages()
-
-
-def _profile(*, sent: bool) -> ProfileForm:
+def _profile(*, sent: bool = True) -> ProfileForm:
+    """Return the form as it was ``sent``, where a field that is left out keeps its value; or as it is stored."""
     user = get_user(actor().user_id)
     form = ProfileForm(obj=user) if sent else ProfileForm(formdata=None, obj=user)
-    return form.offer(_languages())
+    form.guard(ProfileForm(formdata=None, obj=user))
+    return form.offer({"": _("As the cluster")} | languages())
 
 
 def _account(form: ProfileForm) -> Response:
@@ -80,18 +78,11 @@ def _account(form: ProfileForm) -> Response:
     )
 
 
-@bp.get("/account")
+@bp.route("/account", methods=["GET", "POST"])
 @allow(rules.is_signed_in)
 def account() -> Response:
-    """Everything about the own account on one page."""
-    return _account(_profile(sent=False))
-
-
-@bp.post("/account")
-@allow(rules.is_signed_in)
-def account_update() -> Response:
-    """Save name, colours and language."""
-    form = _profile(sent=True)
+    """Show everything about the own account, and save name, colours and language."""
+    form = _profile()
     if not form.validate_on_submit():
         return _account(form)
     user = get_user(actor().user_id)
@@ -196,23 +187,17 @@ def address() -> Response:
     return page("accounts/address.html", form=form, user=user)
 
 
-@bp.get("/address/<token>")
+@bp.route("/address/<token>", methods=["GET", "POST"])
 @public("Whoever holds the link from a mail may do what it offers")
 def confirm_address(token: str) -> Response:
-    """One button, because mail programs open links by themselves."""
-    user, new, _to = deeds.find_change(token)
-    return page("accounts/address_confirm.html", token=token, user=user, new=new)
-
-
-@bp.post("/address/<token>")
-@public("Whoever holds the link from a mail may do what it offers")
-def confirm_address_now(token: str) -> Response:
-    """Agree from this side."""
-    if PlainForm().validate_on_submit():
-        if deeds.confirm_address(token):
-            flash_message(_("Your address is changed. Mails go there from now on."))
-        else:
-            flash_message(_("Confirmed. Now open the link that we have sent to your old address."))
+    """Agree from this side; by a button, because mail programs open links by themselves."""
+    if not PlainForm().validate_on_submit():
+        user, new, _to = deeds.find_change(token)
+        return page("accounts/address_confirm.html", token=token, user=user, new=new)
+    if deeds.confirm_address(token):
+        flash_message(_("Your address is changed. Mails go there from now on."))
+    else:
+        flash_message(_("Confirmed. Now open the link that we have sent to your old address."))
     return redirect(url_for("accounts.account"), code=303)
 
 
@@ -439,27 +424,18 @@ def send_password_link(user: User) -> Response:
     return redirect(url_for("people.privacy", user_id=user.id), code=303)
 
 
-@bp.get("/second-step/<token>")
+@bp.route("/second-step/<token>", methods=["GET", "POST"])
 @public("Whoever holds the link from a mail may do what it offers")
 def stop_rescue(token: str) -> Response:
-    """One button, because mail programs open links by themselves."""
-    return _stop_page(token, auth_methods.rescue_of(token))
+    """Keep the second step; by a button, because mail programs open links by themselves."""
+    rescue = auth_methods.rescue_of(token)
 
+    def act() -> None:
+        owner = get_user(rescue.user_id)
+        auth_methods.stop_rescue(Actor(user_id=owner.id, name=owner.name), rescue)
 
-def _stop_page(token: str, request: Rescue) -> Response:
-    waits = request.done_at is None and request.refused_at is None
-    return page("accounts/rescue_stop.html", status=200 if waits else 410, token=token, waits=waits)
-
-
-@bp.post("/second-step/<token>")
-@public("Whoever holds the link from a mail may do what it offers")
-def stop_rescue_now(token: str) -> Response:
-    """The second step stays."""
-    request, plain = auth_methods.rescue_of(token), PlainForm()
-    key = request.id
-    owner = get_user(request.user_id)
-    me = Actor(user_id=owner.id, name=owner.name)
-    if plain.validate_on_submit() and accepted(plain, lambda: auth_methods.stop_rescue(me, get_rescue(key))):
-        flash_message(_("Your second step stays. Did you not report the loss? Then choose a new password now."))
+    done = _("Your second step stays. Did you not report the loss? Then choose a new password now.")
+    if submitted(PlainForm(), act, done):
         return redirect(url_for("accounts.sign_in"), code=303)
-    return _stop_page(token, auth_methods.rescue_of(token))
+    waits = rescue.done_at is None and rescue.refused_at is None
+    return page("accounts/rescue_stop.html", status=200 if waits else 410, token=token, waits=waits)

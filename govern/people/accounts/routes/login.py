@@ -4,7 +4,7 @@ from datetime import timedelta
 from secrets import token_hex
 from typing import Any
 
-from flask import current_app, redirect, request, session, url_for
+from flask import current_app, g, redirect, request, session, url_for
 from flask_babel import gettext as _
 from flask_login import current_user, login_user, logout_user
 from flask_wtf import FlaskForm
@@ -51,7 +51,7 @@ from govern.people.accounts.routes import bp
 from govern.services.cluster.queries import find_cluster
 from govern.web import acting
 from govern.web.access import public
-from govern.web.forms import PlainForm, flash_message, text_value
+from govern.web.forms import PlainForm, flash_message, prefilled, text_value
 from govern.web.pages import page
 from govern.web.transaction import release
 
@@ -205,7 +205,7 @@ def _demo_here() -> bool:
     return bool(current_app.config["GOVERN"].is_demo and here)
 
 
-def _door(form: SignInForm, *, status: int = 200) -> Response:
+def _sign_in_page(form: SignInForm, *, status: int = 200) -> Response:
     people, others = [], []
     if _demo_here() and (cluster := find_cluster()):
         people = list_demo_people(clock.today(cluster.zone))
@@ -215,29 +215,22 @@ def _door(form: SignInForm, *, status: int = 200) -> Response:
     return page("accounts/sign_in.html", status=status, form=form, people=people, others=others, role_names=ROLE_NAMES)
 
 
-@bp.get("/sign-in")
+@bp.route("/sign-in", methods=["GET", "POST"])
 @public("Anybody may sign in")
 def sign_in() -> Response:
-    """Ask who it is."""
+    """Ask for address and password, and check them."""
     next_url = rules.local_path(request.args.get("next"))
-    if current_user.is_authenticated:
+    form = prefilled(SignInForm, next=next_url)
+    if not form.is_submitted() and current_user.is_authenticated:
         return onward(next_url)
-    return _door(SignInForm(formdata=None, next=next_url))
-
-
-@bp.post("/sign-in")
-@public("Anybody may sign in")
-def sign_in_create() -> Response:
-    """Check address and password."""
-    form = SignInForm()
     if not form.validate_on_submit():
-        return _door(form)
+        return _sign_in_page(form)
     release()
     try:
         found = check_password(text_value(form.email), secret(form.password), visitor=visitor())
     except TooManyError as locked:  # on the page with the other way in
         form.form_errors.append(str(locked))
-        answer = _door(form, status=429)
+        answer = _sign_in_page(form, status=429)
         answer.headers["Retry-After"] = str(locked.seconds)
         return answer
     if len(found) > 1:
@@ -246,7 +239,7 @@ def sign_in_create() -> Response:
         form.form_errors.append(_("The address or the password is not right. Try again, or ask for a link by e-mail."))
     else:
         return first_step_done(found[0], method="password", next_url=form.next.data)
-    return _door(form)
+    return _sign_in_page(form)
 
 
 @bp.post("/sign-in/link")
@@ -257,7 +250,7 @@ def link_create() -> Response:
     if not form.validate_on_submit():
         filled = SignInForm(formdata=None, email=text_value(form.email), next=text_value(form.next))
         filled.email.errors = form.email.errors
-        return _door(filled)
+        return _sign_in_page(filled)
     release()
     count_link(text_value(form.email), visitor=visitor())
     base = current_app.config["GOVERN"].origin + url_for("accounts.link", token="")
@@ -272,22 +265,14 @@ def link_sent() -> Response:
     return page("accounts/link_sent.html", minutes=int(rules.LINK_LIFETIME.total_seconds() // 60))
 
 
-@bp.get("/sign-in/second-step")
+@bp.route("/sign-in/second-step", methods=["GET", "POST"])
 @public("Anybody may sign in")
 def second_step() -> Response:
-    """Ask for the code."""
-    if half_way() is None:
-        return redirect(url_for("accounts.sign_in"), code=303)
-    return page("accounts/second_step.html", form=CodeForm(formdata=None))
-
-
-@bp.post("/sign-in/second-step")
-@public("Anybody may sign in")
-def second_step_create() -> Response:
-    """Check the code."""
+    """Ask for the code, and check it."""
     form, state = CodeForm(), half_way()
     if state is None:
-        flash_message(_("Signing in took too long. Start again."), kind="warn")
+        if form.is_submitted():
+            flash_message(_("Signing in took too long. Start again."), kind="warn")
         return redirect(url_for("accounts.sign_in"), code=303)
     if form.validate_on_submit():
         release()
@@ -339,14 +324,6 @@ def demo_sign_in_other() -> Response:
 # --- The link that signs in. Where several people share the mailbox, it asks who it is and for something of the own.
 
 
-@bp.get("/sign-in/link/", defaults={"token": ""})
-@bp.get("/sign-in/link/<token>")
-@public("Whoever holds the link from a mail may do what it offers")
-def link(token: str) -> Response:
-    """One button: mail programs open links by themselves, so opening one must not use it up."""
-    return _link_page(token, None)
-
-
 def _link_page(token: str, form: ProofForm | None) -> Response:
     people = _people(token)
     if not people:
@@ -358,13 +335,16 @@ def _link_page(token: str, form: ProofForm | None) -> Response:
 def _people(token: str) -> list[User]:
     """Who may sign in with this link; nobody when it was used or is too old."""
     found = find_link(token, SIGN_IN)
-    return list_sharing(found.User) if found else []
+    return list_sharing(found.user) if found else []
 
 
-@bp.post("/sign-in/link/<token>")
+@bp.get("/sign-in/link/", defaults={"token": ""})
+@bp.route("/sign-in/link/<token>", methods=["GET", "POST"])
 @public("Whoever holds the link from a mail may do what it offers")
-def link_use(token: str) -> Response:
-    """Sign in by the link; it works once."""
+def link(token: str) -> Response:
+    """Sign in by the link, once; by a button, because mail programs open links by themselves."""
+    if request.method != "POST":
+        return _link_page(token, None)
     people, proven = _people(token), None
     if len(people) > 1:
         form = ProofForm().offer(people)
@@ -393,20 +373,13 @@ def prove(form: FlaskForm, user_id: int, email: str) -> tuple[Candidate, str] | 
 # --- The link of a mail about a vote: it signs in once and leads to the ballot. It never votes.
 
 
-@bp.get("/ballot-link/<token>")
-@public("Whoever holds the link from a mail may do what it offers")
-def ballot_link(token: str) -> Response:
-    """One button: mail programs open links by themselves, so opening one must not use it up."""
-    return _ballot_link_page(token, OwnForm(formdata=None))
-
-
 def _ballot_link_page(token: str, form: OwnForm) -> Response:
     found = find_link(token, BALLOT)
     if found is None:
         return page("accounts/ballot_link.html", status=410, token=token, person=None)
-    shared = shares_mailbox(found.User)
-    asks = shared and has_own_proof(found.User) and not _is_here(found.User)
-    return page("accounts/ballot_link.html", token=token, person=found.User, shared=shared, asks=asks, form=form)
+    shared = shares_mailbox(found.user)
+    asks = shared and has_own_proof(found.user) and not _is_here(found.user)
+    return page("accounts/ballot_link.html", token=token, person=found.user, shared=shared, asks=asks, form=form)
 
 
 def _is_here(user: User) -> bool:
@@ -414,17 +387,20 @@ def _is_here(user: User) -> bool:
     return here is not None and here.actor.user_id == user.id
 
 
-@bp.post("/ballot-link/<token>")
+@bp.route("/ballot-link/<token>", methods=["GET", "POST"])
 @public("Whoever holds the link from a mail may do what it offers")
-def ballot_link_use(token: str) -> Response:
+def ballot_link(token: str) -> Response:
     """Open the ballot in the capacity that votes, and nothing else; works once.
 
     Whoever is signed in here already stays so: what other tabs hold is not lost. Where others read the mailbox too,
     whoever has a password or an authenticator proves who it is: the ballot is one person's.
     """
-    found, form, proven = find_link(token, BALLOT), OwnForm(), None
-    if found and not _is_here(found.User) and has_own_proof(found.User) and shares_mailbox(found.User):
-        key, email = found.User.id, found.User.email
+    form = OwnForm()
+    if not form.is_submitted():  # mail programs open links by themselves
+        return _ballot_link_page(token, form)
+    found, proven = find_link(token, BALLOT), None
+    if found and not _is_here(found.user) and has_own_proof(found.user) and shares_mailbox(found.user):
+        key, email = found.user.id, found.user.email
         proven = prove(form, key, email) if form.validate_on_submit() else None
         if proven is None:
             return _ballot_link_page(token, form)
@@ -442,7 +418,9 @@ def ballot_link_use(token: str) -> Response:
 
 def load_person(token: str) -> SignedIn | None:
     """Whose session this is, in the role that the page is for."""
-    found = load_signed_in(token, acting.asked()) if reaches(request.path) else None
+    if g.get("database_failed") or not reaches(request.path):
+        return None
+    found = load_signed_in(token, acting.asked())
     if found is not None and found.actor.capacity_key != found.chosen:
         acting.keep(found.actor.capacity_key)
     return found

@@ -171,35 +171,30 @@ def end(appointment: Appointment) -> Response:
     )
 
 
-@bp.get("/invitations/", defaults={"token": ""})
-@bp.get("/invitations/<token>")
-@public("Whoever holds the link from a mail may do what it offers")
-def invitation(token: str) -> Response:
-    """Ask for the name, and for a password if wanted."""
-    return _invitation_page(token, None)
-
-
 def _invitation_page(token: str, form: AcceptForm | None) -> Response:
     found = find_link(token, INVITATION)
     if found is None:
         return page("accounts/invitation.html", status=410, token=token, person=None)
-    invited = found.SignInLink.appointment_id and get_appointment(found.SignInLink.appointment_id)
+    invited = found.appointment_id and get_appointment(found.appointment_id)
     return page(
         "accounts/invitation.html",
-        form=form or AcceptForm(formdata=None, obj=found.User),
+        form=form or AcceptForm(formdata=None, obj=found.user),
         token=token,
-        person=found.User,
+        person=found.user,
         post=post_text(invited) if invited else "",
         shortest=rules.SHORTEST_PASSWORD,
-        shared=shares_mailbox(found.User),
+        shared=shares_mailbox(found.user),
     )
 
 
-@bp.post("/invitations/<token>")
+@bp.get("/invitations/", defaults={"token": ""})
+@bp.route("/invitations/<token>", methods=["GET", "POST"])
 @public("Whoever holds the link from a mail may do what it offers")
-def invitation_accept(token: str) -> Response:
-    """Use the link up and let the person in."""
+def invitation(token: str) -> Response:
+    """Ask for the name, and for a password if wanted; then use the link up and let the person in."""
     form = AcceptForm()
+    if not form.is_submitted():
+        return _invitation_page(token, None)
     hashed = _chosen_hash(form, token) if form.validate_on_submit() else None
     if form.errors:
         return _invitation_page(token, form)
@@ -214,10 +209,10 @@ def _chosen_hash(form: AcceptForm, token: str) -> str | None:
     """Hash of the chosen password, None when none was chosen or it is too weak (the reason is on the form)."""
     found = find_link(token, INVITATION)
     if not secret(form.password):
-        if found and shares_mailbox(found.User):
+        if found and shares_mailbox(found.user):
             form.password.errors = [_("Choose a password: others use this mailbox too.")]
         return None
-    email = found.User.email if found else ""
+    email = found.user.email if found else ""
     release()
     try:
         rules.check_password(secret(form.password), email=email, name=text_value(form.name))
@@ -230,25 +225,14 @@ def _chosen_hash(form: AcceptForm, token: str) -> str | None:
 # --- Whoever has to agree to an appointment says yes or no.
 
 
-@people_bp.get("/appointments/<int:appointment_id>")
+@people_bp.route("/appointments/<int:appointment_id>", methods=["GET", "POST"])
 @allow(rules.may_answer, appointment=get_question)
 def question(appointment: Question) -> Response:
-    """Who shall act as what, by which document."""
-    return _question_page(appointment, RefusalForm(formdata=None))
-
-
-def _question_page(asked: Question, form: RefusalForm) -> Response:
-    return page("accounts/question.html", question=asked, form=form, role_name=ROLE_NAMES[asked.appointment.role])
-
-
-@people_bp.post("/appointments/<int:appointment_id>")
-@allow(rules.may_answer, appointment=get_question)
-def answer(appointment: Question) -> Response:
-    """Agree, or end what has not begun."""
+    """Show who shall act as what; agree, or end what has not begun."""
     given, form, post = request.form.get("answer"), RefusalForm(), appointment.appointment
     asked = post.awaits
-    if given == "no" and asked is Awaits.SECRETARIAT and not form.validate_on_submit():
-        return _question_page(appointment, form)
+    if not form.is_submitted() or (given == "no" and asked is Awaits.SECRETARIAT and not form.validate()):
+        return page("accounts/question.html", question=appointment, form=form, role_name=ROLE_NAMES[post.role])
     if given == "yes":
         agree(actor(), post)
         if asked is Awaits.PERSON and not _is_coming(post):
@@ -339,13 +323,6 @@ def show(user: User) -> Response:
 # --- A person leaves, or has lost a device: what it holds, what becomes of each, and one button for all of it.
 
 
-@people_bp.get("/people/<int:user_id>/leaving")
-@allow(rules.may_see_off, user=get_person)
-def leaving(user: Person) -> Response:
-    """What the person holds, and what becomes of each when it leaves."""
-    return _closing_page(user, EndForm(formdata=None))
-
-
 def _closing_page(person: Person, form: EndForm) -> Response:
     return page(
         "accounts/leaving.html",
@@ -376,15 +353,15 @@ def _answer(post: Appointment) -> Any:
     return _("Nobody can vote for it until there is a new delegate. Appoint one first.")
 
 
-@people_bp.post("/people/<int:user_id>/leaving")
+@people_bp.route("/people/<int:user_id>/leaving", methods=["GET", "POST"])
 @allow(rules.may_see_off, user=get_person)
-def leave(user: Person) -> Response:
-    """End all of it now."""
+def leaving(user: Person) -> Response:
+    """Show what the person holds, and end all of it."""
     form, key, own = EndForm(), user.id, user.id == actor().user_id
     act = partial(deeds.see_off, actor(), user, document=text_value(form.document))
     closed = attempt(form, act) if form.validate_on_submit() else None
     if closed is None:
-        return _closing_page(get_person(key), form)
+        return _closing_page(get_person(key) if form.errors else user, form)
     if own and closed:
         return redirect(url_for("accounts.sign_in"), code=303)
     flash_message(

@@ -153,7 +153,8 @@ def examine(actor: Actor, application: Application, findings: Mapping[int, tuple
     """Write down what was found about each criterion; ``findings``: criterion -> (finding, reason)."""
     check_state(state_of(application), ApplicationState.RECEIVED, ApplicationState.COMPLETE)
     told = {}
-    for answer, criterion in list_answers(application.id):
+    for answer in list_answers(application.id):
+        criterion = answer.criterion
         if criterion.id in findings:
             answer.finding, answer.reason = findings[criterion.id][0], findings[criterion.id][1].strip()
             told[criterion.question] = [answer.finding.value, answer.reason]
@@ -194,7 +195,7 @@ def propose(actor: Actor, application: Application, *, text: str = "", title: st
 
 
 def _findings(application: Application) -> list[tuple[str, Finding, str]]:
-    return [(criterion.question, answer.finding, answer.reason) for answer, criterion in list_answers(application.id)]
+    return [(answer.criterion.question, answer.finding, answer.reason) for answer in list_answers(application.id)]
 
 
 def conclude(  # noqa: PLR0913 - the facts of a declared result

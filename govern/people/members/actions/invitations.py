@@ -132,6 +132,6 @@ def forget_contacts(_arguments: object = None) -> None:
 def _forget_appointed() -> None:
     """Whoever acts for a member by now says itself how it is reached."""
     acts = and_(Appointment.member_id == Contact.member_id, Appointment.ended_at.is_(None))
-    statement = select(Contact.member_id, User).join(Appointment, acts).join(User, User.id == Appointment.user_id)
+    statement = select(Contact.member_id, User).join(Appointment, acts).join(Appointment.user)
     for member_id, user in db.session.execute(statement.where(User.email == func.lower(Contact.email))).all():
         settle_contact(member_id, user)

@@ -147,12 +147,12 @@ def name_deputy(actor: Actor, member: Member, user: User, *, first: date, last: 
     ``appoint_representative``.
     """
     check_absence(first, last, today_here())
-    for post, person in list_deputies(member.id, first):
+    for post in list_deputies(member.id, first):
         if post.valid_from <= last:
             raise RuleBrokenError(
                 _(
                     "%(name)s is your deputy from %(first)s to %(last)s. Choose other days, or end that first.",
-                    name=person.name,
+                    name=post.user.name,
                     first=post.valid_from,
                     last=post.valid_to,
                 )

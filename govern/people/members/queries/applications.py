@@ -4,11 +4,12 @@ from collections.abc import Sequence
 from datetime import date
 
 from sqlalchemy import Row, Select, func, or_, select
+from sqlalchemy.orm import contains_eager, joinedload
 
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.errors import NotFoundError
-from govern.people.members.models import Application, ApplicationAnswer, Category, Criterion, Member
+from govern.people.members.models import Application, ApplicationAnswer, Criterion, Member
 from govern.people.members.queries.register import on_the_roll
 
 
@@ -30,18 +31,18 @@ def get_application_by_number(number: str) -> Application:
     return found
 
 
-def list_applications(*, open_only: bool) -> Sequence[Row[Application, str]]:
-    """Applications with the name of their category: the open ones by the day they came in, or all, newest first."""
-    statement = select(Application, Category.name).join(Category, Category.id == Application.category_id)
+def list_applications(*, open_only: bool) -> Sequence[Application]:
+    """Return the open applications by the day they came in, or all, newest first."""
+    statement = select(Application).options(joinedload(Application.category))
     if not open_only:
-        return db.session.execute(statement.order_by(Application.id.desc()).limit(200)).all()
+        return db.session.scalars(statement.order_by(Application.id.desc()).limit(200)).all()
     undecided = or_(
         Application.outcome == "",
         (Application.appealed_on.is_not(None)) & (Application.appeal_outcome == ""),
         (Application.told_on.is_(None)) & (Application.outcome != ""),
     )
     waiting = statement.where(Application.withdrawn_on.is_(None), undecided)
-    return db.session.execute(waiting.order_by(Application.received_on, Application.id)).all()
+    return db.session.scalars(waiting.order_by(Application.received_on, Application.id)).all()
 
 
 def list_criteria(category_id: int | None = None, *, retired: bool = False) -> Sequence[Criterion]:
@@ -59,11 +60,12 @@ def get_criterion(criterion_id: int) -> Criterion:
     return fetch(Criterion, criterion_id)
 
 
-def list_answers(application_id: int) -> Sequence[Row[ApplicationAnswer, Criterion]]:
+def list_answers(application_id: int) -> Sequence[ApplicationAnswer]:
     """What the applicant said to each criterion and what was found, in the order of the questions."""
-    return db.session.execute(
-        select(ApplicationAnswer, Criterion)
-        .join(Criterion, Criterion.id == ApplicationAnswer.criterion_id)
+    return db.session.scalars(
+        select(ApplicationAnswer)
+        .join(ApplicationAnswer.criterion)
+        .options(contains_eager(ApplicationAnswer.criterion))
         .where(ApplicationAnswer.application_id == application_id)
         .order_by(Criterion.position, Criterion.id)
     ).all()

@@ -42,7 +42,7 @@ def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> Plan:
     units: dict[int, dict[int, int]] = {}
     for member_id, of, count in db.session.execute(select(UnitReport.member_id, UnitReport.year, UnitReport.units)):
         units.setdefault(member_id, {})[of] = count
-    rows = db.session.execute(select(Member, Category.code).join(Category, Category.id == Member.category_id)).all()
+    rows = db.session.execute(select(Member, Category.code).join(Member.category)).all()
     people = known_people()
     members = [
         Known(

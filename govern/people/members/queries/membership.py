@@ -242,7 +242,7 @@ def _payers(year: int) -> Any:
             Member.country,
             MembershipClass.name.label("kind"),
         )
-        .join(Category, Category.id == Member.category_id)
+        .join(Member.category)
         .outerjoin(UnitReport, and_(UnitReport.member_id == Member.id, UnitReport.year == year))
         .outerjoin(MembershipClass, MembershipClass.id == class_on(date(year, 12, 31)))
     )
@@ -258,6 +258,6 @@ def select_units(before: int) -> Select[*tuple[Any, ...]]:
             UnitReport.year,
         )
         .join(Member, Member.id == UnitReport.member_id)
-        .join(Category, Category.id == Member.category_id)
+        .join(Member.category)
         .where(UnitReport.year < before)
     )

@@ -4,10 +4,10 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any, NamedTuple
+from typing import Any
 
 from sqlalchemy import ColumnElement, Row, Subquery, and_, exists, func, or_, select
-from sqlalchemy.orm import InstrumentedAttribute, aliased
+from sqlalchemy.orm import InstrumentedAttribute, aliased, contains_eager, joinedload, selectinload
 
 from govern.database import fetch
 from govern.extensions import db
@@ -64,7 +64,7 @@ def known_people() -> Mapping[int, Sequence[Person]]:
     """Member -> who acts or ever acted for it, and whom lists named."""
     found: dict[int, list[Person]] = defaultdict(list)
     posts = select(Appointment.member_id, User.name, User.email, User.phone, Appointment.role)
-    posts = posts.join(User, User.id == Appointment.user_id).where(Appointment.member_id.is_not(None))
+    posts = posts.join(Appointment.user).where(Appointment.member_id.is_not(None))
     named = select(Contact.member_id, Contact.name, Contact.email, Contact.phone, Contact.role)
     for row in db.session.execute(posts.union_all(named)):
         member_id, *person = tuple[Any, ...](row)
@@ -78,16 +78,16 @@ def list_invitees(on: date) -> list[Invitee]:
     The first contact person is the delegate of a member for which nobody else votes.
     """
     statement = (
-        select(Contact, Member.name.label("member"), Member.code, ImportRun.file_name)
-        .join(Member, Member.id == Contact.member_id)
-        .join(ImportRun, ImportRun.id == Contact.run_id)
+        select(Contact)
+        .join(Contact.member)
+        .options(contains_eager(Contact.member), joinedload(Contact.run).load_only(ImportRun.file_name))
         .where(Member.status.not_in(GONE), Contact.name != "")
     )
-    rows = db.session.execute(statement.order_by(Member.code, Contact.id)).all()
+    rows = db.session.scalars(statement.order_by(Member.code, Contact.id)).all()
     held, delegates = _holders(on) if rows else ({}, {})
-    voted_for = {*delegates, *(row.Contact.member_id for row in rows if row.Contact.role is Role.DELEGATE)}
+    voted_for = {*delegates, *(row.member_id for row in rows if row.role is Role.DELEGATE)}
     found = []
-    for one, member, code, file in rows:
+    for one in rows:
         role = one.role
         if role is None and one.member_id not in voted_for:
             role = Role.DELEGATE
@@ -95,7 +95,9 @@ def list_invitees(on: date) -> list[Invitee]:
         person = Person(one.name, one.email, one.phone, role)
         if role is not None and not_known([person], held.get(one.member_id, ())):
             delegate = delegates.get(one.member_id, "") if role is Role.DELEGATE else ""
-            found.append(Invitee(one.id, person, one.member_id, member, code, file, delegate))
+            found.append(
+                Invitee(one.id, person, one.member_id, one.member.name, one.member.code, one.run.file_name, delegate)
+            )
     return found
 
 
@@ -111,7 +113,7 @@ def _holders(on: date) -> tuple[dict[int, list[Person]], dict[int, str]]:
     held: dict[int, list[Person]] = defaultdict(list)
     delegates: dict[int, str] = {}
     statement = select(Appointment.member_id, Appointment.role, User.name, User.email, stands_on(on))
-    statement = statement.join(User, User.id == Appointment.user_id)
+    statement = statement.join(Appointment.user)
     theirs = statement.where(Appointment.member_id.in_(select(Contact.member_id)))
     for member_id, role, name, email, stands in map(tuple[Any, ...], db.session.execute(theirs)):
         held[member_id].append(Person(name, email, role=role))
@@ -131,7 +133,7 @@ member_card = (
         Category.code.label("category_code"),
         Category.name.label("category_name"),
     )
-    .join(Category, Category.id == Member.category_id)
+    .join(Member.category)
     .subquery("member_card")
 )
 """What lists of other areas show of a member, to be joined on ``member_card.c.id``."""
@@ -255,8 +257,8 @@ def get_card(member_id: int) -> Card:
             heir.id,
             heir.name,
         )
-        .join(Category, Category.id == Member.category_id)
-        .outerjoin(College, College.id == Category.college_id)
+        .join(Member.category)
+        .outerjoin(Category.college)
         .outerjoin(MembershipClass, MembershipClass.id == class_on(today))
         .outerjoin(Succession, and_(Succession.from_id == Member.id, Succession.on <= today))
         .outerjoin(heir, heir.id == Succession.to_id)
@@ -288,8 +290,8 @@ def list_roll(on: date) -> Sequence[RollMember]:
             restricted_on(on),
             has_colleges(),
         )
-        .join(Category, Category.id == Member.category_id)
-        .outerjoin(College, College.id == Category.college_id)
+        .join(Member.category)
+        .outerjoin(Category.college)
         .outerjoin(MembershipClass, MembershipClass.id == class_on(on))
         .where(on_the_roll(on))
         .order_by(Member.code)
@@ -325,11 +327,7 @@ def count_by_category() -> dict[int, int]:
 
 
 def _narrowed(statement: Any, chosen: MemberFilter) -> Any:
-    statement = (
-        statement.select_from(Member)
-        .join(Category, Category.id == Member.category_id)
-        .outerjoin(College, College.id == Category.college_id)
-    )
+    statement = statement.select_from(Member).join(Member.category).outerjoin(Category.college)
     if chosen.text:
         like = f"%{_escaped(chosen.text)}%"
         statement = statement.where(or_(Member.name.ilike(like, escape="/"), Member.code.ilike(like, escape="/")))
@@ -372,7 +370,7 @@ def count_views() -> ViewCounts:
             has_invitees(),
         )
         .select_from(Member)
-        .join(Category, Category.id == Member.category_id)
+        .join(Member.category)
     ).one()
     here, loose, gone, joining, invitees = tuple[Any, ...](row)
     return ViewCounts(here, loose, gone, joining, bool(invitees))
@@ -429,7 +427,7 @@ def get_site(site_id: int) -> Site:
 _invited = (
     select(func.aggregate_strings(User.email, ", "))
     .select_from(Appointment)
-    .join(User, User.id == Appointment.user_id)
+    .join(Appointment.user)
     .where(Appointment.member_id == Member.id, Appointment.role == Role.DUES_CONTACT)
     .where(Appointment.awaits == Awaits.PERSON, Appointment.ended_at.is_(None))
 )
@@ -456,30 +454,12 @@ invoices whose people have not accepted yet, NULL without any.
 # --- What anybody may know of the members: organisations, never persons, dues or votes.
 
 
-class PublicMember(NamedTuple):
-    """A line of the public register; ``sites``: names of its sites with whether they lie in the territory."""
-
-    name: str
-    category: str
-    kind: str
-    since: date | None
-    sites: list[tuple[str, bool]]
-
-
-def list_public(day: date) -> list[PublicMember]:
-    """Members that belong to the cluster on ``day``, by name."""
-    rows = db.session.execute(
-        select(Member.id, Member.name, Category.name, MembershipClass.name, Member.joined_on)
-        .join(Category, Category.id == Member.category_id)
+def list_public(day: date) -> Sequence[Row[Member, str]]:
+    """Return (member, name of its class) of those on the roll of ``day`` by name, with their category and sites."""
+    statement = (
+        select(Member, MembershipClass.name)
         .outerjoin(MembershipClass, MembershipClass.id == class_on(day))
+        .options(joinedload(Member.category), selectinload(Member.sites))
         .where(on_the_roll(day))
-        .order_by(Member.name, Member.id)
     )
-    sites: dict[int, list[tuple[str, bool]]] = {}
-    begun = or_(Site.valid_from.is_(None), Site.valid_from <= day), or_(Site.valid_to.is_(None), Site.valid_to >= day)
-    for member_id, name, inside in db.session.execute(
-        select(Site.member_id, Site.name, Site.inside_territory).where(*begun).order_by(Site.name, Site.id)
-    ):
-        sites.setdefault(member_id, []).append((name, inside))
-    lines = map(tuple[Any, ...], rows)
-    return [PublicMember(name, kind, rank or "", since, sites.get(key, [])) for key, name, kind, rank, since in lines]
+    return db.session.execute(statement.order_by(Member.name, Member.id)).all()

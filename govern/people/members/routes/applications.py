@@ -36,7 +36,7 @@ from govern.people.members.queries.applications import (
 )
 from govern.people.members.queries.composition import share_inside
 from govern.people.members.queries.membership import get_by_laws
-from govern.people.members.queries.register import get_category, get_category_by_id, list_categories
+from govern.people.members.queries.register import get_category, list_categories
 from govern.people.members.routes import bp
 from govern.people.members.rules.admission import ApplicationState, appeal_by, state_of
 from govern.services.cluster.queries import today_here
@@ -74,10 +74,10 @@ def application_behind(token: str) -> Application:
 def applications() -> Response:
     """What waits for a step, or everything that ever came in."""
     everything = request.args.get("show") == "all"
-    rows = list_applications(open_only=not everything)
     return page(
         "members/applications.html",
-        rows=[(row, category, state_of(row), row.answer_on) for row, category in rows],
+        rows=list_applications(open_only=not everything),
+        state_of=state_of,
         everything=everything,
         states=STATE_NAMES,
         today=today_here(),
@@ -107,7 +107,7 @@ def _page(found: Application, form: Any = None) -> Response:
         states=STATE_NAMES,
         findings=FINDING_NAMES,
         answers=answers,
-        category=get_category_by_id(found.category_id),
+        category=found.category,
         rivals=list_rivals(found, today),
         share=share,
         after=share.with_applicant(inside=found.inside_territory),
@@ -119,25 +119,16 @@ def _page(found: Application, form: Any = None) -> Response:
     )
 
 
-@bp.get("/applications/new")
+@bp.route("/applications/new", methods=["GET", "POST"])
 @allow(rules.may_manage_members)
 def new_application() -> Response:
     """Choose the category, then enter the application that came on paper."""
     code = request.args.get("category", "")
-    if not code:
+    if not code and request.method != "POST":
         return page("members/apply_category.html", categories=list_categories(), office=True, closed=False)
     category = get_category(code)
     criteria = list_criteria(category.id)
-    return page("members/new_application.html", form=ask(criteria, blank=True), category=category, criteria=criteria)
-
-
-@bp.post("/applications/new")
-@allow(rules.may_manage_members)
-def create_application() -> Response:
-    """Receive it."""
-    category = get_category(request.args.get("category", ""))
-    criteria = list_criteria(category.id)
-    form = ask(criteria, blank=False)
+    form = ask(criteria)
     if form.validate_on_submit() and (made := attempt(form, lambda: receive(form, category, criteria))):
         flash_message(_("The application %(number)s is received.", number=made.number))
         return _at(made.id)
@@ -210,8 +201,8 @@ def answer_application(application: Application) -> Response:
     form = AnswerForm()
     if not form.is_submitted():
         form.reasons.data = "\n".join(
-            f"{criterion.question}: {answer.reason}"
-            for answer, criterion in list_answers(application.id)
+            f"{answer.criterion.question}: {answer.reason}"
+            for answer in list_answers(application.id)
             if answer.finding.value == "not_met"
         )
 
@@ -286,7 +277,7 @@ def apply_form() -> Response:
         return page("members/apply_category.html", categories=categories, office=False, closed=closed)
     category = get_category(code)
     criteria = list_criteria(category.id)
-    return page("members/apply.html", form=ask(criteria, blank=True), category=category, criteria=criteria)
+    return page("members/apply.html", form=ask(criteria), category=category, criteria=criteria)
 
 
 @bp.post("/apply")
@@ -298,7 +289,7 @@ def apply_create() -> Response:
         raise NotFoundError
     category = get_category(request.args.get("category", ""))
     criteria = list_criteria(category.id)
-    form = ask(criteria, blank=False)
+    form = ask(criteria)
     if form.validate_on_submit() and (made := attempt(form, lambda: _receive(form, category, list(criteria)))):
         return redirect(status_address(made.number), code=303)
     return page("members/apply.html", form=form, category=category, criteria=criteria)
@@ -333,7 +324,7 @@ def _status(token: str, form: AppealForm) -> Response:
         state=state,
         states=STATE_NAMES,
         told=told,
-        category=get_category_by_id(found.category_id),
+        category=found.category,
         answer_on=found.answer_on,
         appeal_on=appeal_on,
         may_appeal=state is ApplicationState.REFUSED and appeal_on is not None and today <= appeal_on,

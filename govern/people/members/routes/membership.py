@@ -39,7 +39,7 @@ from govern.people.members.routes.register import to_member
 from govern.people.members.rules import GONE, ON_THE_ROLL, TRANSITIONS, MemberStatus
 from govern.services.cluster.queries import today_here
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, date_value, editing, flash_message, prefilled, submitted, text_value
+from govern.web.forms import date_value, editing, prefilled, submitted, text_value
 from govern.web.pages import page
 
 # --- What becomes of a membership: classes, restrictions, and the by-laws' figures about it.
@@ -188,13 +188,6 @@ def by_laws() -> Response:
 # --- Another status of a member: suspended, active again, back after it had left. Leaving has a page of its own.
 
 
-@bp.get("/<int:member_id>/status")
-@allow(rules.may_manage_members, member=get_card)
-def status(member: Card) -> Response:
-    """Where the member can go from where it stands."""
-    return _status_page(member, StatusForm(formdata=None))
-
-
 def _coming(card: Card) -> StatusChange | None:
     """The newest change where its day is still to come: what follows begins there, and can take it back."""
     newest = next(iter(list_changes(card.member.id)), None)
@@ -241,16 +234,17 @@ def _acted(card: Card) -> list[Appointment]:
     return [post for post in lost if post.member_id == card.member.id]
 
 
-@bp.post("/<int:member_id>/status")
+@bp.route("/<int:member_id>/status", methods=["GET", "POST"])
 @allow(rules.may_manage_members, member=get_card)
-def move(member: Card) -> Response:
+def status(member: Card) -> Response:
     """Move the member to another status."""
     form, key = StatusForm(), member.member.id
-    _offer(form, member, _coming(member))
-    if form.validate_on_submit() and accepted(form, lambda: _move(member, form)):
-        flash_message(_("The new status is recorded."))
-        return to_member(key, "people")
-    return _status_page(get_card(key), form)
+    if form.is_submitted():
+        _offer(form, member, _coming(member))
+        if submitted(form, lambda: _move(member, form), _("The new status is recorded.")):
+            return to_member(key, "people")
+        member = get_card(key)
+    return _status_page(member, form)
 
 
 def _move(card: Card, form: StatusForm) -> None:

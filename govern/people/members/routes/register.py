@@ -148,21 +148,13 @@ def new_site(member: Member) -> Response:
     return page("members/new_site.html", form=form, member=member)
 
 
-@bp.get("/sites/<int:site_id>/remove")
+@bp.route("/sites/<int:site_id>/remove", methods=["GET", "POST"])
 @allow(rules.may_manage_members, site=get_site)
 def remove_site(site: Site) -> Response:
-    """Ask once more."""
+    """Remove a site, after asking once more."""
+    if submitted(PlainForm(), lambda: register.remove_site(actor(), site), _("The site is removed.")):
+        return to_member(site.member_id, "sites")
     return page("members/remove_site.html", site=site, member=get_member(site.member_id))
-
-
-@bp.post("/sites/<int:site_id>/remove")
-@allow(rules.may_manage_members, site=get_site)
-def remove_site_create(site: Site) -> Response:
-    """The member no longer works there."""
-    if PlainForm().validate_on_submit():
-        register.remove_site(actor(), site)
-        flash_message(_("The site is removed."))
-    return to_member(site.member_id, "sites")
 
 
 # --- The list of members, a member's page, and the member's own fields.

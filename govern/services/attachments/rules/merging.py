@@ -10,7 +10,16 @@ from typing import Any
 
 from pypdf import PageObject, PdfReader, PdfWriter, Transformation
 from pypdf.annotations import Link
-from pypdf.generic import ArrayObject, DecodedStreamObject, DictionaryObject, FloatObject, NameObject, RectangleObject
+from pypdf.generic import (
+    ArrayObject,
+    DecodedStreamObject,
+    DictionaryObject,
+    FloatObject,
+    IndirectObject,
+    NameObject,
+    RectangleObject,
+    StreamObject,
+)
 
 from govern.services.attachments.rules.renderer import Joined
 
@@ -87,12 +96,18 @@ def draw(writer: PdfWriter, onto: PageObject, page: PageObject, room: RectangleO
     own: Any = onto["/Resources"].get_object()
     resources = own.clone(writer, force_duplicate=True)
     forms = DictionaryObject(resources.get("/XObject", DictionaryObject()).get_object())
-    forms[NameObject("/Paper")] = writer._add_object(form.flate_encode())
+    forms[NameObject("/Paper")] = _store(writer, form.flate_encode())
     resources[NameObject("/XObject")], onto[NameObject("/Resources")] = forms, resources
     before.set_data(b"q\n")
     after.set_data(b"\nQ q /Paper Do Q\n")
     between = [onto.raw_get("/Contents")] if "/Contents" in onto else []
-    onto[NameObject("/Contents")] = ArrayObject([writer._add_object(before), *between, writer._add_object(after)])
+    onto[NameObject("/Contents")] = ArrayObject([_store(writer, before), *between, _store(writer, after)])
+
+
+def _store(writer: PdfWriter, stream: StreamObject) -> IndirectObject | None:
+    """Put a new stream into the file and return its reference: ``clone`` numbers what has this attribute."""
+    stream.indirect_reference = None
+    return stream.clone(writer).indirect_reference
 
 
 def links_of(page: PageObject, room: RectangleObject) -> list[Link]:

@@ -9,7 +9,7 @@ from babel import Locale
 from flask_babel import get_locale
 from flask_babel import gettext as _
 from itsdangerous import BadSignature, URLSafeSerializer
-from sqlalchemy import and_, column, delete, exists, func, or_, select, table, update
+from sqlalchemy import and_, delete, exists, or_, select, update
 from sqlalchemy.orm import aliased
 
 from govern import database
@@ -22,6 +22,7 @@ from govern.kernel.errors import NotFoundError
 from govern.kernel.writing import Writer, city_of
 from govern.services.cluster.queries import find_cluster
 from govern.services.jobs.rules import wait_before_next
+from govern.services.notifications import signals
 from govern.services.notifications.models import CalendarFeed, Mail, MailOptOut
 from govern.services.notifications.queries import refused
 from govern.services.notifications.rules import LEASE, MOST_TRIES, PAUSES, WIPED, Cause, MailKind, as_text, one_line
@@ -105,9 +106,6 @@ def feed_owner(token: str) -> int:
 
 
 # --- The queue: one row per mail.
-
-# People live in an area above this one: read by column, so that no import runs upwards.
-USERS = table("user", column("id"), column("name"), column("email"), column("active"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -211,7 +209,7 @@ def claim() -> Due | None:
             Mail.tries,
             Mail.unsubscribe,
             Mail.enclosure,
-            _reader().label("reader"),
+            signals.reader_name.get()().label("reader"),
         )
         wanted = select(*columns).where(*_due(now)).order_by(Mail.urgent.desc(), Mail.not_before, Mail.id).limit(1)
         row = connection.execute(wanted.with_for_update(skip_locked=True)).first()
@@ -222,14 +220,6 @@ def claim() -> Due | None:
     found = dict(row._mapping) | {"tries": row.tries + 1, "lease": now + LEASE}
     reader = found.pop("reader")
     return Due(**found | {"subject": f"{reader}: {row.subject}" if reader else row.subject})
-
-
-def _reader() -> Any:
-    """The name of the person the mail is for, where others have the same mailbox."""
-    person, others = USERS.alias("reader"), USERS.alias("others")
-    same = (others.c.email == person.c.email, others.c.id != person.c.id, others.c.active.is_(True))
-    mine = select(person.c.name).where(person.c.id == Mail.user_id, person.c.email == func.lower(Mail.to))
-    return mine.where(exists().where(*same)).scalar_subquery()
 
 
 def _waiting(now: datetime) -> Any:
@@ -330,7 +320,7 @@ def zone_text(zone: str) -> str:
 
 
 def link(path: str, role: str) -> str:
-    """The address of a page ("/tasks/7") that opens in the role the mail is written to, whichever was worn last.
+    """The address of a page ("/tasks/7") that opens in the role the mail is written to, whichever was chosen last.
 
     ``role``: the key of that role, "" where the reader has none or any of them will do.
     """

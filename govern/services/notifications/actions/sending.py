@@ -306,9 +306,9 @@ def read_server(url: str) -> Server:
 def guess_server(place: str) -> Server:
     """The server at HOST or HOST:PORT, spoken to as is usual there; SettingsError when that is no place."""
     found = read_server(f"{STARTTLS}://{place.strip()}")
-    if found.host in LOCAL:
-        return read_server(f"{PLAIN}://{place.strip()}")
-    return replace(found, scheme=TLS) if found.port == PORTS[TLS] else found
+    if found.port == PORTS[TLS]:
+        return replace(found, scheme=TLS)
+    return read_server(f"{PLAIN}://{place.strip()}") if found.host in LOCAL else found
 
 
 def server_url(server: Server) -> str:
