@@ -107,6 +107,7 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
 
     from govern import database
     from govern.extensions import db
+    from govern.finance.dues.actions.accounts import carry_over
     from govern.services.audit.actions import note_keys, replace_keys
     from govern.services.audit.handlers import enter_as_found
 
@@ -122,7 +123,10 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
             replace_keys(COMMAND_LINE, lost)
         note_keys()
         enter_as_found()
+        corrected = carry_over()
         db.session.commit()
+    for line in corrected:
+        click.echo(line)
 
 
 def _check_columns() -> None:

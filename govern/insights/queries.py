@@ -30,7 +30,7 @@ from sqlalchemy import (
 
 from govern.database import Instant, fetch
 from govern.extensions import db
-from govern.finance.dues.queries.invoices import list_late
+from govern.finance.dues.queries.accounts import list_late
 from govern.finance.ledger.queries.closing import closed_through, first_booked_on
 from govern.insights.models import Engagement, Figure, LineAction, Threshold
 from govern.insights.rules import (

@@ -26,6 +26,7 @@ from govern.tasks.actions import assign_task
 from govern.tasks.actions import drop as drop_task
 from govern.tasks.actions import question as question_task
 from govern.tasks.queries import tasks_of
+from govern.tasks.rules import TO_DO
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_in_force, in_force, list_profiles
 from govern.voting.bylaws.rules.roll import BY_HEADS
@@ -178,7 +179,10 @@ def propose_exclusions(actor: Actor, late: Sequence[Exclusion]) -> None:
 
 
 def end_exclusions() -> None:
-    """Each round: nobody has to put exclusions before the board once all the dues are paid."""
-    if ended := withdraw_exclusions():
-        for task, _owner in tasks_of(EXCLUSION, *ended):
+    """Each round: a task that is still to do names only those whose dues are still late."""
+    for instalments, left in withdraw_exclusions():
+        waiting = [task for task, _owner in tasks_of(EXCLUSION, *instalments) if task.state in TO_DO]
+        for task in waiting:
             drop_task(SYSTEM, task, reason=_("What was late is paid, credited or agreed anew."))
+        if waiting and left:
+            propose_exclusions(SYSTEM, left)

@@ -47,7 +47,9 @@ NOT_CERTIFIED = {
     "secrets and counters of signing in": "sign_in_session sign_in_link recovery_code rate_window rescue",
     "work under way": "job submission stuck_work making making_part import_progress mail vote_reminder",
     "what the servers know of each other": "server_event",
-    "computed again from what is certified": "search_document standard_waiting figure engagement account_memory",
+    "computed again from what is certified": (
+        "open_item member_credit search_document standard_waiting figure engagement account_memory"
+    ),
     "preferences, which decide nothing": "mail_opt_out calendar_feed saved_mapping setup_skip cluster_logo",
     "personal data from lists, which is erased": "contact import_change",
 }

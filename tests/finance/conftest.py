@@ -1,5 +1,16 @@
 """The fixtures that several tests of dues share."""
 
-from tests.support.dues import cluster, needs_pdf
+from contextlib import ExitStack
+
+import pytest
+
+from tests.support.dues import cluster, needs_pdf, on_day
 
 __all__ = ["cluster", "needs_pdf"]
+
+
+@pytest.fixture
+def go_to(at_d):
+    """Move the clock to a day, until the test ends."""
+    with ExitStack() as stack:
+        yield lambda day: stack.enter_context(on_day(day))

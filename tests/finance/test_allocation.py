@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 from govern.extensions import db
 from govern.finance.dues.actions.invoicing import cancel_invoice
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
+from govern.finance.dues.queries.accounts import list_standing, standing_of
 from govern.finance.dues.queries.invariants import CHECKS
-from govern.finance.dues.queries.standing import list_standing, standing_of
 from govern.finance.invoices.queries.invariants import CHECKS as INVOICE_CHECKS
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.queries.invariants import check_books

@@ -27,7 +27,7 @@ from govern.finance.direct_debits.actions import add_mandate, book_batch, prepar
 from govern.finance.direct_debits.models import Debit
 from govern.finance.direct_debits.rules import Scheme
 from govern.finance.dues.models import Payment
-from govern.finance.dues.queries.standing import list_standing, standing_of
+from govern.finance.dues.queries.accounts import list_standing, standing_of
 from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.rules import reference_of
 from govern.finance.ledger.queries.balances import balance_of
@@ -204,13 +204,14 @@ def test_what_the_bank_kept_of_a_payment_is_the_clusters_cost(app, at_d):
     assert (balance_of(BANK_CHARGES), balance_of(BANK)) == (15_00, 1545_00)
 
 
-def test_a_collected_debit_that_comes_back_ends_the_collection_too(app, at_d):
+def test_a_collected_debit_that_comes_back_ends_the_collection_too(app, at_d, go_to):
     members, _invoices, _account = billed(1)
     set_billing(SYSTEM, COLLECTOR, from_day=date(2026, 1, 1))
     signed = {"scheme": Scheme.CORE, "iban": SENDER, "holder": "Aurora", "signed_on": date(2026, 5, 1)}
     add_mandate(SYSTEM, members[0], **signed)
     batch = prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=date(2026, 12, 10))
     send_batch(SYSTEM, batch, on=TODAY)
+    go_to(date(2026, 12, 14))
     book_batch(SYSTEM, batch, on=date(2026, 12, 10))
     bring_in(camt(transaction("-1560.00", "returned", day="2026-12-12"), transaction("3.00", "tip", day="2026-12-12")))
     back, tip = list_open()
@@ -234,10 +235,11 @@ def collecting(count, **given):
     return members, invoices, batch
 
 
-def test_the_money_of_our_direct_debits_is_one_line_alone(app, at_d):
+def test_the_money_of_our_direct_debits_is_one_line_alone(app, at_d, go_to):
     """Two people book two lines of the same sum at once: both were proposed the same debits."""
     _members, _invoices, _batch = collecting(2)
     same = {"day": "2026-12-10", "account": "", "name": ""}
+    go_to(date(2026, 12, 14))
     bring_in(camt(transaction("3120.00", "SEPA", **same), transaction("3120.00", "Grant", **same)))
     one, two = list_open()
     debits = proposals([one])[one.line.id].debits
@@ -247,8 +249,9 @@ def test_the_money_of_our_direct_debits_is_one_line_alone(app, at_d):
 
 
 @pytest.mark.parametrize(("said", "score"), [("Collection {}", 100), ("SEPA", 95)])
-def test_the_credit_of_our_own_direct_debits_settles_every_invoice_at_once(app, at_d, said, score):
+def test_the_credit_of_our_own_direct_debits_settles_every_invoice_at_once(app, at_d, said, score, go_to):
     members, _invoices, batch = collecting(3)
+    go_to(date(2026, 12, 14))
     bring_in(camt(transaction("4680.00", said.format(batch.message), day="2026-12-10", account="", name="")))
     (row,) = list_open()
     proposal = proposals([row])[row.line.id]
@@ -262,8 +265,9 @@ def test_the_credit_of_our_own_direct_debits_settles_every_invoice_at_once(app, 
     assert [check().faults for check in CHECKS] == [(), ()]
 
 
-def test_a_batch_booked_by_hand_is_only_tied_to_its_line(app, at_d):
+def test_a_batch_booked_by_hand_is_only_tied_to_its_line(app, at_d, go_to):
     members, _invoices, batch = collecting(2)
+    go_to(date(2026, 12, 14))
     book_batch(SYSTEM, batch, on=date(2026, 12, 10))
     bring_in(camt(transaction("3120.00", batch.message, day="2026-12-11")))
     assert book_certain(SYSTEM, [row.line.id for row in list_open()]) == 1
@@ -271,8 +275,9 @@ def test_a_batch_booked_by_hand_is_only_tied_to_its_line(app, at_d):
     assert len(db.session.scalars(db.select(Payment)).all()) == 2
 
 
-def test_debits_credited_one_by_one_and_one_that_comes_back_with_its_charges(app, at_d):
+def test_debits_credited_one_by_one_and_one_that_comes_back_with_its_charges(app, at_d, go_to):
     members, _invoices, batch = collecting(2)
+    go_to(date(2026, 12, 14))
     bring_in(camt(*(transaction("1560.00", f"{batch.message}-{nth}", day="2026-12-10") for nth in (1, 2))))
     assert book_certain(SYSTEM, [row.line.id for row in list_open()]) == 2
     assert batch.booked_on == date(2026, 12, 10)

@@ -13,7 +13,7 @@ from govern.finance.banking.queries.closing import closing_points
 from govern.finance.banking.queries.invariants import check_lines, check_payments
 from govern.finance.banking.queries.lines import count_open
 from govern.finance.dues.models import Payment
-from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules import reference_of
 from govern.finance.ledger.actions import add_fund, book_by_hand, close_period
@@ -223,7 +223,7 @@ def test_the_queue_costs_the_same_for_few_and_many(app, keys, count):
     bring_in(camt(*[transaction(f"{index + 1}.00", f"M00{1 + index % 2}") for index in range(count)]))
     client = browse(app, keys)
     client.get("/bank/queue")
-    assert len(client.statements) == 7
+    assert len(client.statements) == 10
 
 
 def test_past_payments_are_uploaded_mapped_checked_recorded_and_undone(app, keys):

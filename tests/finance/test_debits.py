@@ -22,11 +22,12 @@ from govern.finance.direct_debits.actions import (
 from govern.finance.direct_debits.models import Debit, Mandate
 from govern.finance.direct_debits.queries import list_collectable
 from govern.finance.direct_debits.rules import VERSIONS, Scheme, bank_letters, hand_in_days
+from govern.finance.dues.actions.accounts import reckon_anew
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invariants import CHECKS
 from govern.finance.dues.queries.invoices import get_payment
-from govern.finance.dues.queries.standing import standing_of
 from govern.finance.invoices.actions import agree_plan, set_billing
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.contacts import contacts_of
@@ -205,8 +206,9 @@ def test_the_contacts_of_all_members_are_looked_up_at_once(keys, monkeypatch):
     assert [len(members) for members in asked] == [2]
 
 
-def test_booked_paid_returned_owed_again_with_charges(keys):
+def test_booked_paid_returned_owed_again_with_charges(keys, go_to):
     batch = prepared(keys)
+    go_to(COLLECT + timedelta(days=10))
     with pytest.raises(RuleBrokenError, match="Only a batch that was sent"):
         book_batch(SYSTEM, batch, on=COLLECT)
     send_batch(SYSTEM, batch, on=TODAY)
@@ -232,10 +234,11 @@ def test_booked_paid_returned_owed_again_with_charges(keys):
     assert len(list_collectable(Scheme.CORE, back + timedelta(days=20), back)) == 1, "it may be collected again"
 
 
-def test_a_debit_whose_payment_was_taken_back_before_can_still_be_returned(keys):
+def test_a_debit_whose_payment_was_taken_back_before_can_still_be_returned(keys, go_to):
     """Otherwise its dues would be in a running debit for ever, and never be collected again."""
     batch = prepared(keys)
     send_batch(SYSTEM, batch, on=TODAY)
+    go_to(COLLECT + timedelta(days=10))
     book_batch(SYSTEM, batch, on=COLLECT)
     reverse_payment(SYSTEM, get_payment(only_debit().payment_id), on=COLLECT, reason="No funds")
     return_debit(SYSTEM, only_debit(), on=COLLECT, reason="AM04", charges_minor=3_50)
@@ -248,6 +251,7 @@ def test_only_what_is_open_and_due_is_collected_the_first_of_a_mandate_as_first(
     invoice = db.session.get(Invoice, keys["invoice"])
     parts = [(date(2026, 3, 1), 500_00), (date(2026, 12, 1), 500_00), (date(2027, 6, 1), 560_00)]
     agree_plan(SYSTEM, invoice, parts, on=TODAY, document="Letter")
+    reckon_anew([invoice.member_id])
     record_payment(SYSTEM, late(keys), received_on=TODAY, amount_minor=200_00)
     found = list_collectable(Scheme.CORE, COLLECT, TODAY)
     assert [(one.amount_minor, one.sequence) for one in found] == [(300_00, "FRST"), (500_00, "RCUR")]
@@ -291,7 +295,7 @@ def test_a_mandate_for_one_collection_promises_no_second_one(app, keys):
     assert "No longer valid" in browse(app, keys["staff"]).get("/dues/mandates").text
 
 
-def test_the_whole_way_on_the_pages(app, keys):
+def test_the_whole_way_on_the_pages(app, keys, go_to):
     client = browse(app, keys["staff"])
     first = client.get("/dues/mandates").text
     assert "No mandate" in first
@@ -311,6 +315,8 @@ def test_the_whole_way_on_the_pages(app, keys):
     assert client.get(f"{batch.location}/file").mimetype == "application/xml"
     assert client.post(f"{batch.location}/send", data={"on": str(TODAY)}).status_code == 303
     assert client.post(f"{batch.location}/book", data={"on": str(TODAY)}).status_code == 422
+    go_to(COLLECT)
+    client = browse(app, keys["staff"])
     assert client.post(f"{batch.location}/book", data={"on": str(COLLECT)}).status_code == 303
     back = {"on": str(COLLECT), "reason": "MD01", "charges": "3.50", "pass_on": "y"}
     assert client.post("/dues/debits/returned/1", data=back).status_code == 303

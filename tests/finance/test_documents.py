@@ -279,9 +279,9 @@ def test_a_statement_adds_up_and_is_the_member_s_alone(lite_app, keys, needs_pdf
     note = cancel_invoice(SYSTEM, db.session.get(Invoice, keys["invoice"]), reason="Wrong", on=date(2026, 11, 20))
     found = get_statement(db.session.get(factories.Member, keys["late"]), date(2026, 2, 1), date(2026, 11, 20))
     assert (found.opening_minor, found.closing_minor) == (1560_00, 0)
-    assert [(line.kind, line.minor) for line in found.movements] == [("credit_note", note.amount_minor)]
+    assert [(line.text, line.minor) for line, _balance in found.movements] == [(note.number, note.amount_minor)]
     paid = get_statement(db.session.get(factories.Member, keys["good"]), date(2026, 1, 1), date(2026, 11, 20))
-    assert [line.balance_minor for line in paid.movements] == [1560_00, 0]
+    assert [balance for _line, balance in paid.movements] == [1560_00, 0]
     earlier = get_statement(db.session.get(factories.Member, keys["late"]), date(2026, 1, 1), date(2026, 11, 19))
     assert [item.open_minor for item in earlier.open_items] == [1560_00]
     own = browse(lite_app, keys["contact"], f"member:{keys['late']}")

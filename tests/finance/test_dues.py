@@ -6,12 +6,13 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
+from govern.finance.dues.actions.accounts import reckon_anew
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, issue_invoices, reissue_invoice
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.models import Assessment
+from govern.finance.dues.queries.accounts import list_standing, standing_of
 from govern.finance.dues.queries.invoices import InvoiceRow, list_invoices
-from govern.finance.dues.queries.standing import list_standing, standing_of
 from govern.finance.dues.queries.tariffs import category_cap, weights
 from govern.finance.invoices.actions import agree_plan
 from govern.finance.invoices.models import Invoice
@@ -186,6 +187,7 @@ def test_a_payment_plan_gives_the_vote_back_from_its_day_on(billed):
     invoice = find_live_invoice(member.id, 2026)
     parts = [(date(2026, 2, 28), 22500), (date(2026, 12, 15), 11250), (date(2027, 1, 15), 11250)]
     agree_plan(STAFF, invoice, parts, on=day, document="Letter of 19 Nov 2026")
+    reckon_anew([invoice.member_id])
     assert standing_of(member.id, day).good
     assert not standing_of(member.id, day - timedelta(days=1)).good
 
@@ -251,7 +253,8 @@ def test_the_database_and_the_rule_allocate_alike(billed):
         mine = [row for row in rows if row.member_id == member.id]
         standing = standing_of(member.id, day)
         assert sum(row.open_minor for row in mine) == standing.owed_minor
-        assert sum(row.overdue_minor for row in mine) == standing.overdue_minor
+        late = [item.to_pay_minor for row in mine for item in row.items if item.due_on < day]
+        assert sum(late) == standing.overdue_minor
         assert max(row.days_late for row in mine) == standing.days_overdue
 
 
@@ -259,8 +262,10 @@ def test_pages_of_the_list_follow_each_other(billed):
     whole = list_invoices(STAFF)
     first = list_invoices(STAFF, limit=10)
     last = first[-1]
-    second = list_invoices(STAFF, cursor=(last.settled, last.due_on, last.id), limit=10)
+    second = list_invoices(STAFF, cursor=(int(not last.items), last.due_on, last.id), limit=10)
     assert [row.id for row in first + second] == [row.id for row in whole[:20]]
-    back = list_invoices(STAFF, cursor=(second[0].settled, second[0].due_on, second[0].id), backwards=True, limit=10)
+    back = list_invoices(
+        STAFF, cursor=(int(not second[0].items), second[0].due_on, second[0].id), backwards=True, limit=10
+    )
     assert [row.id for row in back][::-1] == [row.id for row in first]
     assert db.session.scalar(select(func.count()).select_from(Invoice)) == 24

@@ -14,7 +14,7 @@ from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dues.actions.requests import ask_relief
 from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.models import Assessment, DuesRequest, Payment, Relief
-from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.queries.balances import balance_of

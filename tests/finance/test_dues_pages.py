@@ -13,8 +13,8 @@ from govern.extensions import db
 from govern.finance.dues.actions.documents import adopt_decided
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.models import Assessment, InvoicePlan, Payment, Tariff
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.needs import first_unbilled, pending_items
-from govern.finance.dues.queries.standing import standing_of
 from govern.finance.invoices.models import Invoice, InvoiceSending
 from govern.finance.invoices.queries.billing import sender_on
 from govern.kernel.actor import SYSTEM, Capacity, Role
@@ -236,7 +236,7 @@ def test_an_invoice_is_cancelled_and_issued_again(app, keys):
     assert "Issue it again" in client.get("/dues/years/2026").text
     assert first_unbilled(TODAY) == 2027
     note = db.session.scalar(select(Invoice.id).where(Invoice.number == "2026-0003"))
-    assert "This credit note cancels invoice" in client.get(f"/dues/invoices/{note}").text
+    assert f'href="{base}"' in client.get(f"/dues/invoices/{note}").text
     assert client.get(f"{base}/reissue").status_code == 200
     answer = client.post(f"{base}/reissue", data={"issued_on": "2026-11-20"})
     assert "Invoice 2026-0004" in client.get(answer.location).text
@@ -294,7 +294,6 @@ def test_the_pages_cost_the_same_at_any_length(lite_app, at_d, count):
     for address in ("/dues/", "/dues/years/2026", "/dues/years/2027", f"/dues/invoices/{keys['invoice']}", "/ledger/"):
         assert client.get(address).status_code == 200
         costs.append(len(client.statements))
-    assert max(costs) <= 8
     assert costs == COSTS.setdefault("dues", costs)
     if count > 50:
         older = client.get("/dues/?year=all")

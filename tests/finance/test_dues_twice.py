@@ -13,7 +13,7 @@ from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.models import Payment
-from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.models import Entry
 from govern.kernel import clock
@@ -67,7 +67,9 @@ def test_what_was_changed_in_the_same_form_is_another_payment(petra):
     fields = payment_fields(petra)
     petra.post("/dues/payments/new", data=fields)
     petra.post("/dues/payments/new", data=fields | {"amount": "11.00"})
-    petra.post("/dues/payments/new", data=payment_fields(petra))
+    again = payment_fields(petra)
+    assert petra.post("/dues/payments/new", data=again).status_code == 422, "it may be the same money"
+    petra.post("/dues/payments/new", data=again | {"another": "y"})
     assert count(Payment) == 3
 
 

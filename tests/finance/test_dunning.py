@@ -14,7 +14,7 @@ from govern.finance.direct_debits.rules import Scheme
 from govern.finance.dues.actions.invoicing import charge_costs, issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
-from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dunning.actions import (
     ask_sending,
     hold,

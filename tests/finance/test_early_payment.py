@@ -13,9 +13,9 @@ from govern.finance.dues.actions.documents import adopt_document
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dues.actions.tariffs import open_year
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_payments
 from govern.finance.dues.queries.overview import year_figures
-from govern.finance.dues.queries.standing import standing_of
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.invoices.handlers import invoice_print
 from govern.finance.invoices.queries.papers import get_paper
@@ -71,7 +71,12 @@ def test_it_is_credited_when_all_is_paid_in_time_and_taken_back_with_the_payment
     figures = year_figures(2026, ON)
     assert (figures.paid_minor, figures.discounted_minor, figures.open_minor) == (950_00, 50_00, 0)
     statement = get_statement(member, date(2026, 1, 1), ON)
-    assert [line.kind for line in statement.movements] == ["dues", "payment", "payment", "discount"]
+    assert [(line.minor, line.is_money) for line, _balance in statement.movements] == [
+        (1000_00, False),
+        (-350_00, True),
+        (-600_00, True),
+        (-50_00, False),
+    ]
     credit = next(one for one in list_payments(STAFF, member.id) if one.amount_minor == 50_00)
     assert "for paying early" in handlers.receipt_print(credit)
     with pytest.raises(RuleBrokenError, match="the payment that earned it"):

@@ -67,7 +67,7 @@ def test_the_task_ends_when_the_dues_are_paid_and_comes_back_with_them(late):
     assert [state for _title, state in tasks()] == ["cancelled", "open"]
 
 
-def test_many_are_one_task_that_ends_when_all_have_paid(app, at_d):
+def test_many_are_one_task_that_names_only_those_who_still_owe(app, at_d):
     members, _invoices, _account = billed(3)
     up_to_date()
     propose_exclusions()
@@ -77,8 +77,10 @@ def test_many_are_one_task_that_ends_when_all_have_paid(app, at_d):
         record_payment(SYSTEM, member, received_on=TODAY, amount_minor=1560_00)
         end_exclusions()
         propose_exclusions()
-        assert tasks()[0][1] == ("open" if number < len(members) else "cancelled")
-    assert len(tasks()) == 1
+        details = db.session.scalars(db.select(Task.detail).filter_by(state="open")).all()
+        assert [[one.name in detail for one in members] for detail in details] == (
+            [[False] * number + [True] * (3 - number)] if number < len(members) else []
+        )
 
 
 def test_a_missing_statement_is_told_with_its_account(late):

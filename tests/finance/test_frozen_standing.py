@@ -6,7 +6,6 @@ import pytest
 
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.rules.standing import Due, Policy, standing
 from govern.finance.ledger.actions import seed_chart
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
@@ -14,6 +13,7 @@ from govern.voting.bylaws.rules.roll import told_later
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import votes as story
+from tests.support.dues import standing_after
 from tests.support.proxies import given, opened
 
 THEN = "On Fri 20 Nov 2026, when this vote opened, dues were 284 days late"
@@ -71,7 +71,7 @@ def test_the_proxy_is_offered_to_whoever_can_give_one(app, late):
 
 @pytest.mark.parametrize(("what", "paid", "days"), [("2026 dues", 0, 91), ("joining fee", 100, 92), ("charge", 1, 400)])
 def test_every_sentence_on_late_dues_is_told_as_of_its_day(what, paid, days):
-    due = Due(what, date(2026, 1, 1), 1000_00)
-    found = standing([due], paid * 100, Policy("EUR"), due.due_on + timedelta(days=days))
+    due_on = date(2026, 1, 1)
+    found = standing_after([(what, due_on, 1000_00)], paid * 100, due_on + timedelta(days=days))
     told = told_later(f"{found.reason} {found.way_out}", date(2027, 3, 4))
     assert told == f"On Thu 4 Mar 2027, when this vote opened, dues were {days} days late, so it has no vote in it."

@@ -12,7 +12,7 @@ from govern.finance.dues.actions.documents import adopt_document
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs, issue_invoices, reissue_invoice
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dues.actions.tariffs import open_year
-from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.invoices.queries import get_invoice
 from govern.finance.invoices.rules import title_of
 from govern.finance.ledger.actions import book_opening, close_period, post_dues, post_entry, reverse_by_hand
@@ -25,6 +25,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.messages import Message
 from govern.services.audit.signals import checks
 from tests import factories
+from tests.support.dues import on_day
 
 TARIFF = {
     "format": "govern-tariff/1",
@@ -71,7 +72,8 @@ def test_dues_billed_in_december_are_income_of_the_next_year_by_themselves(membe
     bill(2027, ADVENT)
     assert income(2026, 2027) == [0, 6000]
     assert on_the_last_day(2026) == {"Receivables from members": 6000, "Dues of later years": -6000}
-    record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=5700_00)
+    with on_day(date(2026, 12, 21)):
+        record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=5700_00)
     assert on_the_last_day(2026) == {"Bank": 5700, "Dues of later years": -5700}
     assert income(2026, 2027) == [0, 5700]
     assert standing_of(member.id, date(2026, 12, 22)).owed_minor == 0
@@ -81,7 +83,8 @@ def test_dues_billed_in_december_are_income_of_the_next_year_by_themselves(membe
 @pytest.mark.parametrize("on", [date(2026, 12, 28), date(2027, 1, 1), date(2027, 4, 2), date(2028, 2, 3)])
 def test_a_credit_note_lowers_the_income_its_invoice_made(member, on):
     invoice = bill(2027, ADVENT)
-    record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=5700_00)
+    with on_day(date(2026, 12, 21)):
+        record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=5700_00)
     cancel_invoice(SYSTEM, invoice, reason="Left", on=on)
     assert income(2026, 2027, 2028) == [0, 0, 0]
     assert on_the_last_day(2028) == {"Bank": 5700, "Prepayments by members": -5700}
@@ -164,7 +167,8 @@ def test_the_report_says_which_dues_stand_in_another_year(app, member):
 def test_everybody_reads_the_entries_of_the_books_in_their_own_language(member):
     """What Govern writes into an entry is kept in English, and shown as a message."""
     invoice = bill(2027, ADVENT)
-    payment = record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=5700_00)
+    with on_day(date(2026, 12, 21)):
+        payment = record_payment(SYSTEM, member, received_on=date(2026, 12, 21), amount_minor=5700_00)
     cancel_invoice(SYSTEM, invoice, reason="Left", on=date(2026, 12, 28))
     reverse_payment(SYSTEM, payment, on=date(2026, 12, 29), reason="No funds")
     opened = book_opening(SYSTEM, booked_on=ADVENT, document="Accounts", legs=[LegDraft(BANK, 70_00)])

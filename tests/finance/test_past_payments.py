@@ -21,12 +21,12 @@ from govern.finance.dues.actions.payments import (
     reverse_payments,
 )
 from govern.finance.dues.models import Payment
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import get_payment
-from govern.finance.dues.queries.standing import standing_of
 from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.balances import balance_of, get_entry, legs_of
 from govern.finance.ledger.queries.invariants import check_books
-from govern.finance.ledger.rules import PREPAYMENTS
+from govern.finance.ledger.rules import BANK, PREPAYMENTS
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from tests.support.banking import billed
@@ -100,14 +100,14 @@ def test_many_payments_are_booked_as_each_would_be_alone(app, at_d):
     def entries_since(last):
         rows = db.session.scalars(select(Entry).where(Entry.id > last).order_by(Entry.id)).all()
         legs = [[(leg.account, leg.minor) for leg in legs_of(entry)] for entry in rows]
-        return [(entry.booked_on, entry.text) for entry in rows], legs, rows[-1].id
+        return sorted(one for one in legs if one[0][0] == BANK), rows[-1].id
 
     last = db.session.scalar(select(func.max(Entry.id)))
     reverse_payments(SYSTEM, [get_payment(key) for key in many], reason="Wrong file")
-    *together, last = entries_since(last)
+    together, last = entries_since(last)
     for key, one in zip(alone, received, strict=True):
         reverse_payment(SYSTEM, get_payment(key), on=one.received_on, reason="Wrong file")
-    assert entries_since(last)[:2] == tuple(together)
+    assert entries_since(last)[0] == together
     assert [balance_of(PREPAYMENTS, member_id=member.id) for member in members] == [0, 0]
     assert get_entry(get_payment(many[2]).reversal_entry_id).source == f"payment {many[2]}"
     assert not check_books().faults

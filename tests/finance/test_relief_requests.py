@@ -13,9 +13,9 @@ from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.requests import ask_relief, decline_request, withdraw_request
 from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.models import DuesRequest, Relief
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_instalments
 from govern.finance.dues.queries.requests import find_last
-from govern.finance.dues.queries.standing import standing_of
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.requests import RequestState
 from govern.finance.invoices.queries import find_live_invoice

@@ -22,21 +22,22 @@ from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import open_year, reassess
 from govern.finance.dues.handlers import adopt_tariffs, withdraw_tariffs
 from govern.finance.dues.models import Tariff, UnitDeclaration
+from govern.finance.dues.queries.accounts import list_late, list_standing, standing_of
 from govern.finance.dues.queries.declarations import list_declarable
-from govern.finance.dues.queries.invoices import list_instalments, list_late
+from govern.finance.dues.queries.invoices import list_instalments
 from govern.finance.dues.queries.overview import open_figures
 from govern.finance.dues.queries.payers import document_of, engine_of, find_payer
-from govern.finance.dues.queries.standing import list_standing, standing_of
 from govern.finance.dues.queries.tariffs import find_assessment, find_tariff, weights
 from govern.finance.dues.queries.trials import try_draft
 from govern.finance.dues.queries.years import get_year
 from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind
+from govern.finance.dues.rules.standing import HELD
 from govern.finance.invoices.queries import find_live_invoice
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.people.members.actions.status import merge_member
 from tests import factories
-from tests.support.dues import OTHER, STAFF
+from tests.support.dues import OTHER, STAFF, on_day
 
 ON = date(2026, 11, 20)
 
@@ -207,7 +208,7 @@ def test_a_relief_needs_a_second_person_and_lowers_the_assessment(at_d, cluster)
     assert find_assessment(cluster[0]["M23"].id, 2027).amount_minor == 0
 
 
-def test_a_hold_keeps_the_vote_and_a_waiver_counts_as_settled_until_it_ends(at_d, cluster):
+def test_a_hold_keeps_the_vote_and_a_deferral_is_not_asked_for_until_it_ends(at_d, cluster):
     member = cluster[0]["M19"]
     open_year(STAFF, 2026)
     issue_invoices(STAFF, 2026, issued_on=date(2026, 1, 15))
@@ -218,12 +219,13 @@ def test_a_hold_keeps_the_vote_and_a_waiver_counts_as_settled_until_it_ends(at_d
     approve_relief(OTHER, hold)
     held = standing_of(member.id, ON)
     assert (held.good, held.owed_minor) == (True, 450_00)
-    assert "deferred by an approved relief" in held.reason
+    assert held.reason == HELD
     assert not standing_of(member.id, date(2027, 1, 1)).good
     waiver = propose_relief(STAFF, cluster[0]["M09"], kind=ReliefKind.WAIVER, percent=100, reason="Flood", **days)
     approve_relief(OTHER, waiver)
-    assert standing_of(cluster[0]["M09"].id, ON).owed_minor == 0
-    assert standing_of(cluster[0]["M09"].id, date(2027, 1, 1)).owed_minor == 600_00
+    now, later = (standing_of(cluster[0]["M09"].id, day) for day in (ON, date(2027, 1, 1)))
+    assert (now.good, now.owed_minor, now.next_minor) == (True, 600_00, 0)
+    assert (later.good, later.owed_minor, later.next_minor) == (False, 600_00, 600_00)
 
 
 def test_the_pages(at_d, cluster):
@@ -326,9 +328,10 @@ def test_open_dues_of_an_absorbed_member_count_for_its_successor(at_d, cluster):
     own, both = 7040_00, 7040_00 + 4160_00
     assert standing_of(heir.id, late).owed_minor == both
     assert standing_of(heir.id, date(2027, 1, 31)).owed_minor == own, "until that day each owes what it owes"
-    record_payment(STAFF, heir, received_on=date(2027, 2, 20), amount_minor=own)
+    with on_day(date(2027, 2, 20)):
+        record_payment(STAFF, heir, received_on=date(2027, 2, 20), amount_minor=own)
     assert (standing_of(heir.id, late).good, standing_of(heir.id, late).owed_minor) == (False, 4160_00)
-    assert list_late(late)[heir.id].suspended
+    assert not list_late(late)[heir.id].good
     assert gone.id not in list_late(late)
     assert {key: one.overdue_minor for key, one in list_late(late).items()} == {
         key: one.overdue_minor for key, one in list_standing(late).items() if one.overdue_minor
@@ -343,7 +346,8 @@ def test_counts_of_late_members_honour_holds_and_waivers(at_d, cluster):
     days = {"valid_from": date(2027, 7, 1), "valid_to": date(2027, 12, 31)}
     approve_relief(OTHER, propose_relief(STAFF, cluster[0]["M01"], kind=ReliefKind.HOLD, reason="Fire", **days))
     waiver = propose_relief(STAFF, cluster[0]["M03"], kind=ReliefKind.WAIVER, percent=100, reason="Flood", **days)
-    approve_relief(OTHER, waiver)
+    with on_day(date(2027, 7, 1)):
+        approve_relief(OTHER, waiver)
     after = open_figures(day)
     assert after.late_members == before.late_members - 1
     assert after.suspended_members == before.suspended_members - 2

@@ -12,11 +12,9 @@ from govern.finance.dues.actions.declarations import approve_relief, propose_rel
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import open_year
-from govern.finance.dues.queries.invoices import list_late
+from govern.finance.dues.queries.accounts import list_late, standing_of
 from govern.finance.dues.queries.overview import open_figures, year_figures
-from govern.finance.dues.queries.standing import standing_of
 from govern.finance.dues.queries.totals import list_year_totals
-from govern.finance.dues.queries.waivers import list_waived
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.queries import preview
 from govern.finance.invoices.actions import set_billing
@@ -42,20 +40,20 @@ def billed(at_d, cluster):
 
 def test_a_waived_amount_counts_in_the_year_s_overview(billed):
     before = open_figures(ON)
-    assert (before.waived_minor, before.late_members) == (0, 24)
+    assert (before.deferred_minor, before.late_members) == (0, 24)
     assert year_figures(2026, ON).lowered_minor == 1760_00
     grant(billed["M02"], ReliefKind.WAIVER, amount_minor=4160_00)
     grant(billed["M03"], ReliefKind.WAIVER, amount_minor=80_00)
     grant(billed["M04"], ReliefKind.WAIVER, percent=50)
     now = open_figures(ON)
-    assert now.waived_minor == 4160_00 + 80_00 + 1360_00
+    assert now.deferred_minor == 4160_00 + 80_00 + 1360_00
     # M02 has nothing left to pay; M03 and M04 are late with the rest.
     assert (now.late_members, now.suspended_members) == (23, 23)
     assert now.late_members == len(list_late(ON))
-    assert {one.member_id: one.asked_minor for one in list_waived(ON)}[billed["M03"].id] == 3000_00
-    assert standing_of(billed["M03"].id, ON).owed_minor == 3000_00
+    found = standing_of(billed["M03"].id, ON)
+    assert (found.owed_minor, found.deferred_minor, found.next_minor) == (3080_00, 80_00, 3000_00)
     (totals,) = list_year_totals(ON)
-    assert totals.relieved_minor == 1760_00 + now.waived_minor
+    assert totals.relieved_minor == 1760_00 + now.deferred_minor
     assert list_year_totals(date(2027, 1, 1), fewest=1)[0].relieved_minor == 1760_00
 
 
@@ -66,7 +64,7 @@ def test_the_pages_say_it(billed):
     assert (figures.planned_members, figures.planned_minor) == (1, 4160_00)
     staff = current_app.test_client().as_user(factories.staff(), "staff")
     text = staff.get("/dues/?year=2026").text.replace("\u00a0", " ")
-    for words in ("Not asked for now", "EUR 80.00", "EUR 1,760.00", "In agreed monthly parts", "EUR 4,160.00"):
+    for words in ("Deferred", "EUR 80.00", "EUR 1,760.00", "In agreed monthly parts", "EUR 4,160.00"):
         assert words in text, words
     assert "1,840.00" in staff.get("/dues/totals").text
 
@@ -89,6 +87,6 @@ def test_what_is_waived_is_neither_reminded_nor_collected(billed):
     collected: dict = {}
     for one in list_collectable(Scheme.CORE, date(2026, 12, 10), ON):
         collected[one.member_id] = collected.get(one.member_id, 0) + one.amount_minor
-    assert collected == {billed[code].id: standing_of(billed[code].id, ON).owed_minor for code in ("M03", "M04")}
+    assert collected == {billed[code].id: standing_of(billed[code].id, ON).overdue_minor for code in ("M03", "M04")}
     reminded = {one.case.code for one in preview(ON, "EUR").due + preview(ON, "EUR").others}
     assert ("M02" in reminded, "M03" in reminded) == (False, True)

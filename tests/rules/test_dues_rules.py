@@ -7,6 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from govern.finance.dues.rules import may_manage_dues, may_read_ledger
+from govern.finance.dues.rules.account import Facts, Part, Span, reckon
 from govern.finance.dues.rules.assessment import (
     Band,
     Computation,
@@ -19,18 +20,18 @@ from govern.finance.dues.rules.assessment import (
 )
 from govern.finance.dues.rules.running import lines_of_steps
 from govern.finance.dues.rules.scales import document_of_scales
-from govern.finance.dues.rules.standing import Due, Policy, allocate, due_day, label_of, standing, state_of
+from govern.finance.dues.rules.standing import due_day, label_of, state_of
 from govern.finance.invoices.rules import check_instalments, lines_of, may_read_invoice
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.tariffs import Payer, compute_all, read_tariff
 from govern.tariffs import joining_fee as joining
+from tests.support.dues import standing_after
 
 EUR = Terms("EUR")
 HOSPITAL = Scale("licensed bed", 2000_00, 12_00, 8000_00)
 TRAVEL = Scale("employee", 900_00, 40_00, 2000_00)
 BANDS = [Band(1000_00, 1), Band(2000_00, 2), Band(4000_00, 3), Band(None, 4)]
-LATE = Policy("EUR")
 ON = date(2026, 11, 20)
 UNITS = ("licensed_bed", "bed", "employee", "licensed_room_or_chair")
 
@@ -189,18 +190,18 @@ def test_scales_that_cannot_work():
 
 
 def due(days_ago, amount=225_00, what="second 2026 instalment"):
-    return Due(what, ON - timedelta(days=days_ago), amount)
+    return (what, ON - timedelta(days=days_ago), amount)
 
 
 def test_nothing_owed_is_good_standing():
-    assert standing([], 0, LATE, ON).good
-    assert standing([due(400)], 225_00, LATE, ON).reason == "Nothing is owed."
-    assert standing([due(400)], 265_00, LATE, ON).credit_minor == 40_00
+    assert standing_after([], 0, ON).good
+    assert standing_after([due(400)], 225_00, ON).reason == "Nothing is owed."
+    assert standing_after([due(400)], 265_00, ON).credit_minor == 40_00
 
 
 @pytest.mark.parametrize(("days", "good"), [(0, True), (1, True), (90, True), (91, False), (150, False)])
 def test_the_vote_is_suspended_after_more_than_90_days(days, good):
-    found = standing([due(days)], 0, LATE, ON)
+    found = standing_after([due(days)], 0, ON)
     assert (found.good, found.days_overdue) == (good, days)
     assert found.overdue_minor == (225_00 if days else 0)
 
@@ -209,14 +210,14 @@ OWED, HALF = "EUR\N{NO-BREAK SPACE}225.00", "EUR\N{NO-BREAK SPACE}125.00"
 
 
 def test_sentences_say_cause_and_way_out():
-    suspended = standing([due(150)], 0, LATE, ON)
+    suspended = standing_after([due(150)], 0, ON)
     assert suspended.reason.startswith(f"The second 2026 instalment of {OWED} is 150 days late, and the vote is")
     assert suspended.way_out.startswith(f"Pay {OWED} or ask for instalments or relief; the right to vote")
-    late = standing([due(1)], 100_00, LATE, ON)
+    late = standing_after([due(1)], 100_00, ON)
     assert late.reason == f"The second 2026 instalment of {OWED}, {HALF} of it still open, is 1 day late."
     assert late.way_out.endswith("by Wed 17 Feb 2027; after that day the vote is suspended.")
-    assert standing([due(0)], 0, LATE, ON).reason.endswith("is due today.")
-    coming = standing([due(-10)], 0, LATE, ON)
+    assert standing_after([due(0)], 0, ON).reason.endswith("is due today.")
+    coming = standing_after([due(-10)], 0, ON)
     assert (coming.reason, coming.way_out) == (
         f"The second 2026 instalment of {OWED} is due on Mon 30 Nov 2026.",
         "",
@@ -236,7 +237,9 @@ amounts = st.lists(st.integers(1, 10_000), max_size=8)
 
 @given(amounts, st.integers(0, 100_000))
 def test_allocation_gives_out_what_was_paid_and_never_more_than_is_due(due_amounts, paid):
-    parts = allocate(due_amounts, paid)
+    parts = [Part(ON, key, key, ON, Span(minor, ON)) for key, minor in enumerate(due_amounts)]
+    unpaid = {item.instalment_id: item.open_minor for item in reckon(Facts(parts, money=[Span(paid, ON)]), ON).items}
+    parts = [minor - unpaid.get(key, 0) for key, minor in enumerate(due_amounts)]
     assert sum(parts) == min(paid, sum(due_amounts))
     assert all(0 <= part <= amount for part, amount in zip(parts, due_amounts, strict=True))
     # Nothing is settled after something that is still open.
@@ -248,8 +251,8 @@ def test_allocation_gives_out_what_was_paid_and_never_more_than_is_due(due_amoun
 @given(st.lists(st.tuples(st.integers(-50, 400), st.integers(1, 10_000)), max_size=8), st.integers(0, 50_000))
 def test_standing_does_not_depend_on_the_order_of_the_facts(facts, paid):
     dues = [due(days, amount) for days, amount in facts]
-    found = standing(dues, paid, LATE, ON)
-    back = standing(dues[::-1], paid, LATE, ON)
+    found = standing_after(dues, paid, ON)
+    back = standing_after(dues[::-1], paid, ON)
     assert (found.good, found.days_overdue, found.owed_minor, found.overdue_minor, found.credit_minor) == (
         back.good,
         back.days_overdue,
@@ -257,7 +260,7 @@ def test_standing_does_not_depend_on_the_order_of_the_facts(facts, paid):
         back.overdue_minor,
         back.credit_minor,
     )
-    assert found.owed_minor - found.credit_minor == sum(d.amount_minor for d in dues) - paid
+    assert found.owed_minor - found.credit_minor == sum(minor for _what, _day, minor in dues) - paid
 
 
 def test_instalments_are_checked():

@@ -8,7 +8,7 @@ import pytest
 from flask_babel import force_locale
 
 from govern.counting.rule import Criterion, Rule
-from govern.finance.dues.rules.standing import Due, Policy, Standing, label_of, standing
+from govern.finance.dues.rules.standing import Standing, label_of
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.people.bodies.rules import BodyKind, check_seat
@@ -32,6 +32,7 @@ from govern.voting.votes.rules.lifecycle import (
 )
 from govern.voting.votes.rules.recusals import by_code
 from tests.support.counting import MEMBER
+from tests.support.dues import standing_after
 
 T = datetime(2026, 11, 24, 16, tzinfo=UTC)
 TICK = timedelta(microseconds=1)
@@ -99,8 +100,8 @@ def test_who_stands_on_the_roll_without_a_vote_is_told_why(member, standing, wei
 
 
 def test_the_reason_of_late_dues_is_read_in_the_own_language(lite_app):
-    due = Due(label_of("dues", 2026, 2, 2), T.date() - timedelta(days=150), 225_00)
-    found = member_line(MEMBER, standing([due], 0, Policy("EUR"), T.date()), 1)
+    due = (label_of("dues", 2026, 2, 2), T.date() - timedelta(days=150), 225_00)
+    found = member_line(MEMBER, standing_after([due], 0, T.date()), 1)
     with lite_app.test_request_context(), force_locale("pt_PT"):
         read = str(found.reason)
     for english in ("second 2026 instalment", "150 days late", "the vote is suspended", "Pay "):

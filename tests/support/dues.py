@@ -1,6 +1,6 @@
 """A cluster with a tariff, billed, and what its papers say."""
 
-from datetime import date
+from datetime import UTC, date, datetime, time
 from functools import cache
 
 import pypdfium2
@@ -10,7 +10,10 @@ from govern.extensions import db
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
+from govern.finance.dues.rules.account import Facts, Part, Span, reckon
+from govern.finance.dues.rules.standing import Due, Policy, standing
 from govern.finance.invoices.rules import Sender
+from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import UnitReport
@@ -136,3 +139,16 @@ def browse(app, user, capacity="staff"):
 OTHER = Actor(
     user_id=77, name="Second Person", capacity=Capacity.STAFF, capacity_key="staff", roles=frozenset({Role.SECRETARIAT})
 )
+
+
+def on_day(day):
+    """Hold the clock at noon of ``day``: no payment is dated ahead."""
+    return clock.frozen_at(datetime.combine(day, time(12), UTC))
+
+
+def standing_after(dues, paid_minor, on):
+    """The standing on ``on`` of a member with these (what, due day, amount) that has paid so much."""
+    parts = [Part(day, key, key, date.min, Span(minor, date.min)) for key, (_what, day, minor) in enumerate(dues)]
+    items, credit = reckon(Facts(parts, money=[Span(paid_minor, date.min)]), on)
+    found = [Due(dues[item.invoice_id][0], dues[item.invoice_id][2], item) for item in items]
+    return standing(found, credit, Policy("EUR"), on)

@@ -10,7 +10,7 @@ from openpyxl import Workbook
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.rules.opening import plan_opening, understood
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.models import Leg

@@ -97,7 +97,9 @@ class LineForm(FlaskForm):
 
     member = StringField(_l("Member"), [Length(max=LONG)])
     kept = StringField(_l("Bank charges deducted"), [Length(max=40)])
+    withheld = StringField(_l("Tax withheld by the payer"), [Length(max=40)])
     parts = TextAreaField(_l("Several members"), [Length(max=4000)])
+    another = BooleanField(_l("This is another payment"))
 
     def read_parts(self, currency: str) -> list[tuple[str, int]]:
         """(member, minor units) of each line "M05 225.00"; InputError naming the lines that are not so."""

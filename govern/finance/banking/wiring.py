@@ -2,10 +2,17 @@
 
 from flask import Flask
 
-from govern.finance.banking.actions.booking import JOB, book_in_worker
+from govern.finance.banking.actions.booking import (
+    JOB,
+    book_in_worker,
+    follow_movement,
+    follow_returned,
+    follow_withdrawn,
+)
 from govern.finance.banking.queries.closing import closing_points
 from govern.finance.banking.queries.invariants import CHECKS
 from govern.finance.banking.routes import bp
+from govern.finance.dues.signals import entry_withdrawn, payment_returned, payment_withdrawn
 from govern.finance.ledger.signals import before_closing
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import jobs
@@ -16,3 +23,6 @@ def register(app: Flask) -> None:
     jobs.fill(app, {JOB: book_in_worker})
     before_closing.connect(app, closing_points)
     checks.connect(app, *CHECKS)
+    payment_withdrawn.connect(app, follow_withdrawn)
+    payment_returned.connect(app, follow_returned)
+    entry_withdrawn.connect(app, follow_movement)

@@ -1,6 +1,8 @@
 """SEPA direct debit: mandates, batches, and what comes back."""
 
+from collections import Counter
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 
 from sqlalchemy import func, select, update
@@ -11,8 +13,9 @@ from govern.finance.direct_debits.queries import (
     Collectable,
     find_mandate,
     free_reference,
-    invoice_of_debit,
+    list_changed,
     list_collectable,
+    list_debits,
     state_of_batch,
 )
 from govern.finance.direct_debits.rules import (
@@ -25,11 +28,13 @@ from govern.finance.direct_debits.rules import (
     check_collection_day,
     check_mandate,
     check_state,
+    hand_in_days,
     postal_address,
     write_pain,
 )
+from govern.finance.dues.actions.accounts import book_alone, reckon_anew
 from govern.finance.dues.actions.invoicing import charge_costs
-from govern.finance.dues.actions.payments import account_into, book_alone, record_payment, reverse_payment
+from govern.finance.dues.actions.payments import account_into, record_payment, reverse_payment
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.invoices.queries.billing import sender_on
@@ -123,14 +128,44 @@ def prepare_batch(actor: Actor, *, scheme: Scheme, collect_on: date, version: st
     """
     book_alone()
     today = today_here()
-    sender = sender_on(today)
     check_collection_day(collect_on, today)
-    _check_sender(sender, version)
+    _check_sender(sender_on(today), version)
     due = list_collectable(scheme, collect_on, today)
     found = [one for one in due if not one.refused]
     if not found:
         reasons = dict.fromkeys(f"{one.member_name}: {one.refused}" for one in due)
         raise RuleBrokenError(*(reasons or [_("Nothing is to be collected by that day.")]))
+    return _make_batch(actor, found, scheme, collect_on, version)
+
+
+def remake_batch(actor: Actor, batch: DebitBatch) -> DebitBatch | None:
+    """Withdraw a batch that is out of date, and return one for the same day over what is still asked, if anything is.
+
+    Nobody pays more than it was told, so no new days of notice run.
+    """
+    book_alone()
+    db.session.refresh(batch)
+    today, told = today_here(), Counter[int]()
+    check_state(state_of_batch(batch), BatchState.PREPARED)
+    if today > hand_in_days(batch.collect_on)[1]:
+        raise RuleBrokenError(
+            _("The bank no longer takes a file for this day. Withdraw the batch, and prepare a new one.")
+        )
+    for debit in list_debits(batch):
+        told[debit.mandate.member_id] += debit.amount_minor
+    _withdraw(actor, batch, today)
+    found = []
+    for one in list_collectable(batch.scheme, batch.collect_on, today):
+        if not one.refused and (minor := min(one.amount_minor, told[one.member_id])):
+            found.append(replace(one, amount_minor=minor))
+            told[one.member_id] -= minor
+    _tell_withdrawn(batch, told.keys() - {one.member_id for one in found})
+    return _make_batch(actor, found, batch.scheme, batch.collect_on, batch.version) if found else None
+
+
+def _make_batch(actor: Actor, found: list[Collectable], scheme: Scheme, collect_on: date, version: str) -> DebitBatch:
+    today = today_here()
+    sender = sender_on(today)
     message = f"DD{today.year}-{draw_number('debit', today.year):04}"
     content = write_pain(
         sender,
@@ -162,6 +197,7 @@ def prepare_batch(actor: Actor, *, scheme: Scheme, collect_on: date, version: st
     debits = [_debit(batch, nth, one) for nth, one in enumerate(found, 1)]
     db.session.add_all(debits)
     db.session.flush()
+    reckon_anew({one.member_id for one in found})
     contacts = contacts_of({one.member_id for one in found}, today)
     for debit, one in zip(debits, found, strict=True):
         _tell(batch, debit, one, sender, contacts.get(one.member_id, ()))
@@ -234,9 +270,17 @@ def _tell(batch: DebitBatch, debit: Debit, one: Collectable, sender: Sender, peo
             )
 
 
+def check_current(batch: DebitBatch) -> None:
+    """Raise RuleBrokenError for a batch that is out of date."""
+    if names := list_changed(batch, today_here()):
+        raise RuleBrokenError(_("This batch is out of date: %(names)s. Make it anew.", names=names))
+
+
 def send_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     """The file went to the bank."""
+    book_alone()
     check_state(state_of_batch(batch), BatchState.PREPARED)
+    check_current(batch)
     batch.sent_on = on
     db.session.flush()
     record(actor, "debits.sent", "debit_batch", batch.id, after={"on": on})
@@ -250,11 +294,32 @@ def withdraw_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     is_over = state_of_batch(batch) not in {BatchState.PREPARED, BatchState.SENT}
     if is_over or db.session.scalar(booked) is not None:
         raise RuleBrokenError(_("This batch was already booked or withdrawn."))
+    _tell_withdrawn(batch, _withdraw(actor, batch, min(on, today_here())))
+
+
+def _tell_withdrawn(batch: DebitBatch, members: set[int]) -> None:
+    for member_id, people in contacts_of(members, today_here()).items():
+        for contact in people:
+            with translated_for(contact):
+                queue_mail(
+                    key=f"debit-withdrawn:{batch.id}:{member_id}:{contact.id or contact.email}",
+                    to=contact.email,
+                    subject=_("Nothing will be collected on %(day)s", day=batch.collect_on),
+                    text=_("The direct debit that we announced is withdrawn. Your dues page shows what is still open."),
+                    user_id=contact.id,
+                )
+
+
+def _withdraw(actor: Actor, batch: DebitBatch, on: date) -> set[int]:
+    """End every debit of the batch; return its members."""
     batch.withdrawn_on = on
     ended = {"ended_on": on, "end_reason": "withdrawn"}
     db.session.execute(update(Debit).where(Debit.batch_id == batch.id).values(**ended))
     db.session.flush()
     record(actor, "debits.withdrawn", "debit_batch", batch.id, after={"on": on})
+    members = {debit.mandate.member_id for debit in list_debits(batch)}
+    reckon_anew(members)
+    return members
 
 
 def book_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
@@ -262,7 +327,7 @@ def book_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
     book_alone()
     db.session.refresh(batch)
     check_state(state_of_batch(batch), BatchState.SENT)
-    if on < batch.collect_on:
+    if min(on, today_here()) < batch.collect_on:
         raise RuleBrokenError(
             _("The bank collects the money on %(collect_on)s. Book it from that day.", collect_on=batch.collect_on)
         )
@@ -282,20 +347,21 @@ def credit_debits(actor: Actor, debit_ids: Sequence[int], *, on: date, into: str
         .order_by(Debit.batch_id, Debit.position)
         .execution_options(populate_existing=True)
     ).all()
-    if any(debit.ended_on is not None for debit in debits):
+    if any(debit.ended_on is not None and debit.payment_id is None for debit in debits):
         raise RuleBrokenError(_("One of these debits was already withdrawn or returned."))
     for debit in debits:
         if debit.payment_id is None:
-            invoice = invoice_of_debit(debit)
+            invoice = debit.invoice
             debit.payment_id = record_payment(
                 actor,
-                get_member(invoice.member_id),
+                get_member(debit.mandate.member_id),
                 received_on=on,
                 amount_minor=debit.amount_minor,
                 reference=reference_of(invoice.number),
                 into=into,
             ).id
     db.session.flush()
+    reckon_anew({debit.mandate.member_id for debit in debits})
     for batch_id in dict.fromkeys(debit.batch_id for debit in debits):
         _note_booked(actor, batch_id, on)
     return [get_payment(debit.payment_id) for debit in debits if debit.payment_id is not None]
@@ -316,8 +382,9 @@ def uncredit_debit(actor: Actor, debit: Debit, *, on: date, reason: str) -> None
         raise RuleBrokenError(_("This debit was not booked."))
     _take_back(actor, get_payment(debit.payment_id), on, reason)
     debit.payment_id = None
-    db.session.get_one(DebitBatch, debit.batch_id).booked_on = None
+    debit.batch.booked_on = None
     db.session.flush()
+    reckon_anew([debit.mandate.member_id])
     record(actor, "debit.waiting", "debit", debit.id, after={"on": on, "reason": reason})
 
 
@@ -339,7 +406,7 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
         raise RuleBrokenError(_("Only a booked debit can be returned."))
     if charges_minor < 0:
         raise RuleBrokenError(_("Charges cannot be below 0."))
-    invoice = invoice_of_debit(debit)
+    invoice = debit.invoice
     text = f"Charges for the returned debit of invoice {invoice.number}"
     payment = get_payment(debit.payment_id)
     _take_back(actor, payment, on, reason)
@@ -356,6 +423,6 @@ def return_debit(  # noqa: PLR0913 - what came back, why, and at what cost
             legs=[LegDraft(BANK_CHARGES, charges_minor), LegDraft(account_into(payment), -charges_minor)],
         )
     if charges_minor and pass_on:
-        charge_costs(actor, get_member(invoice.member_id), amount_minor=charges_minor, text=text, issued_on=on)
+        charge_costs(actor, get_member(debit.mandate.member_id), amount_minor=charges_minor, text=text, issued_on=on)
     after = {"on": on, "reason": reason, "charges_minor": charges_minor, "invoice": invoice.number}
     record(actor, "debit.returned", "debit", debit.id, after=after)

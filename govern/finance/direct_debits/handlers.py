@@ -11,7 +11,7 @@ from govern.finance.direct_debits.queries import (
     list_collected,
     mandate_accounts,
     payment_named,
-    select_running,
+    select_returned,
 )
 from govern.finance.direct_debits.rules import propose_collections
 from govern.finance.dues.models import Payment
@@ -26,13 +26,14 @@ def _uncredit(actor: Actor, payment: Payment, *, on: date, reason: str) -> bool:
     debit = find_debit_of(payment.id)
     if debit is None:
         return False
-    uncredit_debit(actor, debit, on=on, reason=reason)
+    if debit.ended_on is None:
+        uncredit_debit(actor, debit, on=on, reason=reason)
     return True
 
 
 def _give_back(actor: Actor, payment: Payment, *, on: date, reason: str, charges_minor: int) -> bool:
     debit = find_debit_of(payment.id)
-    if debit is None:
+    if debit is None or debit.ended_on is not None:
         return False
     return_debit(actor, debit, on=on, reason=reason, charges_minor=charges_minor)
     return True
@@ -45,5 +46,5 @@ COLLECTOR = Collector(
     credit=credit_debits,
     uncredit=_uncredit,
     give_back=_give_back,
-    running=select_running,
+    returned=select_returned,
 )

@@ -3,11 +3,13 @@
 from datetime import date, datetime
 
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, text
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.finance.direct_debits.rules import Scheme
+from govern.finance.invoices.models import Invoice
+from govern.people.members.models import Member
 from govern.services.audit.models import certified
 
 
@@ -29,6 +31,8 @@ class Mandate(Model):
     recorded_at: Mapped[datetime] = mapped_column(Instant)
     ended_on: Mapped[date | None]
     end_reason: Mapped[str] = mapped_column(default="")
+
+    member: Mapped[Member] = relationship()
 
 
 @certified()
@@ -85,3 +89,7 @@ class Debit(Model):
     ended_on: Mapped[date | None]
     end_reason: Mapped[str] = mapped_column(default="")
     charges_minor: Mapped[int] = mapped_column(BigInteger, default=0)
+
+    batch: Mapped[DebitBatch] = relationship()
+    invoice: Mapped[Invoice] = relationship()
+    mandate: Mapped[Mandate] = relationship()

@@ -1,13 +1,14 @@
 """Mandates, what can be collected with them, and the batches."""
 
 import itertools
-from collections import defaultdict
-from collections.abc import Sequence
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
 from sqlalchemy import ColumnElement, Select, and_, exists, func, or_, select
+from sqlalchemy.orm import joinedload
 
 from govern.database import fetch
 from govern.extensions import db
@@ -15,7 +16,9 @@ from govern.finance.banking.queries.lines import is_tied
 from govern.finance.direct_debits.models import Debit, DebitBatch, Mandate
 from govern.finance.direct_debits.rules import (
     DAYS,
+    EURO,
     MANDATE,
+    BatchState,
     Collected,
     Scheme,
     batch_state,
@@ -24,12 +27,16 @@ from govern.finance.direct_debits.rules import (
     postal_address,
     sequence_of,
 )
-from govern.finance.dues.queries.invoices import asked_on
+from govern.finance.dues.models import OpenItem, Payment
+from govern.finance.dues.queries.accounts import list_open_items, open_on
+from govern.finance.dues.rules.account import NEVER, Span
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules import DirectDebit
+from govern.kernel import clock
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
 from govern.people.members.queries.register import member_address, member_card
+from govern.services.cluster.queries import get_cluster
 
 LONGEST_CODE = 30
 """So much of a member's code fits into the reference of a mandate."""
@@ -134,27 +141,31 @@ def list_batches() -> Sequence[Any]:
     return [(batch, state_of_batch(batch), count, int(total), ended) for batch, count, total, ended in rows]
 
 
-def state_of_batch(batch: DebitBatch) -> Any:
-    """Where it stands."""
+def state_of_batch(batch: DebitBatch) -> BatchState:
     return batch_state(batch.sent_on, batch.booked_on, batch.withdrawn_on)
 
 
-def list_debits(batch: DebitBatch) -> Sequence[Any]:
-    """Rows (Debit, Mandate, member id, member name, invoice number) of a batch in order."""
-    statement = (
-        select(Debit, Mandate, member_card.c.id, member_card.c.name, Invoice.number)
-        .join(Mandate, Mandate.id == Debit.mandate_id)
-        .join(Invoice, Invoice.id == Debit.invoice_id)
-        .join(member_card, member_card.c.id == Mandate.member_id)
-        .where(Debit.batch_id == batch.id)
-    )
-    return db.session.execute(statement.order_by(Debit.position)).all()
+def list_debits(batch: DebitBatch) -> Sequence[Debit]:
+    """Return the debits of a batch in order, each with its invoice, its mandate and the member of that."""
+    loaded = (joinedload(Debit.invoice), joinedload(Debit.mandate).joinedload(Mandate.member))
+    return db.session.scalars(
+        select(Debit).filter_by(batch_id=batch.id).options(*loaded).order_by(Debit.position)
+    ).all()
 
 
 def list_collectable(scheme: Scheme, collect_on: date, today: date) -> list[Collectable]:
-    """What is open today, due by ``collect_on``, in no running batch, of members with a mandate of this scheme."""
-    part = asked_on(today)
-    running = exists().where(Debit.instalment_id == part.c.id, Debit.ended_on.is_(None))
+    """Return what is to pay today and due by ``collect_on``, of members with a mandate of this scheme.
+
+    Nothing of a member whose earlier debit is overdue at the bank: it may have been collected.
+    """
+    part = select(OpenItem).where(open_on(today), OpenItem.to_pay_minor > 0).subquery()
+    running = exists().where(Debit.instalment_id == part.c.instalment_id, Debit.ended_on.is_(None))
+    missing = (
+        select(Mandate.member_id)
+        .join(Debit)
+        .join(DebitBatch)
+        .where(_waits(), DebitBatch.collect_on < today - timedelta(days=DAYS))
+    )
     to = member_address.c
     statement = (
         select(
@@ -170,8 +181,8 @@ def list_collectable(scheme: Scheme, collect_on: date, today: date) -> list[Coll
         .join(Invoice, Invoice.id == part.c.invoice_id)
         .join(member_address, to.id == part.c.member_id)
         .join(Mandate, and_(Mandate.member_id == part.c.member_id, live_mandate(collect_on), Mandate.scheme == scheme))
-        .where(part.c.due_on <= collect_on, ~running)
-        .order_by(to.code, part.c.due_on, part.c.id)
+        .where(part.c.due_on <= collect_on, ~running, part.c.member_id.not_in(missing.correlate(None)))
+        .order_by(to.code, part.c.due_on, part.c.instalment_id)
     )
     found: list[Collectable] = []
     seen: set[int] = set()
@@ -183,13 +194,13 @@ def list_collectable(scheme: Scheme, collect_on: date, today: date) -> list[Coll
         seen.add(mandate.id)
         found.append(
             Collectable(
-                instalment_id=row.id,
+                instalment_id=row.instalment_id,
                 invoice_id=row.invoice_id,
                 member_id=row.member_id,
                 member_name=row.name,
                 number=row.number,
                 due_on=row.due_on,
-                amount_minor=int(row.open_minor),
+                amount_minor=row.to_pay_minor,
                 mandate=mandate,
                 sequence=sequence_of(one_off=mandate.one_off, used=began),
                 address=row.address,
@@ -199,14 +210,16 @@ def list_collectable(scheme: Scheme, collect_on: date, today: date) -> list[Coll
     return found
 
 
-def invoice_of_debit(debit: Debit) -> Invoice:
-    """The invoice whose instalment was collected."""
-    return db.session.get_one(Invoice, debit.invoice_id)
-
-
 def find_debit_of(payment_id: int) -> Debit | None:
-    """The debit that booked this payment and has not come back, or None."""
-    return db.session.scalar(select(Debit).where(Debit.payment_id == payment_id, Debit.ended_on.is_(None)))
+    """Return the debit that booked this payment."""
+    return db.session.scalar(select(Debit).where(Debit.payment_id == payment_id))
+
+
+def select_returned() -> Select[int | None, int]:
+    """Select the payment of each debit that came back, and the charges that were booked for it."""
+    return select(Debit.payment_id, Debit.charges_minor).where(
+        Debit.ended_on.is_not(None), Debit.payment_id.is_not(None)
+    )
 
 
 def mandate_accounts() -> Select[str, int]:
@@ -246,8 +259,8 @@ def _serves(mandate: Mandate, uses: Sequence[tuple[int, date]], invoice: Invoice
 
 
 def _at_bank() -> ColumnElement[bool]:
-    """Condition: the debit went to the bank and did not come back."""
-    return and_(DebitBatch.sent_on.is_not(None), Debit.ended_on.is_(None))
+    """Condition: the debit went to the bank, which collected it or still may. It may have come back since."""
+    return and_(DebitBatch.sent_on.is_not(None), or_(Debit.ended_on.is_(None), Debit.payment_id.is_not(None)))
 
 
 def list_collected() -> list[Collected]:
@@ -259,10 +272,11 @@ def list_collected() -> list[Collected]:
             Debit.position,
             Debit.sequence,
             DebitBatch.collect_on,
-            Invoice.member_id,
+            Mandate.member_id,
             Invoice.number,
             Debit.amount_minor,
         )
+        .join_from(Debit, Mandate)
         .join(DebitBatch, DebitBatch.id == Debit.batch_id)
         .join(Invoice, Invoice.id == Debit.invoice_id)
         .where(_at_bank(), ~is_tied(Debit.payment_id))
@@ -270,11 +284,52 @@ def list_collected() -> list[Collected]:
     return [Collected(*row) for row in db.session.execute(statement.order_by(Debit.id))]
 
 
-def select_running(on: date) -> Select[int]:
-    """Select of the instalments that are being collected on ``on``, or were so lately that the money may be missing."""
-    lately = DebitBatch.collect_on >= on - timedelta(days=DAYS)
-    statement = select(Debit.instalment_id).join(DebitBatch, DebitBatch.id == Debit.batch_id)
-    return statement.where(Debit.ended_on.is_(None), Debit.payment_id.is_(None), lately)
+def _waits() -> ColumnElement[bool]:
+    """Condition: the debit is neither credited nor ended."""
+    return and_(Debit.ended_on.is_(None), Debit.payment_id.is_(None))
+
+
+def list_running(members: Collection[int]) -> Iterator[tuple[int, Span]]:
+    """Yield each debit of these members: under way from its notice until it is paid, has ended, or is overdue."""
+    statement = (
+        select(Mandate.member_id, Debit, DebitBatch, Payment.received_on)
+        .join_from(Debit, Mandate)
+        .join(DebitBatch)
+        .outerjoin(Payment, Payment.id == Debit.payment_id)
+        .where(Mandate.member_id.in_(members))
+    )
+    for member_id, debit, batch, paid_on in db.session.execute(statement):
+        until = min(batch.collect_on + timedelta(days=DAYS + 1), debit.ended_on or NEVER, paid_on or NEVER)
+        first = clock.local_day(batch.prepared_at, get_cluster().zone)
+        yield member_id, Span(debit.amount_minor, first, until, batch.collect_on)
+
+
+def list_changed(batch: DebitBatch, today: date) -> list[str]:
+    """Return the members of whom a batch that is not sent yet would take what they are no longer asked for."""
+    if state_of_batch(batch) is not BatchState.PREPARED:
+        return []
+    items = list_open_items(today)
+    asked = {(item.member_id, item.instalment_id): item.asked_minor for item in items}
+    spare = Counter[int]()
+    for item in items:
+        spare[item.member_id] += item.asked_minor
+    for member_id, minor in db.session.execute(
+        select(Mandate.member_id, Debit.amount_minor).join(Debit).where(_waits())
+    ):
+        spare[member_id] -= minor
+    changed = (
+        debit.mandate.member.name
+        for debit in list_debits(batch)
+        if asked.get((debit.mandate.member_id, debit.instalment_id), 0) < debit.amount_minor
+        or spare[debit.mandate.member_id] < 0
+        or (debit.mandate.ended_on or NEVER) <= batch.collect_on
+    )
+    return list(dict.fromkeys(changed))
+
+
+def is_possible() -> bool:
+    """Whether SEPA direct debit can collect the cluster's currency."""
+    return get_cluster().currency == EURO
 
 
 def payment_named(text: str) -> Select[int | None] | None:

@@ -26,8 +26,10 @@ from govern.web.pages import page
 bp = Blueprint("direct_debits", __name__, url_prefix="/dues")
 
 
-def link() -> dict[str, str]:
-    """The way here from the dues ledger."""
+def link() -> dict[str, str] | None:
+    """Return the way here from the dues ledger, where direct debit can work."""
+    if not queries.is_possible():
+        return None
     return {"label": _("Direct debits"), "href": url_for("direct_debits.debits"), "icon": "stamp"}
 
 
@@ -155,6 +157,8 @@ def _show(batch: DebitBatch, form: DayForm) -> Response:
         state=queries.state_of_batch(batch),
         hand_in=hand_in_days(batch.collect_on),
         rows=queries.list_debits(batch),
+        changed=queries.list_changed(batch, today_here()),
+        today=today_here(),
         keeps=may_manage_dues(actor()),
     )
 
@@ -163,6 +167,7 @@ def _show(batch: DebitBatch, form: DayForm) -> Response:
 @allow(may_manage_dues, batch=queries.get_batch)
 def batch_file(batch: DebitBatch) -> Response:
     """The file for the bank."""
+    actions.check_current(batch)
     return send_file(get_file(batch.file_id))
 
 
@@ -188,6 +193,21 @@ def withdraw_batch(batch: DebitBatch) -> Response:
     return _moved(
         batch, actions.withdraw_batch, _("The batch is withdrawn. You can collect its instalments with another one.")
     )
+
+
+@bp.post("/debits/<int:batch_id>/remake")
+@allow(may_manage_dues, batch=queries.get_batch)
+def remake_batch(batch: DebitBatch) -> Response:
+    """Replace a batch that is out of date."""
+    form = PlainForm()
+    made = attempt(form, lambda: actions.remake_batch(actor(), batch)) if form.validate_on_submit() else None
+    if made is not None:
+        flash_message(_("Batch %(message)s is ready. Members get an e-mail.", message=made.message))
+    else:
+        flash_message(
+            next(iter(form.form_errors), _("Nothing is left to collect. The batch is withdrawn.")), kind="warn"
+        )
+    return redirect(url_for("direct_debits.batch", batch_id=(made or batch).id), code=303)
 
 
 @bp.post("/debits/<int:batch_id>/book")
@@ -216,6 +236,5 @@ def return_debit(debit: Debit) -> Response:
 
     if submitted(form, act, _("The payment is reversed. What it paid is owed again.")):
         return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
-    invoice = queries.invoice_of_debit(debit)
-    card = get_card(invoice.member_id)
+    invoice, card = debit.invoice, get_card(debit.mandate.member_id)
     return page("direct_debits/return_debit.html", form=form, debit=debit, invoice=invoice, card=card)

@@ -4,9 +4,9 @@ from flask import Flask
 
 from govern.finance.banking.signals import debit_collector
 from govern.finance.direct_debits.handlers import COLLECTOR
-from govern.finance.direct_debits.queries import find_orders
+from govern.finance.direct_debits.queries import find_orders, list_running
 from govern.finance.direct_debits.routes import bp, link
-from govern.finance.dues.signals import dues_links
+from govern.finance.dues.signals import dues_links, running_debits
 from govern.finance.invoices.signals import debit_orders
 
 
@@ -14,4 +14,5 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     debit_orders.fill(app, find_orders)
     debit_collector.fill(app, COLLECTOR)
+    running_debits.fill(app, list_running)
     dues_links.connect(app, link)

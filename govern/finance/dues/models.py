@@ -4,11 +4,14 @@ import json
 from datetime import date, datetime
 
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint, false, text
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
+from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind
+from govern.finance.invoices.models import Instalment, Invoice
+from govern.people.members.models import Member
 from govern.services.audit.models import certified
 
 # --- Tariffs, assessments, payments. Amounts are minor units of the cluster's currency.
@@ -110,6 +113,89 @@ class Payment(Model):
     entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"))
     reversed_on: Mapped[date | None]
     reversal_entry_id: Mapped[int | None] = mapped_column(ForeignKey("entry.id"))
+
+
+@certified()
+class Movement(Model):
+    """What else moves a member's account. It never changes: a counter-movement of the opposite amount undoes it.
+
+    ``amount_minor``: what the member owes more, or below 0 less; of a deferral what it is asked less until ``last_on``.
+    A write-off names its invoice, a move the successor, on whose account it counts the other way round.
+    """
+
+    __tablename__ = "account_movement"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), index=True)
+    kind: Mapped[MovementKind] = mapped_column(choice_type(MovementKind))
+    on: Mapped[date]
+    amount_minor: Mapped[int] = mapped_column(BigInteger)
+    text: Mapped[str]
+    last_on: Mapped[date | None]
+    invoice_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), index=True)
+    successor_id: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
+    relief_id: Mapped[int | None] = mapped_column(ForeignKey("relief.id"))
+    entry_id: Mapped[int | None] = mapped_column(ForeignKey("entry.id"))
+    reverses_id: Mapped[int | None] = mapped_column(ForeignKey("account_movement.id"), unique=True)
+
+    counter: Mapped["Movement | None"] = relationship(viewonly=True, uselist=False)
+
+    @property
+    def can_be_reversed(self) -> bool:
+        """Moves follow their merger, and a refund that is asked back its invoice."""
+        follows = self.kind in (MovementKind.MOVE, MovementKind.RECLAIMED)
+        return not follows and self.reverses_id is None and self.counter is None
+
+
+class OpenItem(Model):
+    """A ``rules.account.Item`` from ``first_on`` until the day before ``until_on``, kept so that lists can be sorted.
+
+    Only ``actions.accounts`` writes it, from the facts; ``govern check`` reckons it again. ``member_id``: who owes it.
+    """
+
+    __tablename__ = "open_item"
+    __table_args__ = (
+        Index(
+            "ix_open_item_due",
+            "due_on",
+            "invoice_id",
+            "until_on",
+            "first_on",
+            "open_minor",
+            "asked_minor",
+            "to_pay_minor",
+        ),
+        Index("ix_open_item_instalment", "instalment_id"),
+        Index("ix_open_item_invoice", "invoice_id", "until_on"),
+    )
+
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), primary_key=True)
+    first_on: Mapped[date] = mapped_column(primary_key=True)
+    until_on: Mapped[date]
+    instalment_id: Mapped[int] = mapped_column(ForeignKey("instalment.id"), primary_key=True)
+    invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"))
+    due_on: Mapped[date]
+    open_minor: Mapped[int] = mapped_column(BigInteger)
+    asked_minor: Mapped[int] = mapped_column(BigInteger)
+    to_pay_minor: Mapped[int] = mapped_column(BigInteger)
+    deferred_until: Mapped[date | None]
+    collect_on: Mapped[date | None]
+    held: Mapped[bool]
+
+    member: Mapped[Member] = relationship(lazy="joined", innerjoin=True)
+    invoice: Mapped[Invoice] = relationship(lazy="joined", innerjoin=True)
+    instalment: Mapped[Instalment] = relationship(lazy="joined", innerjoin=True)
+
+
+class Credit(Model):
+    """What a member had paid beyond its invoices; kept as ``OpenItem`` is."""
+
+    __tablename__ = "member_credit"
+
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), primary_key=True)
+    first_on: Mapped[date] = mapped_column(primary_key=True)
+    until_on: Mapped[date]
+    minor: Mapped[int] = mapped_column(BigInteger)
 
 
 @certified()
@@ -250,6 +336,8 @@ class Relief(Model):
     approved_by: Mapped[str] = mapped_column(default="")
     approved_at: Mapped[datetime | None] = mapped_column(Instant)
     refused_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    member: Mapped[Member] = relationship()
 
 
 @certified()

@@ -1,6 +1,20 @@
 """What packages above this one hear of it, and answer for it."""
 
-from govern.hooks import Signal
+from collections.abc import Callable, Collection, Iterable
+from datetime import date
 
-dues_links: Signal[[], dict[str, str]] = Signal()
+from govern.finance.dues.models import Payment
+from govern.finance.dues.rules.account import Span
+from govern.hooks import Signal, Slot
+from govern.kernel.actor import Actor
+
+dues_links: Signal[[], dict[str, str] | None] = Signal()
 """Asks for further pages about dues, each as label, href and icon."""
+running_debits: Slot[Callable[[Collection[int]], Iterable[tuple[int, Span]]]] = Slot()
+"""Says for these members what was under way by direct debit, and when."""
+payment_withdrawn: Signal[[Actor, Payment, date, str], None] = Signal()
+"""A payment that was recorded wrongly is about to be taken back on a day, for a reason."""
+payment_returned: Signal[[Actor, Payment, date, str], None] = Signal()
+"""The same for one that the bank sent back."""
+entry_withdrawn: Signal[[Actor, int], None] = Signal()
+"""The movement that this entry booked was taken back."""

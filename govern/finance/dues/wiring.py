@@ -2,24 +2,28 @@
 
 from flask import Flask
 
+from govern.finance.dues.actions.accounts import book_mergers, follow_merger
 from govern.finance.dues.handlers import MAKERS
+from govern.finance.dues.queries.accounts import list_late, standing_of
 from govern.finance.dues.queries.income import years_of_entries
 from govern.finance.dues.queries.invariants import CHECKS
-from govern.finance.dues.queries.invoices import list_invoices_of, list_late, list_payments
-from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.invoices import list_invoices_of, list_payments
 from govern.finance.dues.routes import bp
 from govern.finance.dues.routes.statements import proof_href
 from govern.finance.ledger.signals import entry_proof, income_years
 from govern.people.members.handlers import DuesReader
-from govern.people.members.signals import dues_reader
+from govern.people.members.signals import dues_reader, merger_changed
 from govern.services.audit.signals import checks
 from govern.services.files.signals import makers
+from govern.services.jobs.signals import daily_jobs
 
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     makers.fill(app, MAKERS)
     dues_reader.fill(app, DuesReader(standing_of, list_late, list_invoices_of, list_payments))
+    merger_changed.connect(app, follow_merger)
+    daily_jobs.fill(app, {"dues.book_mergers": book_mergers})
     entry_proof.fill(app, proof_href)
     income_years.fill(app, years_of_entries)
     checks.connect(app, *CHECKS)

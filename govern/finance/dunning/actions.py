@@ -3,15 +3,18 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
+from itertools import groupby
+from operator import attrgetter
 from typing import Any
 
 from flask_babel import force_locale
-from sqlalchemy import delete, select
-from sqlalchemy.orm import aliased
+from sqlalchemy import select
 
 from govern.extensions import db
+from govern.finance.dues.actions.accounts import book_alone
 from govern.finance.dues.actions.invoicing import charge_costs
-from govern.finance.dues.actions.payments import book_alone
+from govern.finance.dues.models import OpenItem
+from govern.finance.dues.queries.accounts import list_open_items
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.dunning import signals
 from govern.finance.dunning.models import (
@@ -25,7 +28,7 @@ from govern.finance.dunning.models import (
     DunningText,
     ExclusionProposal,
 )
-from govern.finance.dunning.queries import find_text, is_late_no_more, oldest_late, preview, why_stopped
+from govern.finance.dunning.queries import find_text, oldest_late, preview, why_stopped
 from govern.finance.dunning.rules import (
     Answer,
     Terms,
@@ -51,7 +54,7 @@ from govern.people.accounts.rules import capacity_key
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import find_cluster, get_cluster, in_cluster_language
+from govern.services.cluster.queries import find_cluster, get_cluster, in_cluster_language, today_here
 from govern.services.jobs.actions import enqueue
 from govern.services.notifications.actions.queue import link, queue_mail
 
@@ -253,7 +256,7 @@ def _values(one: Answer, on: date) -> dict[str, str]:
         "days": str((on - oldest).days),
         "items": "\n".join(map(str, lines)),
         "references": ", ".join(in_fours(reference_of(number)) for number in numbers),
-        "iban": in_fours(sender_on(on).iban) or str(_("our account")),
+        "iban": sender_on(on).pay_to or str(_("our account")),
         "fee": shown(Money(one.fee_minor, currency)),
         "suspended_on": shown(suspended),
         "cluster": cluster.name,
@@ -272,7 +275,7 @@ def propose_exclusions(_arguments: Mapping[str, Any] | None = None) -> None:
         return
     known, now = set(db.session.scalars(select(ExclusionProposal.instalment_id))), clock.now()
     found = [row for row in oldest_late(today, tariff.exclude_after_days) if row.instalment_id not in known]
-    late = [Exclusion(row.member_id, row.name, row.instalment_id, (today - row.due_on).days) for row in found]
+    late = [_exclusion(item, today) for item in found]
     for one in late:
         values = {"instalment_id": one.instalment_id, "member_id": one.member_id, "days_late": one.days_late}
         db.session.add(ExclusionProposal(**values, proposed_at=now))
@@ -282,16 +285,27 @@ def propose_exclusions(_arguments: Mapping[str, Any] | None = None) -> None:
         signals.exclusions_proposed.send(SYSTEM, late)
 
 
-def withdraw_exclusions() -> list[int]:
-    """Take back the rounds of proposals whose ground has gone; returns their instalments, to be proposed again."""
-    cluster = find_cluster()
-    if cluster is None:
+def _exclusion(item: OpenItem, today: date) -> Exclusion:
+    return Exclusion(item.member_id, item.member.name, item.instalment_id, (today - item.due_on).days)
+
+
+def withdraw_exclusions() -> list[tuple[list[int], list[Exclusion]]]:
+    """Take back each proposal whose ground has gone; it can be made again.
+
+    Returns, for each round that lost one, all its instalments and the proposals that still stand.
+    """
+    proposals = db.session.scalars(select(ExclusionProposal).order_by(ExclusionProposal.proposed_at)).all()
+    if not proposals:
         return []
-    other = aliased(ExclusionProposal)
-    late = select(other.proposed_at).where(~is_late_no_more(other.instalment_id, clock.today(cluster.zone)))
-    told = ExclusionProposal.instalment_id, ExclusionProposal.member_id
-    over = delete(ExclusionProposal).where(ExclusionProposal.proposed_at.not_in(late))
-    rows = db.session.execute(over.returning(*told)).all()
-    for instalment_id, member_id in rows:
-        record(SYSTEM, "exclusion.withdrawn", "member", member_id, after={"instalment_id": instalment_id})
-    return [instalment_id for instalment_id, _member_id in rows]
+    today, changed = today_here(), []
+    late = {item.instalment_id: item for item in list_open_items(today) if item.to_pay_minor and not item.held}
+    for _at, group in groupby(proposals, key=attrgetter("proposed_at")):
+        made = {one.instalment_id: one for one in group}
+        gone = [one for key, one in made.items() if key not in late or late[key].member_id != one.member_id]
+        for one in gone:
+            record(SYSTEM, "exclusion.withdrawn", "member", one.member_id, after={"instalment_id": one.instalment_id})
+            db.session.delete(one)
+        if gone:
+            changed.append((list(made), [_exclusion(late[key], today) for key, one in made.items() if one not in gone]))
+    db.session.flush()
+    return changed

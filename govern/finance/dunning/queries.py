@@ -2,21 +2,20 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from itertools import groupby
 from operator import attrgetter
 from typing import Any
 
-from sqlalchemy import ColumnElement, and_, func, or_, select
-from sqlalchemy.orm import InstrumentedAttribute
+from sqlalchemy import func, select
 
 from govern.database import fetch
 from govern.extensions import db
 from govern.finance.banking.queries.accounts import list_bank_days
-from govern.finance.banking.queries.collecting import collector
 from govern.finance.banking.queries.lines import count_received
-from govern.finance.dues.queries.invoices import asked_on, open_on
-from govern.finance.dues.queries.standing import granted_on
+from govern.finance.dues.models import OpenItem
+from govern.finance.dues.queries.accounts import open_on
+from govern.finance.dues.queries.invoices import is_overdue
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.dunning.models import (
     DunningHold,
@@ -44,6 +43,7 @@ from govern.finance.dunning.rules import (
 from govern.finance.invoices.models import Invoice
 from govern.kernel.findings import Finding
 from govern.kernel.messages import gettext as _
+from govern.people.members.models import Member
 from govern.people.members.queries.register import member_card
 
 SOME = 100
@@ -72,7 +72,6 @@ def get_terms(on: date) -> Terms:
 
 
 def _late(on: date) -> Any:
-    part = asked_on(on)
     sent = (
         select(
             DunningItem.instalment_id,
@@ -89,13 +88,14 @@ def _late(on: date) -> Any:
         .group_by(DunningHold.member_id)
         .subquery("hold")
     )
-    granted = granted_on(on)
     return (
         select(
-            part.c.id,
-            part.c.member_id,
-            part.c.due_on,
-            part.c.open_minor,
+            OpenItem.instalment_id,
+            OpenItem.member_id,
+            OpenItem.due_on,
+            OpenItem.asked_minor,
+            OpenItem.to_pay_minor,
+            OpenItem.held,
             Invoice.number,
             Invoice.text,
             member_card.c.code,
@@ -103,20 +103,17 @@ def _late(on: date) -> Any:
             func.coalesce(sent.c.level, 0).label("level"),
             sent.c.sent_on,
             hold.c.until_on,
-            func.coalesce(granted.c.hold, 0).label("granted"),
             DunningOverride.extra_days,
             DunningOverride.no_fee,
             DunningOverride.language,
-            part.c.id.in_(collector().running(on)).label("collected"),
         )
-        .join(Invoice, Invoice.id == part.c.invoice_id)
-        .join(member_card, member_card.c.id == part.c.member_id)
-        .outerjoin(sent, sent.c.instalment_id == part.c.id)
-        .outerjoin(hold, hold.c.member_id == part.c.member_id)
-        .outerjoin(granted, granted.c.member_id == part.c.member_id)
-        .outerjoin(DunningOverride, DunningOverride.member_id == part.c.member_id)
-        .where(part.c.due_on < on)
-        .order_by(member_card.c.code, part.c.member_id, part.c.due_on, part.c.id)
+        .join_from(OpenItem, Invoice, Invoice.id == OpenItem.invoice_id)
+        .join(member_card, member_card.c.id == OpenItem.member_id)
+        .outerjoin(sent, sent.c.instalment_id == OpenItem.instalment_id)
+        .outerjoin(hold, hold.c.member_id == OpenItem.member_id)
+        .outerjoin(DunningOverride, DunningOverride.member_id == OpenItem.member_id)
+        .where(open_on(on), OpenItem.asked_minor > 0, OpenItem.due_on < on)
+        .order_by(member_card.c.code, OpenItem.member_id, OpenItem.due_on, OpenItem.instalment_id)
     )
 
 
@@ -125,10 +122,19 @@ def list_cases(on: date) -> list[Case]:
     cases = []
     for member_id, group in groupby(db.session.execute(_late(on)), key=attrgetter("member_id")):
         rows = list(group)
-        rows = [row for row in rows if not row.collected] or rows
+        rows = [row for row in rows if row.to_pay_minor] or rows
         first = rows[0]
         parts = tuple(
-            Part(row.id, row.number, row.text, row.due_on, int(row.open_minor), row.level, row.sent_on) for row in rows
+            Part(
+                row.instalment_id,
+                row.number,
+                row.text,
+                row.due_on,
+                row.to_pay_minor or row.asked_minor,
+                row.level,
+                row.sent_on,
+            )
+            for row in rows
         )
         cases.append(
             Case(
@@ -146,9 +152,9 @@ def list_cases(on: date) -> list[Case]:
 
 
 def _held(row: Any) -> str:
-    if row.collected:
+    if not row.to_pay_minor:
         return _("It is being collected by direct debit.")
-    if row.granted:
+    if row.held:
         return _("The member has more time: a pause was approved.")
     return _("Paused until %(day)s.", day=row.until_on) if row.until_on is not None else ""
 
@@ -244,34 +250,13 @@ def list_holds(member_id: int) -> Sequence[DunningHold]:
     return db.session.scalars(of_member.order_by(DunningHold.id.desc())).all()
 
 
-def oldest_late(on: date, days: int) -> Sequence[Any]:
-    """(member_id, name, instalment_id, due_on) of members whose oldest open instalment is more than ``days`` late."""
-    part = asked_on(on)
-    ranked = (
-        select(
-            part.c.member_id,
-            part.c.id,
-            part.c.due_on,
-            func.row_number().over(partition_by=part.c.member_id, order_by=(part.c.due_on, part.c.id)).label("nth"),
-        )
-        .where(part.c.due_on < on, part.c.id.not_in(collector().running(on)))
-        .subquery("ranked")
+def oldest_late(on: date, days: int) -> list[OpenItem]:
+    """Return the oldest item of each member that is to pay since more than ``days`` and has no hold, by code."""
+    late = (
+        select(OpenItem).join(OpenItem.member).where(open_on(on), is_overdue(on - timedelta(days=days)), ~OpenItem.held)
     )
-    granted = granted_on(on)
-    statement = (
-        select(ranked.c.member_id, member_card.c.name, ranked.c.id.label("instalment_id"), ranked.c.due_on)
-        .join(member_card, member_card.c.id == ranked.c.member_id)
-        .outerjoin(granted, granted.c.member_id == ranked.c.member_id)
-        .where(and_(ranked.c.nth == 1, or_(granted.c.hold.is_(None), granted.c.hold == 0)))
-        .order_by(member_card.c.code)
-    )
-    return [row for row in db.session.execute(statement) if (on - row.due_on).days > days]
-
-
-def is_late_no_more(instalment_id: InstrumentedAttribute[int], on: date) -> ColumnElement[bool]:
-    """Condition: nothing is open of the instalment of this column; paid, credited, or agreed anew."""
-    part = open_on(on)
-    return ~instalment_id.in_(select(part.c.id))
+    items = db.session.scalars(late.order_by(Member.code, OpenItem.due_on, OpenItem.instalment_id))
+    return [next(own) for _member_id, own in groupby(items, key=attrgetter("member_id"))]
 
 
 def check_reminders() -> Finding:

@@ -8,36 +8,44 @@ from sqlalchemy import func, insert, literal, select, update
 
 from govern.extensions import db
 from govern.finance.invoices.models import Billing, EarlyOffer, Instalment, Invoice, InvoiceParty, InvoiceSending
-from govern.finance.invoices.queries import agreed_on, find_order, is_cancelled
+from govern.finance.invoices.queries import agreed_on, find_order, is_cancelled, remainder_of
 from govern.finance.invoices.queries.contacts import Contact, contacts_of
 from govern.finance.invoices.queries.papers import InvoiceDocument, papers_of
 from govern.finance.invoices.rules import (
     CHARGE,
     CREDIT_NOTE,
+    DEBIT_NOTE,
     DUES,
     JOINING,
+    NOTES,
     OPENING,
+    TAXED,
     InvoiceDraft,
     Parts,
     Sender,
     check_instalments,
     check_sender,
     checked_bic,
-    checked_iban,
     compact,
     lines_text,
+    payment_address,
+    split_account,
+    tax_in,
     title_of,
 )
-from govern.finance.ledger.actions import post_dues, reverse_entry, take_from_year
-from govern.finance.ledger.queries.balances import get_entry
+from govern.finance.ledger.actions import post_dues, reverse_entry, seed_chart, take_from_year
+from govern.finance.ledger.models import Entry
+from govern.finance.ledger.queries.balances import get_entry, year_of_income
 from govern.finance.ledger.rules import (
     CHARGES_PASSED_ON,
     DUES_INCOME,
     JOINING_FEES,
     OPENING_BALANCES,
     RECEIVABLES,
+    TAX_ON_DUES,
     EntryDraft,
     LegDraft,
+    opposite,
 )
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
@@ -61,11 +69,14 @@ def set_billing(actor: Actor, sender: Sender, *, from_day: date) -> Billing:
 
     InputError for account numbers with a wrong digit and for what an invoice lacks.
     """
+    iban, account = split_account(sender.iban or sender.account)
     clean = replace(
         sender,
         country=country_code(sender.country) or sender.country,
         vat_id=compact(sender.vat_id),
-        iban=checked_iban(sender.iban) if sender.iban else "",
+        iban=iban,
+        account=account,
+        tax_rate=sender.tax_rate if sender.tax_category == TAXED else 0,
         bic=checked_bic(sender.bic),
         creditor_id=compact(sender.creditor_id),
     )
@@ -108,10 +119,9 @@ def take_over(actor: Actor, draft: InvoiceDraft, *, due_on: date, booked_on: dat
 
 def _claim(actor: Actor, draft: InvoiceDraft, parts: Parts, *, issued_on: date, booked_on: date) -> Invoice:
     sequence, number = _draw(booked_on)
-    legs = (
-        LegDraft(RECEIVABLES, draft.amount_minor, draft.member_id),
-        LegDraft(BOOKED_AGAINST[draft.kind], -draft.amount_minor, draft.member_id),
-    )
+    if draft.tax_minor:
+        seed_chart(actor)  # books begun with an earlier version lack the account
+    legs = _legs(draft.member_id, draft.kind, draft.amount_minor, draft.tax_minor)
     text = f"{draft.text}, {number}" if draft.kind == OPENING else f"{draft.text}, invoice {number}"
     year = booked_on.year if draft.kind == OPENING else draft.fiscal_year
     entry = post_dues(actor, EntryDraft(booked_on, text, number, legs), year=year, currency=draft.currency)
@@ -126,6 +136,8 @@ def _claim(actor: Actor, draft: InvoiceDraft, parts: Parts, *, issued_on: date, 
         issued_on=issued_on,
         amount_minor=draft.amount_minor,
         currency=draft.currency,
+        tax_minor=draft.tax_minor,
+        tax_rate=draft.tax_rate,
         computation=lines_text(draft.lines),
         entry_id=entry.id,
     )
@@ -133,6 +145,15 @@ def _claim(actor: Actor, draft: InvoiceDraft, parts: Parts, *, issued_on: date, 
     db.session.flush()
     _add_parts(invoice, parts, plan=1, agreed=issued_on)
     return invoice
+
+
+def _legs(member_id: int, kind: str, amount_minor: int, tax_minor: int) -> tuple[LegDraft, ...]:
+    legs = (
+        LegDraft(RECEIVABLES, amount_minor, member_id),
+        LegDraft(BOOKED_AGAINST[kind], tax_minor - amount_minor, member_id),
+        LegDraft(TAX_ON_DUES, -tax_minor),
+    )
+    return tuple(leg for leg in legs if leg.minor)
 
 
 def _draw(day: date) -> tuple[int, str]:
@@ -177,53 +198,68 @@ def name_order(actor: Actor, invoice: Invoice, purchase_order: str) -> None:
     record(actor, "invoice.order_named", "invoice", invoice.id, before={"purchase_order": before}, after=told)
 
 
-def issue_credit_note(actor: Actor, invoice: Invoice, *, reason: str, on: date) -> Invoice:
-    """Answer ``invoice`` with a credit note of the opposite amount. Nothing is edited or deleted.
-
-    RuleBrokenError without a reason, for a credit note, or when it is cancelled already.
-    """
-    if invoice.kind == CREDIT_NOTE:
-        raise RuleBrokenError(_("A credit note is not cancelled. Issue a new invoice instead."))
-    if is_cancelled(invoice):
-        raise RuleBrokenError(_("Invoice %(number)s is cancelled already.", number=invoice.number))
-    if not reason.strip():
-        raise RuleBrokenError(_("Say why the invoice is cancelled; the reason is printed on the credit note."))
-    if on < invoice.issued_on:
-        raise RuleBrokenError(_("An invoice cannot be cancelled before it was issued."))
-    sequence, number = _draw(on)
-    claim = get_entry(invoice.entry_id)
-    entry = reverse_entry(
-        actor,
-        claim,
-        booked_on=take_from_year(actor, claim, on=on, currency=invoice.currency),
-        text=f"Credit note {number} for {invoice.number}: {reason}",
-        currency=invoice.currency,
-    )
+def issue_note(actor: Actor, invoice: Invoice, *, reason: str, on: date, amount_minor: int | None = None) -> Invoice:
+    """Answer ``amount_minor`` of an invoice, or all that is left, with a credit note; such a part with a debit note."""
+    left = remainder_of(invoice)
+    minor = left.amount_minor if amount_minor is None or invoice.kind in NOTES else amount_minor
+    _check_answerable(invoice, reason)
+    if on < left.since:
+        raise RuleBrokenError(_("Choose %(day)s or a later day.", day=left.since))
+    if invoice.kind not in NOTES and not 0 < minor <= left.amount_minor:
+        most = Money(left.amount_minor, invoice.currency)
+        raise RuleBrokenError(_("The credit note can be over %(amount)s at most, and must be above 0.", amount=most))
+    whole, (sequence, number) = minor == left.amount_minor, _draw(on)
     note = Invoice(
         number=number,
         year=on.year,
         sequence=sequence,
         member_id=invoice.member_id,
         fiscal_year=invoice.fiscal_year,
-        kind=CREDIT_NOTE,
+        kind=DEBIT_NOTE if invoice.kind in NOTES else CREDIT_NOTE,
         text=reason,
         issued_on=on,
-        amount_minor=-invoice.amount_minor,
+        amount_minor=-minor,
+        tax_minor=-tax_in(minor, left.amount_minor, left.tax_minor),
+        tax_rate=invoice.tax_rate,
         currency=invoice.currency,
-        cancels_id=invoice.id,
-        entry_id=entry.id,
+        cancels_id=invoice.id if whole else None,
+        corrects_id=invoice.corrects_id if whole else invoice.id,
     )
+    note.entry_id = _book_note(actor, note, invoice).id
     db.session.add(note)
     db.session.flush()
     _keep_party(note, find_order(invoice))
     _add_parts(note, [(on, note.amount_minor)], plan=1, agreed=on)
-    record(actor, "invoice.cancelled", "invoice", invoice.id, after={"credit_note": number, "reason": reason})
+    after = {"credit_note": number, "reason": reason} | ({} if whole else {"amount_minor": minor})
+    record(actor, "invoice.cancelled" if whole else "invoice.credited", "invoice", invoice.id, after=after)
     return note
+
+
+def _check_answerable(invoice: Invoice, reason: str) -> None:
+    if invoice.cancels_id is not None:
+        raise RuleBrokenError(_("A credit note is not cancelled. Issue a new invoice instead."))
+    for one in (invoice, db.session.get(Invoice, invoice.corrects_id or 0)):
+        if one is not None and is_cancelled(one):
+            raise RuleBrokenError(_("Invoice %(number)s is cancelled already.", number=one.number))
+    if not reason.strip():
+        raise RuleBrokenError(_("Say why the invoice is cancelled; the reason is printed on the credit note."))
+
+
+def _book_note(actor: Actor, note: Invoice, answered: Invoice) -> Entry:
+    """Post a note so that it changes the income of the same year as what it answers."""
+    name = "Debit note" if note.kind == DEBIT_NOTE else "Credit note"
+    text, claim = f"{name} {note.number} for {answered.number}: {note.text}", get_entry(answered.entry_id)
+    if note.amount_minor == -answered.amount_minor:
+        booked_on = take_from_year(actor, claim, on=note.issued_on, currency=note.currency)
+        return reverse_entry(actor, claim, booked_on=booked_on, text=text, currency=note.currency)
+    legs = tuple(opposite(_legs(note.member_id, answered.kind, -note.amount_minor, -note.tax_minor)))
+    draft = EntryDraft(note.issued_on, text, note.number, legs)
+    return post_dues(actor, draft, year=year_of_income(claim.id), currency=note.currency)
 
 
 def check_plan(invoice: Invoice, parts: Parts, document: str) -> None:
     """Whether the invoice can be paid in these parts; RuleBrokenError says why not."""
-    if invoice.kind == CREDIT_NOTE or is_cancelled(invoice):
+    if invoice.kind in NOTES or is_cancelled(invoice):
         raise RuleBrokenError(_("Invoice %(number)s asks for nothing any more.", number=invoice.number))
     if not document.strip():
         raise RuleBrokenError(_("Name the document that contains the agreement."))
@@ -301,7 +337,7 @@ def _mail(paper: InvoiceDocument, sending: InvoiceSending, person: Contact) -> N
     invoice = paper.invoice
     with translated_for(person):
         values = {"number": invoice.number, "amount": Money(abs(invoice.amount_minor), invoice.currency)}
-        if paper.original:
+        if invoice.kind == CREDIT_NOTE:
             subject = _("Credit note %(number)s: %(amount)s", **values)
         else:
             subject = _("Invoice %(number)s: %(amount)s", **values)
@@ -333,6 +369,10 @@ def _asked(paper: InvoiceDocument) -> Iterator[str]:
         yield _("If you pay by %(day)s, %(amount)s is enough.", day=day, amount=Money(minor, currency))
     for day, minor in paper.parts:
         yield _("%(amount)s is due on %(day)s.", amount=Money(minor, currency), day=day)
-    if paper.sender.iban:
-        account = in_fours(paper.sender.iban)
-        yield _("Pay to %(iban)s and name the reference %(reference)s.", iban=account, reference=paper.reference)
+    reference = in_fours(paper.reference)
+    if paper.sender.pay_to:
+        yield _("Pay to %(iban)s and name the reference %(reference)s.", iban=paper.sender.pay_to, reference=reference)
+    else:
+        yield _("Name the reference %(reference)s when you pay.", reference=reference)
+    if address := payment_address(paper.sender, paper.reference, paper.parts[0][1], currency):
+        yield _("Or pay online: %(address)s", address=address)

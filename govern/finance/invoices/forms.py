@@ -1,14 +1,16 @@
 """Shapes of what is typed about invoices."""
 
-from dataclasses import replace
+from dataclasses import asdict, replace
+from fractions import Fraction
+from typing import Any
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from wtforms import RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length
+from wtforms.validators import InputRequired, Length, Optional, Regexp
 
-from govern.finance.invoices.rules import Sender
+from govern.finance.invoices.rules import EXEMPT, OUTSIDE, TAXED, Sender, rate_text
 from govern.web.forms import EditForm, countries, text_value
 
 LONG = 300
@@ -27,33 +29,45 @@ class SenderForm(FlaskForm):
     address = TextAreaField(_l("Address"), [InputRequired(_l("Type the address, a line each.")), Length(max=LONG)])
     country = SelectField(_l("Country"), [InputRequired(_l("Choose the country."))], choices=countries)
     registration = StringField(_l("Registration number"), [Length(max=LONG)])
-    exemption = StringField(
-        _l("Why no VAT is charged"),
-        [InputRequired(_l("Say why.")), Length(max=LONG)],
-        default=_l("Membership dues are outside the scope of VAT."),
+    iban = StringField(_l("Account"), [Length(max=LONG)])
+    tax_category = RadioField(
+        _l("Tax on dues"),
+        choices=[
+            SelectChoice(OUTSIDE, _l("Outside the scope of VAT")),
+            SelectChoice(EXEMPT, _l("Exempt from VAT")),
+            SelectChoice(TAXED, _l("Dues bear tax")),
+        ],
+        default=OUTSIDE,
     )
-    iban = StringField(_l("IBAN"), [Length(max=LONG)])
+    exemption = StringField(
+        _l("Why no VAT is charged"), [Length(max=LONG)], default=_l("Membership dues are outside the scope of VAT.")
+    )
+    tax_name = StringField(_l("Name of the tax"), [Length(max=20)])
+    tax_rate = StringField(
+        _l("Rate in per cent"),
+        [Optional(), Regexp(r"\s*\d\d?([.,]\d\d?)?\s*%?\s*$", message=_l("Type the rate, such as 18."))],
+    )
+    vat_id = StringField(_l("Tax number"), [Length(max=LONG)])
 
     def fill(self, sender: Sender) -> None:
         """Begin with what is known."""
-        for name in Sender.__dataclass_fields__:
-            if name in self and getattr(sender, name):
-                self[name].data = getattr(sender, name)
+        rate = rate_text(sender.tax_rate) if sender.tax_rate else ""
+        shown = asdict(sender) | {"iban": sender.iban or sender.account, "tax_rate": rate}
+        for name, value in shown.items():
+            if name in self and value:
+                self[name].data = value
 
     def read(self, before: Sender) -> Sender:
-        """What was typed; what this form does not ask stays as ``before``."""
-        return replace(before, **{name: text_value(self[name]) for name in Sender.__dataclass_fields__ if name in self})
+        """Return what was typed; what this form does not ask stays as ``before``."""
+        typed: dict[str, Any] = {name: text_value(self[name]) for name in asdict(before) if name in self}
+        typed["tax_rate"] = int(Fraction(typed["tax_rate"].strip("% ").replace(",", ".") or 0) * 100)
+        return replace(before, account="", **typed)
 
 
 class BillingForm(SenderForm, EditForm):
     """All that invoices and files for banks say about the cluster."""
 
-    tax_category = RadioField(
-        _l("VAT on dues"),
-        choices=[SelectChoice("O", _l("Outside the scope of VAT")), SelectChoice("E", _l("Exempt from VAT"))],
-        validators=[InputRequired(_l("Choose why dues bear no VAT."))],
-    )
-    vat_id = StringField(_l("VAT number"), [Length(max=LONG)])
     bic = StringField(_l("BIC"), [Length(max=LONG)])
     creditor_id = StringField(_l("Creditor identifier"), [Length(max=LONG)])
+    payment_link = StringField(_l("Payment link"), [Length(max=LONG)])
     terms = StringField(_l("Payment terms"), [Length(max=LONG)])

@@ -11,7 +11,15 @@ from markupsafe import Markup
 
 from govern.finance.invoices.queries import get_invoice, list_issued
 from govern.finance.invoices.queries.papers import InvoiceDocument, get_paper, papers_of
-from govern.finance.invoices.rules import FILE_NAME, Sender, facturx_metadata, may_have_qr, transfer_text, write_xml
+from govern.finance.invoices.rules import (
+    FILE_NAME,
+    Sender,
+    facturx_metadata,
+    may_have_qr,
+    payment_address,
+    transfer_text,
+    write_xml,
+)
 from govern.kernel.errors import RuleBrokenError
 from govern.services.cluster.queries import get_cluster, translated_for
 from govern.services.files.actions import Maker, Part, Step
@@ -48,11 +56,14 @@ def printed_code(sender: Sender, reference: str, minor: int, currency: str) -> M
 
 
 def _code(sender: Sender, reference: str, minor: int, currency: str) -> "segno.QRCode | None":
-    if not may_have_qr(currency, minor, sender.iban):
+    """Return the code of a SEPA transfer where there can be one, else that of the payment link."""
+    if may_have_qr(currency, minor, sender.iban):
+        text = transfer_text(sender, reference, minor)
+    elif not (text := payment_address(sender, reference, minor, currency)):
         return None
     import segno  # noqa: PLC0415 - a server that prints nothing does without
 
-    return segno.make_qr(transfer_text(sender, reference, minor).encode(), error="m", boost_error=False, mask=MASK)
+    return segno.make_qr(text.encode(), error="m", boost_error=False, mask=MASK)
 
 
 def png(modules: Sequence[Sequence[int]]) -> bytes:
@@ -107,6 +118,7 @@ def _context(paper: InvoiceDocument, draw: Drawing) -> dict[str, Any]:
         "original": paper.original,
         "sender": paper.sender,
         "codes": codes,
+        "link": payment_address(paper.sender, paper.reference, paper.parts[0][1], paper.invoice.currency),
     }
 
 
@@ -135,7 +147,7 @@ def invoice_document(paper: InvoiceDocument) -> pdf.Document:
 
 def invoice_name(paper: InvoiceDocument) -> str:
     """``invoice-2026-0001.pdf``: the same in every language, so that programs find it."""
-    return f"{'credit-note' if paper.original else 'invoice'}-{paper.invoice.number}"
+    return f"{paper.invoice.kind.replace('_', '-') if paper.original else 'invoice'}-{paper.invoice.number}"
 
 
 def invoices_zip(step: Step) -> list[Part]:

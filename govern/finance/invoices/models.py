@@ -12,9 +12,11 @@ from govern.services.audit.models import certified
 
 @certified()
 class Invoice(Model):
-    """A numbered claim on a member. A cancelled one is answered by a credit note of the opposite amount, never edited.
+    """A numbered claim on a member, or a note that answers one; never edited.
 
-    ``computation`` keeps the lines as they stood when it was issued.
+    A note ``cancels`` all that is left of an invoice or of another note, and ``corrects`` an invoice that goes on.
+    ``amount_minor`` includes ``tax_minor``; ``tax_rate`` is in hundredths of a per cent. ``computation`` keeps the
+    lines as they stood when it was issued.
     """
 
     __tablename__ = "invoice"
@@ -25,7 +27,7 @@ class Invoice(Model):
     year: Mapped[int]
     sequence: Mapped[int]
     member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
-    fiscal_year: Mapped[int]
+    fiscal_year: Mapped[int] = mapped_column(index=True)
     kind: Mapped[str]
     text: Mapped[str]
     issued_on: Mapped[date]
@@ -34,6 +36,9 @@ class Invoice(Model):
     computation: Mapped[str] = mapped_column(default="[]")
     cancels_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), unique=True)
     entry_id: Mapped[int] = mapped_column(ForeignKey("entry.id"))
+    corrects_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), index=True)
+    tax_minor: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
+    tax_rate: Mapped[int] = mapped_column(default=0, server_default="0")
 
 
 @certified()
@@ -49,7 +54,7 @@ class Instalment(Model):
 
     id: Mapped[int] = mapped_column(primary_key=True)
     invoice_id: Mapped[int] = mapped_column(ForeignKey("invoice.id"))
-    plan: Mapped[int] = mapped_column(default=1)
+    plan: Mapped[int] = mapped_column(default=1, index=True)
     position: Mapped[int]
     agreed_on: Mapped[date]
     replaced_on: Mapped[date | None]
@@ -74,11 +79,12 @@ class EarlyOffer(Model):
 class Billing(Model):
     """What stands on invoices about the cluster itself, from a day on; a change adds a row.
 
-    ``tax_category``: O (dues are outside the scope of VAT) or E (exempt), with the reason in words.
+    ``tax_category``: O (dues are outside the scope of VAT) or E (exempt), with the reason in words; S bears
+    ``tax_rate``, in hundredths of a per cent. ``account``: the account to pay to where it has no IBAN.
     """
 
     __tablename__ = "billing"
-    __table_args__ = (CheckConstraint("tax_category IN ('O', 'E')", name="tax_category"),)
+    __table_args__ = (CheckConstraint("tax_category IN ('O', 'E', 'S')", name="tax_category"),)
 
     id: Mapped[int] = mapped_column(primary_key=True)
     valid_from: Mapped[date] = mapped_column(unique=True)
@@ -94,6 +100,10 @@ class Billing(Model):
     creditor_id: Mapped[str] = mapped_column(default="")
     terms: Mapped[str] = mapped_column(default="")
     recorded_at: Mapped[datetime] = mapped_column(Instant)
+    tax_name: Mapped[str] = mapped_column(default="", server_default="")
+    tax_rate: Mapped[int] = mapped_column(default=0, server_default="0")
+    account: Mapped[str] = mapped_column(default="", server_default="")
+    payment_link: Mapped[str] = mapped_column(default="", server_default="")
 
 
 @certified()

@@ -12,7 +12,7 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.billing import list_billings, sender_on
 from govern.finance.invoices.queries.papers import get_paper
 from govern.finance.invoices.rules import title_of
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send, send_pdf, why_no_pdf
 from govern.services.files.rules import XML
 from govern.web.access import actor, allow
@@ -21,17 +21,18 @@ from govern.web.pages import page
 
 bp = Blueprint("invoices", __name__, url_prefix="/dues")
 bp.add_app_template_filter(title_of, "invoice_title")
+bp.add_app_template_filter(rules.rate_text, "tax_rate")
 
 
 @bp.get("/invoices/<int:invoice_id>/print")
-@allow(rules.may_read_invoice, invoice=queries.get_invoice)
+@allow(queries.may_open_invoice, invoice=queries.get_invoice)
 def print_invoice(invoice: Invoice) -> Response:
     """The invoice as it was issued, to be printed from the browser."""
     return make_response(invoice_print(get_paper(invoice), why_no_pdf()))
 
 
 @bp.get("/invoices/<int:invoice_id>/pdf")
-@allow(rules.may_read_invoice, invoice=queries.get_invoice)
+@allow(queries.may_open_invoice, invoice=queries.get_invoice)
 def pdf(invoice: Invoice) -> Response:
     """The same as PDF with the e-invoice inside."""
     paper = get_paper(invoice)
@@ -40,7 +41,7 @@ def pdf(invoice: Invoice) -> Response:
 
 
 @bp.get("/invoices/<int:invoice_id>/e-invoice")
-@allow(rules.may_read_invoice, invoice=queries.get_invoice)
+@allow(queries.may_open_invoice, invoice=queries.get_invoice)
 def e_invoice(invoice: Invoice) -> Response:
     """The e-invoice alone."""
     paper = get_paper(invoice)
@@ -72,4 +73,6 @@ def billing() -> Response:
         _("Saved. New invoices use it."),
     ):
         return redirect(url_for("invoices.billing"), code=303)
-    return page("invoices/billing.html", form=form, known=list_billings())
+    return page(
+        "invoices/billing.html", form=form, known=list_billings(), sepa=get_cluster().currency == rules.SEPA_CURRENCY
+    )

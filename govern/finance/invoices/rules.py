@@ -2,10 +2,11 @@
 
 import json
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
+from fractions import Fraction
 from typing import Any
 from xml.etree import ElementTree as ET
 
@@ -17,12 +18,12 @@ from govern.finance.ledger.rules import may_read_books
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text
 from govern.kernel.countries import country_code, country_names
-from govern.kernel.currency import Money, exponent, major_text
+from govern.kernel.currency import Money, exponent, major_text, round_half_up
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
 from govern.kernel.stored_messages import packed, unpacked
-from govern.kernel.texts import printable
+from govern.kernel.texts import in_fours, printable
 
 
 def may_read_invoice(actor: Actor, invoice: object) -> bool:
@@ -46,9 +47,13 @@ def may_manage_billing(actor: Actor, *_objects: object) -> bool:
 # Sources: EN 16931-1 (BR-9, BR-CO-26, BR-O-02, BR-E-02, BR-E-10, BR-O-10), ISO 13616 (IBAN), EPC AT-02 (creditor
 # identifier), the European Payments Council's guideline 069-12 for the QR code.
 
-OUTSIDE, EXEMPT = "O", "E"
+OUTSIDE, EXEMPT, TAXED = "O", "E", "S"
+WHOLE_RATE = 100_00
+"""Tax rates are in hundredths of a per cent."""
+LIKE_IBAN = re.compile(r"[A-Z]{2}\d{2}[A-Z0-9]*")
+PLACEHOLDERS = ("amount", "cents", "currency", "reference")
+SEPA_CURRENCY = "EUR"
 BIC = re.compile(r"[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?")
-QR_CURRENCY = "EUR"
 QR_LEAST, QR_MOST = 1, 999_999_999_99
 """Minor units a payment QR may ask for."""
 QR_NAME = 70
@@ -57,7 +62,7 @@ QR_NAME = 70
 
 @dataclass(frozen=True, slots=True)
 class Sender:
-    """The cluster as its invoices name it. ``tax_category``: O (outside the scope of VAT) or E (exempt)."""
+    """The cluster as its invoices name it; the fields are those of ``models.Billing``."""
 
     seller: str
     address: str
@@ -70,6 +75,29 @@ class Sender:
     bic: str = ""
     creditor_id: str = ""
     terms: str = ""
+    tax_name: str = ""
+    tax_rate: int = 0
+    account: str = ""
+    payment_link: str = ""
+
+    @property
+    def pay_to(self) -> str:
+        """The account as it is printed, IBAN or not."""
+        return in_fours(self.iban) or self.account
+
+
+def tax_on(net_minor: int, rate: int) -> int:
+    return round_half_up(Fraction(net_minor * rate, WHOLE_RATE))
+
+
+def tax_in(part_minor: int, whole_minor: int, tax_minor: int) -> int:
+    """Return the tax in a part of an amount that includes ``tax_minor``."""
+    return round_half_up(Fraction(part_minor * tax_minor, whole_minor))
+
+
+def rate_text(rate: int) -> str:
+    """Return 1800 as "18", and 770 as "7.7"."""
+    return f"{rate // 100}.{rate % 100:02}".rstrip("0").rstrip(".")
 
 
 def compact(text: str) -> str:
@@ -85,6 +113,11 @@ def checked_iban(text: str) -> str:
     return plain
 
 
+def split_account(text: str) -> tuple[str, str]:
+    """Return (IBAN, other account), one of them empty. What looks like an IBAN has to be one: InputError."""
+    return (checked_iban(text), "") if LIKE_IBAN.fullmatch(compact(text)) else ("", " ".join(text.split()))
+
+
 def checked_bic(text: str) -> str:
     """The BIC in capitals, or "" for none; InputError for what is none."""
     plain = compact(text)
@@ -98,14 +131,14 @@ def check_sender(sender: Sender) -> None:
     faults: list[str] = []
     if sender.country not in country_names():
         faults.append(_("Write the country as two letters, such as PT."))
-    if sender.tax_category == OUTSIDE and sender.vat_id:
-        faults.append(_("Dues outside the scope of VAT need no VAT number: leave it empty, or choose exempt."))
-    if sender.tax_category == OUTSIDE and not sender.registration:
-        faults.append(_("Type the registration number: an invoice without VAT must say who its sender is."))
-    if sender.tax_category == EXEMPT and not sender.vat_id:
-        faults.append(_("Type the VAT number: an invoice that is exempt from VAT must name it."))
-    if not sender.exemption:
-        faults.append(_("Say why no VAT is charged; it is printed on every invoice."))
+    faults += _tax_faults(sender)
+    named = set(re.findall(r"\{([^{}]*)\}", sender.payment_link))
+    if sender.payment_link and not (
+        re.fullmatch(r"https://[^\s{}/]+\S*", sender.payment_link) and named <= {*PLACEHOLDERS}
+    ):
+        faults.append(
+            _("A payment link begins with https://. It can hold {amount}, {cents}, {currency} and {reference}.")
+        )
     if sender.creditor_id and not at_02.is_valid(sender.creditor_id):
         faults.append(
             _(
@@ -117,9 +150,22 @@ def check_sender(sender: Sender) -> None:
         raise InputError(faults)
 
 
+def _tax_faults(sender: Sender) -> Iterator[str]:
+    if sender.tax_category == OUTSIDE and sender.vat_id:
+        yield _("Dues outside the scope of VAT need no VAT number: leave it empty, or choose exempt.")
+    if sender.tax_category == OUTSIDE and not sender.registration:
+        yield _("Type the registration number: an invoice without VAT must say who its sender is.")
+    if sender.tax_category != OUTSIDE and not sender.vat_id:
+        yield _("Type the tax number: an invoice that bears tax or is exempt from it must name it.")
+    if sender.tax_category != TAXED and not sender.exemption:
+        yield _("Say why no VAT is charged; it is printed on every invoice.")
+    if sender.tax_category == TAXED and not (sender.tax_name and 0 < sender.tax_rate < WHOLE_RATE):
+        yield _("Type the name of the tax and its rate, such as GST and 18.")
+
+
 def may_be_paid(sender: Sender) -> bool:
     """Whether invoices say who bills, and to which account or how to pay."""
-    return bool(sender.address and (sender.iban or sender.terms))
+    return bool(sender.address and (sender.pay_to or sender.payment_link or sender.terms))
 
 
 def check_payable(sender: Sender) -> None:
@@ -131,16 +177,25 @@ def check_payable(sender: Sender) -> None:
 def may_have_qr(currency: str, amount_minor: int, iban: str) -> bool:
     """Whether a payment can be asked for by QR: euros, an amount it can hold, an account that exists by its digits."""
     return (
-        currency == QR_CURRENCY
+        currency == SEPA_CURRENCY
         and QR_LEAST <= amount_minor <= QR_MOST
         and bool(iban)
         and iban_numbers.is_valid(iban, check_country=False)
     )
 
 
+def payment_address(sender: Sender, reference: str, amount_minor: int, currency: str) -> str:
+    """Return the cluster's payment link with amount and reference filled in; "" where it has none."""
+    address = sender.payment_link
+    values = (major_text(amount_minor, currency), str(amount_minor), currency, reference)
+    for name, value in zip(PLACEHOLDERS, values, strict=True):
+        address = address.replace(f"{{{name}}}", value)
+    return address
+
+
 def transfer_text(sender: Sender, reference: str, amount_minor: int) -> str:
     """What the QR code of a SEPA transfer says, for what ``may_have_qr``: the lines of EPC 069-12, version 002."""
-    amount = major_text(amount_minor, QR_CURRENCY).rstrip("0").rstrip(".")
+    amount = major_text(amount_minor, SEPA_CURRENCY).rstrip("0").rstrip(".")
     return "\n".join(
         ["BCD", "002", "1", "SCT", sender.bic, sender.seller[:QR_NAME], sender.iban, f"EUR{amount}", "", reference]
     )
@@ -153,7 +208,10 @@ JOINING = "joining"
 CHARGE = "charge"
 OPENING = "opening"
 CREDIT_NOTE = "credit_note"
+DEBIT_NOTE = "debit_note"
 """Kinds of invoices. What was taken over from earlier books is an opening balance."""
+NOTES = {CREDIT_NOTE: _("Credit note"), DEBIT_NOTE: _("Debit note")}
+"""The kinds that answer an invoice, and are no claim by themselves. A debit note takes a credit note back."""
 Parts = Sequence[tuple[date, int]]
 """(due day, minor units) of each instalment."""
 
@@ -170,7 +228,7 @@ class Line:
 class InvoiceDraft:
     """What an invoice will say; its number is drawn when it is issued.
 
-    ``offers``: (last day, minor units less) for who pays everything early.
+    ``offers``: (last day, minor units less) for who pays everything early. ``amount_minor`` includes the tax.
     """
 
     member_id: int
@@ -181,12 +239,21 @@ class InvoiceDraft:
     amount_minor: int
     lines: Sequence[Line]
     offers: Parts = ()
+    tax_minor: int = 0
+    tax_rate: int = 0
 
 
 IDLE = re.compile(
     r"Cap .* not reached|No cap in this category|No rounding needed|Halves of a minor unit are rounded up"
 )
 """What older versions said where nothing changed."""
+
+
+def name_of(kind: str, number: str) -> str:
+    """Return how an invoice or a note is called, with its number."""
+    if kind == CREDIT_NOTE:
+        return _("Credit note %(number)s", number=number)
+    return _("Debit note %(number)s", number=number) if kind == DEBIT_NOTE else _("Invoice %(number)s", number=number)
 
 
 def lines_of(computation: str) -> list[Line]:
@@ -231,13 +298,13 @@ def check_instalments(parts: Parts, amount_minor: int, currency: str, issued_on:
 
 # --- An invoice as other programs read it: EN 16931 as CII (UN/CEFACT D22B), profile EN 16931 of Factur-X. Pure.
 #
-# The numbers in comments are the business terms and rules of EN 16931-1. Amounts are minor units; no VAT is charged on
-# dues, so every total is the sum of the lines.
+# The numbers in comments are the business terms and rules of EN 16931-1. Amounts are minor units.
 
 FILE_NAME = "factur-x.xml"
 PROFILE = "urn:cen.eu:en16931:2017"
-INVOICE_CODE, CREDIT_NOTE_CODE = "380", "381"
-TRANSFER, DEBIT = "58", "59"
+TYPE_CODES = {CREDIT_NOTE: "381", DEBIT_NOTE: "383"}
+INVOICE_CODE = "380"
+TRANSFER, SEPA_TRANSFER, DEBIT = "30", "58", "59"
 OUTSIDE_CODE = "VATEX-EU-O"
 MOST_DECIMALS = 2
 RSM = "urn:un:unece:uncefact:data:standard:CrossIndustryInvoice:100"
@@ -307,18 +374,25 @@ class EInvoice:
     answers: tuple[str, date] | None = None
     debit: DirectDebit | None = None
     early: Sequence[tuple[date, int]] = ()
+    kind: str = DUES
+    tax_minor: int = 0
 
     @property
     def total(self) -> int:
-        """Sum of the lines."""
+        """Sum of the lines, without tax."""
         return sum(item.minor for item in self.items)
+
+
+def has_e_invoice(currency: str) -> bool:
+    """Whether the standard can say amounts of this currency."""
+    return exponent(currency) <= MOST_DECIMALS
 
 
 def check_ready(invoice: EInvoice) -> None:
     """RuleBrokenError saying what keeps the invoice from being an e-invoice."""
-    if not invoice.sender.country or not invoice.sender.exemption:
+    if not invoice.sender.country:
         raise RuleBrokenError(_("Fill in who bills, under Dues, Billing, before sending e-invoices."))
-    if exponent(invoice.currency) > MOST_DECIMALS:
+    if not has_e_invoice(invoice.currency):
         raise RuleBrokenError(_("E-invoices allow two decimals, %(currency)s has more.", currency=invoice.currency))
     if not invoice.party.country_code:
         written = invoice.party.country_now or invoice.party.country
@@ -340,7 +414,7 @@ def write_xml(invoice: EInvoice) -> bytes:
     _add(context, "ram:ID", PROFILE)  # BT-24
     document = _add(root, "rsm:ExchangedDocument")
     _add(document, "ram:ID", invoice.number)
-    _add(document, "ram:TypeCode", CREDIT_NOTE_CODE if invoice.answers else INVOICE_CODE)
+    _add(document, "ram:TypeCode", TYPE_CODES.get(invoice.kind, INVOICE_CODE))
     _day(document, "ram:IssueDateTime", invoice.issued_on)
     for note in invoice.notes:
         _add(_add(document, "ram:IncludedNote"), "ram:Content", note)
@@ -380,7 +454,7 @@ def _line(deal: ET.Element, number: int, item: Item, invoice: EInvoice) -> None:
 
 def _rate(tax: ET.Element, sender: Sender) -> None:
     if sender.tax_category != OUTSIDE:  # BR-O-05: outside the scope there is no rate, not even 0
-        _add(tax, "ram:RateApplicablePercent", "0")
+        _add(tax, "ram:RateApplicablePercent", rate_text(sender.tax_rate))
 
 
 def _seller(party: ET.Element, sender: Sender) -> None:
@@ -415,9 +489,10 @@ def _settlement(settlement: ET.Element, invoice: EInvoice) -> None:
     _add(settlement, "ram:InvoiceCurrencyCode", invoice.currency)
     _payment_means(settlement, invoice)
     tax = _add(settlement, "ram:ApplicableTradeTax")
-    _amount(tax, "ram:CalculatedAmount", 0, invoice)
+    _amount(tax, "ram:CalculatedAmount", invoice.tax_minor, invoice)
     _add(tax, "ram:TypeCode", "VAT")
-    _add(tax, "ram:ExemptionReason", sender.exemption)  # BT-120
+    if sender.tax_category != TAXED:  # BR-S-10
+        _add(tax, "ram:ExemptionReason", sender.exemption)  # BT-120
     _amount(tax, "ram:BasisAmount", invoice.total, invoice)
     _add(tax, "ram:CategoryCode", sender.tax_category)
     if sender.tax_category == OUTSIDE:
@@ -430,9 +505,9 @@ def _settlement(settlement: ET.Element, invoice: EInvoice) -> None:
     total = _add(settlement, "ram:SpecifiedTradeSettlementHeaderMonetarySummation")
     _amount(total, "ram:LineTotalAmount", invoice.total, invoice)
     _amount(total, "ram:TaxBasisTotalAmount", invoice.total, invoice)
-    _amount(total, "ram:TaxTotalAmount", 0, invoice).set("currencyID", invoice.currency)
-    _amount(total, "ram:GrandTotalAmount", invoice.total, invoice)
-    _amount(total, "ram:DuePayableAmount", invoice.total, invoice)
+    _amount(total, "ram:TaxTotalAmount", invoice.tax_minor, invoice).set("currencyID", invoice.currency)
+    _amount(total, "ram:GrandTotalAmount", invoice.total + invoice.tax_minor, invoice)
+    _amount(total, "ram:DuePayableAmount", invoice.total + invoice.tax_minor, invoice)
     if invoice.answers:
         original = _add(settlement, "ram:InvoiceReferencedDocument")
         _add(original, "ram:IssuerAssignedID", invoice.answers[0])  # BT-25
@@ -441,14 +516,16 @@ def _settlement(settlement: ET.Element, invoice: EInvoice) -> None:
 
 
 def _payment_means(settlement: ET.Element, invoice: EInvoice) -> None:
-    if invoice.debit is None and not invoice.sender.iban:
+    if invoice.debit is None and not invoice.sender.pay_to:
         return
+    is_sepa = invoice.sender.iban and invoice.currency == SEPA_CURRENCY
     means = _add(settlement, "ram:SpecifiedTradeSettlementPaymentMeans")
-    _add(means, "ram:TypeCode", DEBIT if invoice.debit else TRANSFER)
+    _add(means, "ram:TypeCode", DEBIT if invoice.debit else SEPA_TRANSFER if is_sepa else TRANSFER)
     if invoice.debit is not None:
         _add(_add(means, "ram:PayerPartyDebtorFinancialAccount"), "ram:IBANID", invoice.debit.iban)  # BT-91
         return
-    _add(_add(means, "ram:PayeePartyCreditorFinancialAccount"), "ram:IBANID", invoice.sender.iban)  # BT-84
+    tag = "ram:IBANID" if invoice.sender.iban else "ram:ProprietaryID"  # BT-84
+    _add(_add(means, "ram:PayeePartyCreditorFinancialAccount"), tag, invoice.sender.iban or invoice.sender.account)
     if invoice.sender.bic:
         _add(_add(means, "ram:PayeeSpecifiedCreditorFinancialInstitution"), "ram:BICID", invoice.sender.bic)
 
@@ -571,7 +648,17 @@ TITLES: tuple[tuple[str, Callable[..., str]], ...] = (
         r"Charges for the returned debit of (?:invoice )?(.+)",
         lambda number: _("Charges for the returned debit of invoice %(number)s", number=number),
     ),
+    (r"Refund asked back", lambda: _("Refund asked back")),
     # What only the books say.
+    (r"Write-off: (.+)", lambda text: _("Write-off: %(text)s", text=text)),
+    (r"Refund: (.+)", lambda text: _("Refund: %(text)s", text=text)),
+    (r"Tax withheld: (.+)", lambda text: _("Tax withheld: %(text)s", text=text)),
+    (r"Merger: (.+)", lambda text: _("Merger: %(text)s", text=text)),
+    (r"Refund asked back: (.+)", lambda text: _("Refund asked back: %(text)s", text=text)),
+    (
+        r"Debit note (\S+) for (\S+): (.+)",
+        lambda number, of, why: _("Debit note %(number)s for %(of)s: %(why)s", number=number, of=of, why=why),
+    ),
     (
         r"(.+), invoice (\S+)",
         lambda text, number: _("%(text)s, invoice %(number)s", text=title_of(text), number=number),
@@ -605,6 +692,7 @@ TITLES: tuple[tuple[str, Callable[..., str]], ...] = (
     ),
     (r"by hand", lambda: _("by hand")),
     (r"opening balances", lambda: _("opening balances")),
+    (r"account", lambda: _("account of a member")),
     (r"settlement", lambda: _("settlement")),
     (r"payment", lambda: _("payment")),
     (r"payment (\d+)", lambda number: _("payment %(number)s", number=number)),

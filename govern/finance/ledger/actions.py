@@ -491,3 +491,15 @@ def note_delivery(actor: Actor, promise: Promise, *, on: date, proof: str, today
     promise.delivered_on, promise.proof = on, proof.strip()
     db.session.flush()
     record(actor, "promise.delivered", "promise", promise.id, after={"on": on, "proof": promise.proof})
+
+
+def undo_delivery(actor: Actor, promise: Promise) -> None:
+    """It has not come after all."""
+    if promise.delivered_on is None:
+        raise RuleBrokenError(_("This is not marked as received."))
+    if get_fund(promise.fund_code).closed_on is not None:
+        raise RuleBrokenError(_("This fund is closed already."))
+    before = {"on": promise.delivered_on, "proof": promise.proof}
+    promise.delivered_on, promise.proof = None, ""
+    db.session.flush()
+    record(actor, "promise.reopened", "promise", promise.id, before=before)

@@ -37,24 +37,29 @@ DUES_FUND = "dues"
 """The fund everything belongs to that names no other; every installation has it."""
 BANK = "1000"
 RECEIVABLES = "1100"
+TAX_WITHHELD = "1101"
 BETWEEN_FUNDS = "1900"
 PREPAYMENTS = "2100"
 LATER_DUES = "2101"
+TAX_ON_DUES = "2102"
 OPENING_BALANCES = "3000"
 DUES_INCOME = "4000"
 EARLY_DISCOUNTS = "4050"
 JOINING_FEES = "4100"
 BANK_CHARGES = "6800"
+WRITTEN_OFF = "6801"
 CHARGES_PASSED_ON = "4800"
 CHART = (
     (BANK, _("Bank"), AccountKind.ASSET),
     ("1010", _("Cash in hand"), AccountKind.ASSET),
     (RECEIVABLES, _("Receivables from members"), AccountKind.ASSET),
+    (TAX_WITHHELD, _("Tax withheld by members"), AccountKind.ASSET),
     ("1200", _("Other receivables"), AccountKind.ASSET),
     (BETWEEN_FUNDS, _("Between funds"), AccountKind.ASSET),
     ("2000", _("Payables"), AccountKind.LIABILITY),
     (PREPAYMENTS, _("Prepayments by members"), AccountKind.LIABILITY),
     (LATER_DUES, _("Dues of later years"), AccountKind.LIABILITY),
+    (TAX_ON_DUES, _("Tax on dues"), AccountKind.LIABILITY),
     ("2200", _("Grants received in advance"), AccountKind.LIABILITY),
     (OPENING_BALANCES, _("Opening balances"), AccountKind.EQUITY),
     (DUES_INCOME, _("Dues"), AccountKind.INCOME),
@@ -69,6 +74,7 @@ CHART = (
     ("6200", _("Services bought"), AccountKind.EXPENSE),
     ("6300", _("Projects and campaigns"), AccountKind.EXPENSE),
     (BANK_CHARGES, _("Bank charges"), AccountKind.EXPENSE),
+    (WRITTEN_OFF, _("Debts written off"), AccountKind.EXPENSE),
     ("6900", _("Other expenses"), AccountKind.EXPENSE),
 )
 """The accounts a new cluster has; (code, name, kind), named in its language.
@@ -189,7 +195,7 @@ def wait_for_year(legs: Sequence[LegDraft]) -> tuple[tuple[LegDraft, ...], tuple
     now: list[LegDraft] = []
     then: list[LegDraft] = []
     for leg in legs:
-        if leg.account in KEPT_BY_DUES:
+        if leg.account in KEPT_BY_DUES or leg.account == TAX_ON_DUES:
             now.append(leg)
         else:
             waits = replace(leg, account=LATER_DUES, member_id=whose)

@@ -26,8 +26,8 @@ from sqlalchemy import (
 from govern.extensions import db
 from govern.finance.banking.queries.needs import pending_items as bank_needs
 from govern.finance.dues.models import Tariff
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.needs import pending_items as dues_needs
-from govern.finance.dues.queries.standing import standing_of
 from govern.finance.dues.queries.tariffs import weights
 from govern.finance.dues.queries.totals import YearTotals, find_year_totals
 from govern.finance.dues.rules import may_read_totals

@@ -245,12 +245,12 @@ def get_contribution(member: Member, year: int) -> Contribution:
     columns = (votes.c.done, votes.c.given, came.c.done, came.c.given, tasks.c.done, tasks.c.given, came.c.excused)
     together = votes.join(came, true()).join(tasks, true())  # one row each
     row = tuple(db.session.execute(select(*columns).select_from(together)).one())
-    paid = sum(line.minor for line in statement.movements if line.kind in {"payment", "returned"})
+    paid = sum(line.minor for line, _balance in statement.movements if line.is_money)
     return Contribution(
         year=year,
         currency=cluster.currency,
         statement=statement,
-        invoiced_minor=sum(line.minor for line in statement.movements) - paid,
+        invoiced_minor=statement.closing_minor - statement.opening_minor - paid,
         paid_minor=-paid,
         relieved_minor=share.assessment.relieved_minor if share else 0,
         weight=share.votes if share else 0,

@@ -415,7 +415,7 @@ def _days_left(need: PendingItem) -> int | None:
 
 def _is_old(need: PendingItem) -> bool:
     days = _days_left(need)
-    return days is not None and days < -rules.OLD_DAYS
+    return days is not None and days < -rules.OLD_DAYS and need.kind != "invoice"  # a debt does not grow stale
 
 
 def _tone(need: PendingItem) -> str:

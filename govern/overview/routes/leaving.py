@@ -8,7 +8,7 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from werkzeug.wrappers import Response as Redirect
 
-from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.accounts import standing_of
 from govern.overview import actions
 from govern.overview.forms import MERGED, LeavingForm
 from govern.overview.queries.leaving import list_held

@@ -16,8 +16,7 @@ from govern.services.cluster.queries import get_cluster
 class DuesReader:
     """Readers of dues: a member's standing on a day, who is late on a day, the invoices and payments an actor may see.
 
-    A standing has good, days_overdue, owed_minor, overdue_minor, credit_minor, reason, way_out; a late one
-    days_overdue, overdue_minor, suspended.
+    A standing is a ``govern.finance.dues.rules.standing.Standing``; who is late has one too.
     """
 
     standing_of: Callable[[int, date], Any]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from datetime import date
 from typing import TYPE_CHECKING
 
 from govern.hooks import Signal, Slot
@@ -17,5 +18,7 @@ admission_proposer: Slot[Callable[[Actor, Proposal], int]] = Slot()
 """Makes motion and vote out of a proposal, and returns the key of the vote."""
 shortfall: Signal[[Actor, Alert], object] = Signal()
 """The composition has fallen below a minimum."""
+merger_changed: Signal[[Actor, int, int, date], None] = Signal()
+"""A merger of a member into its successor on a day was recorded, or taken back."""
 dues_reader: Slot[DuesReader] = Slot()
 """Reads dues for the pages of members."""

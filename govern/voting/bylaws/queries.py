@@ -12,7 +12,7 @@ from govern.counting.errors import CountingError
 from govern.counting.rule import Rule, parse_rule
 from govern.database import Instant, fetch
 from govern.extensions import db
-from govern.finance.dues.queries.standing import list_standing
+from govern.finance.dues.queries.accounts import list_standing
 from govern.finance.dues.queries.tariffs import category_cap, weights
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError

@@ -10,6 +10,7 @@ KEPT = (
     "create_batch",
     "batch_file",
     "send_batch",
+    "remake_batch",
     "withdraw_batch",
     "book_batch",
     "return_debit",

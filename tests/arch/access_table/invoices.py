@@ -2,9 +2,9 @@
 
 READERS = {"secretariat", "treasurer", "auditor"}
 TABLE = {
-    "invoices.print_invoice": ("may_read_invoice", READERS),
-    "invoices.pdf": ("may_read_invoice", READERS),
-    "invoices.e_invoice": ("may_read_invoice", READERS),
+    "invoices.print_invoice": ("may_open_invoice", READERS),
+    "invoices.pdf": ("may_open_invoice", READERS),
+    "invoices.e_invoice": ("may_open_invoice", READERS),
     "invoices.order": ("may_name_order", {"secretariat"}),
     "invoices.billing": ("may_manage_billing", {"secretariat"}),
 }

@@ -15,6 +15,7 @@ TABLE = {
     "ledger.funds": ("may_read_books", READERS),
     "ledger.promises": ("may_read_promises", READERS | {"seat", "chair", "liaison"}),
     "ledger.create_promise": ("may_manage_books", KEEPERS),
+    "ledger.undo_delivery": ("may_manage_books", KEEPERS, {"promise_id": 1}),
     "ledger.deliver": ("may_manage_books", KEEPERS, {"promise_id": 1}),
     "ledger.closings": ("may_read_books", READERS),
     "ledger.export": ("may_read_books", READERS, {"report_id": "trial"}),

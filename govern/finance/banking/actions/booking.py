@@ -10,22 +10,38 @@ from sqlalchemy import delete, func, select
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory, BankLine, LineBooking
 from govern.finance.banking.queries.collecting import collector
-from govern.finance.banking.queries.lines import LineRow, get_line, get_row, is_open, list_open, open_among, proposals
+from govern.finance.banking.queries.lines import (
+    LineRow,
+    find_recorded,
+    get_line,
+    get_row,
+    is_open,
+    is_tied,
+    list_bookings,
+    list_open,
+    list_refunds,
+    open_among,
+    proposals,
+    returnable,
+)
 from govern.finance.banking.rules import BookingKind, check_parts
 from govern.finance.banking.rules.matching import Proposal
-from govern.finance.dues.actions.payments import book_alone, record_payment, reverse_payment
-from govern.finance.dues.models import Payment
+from govern.finance.dues.actions.accounts import book_alone
+from govern.finance.dues.actions.movements import record_withheld, refund, reverse_movement
+from govern.finance.dues.actions.payments import account_into, record_payment, reverse_payment
+from govern.finance.dues.models import Movement, Payment
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.ledger.actions import book_by_hand, post_entry, reverse_entry, seed_chart
 from govern.finance.ledger.queries.balances import find_reversal, get_entry
-from govern.finance.ledger.rules import BANK_CHARGES, LegDraft, Use
+from govern.finance.ledger.rules import BANK, BANK_CHARGES, LegDraft, Use
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster, in_cluster_language
+from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.jobs.actions import enqueue
 
 LONGEST = 300
@@ -34,16 +50,55 @@ STEP = 100
 """Lines looked at in one transaction of the worker."""
 
 
-def book_payment(
-    actor: Actor, line: BankLine, parts: Sequence[tuple[int, int]], *, reason: str = "", kept_minor: int = 0
+def book_payment(  # noqa: PLR0913 - the fields of a booking
+    actor: Actor,
+    line: BankLine,
+    parts: Sequence[tuple[int, int]],
+    *,
+    reason: str = "",
+    kept_minor: int = 0,
+    withheld_minor: int = 0,
+    another: bool = False,
 ) -> list[Payment]:
     """Book money received as payments of members: ``parts`` are (member id, minor units), together what was sent.
 
     That is the line and what banks kept of it on the way (``kept_minor``), which is the cluster's cost.
-    The account it came from is remembered for these members. RuleBrokenError when the line is booked already.
+    ``withheld_minor``: tax that the one payer kept back besides. A part that was recorded by hand is only tied to the
+    line, unless it is ``another`` payment. The account it came from is remembered for these members.
     """
     row = _open_row(line)
     check_parts(line.amount_minor, list(parts), kept_minor)
+    _check_currency(row)
+    if withheld_minor and len(parts) > 1:
+        raise RuleBrokenError(_("Record tax that several members withheld on the statement of each."))
+    payments = []
+    for member_id, minor in parts:
+        if payment := None if another else find_recorded(row, member_id, minor):
+            _note(actor, line, BookingKind.KNOWN, minor, payment_id=payment.id, reason=reason)
+            _transfer(actor, row, account_into(payment), minor)
+        else:
+            payment = record_payment(
+                actor,
+                get_member(member_id),
+                received_on=row.movement.booked_on,
+                amount_minor=minor,
+                reference=(line.reference or line.end_to_end_id)[:LONGEST],
+                into=row.account.ledger_account,
+            )
+            _note(actor, line, BookingKind.PAYMENT, minor, payment_id=payment.id, reason=reason)
+        payments.append(payment)
+    if withheld_minor:
+        member, day = get_member(parts[0][0]), row.movement.booked_on
+        tax = record_withheld(actor, member, on=day, amount_minor=withheld_minor, reason=line.reference[:LONGEST])
+        _note(actor, line, BookingKind.WITHHELD, 0, entry_id=tax.entry_id)
+    if kept_minor:
+        _book_cost(actor, row, -kept_minor)
+    _remember(line.counter_account, [member_id for member_id, _minor in parts])
+    _book_charges_beside(actor, line)
+    return payments
+
+
+def _check_currency(row: LineRow) -> None:
     if row.movement.currency != get_cluster().currency:
         raise RuleBrokenError(
             _(
@@ -52,23 +107,34 @@ def book_payment(
                 currency2=get_cluster().currency,
             )
         )
-    payments = []
-    for member_id, minor in parts:
-        payment = record_payment(
+
+
+def _transfer(actor: Actor, row: LineRow, booked_on_account: str, minor: int) -> None:
+    """Move money that was recorded by hand to the account of the chart on which the bank has it."""
+    if booked_on_account != row.account.ledger_account:
+        entry = post_entry(
             actor,
-            get_member(member_id),
-            received_on=row.movement.booked_on,
-            amount_minor=minor,
-            reference=(line.reference or line.end_to_end_id)[:LONGEST],
-            into=row.account.ledger_account,
+            booked_on=row.movement.booked_on,
+            text=row.line.reference[:LONGEST] or row.account.name,
+            source=f"bank line {row.line.id}",
+            currency=row.movement.currency,
+            legs=[LegDraft(row.account.ledger_account, minor), LegDraft(booked_on_account, -minor)],
         )
-        _note(actor, line, BookingKind.PAYMENT, minor, payment_id=payment.id, reason=reason)
-        payments.append(payment)
-    if kept_minor:
-        _book_cost(actor, row, -kept_minor)
-    _remember(line.counter_account, [member_id for member_id, _minor in parts])
+        _note(actor, row.line, BookingKind.OTHER, 0, entry_id=entry.id)
+
+
+def book_refund(actor: Actor, line: BankLine, member: Member) -> None:
+    """Book money out as credit that is paid back; a refund that was recorded by hand is only tied to the line."""
+    row, minor = _open_row(line), -line.amount_minor
+    _check_currency(row)
+    if known := next((one for one in list_refunds(row) if one.member_id == member.id), None):
+        _note(actor, line, BookingKind.KNOWN, line.amount_minor, entry_id=known.entry_id, reason=member.name)
+        _transfer(actor, row, BANK, line.amount_minor)
+    else:
+        day, text, out_of = row.movement.booked_on, line.reference[:LONGEST] or member.name, row.account.ledger_account
+        made = refund(actor, member, on=day, amount_minor=minor, reason=text, out_of=out_of)
+        _note(actor, line, BookingKind.REFUND, line.amount_minor, entry_id=made.entry_id, reason=member.name)
     _book_charges_beside(actor, line)
-    return payments
 
 
 def book_collection(actor: Actor, line: BankLine, debit_ids: Sequence[int], *, reason: str = "") -> list[Payment]:
@@ -80,8 +146,7 @@ def book_collection(actor: Actor, line: BankLine, debit_ids: Sequence[int], *, r
     payments = collector().credit(actor, debit_ids, on=row.movement.booked_on, into=row.account.ledger_account)
     if sum(payment.amount_minor for payment in payments) != line.amount_minor:
         raise RuleBrokenError(_("The sum of these direct debits is not the amount of the transaction."))
-    tied = LineBooking.payment_id.in_([payment.id for payment in payments]), LineBooking.undone_at.is_(None)
-    if db.session.scalar(select(LineBooking.id).where(*tied).limit(1)) is not None:
+    if db.session.scalar(select(Payment.id).where(Payment.id.in_([one.id for one in payments]), is_tied(Payment.id))):
         raise RuleBrokenError(_("One of these direct debits was already booked with another transaction."))
     for payment in payments:
         _note(actor, line, BookingKind.PAYMENT, payment.amount_minor, payment_id=payment.id, reason=reason)
@@ -193,23 +258,40 @@ def book_proposal(actor: Actor, line: BankLine, proposal: Proposal) -> None:
     if proposal.debits:
         book_collection(actor, line, proposal.debits, reason=reason)
     else:
-        book_payment(actor, line, proposal.parts, reason=reason)
+        book_payment(
+            actor, line, proposal.parts, reason=reason, another=len(proposal.parts) == 1 and not proposal.known
+        )
 
 
 def book_return(actor: Actor, line: BankLine, payment: Payment, *, reason: str) -> None:
     """Money the bank took back: ``payment`` is taken back from that day, and what it settled is owed again.
 
-    What the bank took beyond a direct debit of ours is its charges.
+    What the bank took beyond a direct debit of ours is its charges. A return recorded by hand is only tied to the line.
     """
     row = _open_row(line)
     day, why = row.movement.booked_on, reason or in_cluster_language(_("Returned by the bank"))
     charges = -line.amount_minor - payment.amount_minor
+    if payment.reversed_on is not None:
+        _tie_return(actor, row, payment, reason)
+        return
     if charges < 0 or not collector().give_back(actor, payment, on=day, reason=why, charges_minor=charges):
         if charges:
             raise RuleBrokenError(_("The returned amount is not the amount of this payment."))
         reverse_payment(actor, payment, on=day, reason=why)
     _note(actor, line, BookingKind.RETURN, line.amount_minor, payment_id=payment.id, reason=reason)
     _book_charges_beside(actor, line)
+
+
+def _tie_return(actor: Actor, row: LineRow, payment: Payment, reason: str) -> None:
+    if payment not in (found.Payment for found in returnable(row)):
+        raise RuleBrokenError(_("This payment was taken back already."))
+    charges = sum(minor for key, minor in db.session.execute(collector().returned()) if key == payment.id)
+    more = max(0, -row.line.amount_minor - payment.amount_minor - charges)
+    _note(actor, row.line, BookingKind.RETURN, row.line.amount_minor + more, payment_id=payment.id, reason=reason)
+    if more:
+        _book_cost(actor, row, -more)
+    if not charges:
+        _book_charges_beside(actor, row.line)
 
 
 def _book_charges_beside(actor: Actor, line: BankLine) -> None:
@@ -286,7 +368,7 @@ def set_aside(actor: Actor, line: BankLine, *, reason: str = "") -> None:
     _note(actor, line, BookingKind.NOT_OURS, line.amount_minor, reason=reason)
 
 
-def take_back(actor: Actor, line: BankLine, *, on: date) -> None:
+def take_back(actor: Actor, line: BankLine, *, on: date, reason: str = "") -> None:
     """Take the bookings of a line back, so that it is open again: payments and charges are reversed on ``on``.
 
     RuleBrokenError for a return: the payment it took back is recorded again by booking the money when it comes.
@@ -301,9 +383,15 @@ def take_back(actor: Actor, line: BankLine, *, on: date) -> None:
         raise RuleBrokenError(_("This transaction is not booked."))
     if any(booking.kind == BookingKind.RETURN for booking in bookings):
         raise RuleBrokenError(_("You cannot undo a return. Record the payment again when the money arrives."))
+    payments = [get_payment(one.payment_id) for one in bookings if one.kind == BookingKind.PAYMENT and one.payment_id]
+    returns = (LineBooking.kind == BookingKind.RETURN, LineBooking.payment_id.in_([one.id for one in payments]))
+    if db.session.scalar(select(LineBooking.id).where(*returns).limit(1)):
+        raise RuleBrokenError(_("The bank has returned a payment of this transaction, so its booking stays."))
     for booking in bookings:
-        _reverse(actor, booking, on)
         booking.undone_at = clock.now()
+    db.session.flush()
+    for booking in bookings:
+        _reverse(actor, booking, on, reason or in_cluster_language(_("The bank transaction was booked wrongly")))
     db.session.flush()
     _forget(line.counter_account)
     record(actor, "bank_line.reopened", "bank_line", line.id, after={"bookings": [b.id for b in bookings]})
@@ -322,9 +410,38 @@ def _forget(account: str) -> None:
     )
 
 
-def _reverse(actor: Actor, booking: LineBooking, on: date) -> None:
-    reason = in_cluster_language(_("The bank transaction was booked wrongly"))
-    if booking.payment_id is not None:
+def follow_withdrawn(actor: Actor, payment: Payment, on: date, reason: str) -> None:
+    """Open the line of a payment again that was recorded wrongly; a debit waits for the bank again."""
+    live = (LineBooking.payment_id == payment.id, LineBooking.undone_at.is_(None))
+    line = db.session.scalar(select(BankLine).join(LineBooking).where(*live))
+    if line is None:
+        collector().uncredit(actor, payment, on=on, reason=reason)
+    elif sum(1 for found in list_bookings(line) if found.code and not found.LineBooking.undone_at) > 1:
+        raise RuleBrokenError(_("This payment is one of several in a bank transaction. Undo its booking under Bank."))
+    else:
+        take_back(actor, line, on=on, reason=reason)
+
+
+def follow_returned(actor: Actor, payment: Payment, on: date, reason: str) -> None:
+    """End the debit of a payment that the bank sent back."""
+    collector().give_back(actor, payment, on=on, reason=reason, charges_minor=0)
+
+
+def follow_movement(actor: Actor, entry_id: int) -> None:
+    """Open the line of a refund again that was taken back."""
+    live = (LineBooking.entry_id == entry_id, LineBooking.undone_at.is_(None), LineBooking.amount_minor < 0)
+    if line := db.session.scalar(select(BankLine).join(LineBooking).where(*live)):
+        take_back(actor, line, on=today_here())
+
+
+def _reverse(actor: Actor, booking: LineBooking, on: date, reason: str) -> None:
+    if booking.kind == BookingKind.KNOWN:  # it was there before the line, and stays
+        return
+    if booking.kind in (BookingKind.REFUND, BookingKind.WITHHELD):
+        made = db.session.scalars(select(Movement).where(Movement.entry_id == booking.entry_id)).one()
+        if made.can_be_reversed:
+            reverse_movement(actor, made, on=max(on, made.on), reason=reason)
+    elif booking.payment_id is not None:
         payment = get_payment(booking.payment_id)
         day = max(on, payment.received_on)
         if not collector().uncredit(actor, payment, on=day, reason=reason) and payment.reversed_on is None:

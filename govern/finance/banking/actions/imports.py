@@ -15,7 +15,7 @@ from govern.finance.banking.actions.accounts import add_billed_account
 from govern.finance.banking.models import BankImport, BankLine, BankMovement, BankStatement, LineBooking
 from govern.finance.banking.queries.previews import MAPS, PreviewStatement, kept_map, preview_for, read_parts
 from govern.finance.banking.rules.identity import Found, Keys
-from govern.finance.dues.actions.payments import book_alone
+from govern.finance.dues.actions.accounts import book_alone
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex

@@ -11,7 +11,8 @@ from govern.extensions import db
 from govern.finance.banking.models import PastImport, PastPayment
 from govern.finance.banking.queries.past import plan_for
 from govern.finance.banking.rules.past import HEADINGS, PastPlan, understood
-from govern.finance.dues.actions.payments import Received, book_alone, record_payments, reverse_payments
+from govern.finance.dues.actions.accounts import book_alone
+from govern.finance.dues.actions.payments import Received, record_payments, reverse_payments
 from govern.finance.dues.models import Payment
 from govern.kernel import clock
 from govern.kernel.actor import Actor

@@ -28,7 +28,7 @@ class Collector:
     ``uncredit(actor, payment, on=, reason=)``: the money was something else after all.
     ``give_back(actor, payment, on=, reason=, charges_minor=)``: the bank took it back. Both return False, and do
     nothing, for a payment that was not collected.
-    ``running(on)``: select of the instalments whose collection is under way on a day.
+    ``returned()``: select of the payments whose debit came back, each with the charges that were booked for it.
     """
 
     accounts: Callable[[], Select[str, int]] = _no_accounts
@@ -39,7 +39,7 @@ class Collector:
     credit: Callable[..., list[Payment]] = lambda *_debits, **_how: []
     uncredit: Callable[..., bool] = lambda *_payment, **_how: False
     give_back: Callable[..., bool] = lambda *_payment, **_how: False
-    running: Callable[[date], Select[int]] = lambda _on: select(AccountMemory.id).where(false())
+    returned: Callable[[], Select[Any, int]] = lambda: select(Payment.id, Payment.amount_minor).where(false())
 
 
 def collector() -> Collector:

@@ -38,7 +38,7 @@ def check_payments() -> Finding:
     rows = db.session.execute(
         select(LineBooking.payment_id, func.count(), func.min(LineBooking.amount_minor), func.min(Payment.amount_minor))
         .join(Payment, Payment.id == LineBooking.payment_id)
-        .where(LineBooking.undone_at.is_(None), LineBooking.kind == BookingKind.PAYMENT.value)
+        .where(LineBooking.undone_at.is_(None), LineBooking.kind.in_([BookingKind.PAYMENT, BookingKind.KNOWN]))
         .group_by(LineBooking.payment_id)
         .order_by(LineBooking.payment_id)
     ).all()

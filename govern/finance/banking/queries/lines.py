@@ -1,18 +1,22 @@
 """Lines of statements: which are open, whose money they are, which payment a returned one takes back."""
 
+from collections import defaultdict
 from collections.abc import Collection, Sequence
+from datetime import date
 from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Row, exists, func, select
+from sqlalchemy import ColumnElement, Row, case, exists, func, select
 
 from govern.database import fetch
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory, BankAccount, BankLine, BankMovement, LineBooking
 from govern.finance.banking.queries.collecting import collector
 from govern.finance.banking.rules import BookingKind
-from govern.finance.banking.rules.matching import Known, OpenInvoice, Proposal, Received, Sender, propose
-from govern.finance.dues.models import Payment
-from govern.finance.dues.queries.invoices import totals_on
+from govern.finance.banking.rules.matching import Known, OpenInvoice, Proposal, Received, Sender, propose, recognise
+from govern.finance.dues.models import Movement, OpenItem, Payment
+from govern.finance.dues.queries.accounts import open_on
+from govern.finance.dues.queries.invoices import SAME_MONEY_DAYS, has_open, select_payments_near
+from govern.finance.dues.rules.account import MovementKind
 from govern.finance.invoices.models import Invoice
 from govern.kernel.errors import NotFoundError
 from govern.people.members.queries.register import list_names, member_card
@@ -49,8 +53,34 @@ def is_set_aside() -> ColumnElement[bool]:
 
 
 def is_tied(payment_id: Any) -> ColumnElement[bool]:
-    """Condition: a line is booked as the payment of this column."""
-    return exists().where(LineBooking.payment_id == payment_id, LineBooking.undone_at.is_(None))
+    """Condition: a line of money in is booked as the payment of this column."""
+    came_in = LineBooking.kind != BookingKind.RETURN
+    return exists().where(LineBooking.payment_id == payment_id, LineBooking.undone_at.is_(None), came_in)
+
+
+def list_recorded(first: date, last: date) -> Sequence[Payment]:
+    """Return the payments around these days that were recorded by hand, and that no line is booked as."""
+    return db.session.scalars(select_payments_near(first, last).where(~is_tied(Payment.id))).all()
+
+
+def find_recorded(row: LineRow, member_id: int, minor: int) -> Payment | None:
+    """Return the payment recorded by hand that this part of a line is; the nearest of several."""
+    day = row.movement.booked_on
+    same = [one for one in list_recorded(day, day) if (one.member_id, one.amount_minor) == (member_id, minor)]
+    return min(same, key=lambda one: abs(one.received_on - day), default=None)
+
+
+def list_refunds(row: LineRow) -> Sequence[Movement]:
+    """Return the refunds recorded by hand that a line of money out can be."""
+    day = row.movement.booked_on
+    tied = exists().where(LineBooking.entry_id == Movement.entry_id, LineBooking.undone_at.is_(None))
+    statement = select(Movement).where(
+        Movement.kind == MovementKind.REFUND,
+        Movement.amount_minor == -row.line.amount_minor,
+        Movement.on.between(day - SAME_MONEY_DAYS, day + SAME_MONEY_DAYS),
+        ~tied,
+    )
+    return [one for one in db.session.scalars(statement.order_by(Movement.id)) if one.can_be_reversed]
 
 
 def _rows() -> Any:
@@ -122,21 +152,12 @@ def received_of(row: LineRow) -> Received:
 
 
 def proposals(rows: Sequence[LineRow]) -> dict[int, Proposal]:
-    """Whose money these lines are, by line."""
-    return proposals_named(rows)[0]
-
-
-def proposals_named(rows: Sequence[LineRow]) -> tuple[dict[int, Proposal], dict[int, Named]]:
-    """Whose money these lines are, by line, and all members by name; four statements, however many lines."""
+    """Return whose money these lines are, by line."""
     if not any(row.line.amount_minor > 0 for row in rows):
-        return {}, {}
-    sums = totals_on(today_here())
-    open_ones = db.session.execute(
-        select(Invoice.number, Invoice.member_id, sums.c.open_minor, sums.c.due_on).join(
-            sums, sums.c.invoice_id == Invoice.id
-        )
-    )
-    invoices = [OpenInvoice(number, member_id, int(minor), due) for number, member_id, minor, due in open_ones]
+        return {}
+    days = [row.movement.booked_on for row in rows]
+    recorded = list_recorded(min(days), max(days))
+    invoices = _list_invoices({one.member_id for one in recorded})
     members = list_names()
     known = select(AccountMemory.account, AccountMemory.member_id).union(collector().accounts())
     memory = db.session.execute(known)
@@ -147,12 +168,46 @@ def proposals_named(rows: Sequence[LineRow]) -> tuple[dict[int, Proposal], dict[
         [Sender(account, member_id) for account, member_id in memory],
     )
     lines = [(received_of(row), row.movement.booked_on) for row in rows]
+    found |= _recognise(lines, found, recorded)
     found |= collector().propose(lines, found)
-    return found, {member_id: Named(code, name) for member_id, code, name in members}
+    return found
+
+
+def list_named() -> dict[int, Named]:
+    return {member_id: Named(code, name) for member_id, code, name in list_names()}
+
+
+def _list_invoices(paid_by_hand: Collection[int]) -> list[OpenInvoice]:
+    """Return the open invoices with what is asked of each, and the paid ones of these members."""
+    today, asked = today_here(), func.sum(OpenItem.asked_minor)
+    minor = case((asked > 0, asked), else_=func.sum(OpenItem.open_minor))
+    unpaid = select(Invoice.number, OpenItem.member_id, minor, func.min(OpenItem.due_on)).join(OpenItem.invoice)
+    rows = db.session.execute(unpaid.where(open_on(today)).group_by(Invoice.number, OpenItem.member_id))
+    found = [OpenInvoice(number, member_id, int(minor), due_on) for number, member_id, minor, due_on in rows]
+    paid = select(Invoice.number, Invoice.member_id).where(Invoice.member_id.in_(paid_by_hand), ~has_open(today))
+    return found + [OpenInvoice(number, member_id, 0, today) for number, member_id in db.session.execute(paid)]
+
+
+def _recognise(
+    lines: Sequence[tuple[Received, date]], found: dict[int, Proposal], recorded: Sequence[Payment]
+) -> dict[int, Proposal]:
+    """Return the lines that are payments recorded by hand; each payment is proposed for one line that names it."""
+    by_amount: dict[int, list[tuple[int, date]]] = defaultdict(list)
+    for one in recorded:
+        by_amount[one.amount_minor].append((one.member_id, one.received_on))
+    known = {}
+    for line, day in lines:
+        waiting = by_amount[line.amount_minor]
+        near = [one for one in waiting if abs(one[1] - day) <= SAME_MONEY_DAYS]
+        if proposal := recognise(found.get(line.line_id), line, near):
+            known[line.line_id] = proposal
+            if proposal.likely:
+                waiting.remove(next(one for one in near if one[0] == proposal.parts[0][0]))
+    return known
 
 
 def returnable(row: LineRow) -> Sequence[Row[Any]]:
-    """Payments that money taken back by the bank can be: of this amount, not taken back yet; likely ones first.
+    """Payments that money taken back by the bank can be: of this amount, not booked as returned; likely ones first.
 
     The payment of a collection that the line names is there although the bank took its charges in the same sum.
     Rows of Payment, member code and name; the same account or the same end-to-end reference comes first.
@@ -160,7 +215,7 @@ def returnable(row: LineRow) -> Sequence[Row[Any]]:
     of_line = (
         select(LineBooking.payment_id, BankLine.counter_account, BankLine.end_to_end_id)
         .join(BankLine, BankLine.id == LineBooking.line_id)
-        .where(LineBooking.undone_at.is_(None), LineBooking.payment_id.is_not(None))
+        .where(LineBooking.undone_at.is_(None), LineBooking.payment_id.is_not(None), LineBooking.amount_minor > 0)
         .subquery("of_line")
     )
     account, sender = row.line.counter_account, row.line.end_to_end_id
@@ -171,13 +226,18 @@ def returnable(row: LineRow) -> Sequence[Row[Any]]:
         mine = Payment.id.in_(named)
         same |= mine
         fits |= mine & (Payment.amount_minor <= -row.line.amount_minor)
+    returned = collector().returned().subquery()
+    payment_id, charges = returned.c
+    fits |= Payment.id.in_(select(payment_id).where(charges + Payment.amount_minor == -row.line.amount_minor))
+    answered = select(LineBooking.payment_id).where(LineBooking.kind == BookingKind.RETURN)
+    by_hand = (of_line.c.payment_id.is_not(None) | Payment.id.in_(select(payment_id))) & Payment.id.not_in(answered)
     statement = (
         select(Payment, member_card.c.code, member_card.c.name, func.coalesce(same, False).label("same"))
         .join(member_card, member_card.c.id == Payment.member_id)
         .outerjoin(of_line, of_line.c.payment_id == Payment.id)
         .where(
             fits,
-            Payment.reversed_on.is_(None),
+            Payment.reversed_on.is_(None) | by_hand,
             Payment.received_on <= row.movement.booked_on,
         )
         .order_by(func.coalesce(same, False).desc(), Payment.received_on.desc(), Payment.id.desc())

@@ -23,11 +23,12 @@ from govern.finance.banking.queries.lines import (
     LineRow,
     Named,
     list_bookings,
+    list_named,
     list_open,
+    list_refunds,
     load_row,
     next_open,
     proposals,
-    proposals_named,
     returnable,
 )
 from govern.finance.banking.routes import bp
@@ -42,7 +43,7 @@ from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.web.access import actor, allow
-from govern.web.amounts import minor_typed
+from govern.web.amounts import read_amount
 from govern.web.forms import PlainForm, accepted, flash_message, submitted, text_value
 from govern.web.pages import page
 
@@ -54,7 +55,7 @@ def queue() -> Response:
     after = request.args.get("after", 0, type=int)
     rows = list_open(after=max(after, 0))
     shown = rows[:PER_PAGE]
-    found, names = proposals_named(shown)
+    found, names = proposals(shown), list_named()
     sure = any(proposal.certain for proposal in found.values())
     likely = sum(1 for proposal in found.values() if proposal.likely)
     older = url_for("banking.queue", after=shown[-1].line.id) if len(rows) > PER_PAGE else None
@@ -116,8 +117,7 @@ def line(line: LineRow) -> Response:
 
 
 def _line_page(row: LineRow, form: LineForm | AsideForm | ReturnForm | PlainForm | None = None) -> Response:
-    found, names = proposals_named([row])
-    proposal = found.get(row.line.id)
+    proposal, names = proposals([row]).get(row.line.id), list_named()
     mine = form if isinstance(form, LineForm) else _filled(row, proposal, names)
     return page(
         "banking/line.html",
@@ -129,6 +129,7 @@ def _line_page(row: LineRow, form: LineForm | AsideForm | ReturnForm | PlainForm
         names=names,
         bookings=list_bookings(row.line),
         returns=returnable(row) if row.line.amount_minor < 0 else [],
+        refunds=list_refunds(row),
     )
 
 
@@ -136,6 +137,8 @@ def _filled(row: LineRow, proposal: Proposal | None, names: dict[int, Named]) ->
     form = LineForm(formdata=None)
     if proposal is not None and proposal.debits:
         return form
+    if refunds := list_refunds(row):
+        form.member.data = names[refunds[0].member_id].code
     if proposal is not None and len(proposal.parts) == 1:
         form.member.data = names[proposal.parts[0][0]].code
     elif proposal is not None:
@@ -147,10 +150,13 @@ def _filled(row: LineRow, proposal: Proposal | None, names: dict[int, Named]) ->
 @bp.post("/lines/<int:line_id>/book")
 @allow(rules.may_manage_bank, line=load_row)
 def book(line: LineRow) -> Response:
-    """Book it as money of the members named."""
-    form = LineForm()
-    if form.validate_on_submit() and accepted(form, lambda: _book(line, form)):
-        flash_message(_("The payment is booked. It pays the oldest dues first."))
+    """Book it as money of the members named, or as a refund to one."""
+    form, came_in = LineForm(), line.line.amount_minor > 0
+    if submitted(
+        form,
+        lambda: _book(line, form),
+        _("The payment is booked. It pays the oldest dues first.") if came_in else _("The refund is recorded."),
+    ):
         return _onward(load_row(line.line.id))
     return _line_page(load_row(line.line.id), form)
 
@@ -162,12 +168,17 @@ def _book(line: LineRow, form: LineForm) -> None:
             raise InputError(_("Type the name or the code of the member, or the number of its invoice."))
         book_proposal(actor(), line.line, proposal)
         return
+    if line.line.amount_minor < 0:
+        booking.book_refund(actor(), line.line, get_payer(text_value(form.member)))
+        return
     currency = get_cluster().currency
-    kept = minor_typed(text_value(form.kept), currency) if text_value(form.kept) else 0
+    kept, withheld = (read_amount(text_value(field), currency) or 0 for field in (form.kept, form.withheld))
     parts = form.read_parts(currency) or [(text_value(form.member), line.line.amount_minor + kept)]
     payers = [(get_payer(text).id, minor) for text, minor in parts]
     reason = in_cluster_language(messages.gettext("Chosen by hand"))
-    book_payment(actor(), line.line, payers, reason=reason, kept_minor=kept)
+    book_payment(
+        actor(), line.line, payers, reason=reason, kept_minor=kept, withheld_minor=withheld, another=form.another.data
+    )
 
 
 @bp.post("/lines/<int:line_id>/aside")

@@ -8,10 +8,13 @@ from govern.kernel.messages import gettext as _
 
 
 class BookingKind(StrEnum):
-    """What a line was booked as."""
+    """What a line was booked as. known: it is a payment or a refund that was recorded before the bank brought it."""
 
     PAYMENT = "payment"
+    KNOWN = "known"
     RETURN = "return"
+    REFUND = "refund"
+    WITHHELD = "withheld"
     CHARGE = "charge"
     OTHER = "other"
     NOT_OURS = "not_ours"

@@ -33,7 +33,7 @@ _CODE = re.compile(r"[A-Z]{1,4}-?\d{1,5}")
 
 @dataclass(frozen=True, slots=True)
 class OpenInvoice:
-    """What is still open of an invoice, in minor units."""
+    """What is still asked of an invoice, in minor units; 0 for one that a line may name although it is paid."""
 
     number: str
     member_id: int
@@ -73,7 +73,8 @@ class Received:
 class Proposal:
     """``parts``: (member id, minor units), together the line; ``invoices`` named; ``reasons`` in plain words.
 
-    ``debits``: the direct debits of ours that the line is the money of, if it is that.
+    ``debits``: the direct debits of ours that the line is the money of, if it is that. ``known``: it is a
+    payment that was recorded by hand.
     """
 
     line_id: int
@@ -82,6 +83,7 @@ class Proposal:
     score: int
     reasons: tuple[str, ...]
     debits: tuple[int, ...] = ()
+    known: bool = False
 
     @property
     def certain(self) -> bool:
@@ -96,7 +98,7 @@ class Proposal:
     @property
     def key(self) -> str:
         """Whose money it says this is, to be told from another proposal for the line."""
-        return ",".join(f"{member_id}={minor}" for member_id, minor in self.parts)
+        return ",".join(f"{member_id}={minor}" for member_id, minor in self.parts) + (",known" if self.known else "")
 
 
 @dataclass(slots=True)
@@ -126,12 +128,28 @@ def propose(
     return found
 
 
+def recognise(proposal: Proposal | None, line: Received, recorded: Sequence[tuple[int, date]]) -> Proposal | None:
+    """Return that the line is one of the payments ``recorded`` by hand, (member, day) of its amount, if it can be.
+
+    It is the one of the member that the line names; a line that names nobody is proposed for a look.
+    """
+    named = proposal.parts[0][0] if proposal and len(proposal.parts) == 1 and proposal.score > BY_AMOUNT else None
+    fitting = [one for one in recorded if one[0] == named or proposal is None or proposal.score <= BY_AMOUNT]
+    if not fitting:
+        return None
+    member_id, day = fitting[0]
+    reasons = (_("this is the payment recorded on %(day)s", day=day), *(proposal.reasons if proposal and named else ()))
+    score = min(100, proposal.score + EQUAL_AMOUNT) if proposal and named else BY_AMOUNT
+    return Proposal(line.line_id, ((member_id, line.amount_minor),), (), score, reasons, known=True)
+
+
 def _index(invoices: Sequence[OpenInvoice], members: Sequence[Known], senders: Sequence[Sender]) -> _Index:
     index = _Index()
     for invoice in sorted(invoices, key=lambda one: (one.due_on, one.number)):
         index.by_number[invoice.number] = invoice
-        index.by_member[invoice.member_id].append(invoice)
-        index.by_amount[invoice.open_minor].append(invoice)
+        if invoice.open_minor:
+            index.by_member[invoice.member_id].append(invoice)
+            index.by_amount[invoice.open_minor].append(invoice)
     for member in members:
         index.by_code[member.code.upper()] = member.member_id
         index.names.add(member.member_id, member.name)

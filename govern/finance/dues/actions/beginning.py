@@ -6,7 +6,7 @@ from datetime import date
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import live_on
 from govern.kernel.actor import Actor
@@ -32,7 +32,8 @@ def begin_members(actor: Actor, members: Mapping[int, date]) -> None:
         newest = next(iter(list_changes(member.id)), None)
         day = max(members[member.id], asked_on, newest.valid_from if newest else asked_on)
         leaves = newest is not None and newest.status != MemberStatus.ADMITTED
-        if not leaves and standing_of(member.id, day).owed_minor <= 0:
+        found = standing_of(member.id, day)
+        if not leaves and found.owed_minor == found.deferred_minor:
             move_member(
                 actor, member, MemberStatus.ACTIVE, on=day, reason=in_cluster_language(_("The first dues are paid"))
             )

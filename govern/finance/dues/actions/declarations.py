@@ -7,14 +7,15 @@ from sqlalchemy import select
 
 from govern import tariffs as engine
 from govern.extensions import db
-from govern.finance.dues.actions.payments import book_alone
+from govern.finance.dues.actions.accounts import book_alone, reckon_anew
+from govern.finance.dues.actions.movements import check_write_off, start_deferral, write_off
 from govern.finance.dues.actions.requests import answer_asked, reschedule
 from govern.finance.dues.actions.tariffs import renew_unbilled
 from govern.finance.dues.models import Assessment, DuesRequest, InvoicePlan, Relief, UnitDeclaration
-from govern.finance.dues.queries.early import terms_of
+from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.early import has_waiting_plan
 from govern.finance.dues.queries.figures import Missing
 from govern.finance.dues.queries.payers import engine_of, found_day
-from govern.finance.dues.queries.standing import standing_of
 from govern.finance.dues.queries.tariffs import find_tariff
 from govern.finance.dues.rules.declarations import (
     AT_ASSESSMENT,
@@ -192,6 +193,8 @@ def propose_relief(  # noqa: PLR0913 - the fields of a relief
     check_relief(kind, percent, amount_minor, valid_from, valid_to)
     if not reason.strip():
         raise RuleBrokenError(_("Say why; the reason is shown with the dues."))
+    if kind is ReliefKind.WRITE_OFF:
+        check_write_off(member, amount_minor)
     made = Relief(
         member_id=member.id,
         kind=kind,
@@ -220,7 +223,7 @@ def propose_plan(actor: Actor, invoice: Invoice, parts: Parts, *, document: str)
     """
     book_alone()
     check_plan(invoice, parts, document)
-    if terms_of(invoice)[1]:
+    if has_waiting_plan(invoice):
         raise RuleBrokenError(_("Another plan for this invoice waits for approval. Refuse it first."))
     made = propose_relief(
         actor,
@@ -274,8 +277,13 @@ def approve_relief(actor: Actor, made: Relief) -> Relief:
         agree_plan(actor, get_invoice(plan.invoice_id), plan.instalments, on=today_here(), document=document)
     elif made.kind is ReliefKind.PLAN:
         reschedule(actor, made, on=today_here())
+    elif made.kind is ReliefKind.WAIVER:
+        start_deferral(actor, made)
+    elif made.kind is ReliefKind.WRITE_OFF:
+        write_off(actor, made)
     elif made.kind in AT_ASSESSMENT:
         _compute_again(actor, made.member_id, made.valid_from.year, made.valid_to.year)
+    reckon_anew([made.member_id])
     answer_asked(made, granted=True)
     return made
 

@@ -6,20 +6,33 @@ from dataclasses import replace
 from datetime import date
 
 from govern import tariffs as engine
+from govern.finance.dues.actions.accounts import book_alone, settle
 from govern.finance.dues.actions.beginning import begin_free, begin_members
-from govern.finance.dues.actions.payments import book_alone, review_discounts, settle
+from govern.finance.dues.actions.payments import review_discounts
 from govern.finance.dues.actions.tariffs import assess, reassess
 from govern.finance.dues.models import Assessment, Tariff
+from govern.finance.dues.queries.invoices import sum_written_off
 from govern.finance.dues.queries.payers import engine_of, find_payer, sharing_with
 from govern.finance.dues.queries.tariffs import find_assessment, list_assessments, tariff_of_year
 from govern.finance.dues.rules.running import lines_of_steps
 from govern.finance.dues.rules.standing import due_day
-from govern.finance.invoices.actions import issue_credit_note, issue_invoice
+from govern.finance.invoices.actions import issue_invoice, issue_note
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries import find_live_invoice, get_invoice, list_billed
+from govern.finance.invoices.queries import find_live_invoice, get_invoice, list_billed, remainder_of
 from govern.finance.invoices.queries.billing import sender_on
-from govern.finance.invoices.rules import CHARGE, DUES, JOINING, InvoiceDraft, Line, Parts, check_payable, lines_of
+from govern.finance.invoices.rules import (
+    CHARGE,
+    DUES,
+    JOINING,
+    InvoiceDraft,
+    Line,
+    Parts,
+    check_payable,
+    lines_of,
+    tax_on,
+)
 from govern.kernel.actor import Actor
+from govern.kernel.currency import Money
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
@@ -53,26 +66,28 @@ def issue_invoices(
 
 def _issue_dues(actor: Actor, made: engine.Tariff, assessment: Assessment, issued_on: date, parts: Parts) -> Invoice:
     """The invoice, with what the tariff offers for paying early."""
-    year = assessment.year
+    year, lines = assessment.year, lines_of(assessment.computation)
     draft = InvoiceDraft(
-        member_id=assessment.member_id,
-        kind=DUES,
-        fiscal_year=year,
-        text=f"Dues {year}",
-        currency=made.currency,
-        amount_minor=assessment.amount_minor,
-        lines=lines_of(assessment.computation),
-        offers=engine.offers_of(made, assessment.amount_minor, year, issued_on),
+        assessment.member_id, DUES, year, f"Dues {year}", made.currency, assessment.amount_minor, lines
     )
+    draft = _with_tax(draft, issued_on)
+    draft = replace(draft, offers=engine.offers_of(made, draft.amount_minor, year, issued_on))
     invoice = _issue(actor, draft, parts, issued_on)
     if draft.offers:
         review_discounts(actor, invoice.member_id, on=issued_on)
     return invoice
 
 
+def _with_tax(draft: InvoiceDraft, issued_on: date) -> InvoiceDraft:
+    rate = sender_on(issued_on).tax_rate
+    tax = tax_on(draft.amount_minor, rate)
+    return replace(draft, amount_minor=draft.amount_minor + tax, tax_minor=tax, tax_rate=rate)
+
+
 def _parts_of(tariff: Tariff, made: engine.Tariff, assessment: Assessment, issued_on: date) -> Parts:
     """The tariff's instalments; parts whose day comes too soon after the issue fall due together, 30 days after it."""
-    amount, year, found = assessment.amount_minor, assessment.year, Counter[date]()
+    amount = assessment.amount_minor + tax_on(assessment.amount_minor, sender_on(issued_on).tax_rate)
+    year, found = assessment.year, Counter[date]()
     for day, minor in engine.instalments_of(made, amount, year):
         found[due_day(day.year, day.month, day.day, issued_on)] += minor
     whole = due_day(year, tariff.due_month, tariff.due_day, issued_on)
@@ -82,22 +97,31 @@ def _parts_of(tariff: Tariff, made: engine.Tariff, assessment: Assessment, issue
 def _issue(actor: Actor, draft: InvoiceDraft, parts: Parts, issued_on: date) -> Invoice:
     """The invoice; credit of the member goes against it at once."""
     invoice = issue_invoice(actor, draft, parts, issued_on=issued_on)
-    settle(actor, draft.member_id, on=issued_on, currency=draft.currency)
+    settle(actor, [draft.member_id], on=issued_on)
     return invoice
 
 
-def cancel_invoice(actor: Actor, invoice: Invoice, *, reason: str, on: date, key: str = "") -> Invoice:
-    """Answer ``invoice`` with a credit note, which is returned; what was paid of it stays as credit.
+def cancel_invoice(  # noqa: PLR0913 - the fields of a credit note
+    actor: Actor, invoice: Invoice, *, reason: str, on: date, amount_minor: int | None = None, key: str = ""
+) -> Invoice:
+    """Answer ``invoice``, or ``amount_minor`` of it, with a credit note; what was paid too much then is credit.
 
-    ``key``: of the form that asks for it; sent again, it returns the credit note it made first.
+    A credit note over a part is answered with a debit note. ``key``: of the form that asks for it; sent again, it
+    returns the note it made first.
     """
     book_alone()
     if (made := find_made(key)) is not None:
         return get_invoice(made)
-    note = issue_credit_note(actor, invoice, reason=reason, on=on)
+    remainder, written_off = remainder_of(invoice).amount_minor, sum_written_off(invoice)
+    if written_off and (amount_minor or remainder) > remainder - written_off:
+        amount = Money(written_off, invoice.currency)
+        raise RuleBrokenError(_("%(amount)s of this invoice is written off. Take that back first.", amount=amount))
+    note = issue_note(actor, invoice, reason=reason, on=on, amount_minor=amount_minor)
     note_made(key, note.id)
-    settle(actor, invoice.member_id, on=on, currency=invoice.currency)
+    settle(actor, [invoice.member_id], on=on)
     review_discounts(actor, invoice.member_id, on=on)
+    if note.corrects_id is not None:
+        begin_members(actor, {invoice.member_id: on})
     return note
 
 
@@ -157,7 +181,8 @@ def charge_joiner(actor: Actor, member: Member, *, issued_on: date, key: str = "
             amount_minor=asked,
             lines=lines_of_steps(steps),
         )
-        invoices.append(_issue(actor, draft, [(due_day(year, 1, 1, issued_on), asked)], issued_on))
+        draft = _with_tax(draft, issued_on)
+        invoices.append(_issue(actor, draft, [(due_day(year, 1, 1, issued_on), draft.amount_minor)], issued_on))
     if not invoices and (billed or asked_before):
         raise RuleBrokenError(_("%(name)s was charged for %(year)s already.", name=member.name, year=year))
     if invoices:

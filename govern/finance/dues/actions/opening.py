@@ -5,7 +5,7 @@ from datetime import date
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.dues.actions.payments import book_alone, settle
+from govern.finance.dues.actions.accounts import book_alone, settle
 from govern.finance.dues.rules.opening import OpeningPlan, OpenItem
 from govern.finance.invoices.actions import take_over
 from govern.finance.invoices.models import Invoice
@@ -45,8 +45,7 @@ def import_opening_balances(actor: Actor, plan: OpeningPlan, *, on: date, conten
     seed_chart(actor)
     currency = get_cluster().currency
     made = [take_over(actor, _draft(item, currency, mark), due_on=item.due_on, booked_on=on) for item in plan.items]
-    for member_id in sorted({item.member_id for item in plan.items}):
-        settle(actor, member_id, on=on, currency=currency)
+    settle(actor, {item.member_id for item in plan.items}, on=on)
     after = {"items": len(made), "total_minor": plan.total_minor, "sha256": mark, "on": on}
     record(actor, "opening.imported", "invoice", made[0].id, after=after)
     return made

@@ -5,15 +5,14 @@ from datetime import date
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues.actions.payments import book_alone
+from govern.finance.dues.actions.accounts import book_alone
 from govern.finance.dues.models import DuesRequest, Relief
-from govern.finance.dues.queries.invoices import list_instalments, totals_on
+from govern.finance.dues.queries.accounts import list_open_items, standing_of
+from govern.finance.dues.queries.invoices import list_instalments
 from govern.finance.dues.queries.requests import find_waiting, state_of_request
-from govern.finance.dues.queries.standing import standing_of
 from govern.finance.dues.rules.declarations import ReliefKind, check_relief
 from govern.finance.dues.rules.requests import ASKED_FOR, WAITING, check_plan, months_from, spread
 from govern.finance.invoices.actions import agree_plan
-from govern.finance.invoices.models import Invoice
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import RuleBrokenError
@@ -45,7 +44,7 @@ def ask_relief(  # noqa: PLR0913 - the fields of a request
     percent: int = 0,
     today: date,
 ) -> DuesRequest:
-    """Ask to pay what is late in ``parts``, or not to be asked for ``percent`` of what is owed until ``valid_to``.
+    """Ask to pay what is late in ``parts``, or to have ``percent`` of what is owed deferred until ``valid_to``.
 
     RuleBrokenError when nothing is late, a request waits already, or what is asked cannot be.
     """
@@ -136,20 +135,12 @@ def tell(request: DuesRequest, text: str, *, granted: bool = False) -> None:
 
 def reschedule(actor: Actor, relief: Relief, *, on: date) -> None:
     """What is late falls due in the monthly parts of an approved plan, from ``on`` at the earliest."""
-    sums = totals_on(on)
-    late = (
-        select(Invoice, sums.c.overdue_minor)
-        .join(sums, sums.c.invoice_id == Invoice.id)
-        .where(Invoice.member_id == relief.member_id, sums.c.overdue_minor > 0)
-        .order_by(Invoice.id)
-    )
-    rows = db.session.execute(late).all()
-    if not rows:
+    late = [item for item in list_open_items(on, relief.member_id) if item.due_on < on]
+    if not late:
         raise RuleBrokenError(_("Nothing is late any more, so there is nothing to pay in parts. Refuse the plan."))
     days = months_from(max(relief.valid_from, on), relief.parts)
     document = f"plan {relief.id}, approved by {relief.approved_by}"
-    for invoice, _late in rows:
-        now = [(one.due_on, int(one.settled_minor), int(one.open_minor)) for one in list_instalments(invoice, on)]
+    relief.amount_minor, relief.valid_to = sum(item.open_minor for item in late), days[-1]
+    for invoice in dict.fromkeys(item.invoice for item in late):
+        now = [(one.due_on, one.settled_minor, one.open_minor) for one in list_instalments(invoice, on)]
         agree_plan(actor, invoice, spread(now, days, on), on=on, document=document)
-    relief.amount_minor, relief.valid_to = sum(int(row.overdue_minor) for row in rows), days[-1]
-    db.session.flush()

@@ -6,8 +6,8 @@ from fractions import Fraction
 
 from govern import tariffs as engine
 from govern.extensions import db
+from govern.finance.dues.actions.accounts import book_alone
 from govern.finance.dues.actions.documents import adopt_document
-from govern.finance.dues.actions.payments import book_alone
 from govern.finance.dues.models import Assessment, AssessmentVotes, Tariff
 from govern.finance.dues.queries.payers import engine_of, find_payer, list_assessable, reliefs_of_year, sharing_with
 from govern.finance.dues.queries.tariffs import find_assessment, list_assessments, tariff_of_year, weights

@@ -7,6 +7,7 @@ from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
 from wtforms import (
+    BooleanField,
     DateField,
     Field,
     HiddenField,
@@ -40,6 +41,39 @@ class PaymentForm(OnceForm):
     amount = StringField(_l("Amount"), [InputRequired(_l("Type the amount."))])
     received_on = DateField(_l("Received on"), [InputRequired(_l("Choose the day it came in.")), until_today])
     reference = StringField(_l("Reference"), [Length(max=LONG)])
+    another = BooleanField(_l("This is another payment"))
+
+
+class UndoForm(OnceForm):
+    """From which day something is taken back, and why."""
+
+    on = DateField(_l("Day"), [InputRequired(_l("Choose the day.")), until_today])
+    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)])
+
+
+class ReversalForm(UndoForm):
+    """A payment that is taken back."""
+
+    returned = BooleanField(_l("The bank sent the money back"))
+
+
+class CreditNoteForm(UndoForm):
+    """A credit note; without an amount over the whole invoice."""
+
+    amount = StringField(_l("Amount"), [Length(max=LONG)])
+
+
+class MovementForm(UndoForm):
+    """A refund, or tax that was withheld."""
+
+    amount = StringField(_l("Amount"), [InputRequired(_l("Type the amount.")), Length(max=LONG)])
+
+
+class WriteOffForm(FlaskForm):
+    """How much of a debt is given up, and why."""
+
+    amount = StringField(_l("Amount"), [InputRequired(_l("Type the amount.")), Length(max=LONG)])
+    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)])
 
 
 class PlanForm(FlaskForm):

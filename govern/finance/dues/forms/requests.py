@@ -9,6 +9,7 @@ from wtforms import RadioField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length
 
+from govern.finance.dues.rules.standing import Standing
 from govern.services.cluster.forms import DayToCome
 from govern.web import formats
 
@@ -40,21 +41,22 @@ class PlanRequestForm(FlaskForm):
 
 
 class ReliefRequestForm(FlaskForm):
-    """Not to be asked for a share of what is owed, for a time."""
+    """To pay a share of what is owed later."""
 
-    percent = RadioField(_l("How much"), coerce=int, default=50, validators=[InputRequired(_l("Choose."))])
+    percent = RadioField(_l("How much"), coerce=int, validators=[InputRequired(_l("Choose."))])
     valid_to = DayToCome(_l("Until"), [InputRequired(_l("Choose the last day; a relief ends by itself."))])
     reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why; those who decide read it.")), Length(max=LONG)])
 
-    def show(self, owed_minor: int, currency: str, today: date) -> "ReliefRequestForm":
-        """Name the amounts, and end in half a year."""
-        shown = formats.current()
+    def show(self, standing: Standing, currency: str, today: date) -> "ReliefRequestForm":
+        """Offer the shares that bring a suspended vote back, with their amounts, and end in half a year."""
+        shown, owed_minor = formats.current(), standing.owed_minor - standing.deferred_minor
         self.percent.choices = [
             SelectChoice(
                 share,
                 _("%(share)s %%, %(amount)s", share=share, amount=shown.money(owed_minor * share // 100, currency)),
             )
-            for share in (25, 50, 100)
+            for share in (25, 50, 75, 100)
+            if owed_minor * share // 100 >= standing.suspending_minor
         ]
         self.valid_to.data = self.valid_to.data or today + RELIEF_LASTS
         return self

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import Row, Select, and_, case, exists, extract, func, or_, select
+from sqlalchemy import Row, and_, case, exists, extract, func, or_, select
 from sqlalchemy.orm import aliased
 
 from govern import tariffs as engine
@@ -99,13 +99,6 @@ def find_invoice_before(relief: Relief) -> Invoice | None:
     years = range(relief.valid_from.year, relief.valid_to.year + 1)
     found = (find_live_invoice(relief.member_id, year) for year in years)
     return next((invoice for invoice in found if invoice is not None), None)
-
-
-def waiting_plan() -> Select[InvoicePlan]:
-    """Other instalments of an invoice (of the statement around it) that wait for a second person."""
-    waits = (Relief.approved_at.is_(None), Relief.refused_at.is_(None))
-    statement = select(InvoicePlan).join(Relief, Relief.id == InvoicePlan.relief_id)
-    return statement.where(InvoicePlan.invoice_id == Invoice.id, *waits)
 
 
 def _late() -> Any:

@@ -1,19 +1,19 @@
 """Discounts for paying early: offered, earned, credited."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, func, select
+from sqlalchemy import ColumnElement, Select, func, or_, select
 
 from govern.extensions import db
-from govern.finance.dues.models import EarlyDiscount, Payment
-from govern.finance.dues.queries.declarations import waiting_plan
-from govern.finance.dues.queries.standing import paid_by
+from govern.finance.dues.models import EarlyDiscount, InvoicePlan, Payment, Relief
+from govern.finance.dues.queries.accounts import load_facts
+from govern.finance.dues.rules.account import NEVER, claims_on
 from govern.finance.dues.rules.early import Claim, Offer, earned
-from govern.finance.invoices.models import EarlyOffer, Invoice, InvoiceSending
+from govern.finance.invoices.models import EarlyOffer, Invoice
 from govern.finance.invoices.queries import list_offers
 
 
@@ -27,18 +27,10 @@ class Earned:
     day: date
 
 
-def terms_of(invoice: Invoice) -> tuple[list[tuple[date, int]], bool, InvoiceSending | None]:
-    """The invoice's offers, whether other instalments wait for a second person, its last sending."""
-    last = select(func.max(InvoiceSending.id)).where(InvoiceSending.invoice_id == invoice.id).scalar_subquery()
-    rows = db.session.execute(
-        select(EarlyOffer.until_on, EarlyOffer.minor, waiting_plan().exists().label("proposed"), InvoiceSending)
-        .select_from(Invoice)
-        .outerjoin(InvoiceSending, InvoiceSending.id == last)
-        .outerjoin(EarlyOffer, EarlyOffer.invoice_id == Invoice.id)
-        .where(Invoice.id == invoice.id)
-        .order_by(EarlyOffer.until_on)
-    ).all()
-    return [(row.until_on, row.minor) for row in rows if row.minor], bool(rows[0].proposed), rows[0].InvoiceSending
+def has_waiting_plan(invoice: Invoice) -> bool:
+    """Whether other instalments of the invoice wait for a second person."""
+    waits = (Relief.approved_at.is_(None), Relief.refused_at.is_(None), InvoicePlan.invoice_id == invoice.id)
+    return db.session.scalar(select(Relief.id).join(InvoicePlan).where(*waits).limit(1)) is not None
 
 
 def find_offer(invoice_id: int, on: date) -> tuple[date, int] | None:
@@ -52,8 +44,8 @@ def discounts_to_change(member_id: int | None) -> tuple[list[Payment], list[Earn
     offers = db.session.execute(statement.where(*_of(Invoice, member_id))).all()
     if not offers:
         return [], []
-    wanted = _earned(member_id, [row.EarlyOffer for row in offers])
     credited = _credited(member_id)
+    wanted = _earned({row.member_id for row in offers}, [row.EarlyOffer for row in offers], credited)
     gone = [payment for payment, offer_id in credited if offer_id not in wanted]
     there = {offer_id for _payment, offer_id in credited}
     new = [
@@ -74,21 +66,20 @@ def _credited(member_id: int | None) -> Sequence[Any]:
     return db.session.execute(statement.where(Payment.reversed_on.is_(None), *_of(Payment, member_id))).all()
 
 
-def _earned(member_id: int | None, offers: Sequence[EarlyOffer]) -> dict[int, date]:
+def _earned(members: set[int], offers: Sequence[EarlyOffer], credited: Sequence[Any]) -> dict[int, date]:
     offered: dict[int, list[Offer]] = defaultdict(list)
     for one in offers:
         offered[one.invoice_id].append(Offer(one.id, one.until_on, one.minor))
-    cancelled = select(Invoice.cancels_id).where(Invoice.cancels_id.is_not(None))
-    live = (Invoice.cancels_id.is_(None), Invoice.id.not_in(cancelled), *_of(Invoice, member_id))
-    claims: dict[int, list[Claim]] = defaultdict(list)
-    for invoice in db.session.scalars(select(Invoice).where(*live).order_by(Invoice.issued_on, Invoice.id)):
-        claims[invoice.member_id].append(Claim(invoice.issued_on, invoice.amount_minor, offered[invoice.id]))
-    received: dict[int, list[tuple[date, int]]] = defaultdict(list)
-    credits_only = select(EarlyDiscount.payment_id)
-    came_in = (Payment.reversed_on.is_(None), Payment.id.not_in(credits_only), *_of(Payment, member_id))
-    for payment in db.session.scalars(select(Payment).where(*came_in)):
-        received[payment.member_id].append((payment.received_on, payment.amount_minor))
-    return {key: day for member, found in claims.items() for key, day in earned(found, received[member]).items()}
+    found: dict[int, date] = {}
+    for member_id, facts in load_facts(members).items():
+        asked = Counter[tuple[date, int]]()
+        for part, minor in claims_on(facts, NEVER - timedelta(days=1)).items():
+            asked[part.issued_on, part.invoice_id] += minor
+        claims = [Claim(day, minor, offered[key]) for (day, key), minor in sorted(asked.items())]
+        money = Counter((span.first, span.minor) for span in facts.money if span.until == NEVER)
+        money -= Counter((one.received_on, one.amount_minor) for one, _offer in credited if one.member_id == member_id)
+        found |= earned(claims, list(money.elements()))
+    return found
 
 
 def is_discount(payment_id: int) -> bool:
@@ -104,6 +95,6 @@ def discounted_on(on: date, *, by_member: bool = False) -> Select[*tuple[Any, ..
         .join(EarlyOffer, EarlyOffer.invoice_id == Invoice.id)
         .join(EarlyDiscount, EarlyDiscount.offer_id == EarlyOffer.id)
         .join(Payment, Payment.id == EarlyDiscount.payment_id)
-        .where(paid_by(on))
+        .where(Payment.received_on <= on, or_(Payment.reversed_on.is_(None), Payment.reversed_on > on))
         .group_by(*keys)
     )

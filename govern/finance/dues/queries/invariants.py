@@ -5,7 +5,9 @@ from collections import defaultdict
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.dues.models import Assessment, Payment
+from govern.finance.dues.models import Assessment
+from govern.finance.dues.queries.accounts import list_outdated, load_facts
+from govern.finance.dues.queries.statements import list_lines
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.rules import DUES, lines_of
 from govern.finance.ledger.queries.balances import balances_by_member
@@ -40,18 +42,11 @@ def check_assessments() -> Finding:
 
 
 def check_balances() -> Finding:
-    """What the books say a member owes or has in credit is what its invoices and payments say."""
+    """What the books say a member owes or has in credit is what its movements say, and so is what pages show."""
     owed: dict[int, int] = defaultdict(int)
-    for member_id, total in db.session.execute(
-        select(Invoice.member_id, func.sum(Invoice.amount_minor)).group_by(Invoice.member_id)
-    ):
-        owed[member_id] += int(total)
-    for member_id, total in db.session.execute(
-        select(Payment.member_id, func.sum(Payment.amount_minor))
-        .where(Payment.reversed_on.is_(None))
-        .group_by(Payment.member_id)
-    ):
-        owed[member_id] -= int(total)
+    facts = load_facts(None)
+    for line in list_lines(facts):
+        owed[line.member_id] += line.minor
     receivables, prepayments = balances_by_member(RECEIVABLES), balances_by_member(PREPAYMENTS)
     members = sorted({*owed, *receivables, *prepayments})
     faults = [
@@ -59,6 +54,10 @@ def check_balances() -> Finding:
         f"and {-prepayments.get(key, 0)} in credit."
         for key in members
         if (receivables.get(key, 0), prepayments.get(key, 0)) != (max(owed[key], 0), min(owed[key], 0))
+    ]
+    faults += [
+        f"Member {key}: the open items are not what its invoices and payments leave. govern upgrade reckons them anew."
+        for key in sorted(list_outdated(facts))
     ]
     return Finding("dues: balances of members as the books say", len(members), tuple(faults))
 

@@ -1,42 +1,29 @@
-"""Invoices with what is paid and open of each, payments, and whom an overdue invoice concerns."""
+"""Invoices with what is paid and open of each, and payments."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date
-from functools import lru_cache
-from typing import Any
+from datetime import date, timedelta
+from typing import Any, NamedTuple
 
-from sqlalchemy import (
-    ColumnElement,
-    Date,
-    Select,
-    and_,
-    case,
-    cast,
-    exists,
-    extract,
-    false,
-    func,
-    literal,
-    or_,
-    select,
-    tuple_,
-    union_all,
-)
+from sqlalchemy import ColumnElement, Select, and_, case, exists, extract, false, func, or_, select, tuple_
+from sqlalchemy.orm import aliased, lazyload
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.dues.models import Payment, Tariff
-from govern.finance.dues.queries.standing import granted_on, list_standing, paid_by
+from govern.finance.dues.models import EarlyDiscount, Movement, OpenItem, Payment
+from govern.finance.dues.queries.accounts import open_on, suspension_on
 from govern.finance.dues.rules import may_read_ledger, may_read_own_dues
-from govern.finance.dues.rules.standing import InvoiceState, Policy, state_of
+from govern.finance.dues.rules.standing import InvoiceState, state_of
 from govern.finance.invoices.models import Instalment, Invoice, InvoiceSending
 from govern.finance.invoices.queries import agreed_on, live_on
-from govern.finance.invoices.rules import CREDIT_NOTE, OPENING
+from govern.finance.invoices.rules import NOTES, OPENING
 from govern.kernel.actor import Actor
-from govern.people.members.queries.membership import list_heirs
+from govern.people.members.queries.membership import absorbed_by
 from govern.people.members.queries.register import member_card
 from govern.services.cluster.queries import today_here
+
+SAME_MONEY_DAYS = timedelta(days=7)
+"""A payment of the same member and amount so near to another may be the same money."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +39,10 @@ class InvoiceFilter:
 
 @dataclass(frozen=True, slots=True)
 class InvoiceRow:
-    """An invoice as lists show it on a day; ``due_on`` is the oldest unpaid due day, or the last one."""
+    """An invoice as lists show it on a day, with the member that owes it.
+
+    ``due_on`` is the oldest unpaid due day, or the last one. ``items``: its open instalments, the oldest first.
+    """
 
     id: int
     number: str
@@ -67,234 +57,75 @@ class InvoiceRow:
     member_name: str
     category_name: str
     due_on: date
-    paid_minor: int
-    open_minor: int
-    overdue_minor: int
+    credited_minor: int
+    written_off_minor: int
     live: bool
     suspend_after_days: int
-    spared: bool
+    items: Sequence[Any]
     on: date
 
     @property
-    def state(self) -> InvoiceState:
-        """Derived from the facts of the day."""
-        if not self.live:
-            return InvoiceState.CREDIT_NOTE if self.kind == CREDIT_NOTE else InvoiceState.CANCELLED
-        return state_of(self.amount_minor, self.paid_minor, self.overdue_minor)
+    def open_minor(self) -> int:
+        return sum(item.open_minor for item in self.items)
+
+    @property
+    def to_pay_minor(self) -> int:
+        return sum(item.to_pay_minor for item in self.items)
+
+    @property
+    def paid_minor(self) -> int:
+        return self.amount_minor - self.credited_minor - self.written_off_minor - self.open_minor if self.live else 0
 
     @property
     def days_late(self) -> int:
-        """Days since the oldest unpaid due day; 0 when nothing is late."""
-        return (self.on - self.due_on).days if self.overdue_minor else 0
+        """Days since the oldest due day of what is to pay; 0 when nothing is late."""
+        due_on: date = next((item.due_on for item in self.items if item.to_pay_minor), self.on)
+        return max(0, (self.on - due_on).days)
+
+    @property
+    def state(self) -> InvoiceState:
+        if not self.live:
+            return InvoiceState(self.kind) if self.kind in NOTES else InvoiceState.CANCELLED
+        if self.written_off_minor and not self.items:
+            return InvoiceState.WRITTEN_OFF
+        return state_of(self.paid_minor + self.open_minor, self.paid_minor, self.days_late)
 
     @property
     def suspends(self) -> bool:
         """Late enough for the member's vote to be suspended, and no relief that keeps it."""
-        return self.days_late > self.suspend_after_days and not self.spared
+        return self.days_late > self.suspend_after_days and not self.items[0].held
 
     @property
     def cursor(self) -> str:
-        """Where the next page of a list starts."""
-        return f"{self.settled}_{self.due_on.isoformat()}_{self.id}"
-
-    @property
-    def settled(self) -> int:
-        """0 while something is open, 1 afterwards: what is open comes first in lists."""
-        return 0 if self.open_minor else 1
+        """Where the next page of a list starts: what is open comes first."""
+        return f"{0 if self.items else 1}_{self.due_on.isoformat()}_{self.id}"
 
 
-def instalments_on(day: date, *where: ColumnElement[bool]) -> Any:
-    """Subquery: every live instalment on ``day`` with the part of it that the member's payments settle.
-
-    Payments go to the oldest due day first: what an instalment gets is what is left after all before it. ``where``:
-    conditions on the members, whose instalments are reckoned together.
-    """
-    before = func.sum(Instalment.amount_minor).over(
-        partition_by=Invoice.member_id, order_by=(Instalment.due_on, Instalment.id), rows=(None, 0)
-    )
-    paid = (
-        select(Payment.member_id, func.sum(Payment.amount_minor).label("total"))
-        .where(paid_by(day))
-        .group_by(Payment.member_id)
-        .subquery("paid")
-    )
-    left = func.coalesce(paid.c.total, 0) - before + Instalment.amount_minor
-    settled = case((left <= 0, 0), (left >= Instalment.amount_minor, Instalment.amount_minor), else_=left)
-    return (
-        select(
-            Instalment.id,
-            Instalment.invoice_id,
-            Invoice.member_id,
-            Instalment.position,
-            Instalment.due_on,
-            Instalment.amount_minor,
-            settled.label("settled_minor"),
-            (Instalment.amount_minor - settled).label("open_minor"),
-        )
-        .join(Invoice, Invoice.id == Instalment.invoice_id)
-        .outerjoin(paid, paid.c.member_id == Invoice.member_id)
-        .where(live_on(day), agreed_on(day), *where)
-        .subquery("part")
-    )
+def credited_on(day: date) -> ColumnElement[int]:
+    """What credit notes over a part had taken off the invoice by ``day``."""
+    note = aliased(Invoice)
+    total = select(-func.sum(note.amount_minor)).where(note.corrects_id == Invoice.id, note.issued_on <= day)
+    return func.coalesce(total.correlate(Invoice).scalar_subquery(), 0)
 
 
-def open_on(day: date, *where: ColumnElement[bool]) -> Any:
-    """Subquery: the same, only what is open. Members that owe nothing are left out first: paid years cost no time."""
-    claimed = select(Invoice.member_id, Invoice.amount_minor).where(Invoice.issued_on <= day, *where)
-    paid = select(Payment.member_id, -Payment.amount_minor).where(paid_by(day))
-    both = union_all(claimed, paid).subquery("both")
-    owing = select(both.c.member_id).group_by(both.c.member_id).having(func.sum(both.c.amount_minor) > 0)
-    part = instalments_on(day, Invoice.member_id.in_(owing), *where)
-    return select(part).where(part.c.open_minor > 0).subquery("open_part")
+def written_off_on(day: date) -> ColumnElement[int]:
+    """What was written off of the invoice by ``day``."""
+    total = select(-func.sum(Movement.amount_minor)).where(Movement.invoice_id == Invoice.id, Movement.on <= day)
+    return func.coalesce(total.correlate(Invoice).scalar_subquery(), 0)
 
 
-def asked_on(day: date, *where: ColumnElement[bool]) -> Any:
-    """Subquery: the same without what waivers take away, which is the oldest first, as in a member's standing."""
-    part, granted = open_on(day, *where), granted_on(day)
-    of_member = {"partition_by": part.c.member_id}
-    each = (
-        select(
-            part,
-            func.sum(part.c.open_minor).over(**of_member).label("owed"),
-            func.sum(part.c.open_minor).over(**of_member, order_by=(part.c.due_on, part.c.id)).label("until"),
-            func.coalesce(granted.c.waived_minor, 0).label("waived_minor"),
-            func.coalesce(granted.c.waived_percent, 0).label("waived_percent"),
-        )
-        .outerjoin(granted, granted.c.member_id == part.c.member_id)
-        .subquery("each_open")
-    )
-    share = each.c.owed * each.c.waived_percent
-    left = each.c.until - each.c.waived_minor - (share - share % 100) // 100
-    columns = [each.c[column.name] for column in part.c if column.name != "open_minor"]
-    asked = case((left < each.c.open_minor, left), else_=each.c.open_minor).label("open_minor")
-    return select(*columns, asked).where(left > 0).subquery("asked_part")
+def sum_written_off(invoice: Invoice) -> int:
+    return int(db.session.scalars(select(written_off_on(date.max)).where(Invoice.id == invoice.id)).one())
 
 
-def totals_on(day: date) -> Any:
-    """Subquery: for each invoice with something open on ``day`` how much, how much is overdue, since when."""
-    part = open_on(day)
-    return (
-        select(
-            part.c.invoice_id,
-            func.sum(part.c.open_minor).label("open_minor"),
-            func.sum(case((part.c.due_on < day, part.c.open_minor), else_=0)).label("overdue_minor"),
-            func.min(part.c.due_on).label("due_on"),
-        )
-        .group_by(part.c.invoice_id)
-        .subquery("sums")
-    )
+def has_open(day: date, *where: ColumnElement[bool]) -> ColumnElement[bool]:
+    """Condition: something of the invoice is open on ``day``."""
+    return exists().where(OpenItem.invoice_id == Invoice.id, open_on(day), *where).correlate(Invoice)
 
 
-@dataclass(frozen=True, slots=True)
-class Late:
-    """A member with something overdue; ``suspended``: its vote is suspended for it."""
-
-    days_overdue: int
-    overdue_minor: int
-    suspended: bool
-
-
-def suspension_on(day: date) -> ColumnElement[int]:
-    """How many days late suspends the vote on ``day``, by the tariff of its year."""
-    terms = select(Tariff.suspend_after_days).where(Tariff.from_year <= day.year).order_by(Tariff.from_year.desc())
-    return func.coalesce(terms.limit(1).scalar_subquery(), Policy("").suspend_after_days)
-
-
-def list_late(on: date) -> dict[int, Late]:
-    """Members with something overdue on ``on``. Two statements, four where holds, waivers or successions matter.
-
-    Agrees with ``list_standing``: what is waived is not late, and a hold suspends nobody.
-    """
-    rows = db.session.execute(_late_statement(on)).all()
-    if any(granted for *_facts, granted in rows) or (rows and list_heirs(on)):
-        found = list_standing(on).items()
-        return {key: Late(one.days_overdue, one.overdue_minor, not one.good) for key, one in found if one.overdue_minor}
-    return {
-        member_id: Late((on - oldest).days, int(overdue), (on - oldest).days > limit)
-        for member_id, oldest, overdue, limit, _granted in rows
-    }
-
-
-@lru_cache(maxsize=8)
-def _late_statement(on: date) -> Select[Any]:
-    # Kept: composing it costs more than running it.
-    part, granted = open_on(on), granted_on(on)
-    return (
-        select(
-            part.c.member_id,
-            func.min(part.c.due_on),
-            func.sum(part.c.open_minor),
-            suspension_on(on),
-            func.count(granted.c.member_id),
-        )
-        .outerjoin(granted, granted.c.member_id == part.c.member_id)
-        .where(part.c.due_on < on)
-        .group_by(part.c.member_id)
-    )
-
-
-def select_invoices(actor: Actor, chosen: InvoiceFilter, on: date) -> Select[Any]:
-    """The invoices ``actor`` may see: its own member's for representatives, all for who reads the ledger, else none."""
-    sums, live = totals_on(on), live_on(on)
-    last = select(func.max(Instalment.due_on)).where(Instalment.invoice_id == Invoice.id, agreed_on(on))
-    due_on = func.coalesce(sums.c.due_on, case((live, last.scalar_subquery())), Invoice.issued_on)
-    granted = granted_on(on)
-    spared = func.coalesce(granted.c.hold + granted.c.waived_minor + granted.c.waived_percent, 0) > 0
-    open_minor = func.coalesce(sums.c.open_minor, 0)
-    statement = (
-        select(
-            Invoice.id,
-            Invoice.number,
-            Invoice.kind,
-            Invoice.text,
-            Invoice.fiscal_year,
-            Invoice.issued_on,
-            Invoice.currency,
-            Invoice.amount_minor,
-            Invoice.member_id,
-            member_card.c.code.label("member_code"),
-            member_card.c.name.label("member_name"),
-            member_card.c.category_name,
-            cast(due_on, Date).label("due_on") if db.engine.dialect.name != "sqlite" else due_on.label("due_on"),
-            case((live, Invoice.amount_minor - open_minor), else_=0).label("paid_minor"),
-            open_minor.label("open_minor"),
-            func.coalesce(sums.c.overdue_minor, 0).label("overdue_minor"),
-            live.label("live"),
-            suspension_on(on).label("suspend_after_days"),
-            spared.label("spared"),
-        )
-        .join(member_card, member_card.c.id == Invoice.member_id)
-        .outerjoin(sums, sums.c.invoice_id == Invoice.id)
-        .outerjoin(granted, granted.c.member_id == Invoice.member_id)
-    )
-    if not may_read_ledger(actor):
-        statement = statement.where(Invoice.member_id == actor.pays_for if may_read_own_dues(actor) else false())
-    return _narrowed(statement, chosen, sums, live)
-
-
-def _narrowed(statement: Select[Any], chosen: InvoiceFilter, sums: Any, live: ColumnElement[bool]) -> Select[Any]:
-    views = {
-        "open": sums.c.open_minor > 0,
-        "overdue": sums.c.overdue_minor > 0,
-        "paid": and_(live, sums.c.invoice_id.is_(None)),
-        "cancelled": ~live,
-    }
-    if chosen.view in views:
-        statement = statement.where(views[chosen.view])
-    if chosen.year is not None:
-        statement = statement.where(Invoice.fiscal_year == chosen.year)
-    if chosen.member_id is not None:
-        statement = statement.where(Invoice.member_id == chosen.member_id)
-    if chosen.category:
-        statement = statement.where(member_card.c.category_code == chosen.category)
-    if chosen.text:
-        like = "%" + chosen.text.replace("/", "//").replace("%", "/%").replace("_", "/_") + "%"
-        statement = statement.where(
-            or_(
-                *(column.ilike(like, escape="/") for column in (member_card.c.name, member_card.c.code, Invoice.number))
-            )
-        )
-    return statement
+def is_overdue(day: date) -> ColumnElement[bool]:
+    """Condition: the item is to pay, and its day has passed."""
+    return and_(OpenItem.to_pay_minor > 0, OpenItem.due_on < day)
 
 
 def list_invoices(  # noqa: PLR0913 - a list, its filter and its page
@@ -306,26 +137,72 @@ def list_invoices(  # noqa: PLR0913 - a list, its filter and its page
     backwards: bool = False,
     limit: int | None = None,
 ) -> list[InvoiceRow]:
-    """Invoices as they stand on ``on`` (today), only those ``actor`` may see.
+    """Return invoices as they stand on ``on`` (today), only those ``actor`` may see.
 
     What is open comes first, the oldest due day before the others; then what is settled, the newest first. ``cursor``:
     start after this (settled, due day, id), or before it when ``backwards``; backwards rows come nearest first.
     """
-    day = on or today_here()
-    found = select_invoices(actor, chosen or InvoiceFilter(), day).subquery("found")
-    settled = case((found.c.open_minor > 0, 0), else_=1)
-    year, month, of_month = (extract(part, found.c.due_on) for part in ("year", "month", "day"))
-    place = (1 - 2 * settled) * _day_number(year, month, of_month)
-    key = tuple_(settled, place, found.c.id)
-    statement = select(found)
-    if cursor is not None:
-        due = cursor[1]
-        number = (1 - 2 * cursor[0]) * _day_number(due.year, due.month, due.day)
-        edge = tuple_(literal(cursor[0]), literal(number), literal(cursor[2]))
-        statement = statement.where(key < edge if backwards else key > edge)
-    order = [column.desc() if backwards else column.asc() for column in (settled, place, found.c.id)]
-    rows = db.session.execute(statement.order_by(*order).limit(limit))
-    return [InvoiceRow(**row._mapping, on=day) for row in rows]
+    day, chosen = on or today_here(), chosen or InvoiceFilter()
+    rows: list[Any] = []
+    kinds = {"open": [0], "overdue": [0], "paid": [1], "cancelled": [1]}.get(chosen.view, [0, 1])
+    for settled in kinds[::-1] if backwards else kinds:
+        if cursor and (settled > cursor[0] if backwards else settled < cursor[0]):
+            continue
+        statement, key = _select_settled(day) if settled else _select_open(day)
+        if cursor and cursor[0] == settled:
+            edge = (-_day_number(cursor[1].year, cursor[1].month, cursor[1].day) if settled else cursor[1], cursor[2])
+            statement = statement.where(tuple_(*key) < edge if backwards else tuple_(*key) > edge)
+        statement = statement.where(*_conditions(actor, chosen, day))
+        statement = statement.order_by(*(column.desc() if backwards else column for column in key))
+        rows += db.session.execute(statement.limit(limit and limit - len(rows))).all()
+    items: dict[int, list[Any]] = {row.id: [] for row in rows}
+    found = select(OpenItem.__table__).where(open_on(day), OpenItem.invoice_id.in_(items))
+    for item in db.session.execute(found.order_by(OpenItem.due_on, OpenItem.instalment_id)):
+        items[item.invoice_id].append(item)
+    return [InvoiceRow(**row._mapping, items=items[row.id], on=day) for row in rows]
+
+
+def _select_rows(day: date, due_on: Any) -> Select[Any]:
+    return select(
+        Invoice.id,
+        Invoice.number,
+        Invoice.kind,
+        Invoice.text,
+        Invoice.fiscal_year,
+        Invoice.issued_on,
+        Invoice.currency,
+        Invoice.amount_minor,
+        member_card.c.id.label("member_id"),
+        member_card.c.code.label("member_code"),
+        member_card.c.name.label("member_name"),
+        member_card.c.category_name,
+        due_on.label("due_on"),
+        credited_on(day).label("credited_minor"),
+        written_off_on(day).label("written_off_minor"),
+        live_on(day).label("live"),
+        suspension_on(day).label("suspend_after_days"),
+    )
+
+
+def _select_open(day: date) -> tuple[Select[Any], Sequence[Any]]:
+    """Select each open invoice by its oldest open item, in the order of an index: a page reads only its own rows."""
+    first, other = aliased(OpenItem), aliased(OpenItem)
+    older = tuple_(other.due_on, other.instalment_id) < tuple_(first.due_on, first.instalment_id)
+    statement = (
+        _select_rows(day, first.due_on)
+        .join_from(first, Invoice, Invoice.id == first.invoice_id)
+        .join(member_card, member_card.c.id == first.member_id)
+        .where(open_on(day, first), ~exists().where(other.invoice_id == first.invoice_id, open_on(day, other), older))
+    )
+    return statement, (first.due_on, first.invoice_id)
+
+
+def _select_settled(day: date) -> tuple[Select[Any], Sequence[Any]]:
+    last = select(func.max(Instalment.due_on)).where(Instalment.invoice_id == Invoice.id, agreed_on(day))
+    due_on = case((live_on(day), last.scalar_subquery()), else_=Invoice.issued_on)
+    statement = _select_rows(day, due_on).join_from(Invoice, member_card, member_card.c.id == Invoice.member_id)
+    place = -_day_number(*(extract(part, due_on) for part in ("year", "month", "day")))
+    return statement.where(~has_open(day)), (place, Invoice.id)
 
 
 def _day_number(year: Any, month: Any, day: Any) -> Any:
@@ -333,36 +210,84 @@ def _day_number(year: Any, month: Any, day: Any) -> Any:
     return year * 372 + month * 31 + day
 
 
+def _conditions(actor: Actor, chosen: InvoiceFilter, day: date) -> list[ColumnElement[bool]]:
+    views = {"overdue": has_open(day, is_overdue(day)), "paid": live_on(day), "cancelled": ~live_on(day)}
+    found = [views[chosen.view]] if chosen.view in views else []
+    member_id = chosen.member_id
+    if not may_read_ledger(actor):
+        if not may_read_own_dues(actor) or member_id not in (None, actor.pays_for):
+            return [false()]
+        member_id = actor.pays_for
+    if member_id is not None:
+        found.append(or_(Invoice.member_id == member_id, Invoice.member_id.in_(absorbed_by(member_id, day))))
+    if chosen.year is not None:
+        found.append(Invoice.fiscal_year == chosen.year)
+    if chosen.category:
+        found.append(member_card.c.category_code == chosen.category)
+    if chosen.text:
+        columns = (member_card.c.name, member_card.c.code, Invoice.number)
+        found.append(or_(*(column.icontains(chosen.text, autoescape=True) for column in columns)))
+    return found
+
+
 def list_invoices_of(actor: Actor, member_id: int) -> list[InvoiceRow]:
-    """The member's invoices as they stand today, if ``actor`` may see them."""
+    """Return the invoices of a member and of those it took over, if ``actor`` may see them."""
     return list_invoices(actor, InvoiceFilter(member_id=member_id))
 
 
-def get_payment(payment_id: int) -> Payment:
-    """The payment, or NotFoundError."""
-    return fetch(Payment, payment_id)
+class InstalmentRow(NamedTuple):
+    """An instalment on a day. ``settled_minor``: paid, credited or written off; ``item``: None once all of it is."""
+
+    position: int
+    due_on: date
+    amount_minor: int
+    settled_minor: int
+    open_minor: int
+    item: OpenItem | None
 
 
-def list_instalments(invoice: Invoice, on: date) -> Sequence[Any]:
-    """The parts of a live invoice on ``on``: position, due_on, amount_minor, settled_minor, open_minor."""
-    part = instalments_on(on)
-    return db.session.execute(select(part).where(part.c.invoice_id == invoice.id).order_by(part.c.position)).all()
+def list_instalments(invoice: Invoice, on: date) -> list[InstalmentRow]:
+    """Return the parts of an invoice that is live on ``on``."""
+    statement = (
+        select(Instalment, OpenItem)
+        .join(Invoice, Invoice.id == Instalment.invoice_id)
+        .outerjoin(OpenItem, and_(OpenItem.instalment_id == Instalment.id, open_on(on)))
+        .where(Invoice.id == invoice.id, live_on(on), agreed_on(on))
+        .options(lazyload("*"))
+    )
+    rows = []
+    for part, item in db.session.execute(statement.order_by(Instalment.position)):
+        minor = item.open_minor if item else 0
+        rows.append(
+            InstalmentRow(part.position, part.due_on, part.amount_minor, part.amount_minor - minor, minor, item)
+        )
+    return rows
 
 
 def list_unsent(fiscal_year: int, on: date, *, limit: int | None = None) -> Sequence[Invoice]:
-    """Invoices of a fiscal year that are still open and were never sent, in the order of their numbers."""
-    part = open_on(on)
+    """Return invoices of a fiscal year that are still open and were never sent, in the order of their numbers."""
     statement = select(Invoice).where(
         Invoice.fiscal_year == fiscal_year,
-        Invoice.kind.not_in([CREDIT_NOTE, OPENING]),
-        Invoice.id.in_(select(part.c.invoice_id)),
+        Invoice.kind != OPENING,
+        has_open(on),
         ~exists().where(InvoiceSending.invoice_id == Invoice.id),
     )
     return db.session.scalars(statement.order_by(Invoice.year, Invoice.sequence).limit(limit)).all()
 
 
+def get_payment(payment_id: int) -> Payment:
+    return fetch(Payment, payment_id)
+
+
 def list_payments(actor: Actor, member_id: int) -> Sequence[Payment]:
-    """Payments of a member, newest first; empty when ``actor`` may not see them."""
+    """Return the payments of a member, newest first; none when ``actor`` may not see them."""
     allowed = may_read_ledger(actor) or (may_read_own_dues(actor) and actor.pays_for == member_id)
     statement = select(Payment).where(Payment.member_id == member_id if allowed else false())
     return db.session.scalars(statement.order_by(Payment.received_on.desc(), Payment.id.desc())).all()
+
+
+def select_payments_near(first: date, last: date) -> Select[Payment]:
+    """Select the payments that stand and that money of these days can be, oldest first."""
+    near = Payment.received_on.between(first - SAME_MONEY_DAYS, last + SAME_MONEY_DAYS)
+    came_in = Payment.id.not_in(select(EarlyDiscount.payment_id))
+    return select(Payment).where(near, came_in, Payment.reversed_on.is_(None)).order_by(Payment.received_on, Payment.id)

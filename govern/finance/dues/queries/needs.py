@@ -21,8 +21,8 @@ from sqlalchemy import (
 
 from govern.database import Instant
 from govern.extensions import db
-from govern.finance.dues.models import Assessment, Tariff
-from govern.finance.dues.queries.invoices import asked_on
+from govern.finance.dues.models import Assessment, OpenItem, Tariff
+from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.queries.requests import needs_of_reliefs
 from govern.finance.dues.rules import may_manage_dues
 from govern.finance.dues.rules.declarations import may_approve_relief
@@ -39,7 +39,7 @@ DECEMBER = 12
 
 
 def pending_items(actor: Actor) -> Select[Any] | None:
-    """Open invoices of the actor's member (title: what to pay next, in minor units), for the people who see to paying.
+    """What the actor's member has to pay next (title: minor units), for the people who see to paying.
 
     For who may answer them: what members ask for, and reliefs that wait for a second person. For the secretariat also
     a year that is not billed (kind "year", from December on) and members admitted but never billed ("joiner").
@@ -53,23 +53,21 @@ def pending_items(actor: Actor) -> Select[Any] | None:
         return needs_of_reliefs(actor)
     if actor.left_id is None and (actor.member_id is None or not actor.has(Role.DUES_CONTACT, Role.DELEGATE)):
         return None
-    asked = _next_payments(today, Invoice.member_id == actor.pays_for)
-    return _need("invoice", Invoice.id, asked.c.minor, Invoice.text, asked.c.due_on).join(
-        asked, asked.c.invoice_id == Invoice.id
-    )
+    return _next_payment(today, actor.pays_for)
 
 
-def _next_payments(today: date, *where: ColumnElement[bool]) -> Any:
-    """Subquery: for each open invoice what to pay next, all that is late included, and its first due day."""
-    part = asked_on(today, *where)
-    first = func.min(part.c.due_on).over(partition_by=part.c.invoice_id).label("first")
-    each = select(part.c.invoice_id, part.c.due_on, part.c.open_minor, first).subquery("each_part")
-    return (
-        select(each.c.invoice_id, func.sum(each.c.open_minor).label("minor"), func.min(each.c.due_on).label("due_on"))
-        .where(or_(each.c.due_on == each.c.first, each.c.due_on < today))
-        .group_by(each.c.invoice_id)
-        .subquery("asked")
+def _next_payment(today: date, member_id: int | None) -> Select[Any]:
+    """Select ``Standing.next_minor`` with its invoice and its day; no row when nothing is to pay."""
+    to_pay = (OpenItem.member_id == member_id, open_on(today), OpenItem.to_pay_minor > 0)
+    oldest = (
+        select(OpenItem.invoice_id, OpenItem.due_on).where(*to_pay).order_by(OpenItem.due_on, OpenItem.instalment_id)
     )
+    first = oldest.limit(1).subquery()
+    total = select(func.sum(OpenItem.to_pay_minor)).where(
+        *to_pay, or_(OpenItem.due_on < today, OpenItem.due_on == first.c.due_on)
+    )
+    need = _need("invoice", Invoice.id, total.scalar_subquery(), Invoice.text, first.c.due_on)
+    return need.join_from(first, Invoice, Invoice.id == first.c.invoice_id)
 
 
 def _need(kind: str, key: Any, title: Any, detail: Any, due_on: Any) -> Select[Any]:

@@ -1,29 +1,29 @@
 """The figures above the ledger."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, case, func, select
+from sqlalchemy import ColumnElement, and_, case, exists, func, select
 
 from govern.extensions import db
-from govern.finance.dues.models import Assessment
+from govern.finance.dues.models import Assessment, OpenItem
+from govern.finance.dues.queries.accounts import open_on, suspension_on
 from govern.finance.dues.queries.early import discounted_on
-from govern.finance.dues.queries.invoices import open_on, suspension_on, totals_on
-from govern.finance.dues.queries.standing import granted_on
-from govern.finance.dues.queries.waivers import FIRST_PLAN, count_late, list_waived
+from govern.finance.dues.queries.invoices import credited_on, has_open, is_overdue, written_off_on
+from govern.finance.dues.rules.standing import AGES, age_of
 from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.invoices.queries import live_on
-
-AGES = ((0, 30), (30, 60), (60, 90))
-"""Days late of the buckets between "not due" and "over 90": more than the first, at most the second."""
+from govern.people.members.models import Member
 
 
 @dataclass(frozen=True, slots=True)
 class YearFigures:
     """What was asked for a fiscal year and what became of it; counts are of invoices, sums in minor units.
 
-    ``lowered_minor``: what reliefs took off at the assessment; ``discounted_minor``: credited for paying early.
+    ``invoiced_minor`` is after credit notes. ``lowered_minor``: what reliefs took off at the assessment;
+    ``discounted_minor``: credited for paying early.
     """
 
     invoices: int
@@ -31,6 +31,7 @@ class YearFigures:
     open: int
     overdue: int
     invoiced_minor: int
+    written_off_minor: int
     open_minor: int
     lowered_minor: int
     discounted_minor: int
@@ -43,14 +44,14 @@ class YearFigures:
     @property
     def paid_minor(self) -> int:
         """What came in."""
-        return self.invoiced_minor - self.open_minor - self.discounted_minor
+        return self.invoiced_minor - self.open_minor - self.discounted_minor - self.written_off_minor
 
 
 @dataclass(frozen=True, slots=True)
 class OpenFigures:
     """What is open now, of all years, in minor units; ``ages``: not due, then by days late.
 
-    ``waived_minor``: what of it is not asked for now; ``planned_minor``: what falls due in agreed monthly parts.
+    ``overdue_minor``: what of it is to pay and late. ``planned_minor``: what falls due in agreed monthly parts.
     """
 
     ages: tuple[int, ...]
@@ -58,18 +59,15 @@ class OpenFigures:
     suspended_members: int
     planned_members: int
     planned_minor: int
-    waived_minor: int
+    deferred_minor: int
+    under_way_minor: int
+    overdue_minor: int
     suspend_after_days: int
 
     @property
     def open_minor(self) -> int:
         """What is still to come in."""
         return sum(self.ages)
-
-    @property
-    def overdue_minor(self) -> int:
-        """What of it is late."""
-        return sum(self.ages[1:])
 
 
 def _sum(condition: ColumnElement[bool], what: Any = 1) -> Any:
@@ -78,7 +76,8 @@ def _sum(condition: ColumnElement[bool], what: Any = 1) -> Any:
 
 def year_figures(year: int, on: date) -> YearFigures:
     """What was asked for ``year`` and how much of it came in by ``on``."""
-    live, sums = live_on(on), totals_on(on)
+    live = live_on(on)
+    unpaid = select(func.coalesce(func.sum(OpenItem.open_minor), 0)).join(OpenItem.invoice).correlate(None)
     lowered = select(func.coalesce(func.sum(Assessment.relieved_minor), 0)).where(Assessment.year == year)
     credited = discounted_on(on).subquery("credited")
     discounted = select(func.coalesce(func.sum(credited.c.minor), 0)).where(credited.c.fiscal_year == year)
@@ -86,64 +85,45 @@ def year_figures(year: int, on: date) -> YearFigures:
         select(
             _sum(live),
             _sum(~live),
-            func.count(sums.c.invoice_id),
-            _sum(sums.c.overdue_minor > 0),
-            _sum(live, Invoice.amount_minor),
-            func.coalesce(func.sum(sums.c.open_minor), 0),
+            _sum(has_open(on)),
+            _sum(has_open(on, is_overdue(on))),
+            _sum(live, Invoice.amount_minor - credited_on(on)),
+            _sum(live, written_off_on(on)),
+            unpaid.where(open_on(on), Invoice.fiscal_year == year).scalar_subquery(),
             lowered.scalar_subquery(),
             discounted.scalar_subquery(),
         )
         .select_from(Invoice)
-        .outerjoin(sums, sums.c.invoice_id == Invoice.id)
         .where(Invoice.fiscal_year == year)
     )
     return YearFigures(*(int(value) for value in tuple(db.session.execute(statement).one())))
 
 
 def open_figures(on: date) -> OpenFigures:
-    """What is open on ``on``, whatever the year. One statement, two where claims are waived."""
-    rows = db.session.execute(_by_member(on)).all()
-    limit = int(rows[0].limit) if rows else 0
-    late = [row for row in rows if row.late_since is not None and not row.waived]
-    suspended = [row for row in late if not row.hold and (on - row.late_since).days > limit]
-    # Members with a waiver are counted by themselves: what remains to be asked depends on all they owe.
-    spared = list_waived(on) if any(row.waived for row in rows) else []
-    more = count_late(spared, on, limit)
+    """Return what is open on ``on``, whatever the year."""
+    sums = (func.sum(column) for column in (OpenItem.open_minor, OpenItem.asked_minor, OpenItem.to_pay_minor))
+    days: Sequence[Any] = db.session.execute(
+        select(OpenItem.due_on, *sums).where(open_on(on)).group_by(OpenItem.due_on)
+    ).all()
+    ages = [0] * (len(AGES) + 1)
+    for due_on, minor, _asked, _to_pay in days:
+        ages[age_of(due_on, on)] += int(minor)
+    asked, to_pay = (sum(int(row[at]) for row in days) for at in (2, 3))
+    limit = db.session.scalars(select(suspension_on(on))).one()
+    late = select(Member.id).where(exists().where(OpenItem.member_id == Member.id, open_on(on), is_overdue(on)))
+    suspends = and_(is_overdue(on - timedelta(days=limit)), ~OpenItem.held)
+    suspended = select(Member.id).where(exists().where(OpenItem.member_id == Member.id, open_on(on), suspends))
+    planned = select(func.count(OpenItem.member_id.distinct()), func.coalesce(func.sum(OpenItem.open_minor), 0))
+    replanned = OpenItem.instalment_id.in_(select(Instalment.id).where(Instalment.plan > 1))
+    planned_members, planned_minor = db.session.execute(planned.where(open_on(on), replanned)).one()
     return OpenFigures(
-        ages=tuple(sum(int(row[at]) for row in rows) for at in range(len(AGES) + 2)),
-        late_members=len(late) + more.late,
-        suspended_members=len(suspended) + more.suspended,
-        planned_members=sum(1 for row in rows if row.planned),
-        planned_minor=sum(int(row.planned) for row in rows),
-        waived_minor=sum(one.waived_minor for one in spared),
+        ages=tuple(ages),
+        late_members=len(db.session.scalars(late).all()),
+        suspended_members=len(db.session.scalars(suspended).all()),
+        planned_members=planned_members,
+        planned_minor=int(planned_minor),
+        deferred_minor=sum(ages) - asked,
+        under_way_minor=asked - to_pay,
+        overdue_minor=sum(int(row[3]) for row in days if row.due_on < on),
         suspend_after_days=limit,
-    )
-
-
-def _by_member(on: date) -> Select[*tuple[Any, ...]]:
-    """For each member that owes: open amounts by age, since when it is late, what was granted to it."""
-    part, granted = open_on(on), granted_on(on)
-    due, minor = part.c.due_on, part.c.open_minor
-
-    def since(days: int) -> date:
-        return on - timedelta(days=days)
-
-    waived = func.coalesce(func.max(granted.c.waived_percent), 0) + func.coalesce(func.max(granted.c.waived_minor), 0)
-    return (
-        select(
-            _sum(due >= on, minor),
-            *(
-                _sum(and_(due < on - timedelta(days=low), due >= on - timedelta(days=high)), minor)
-                for low, high in AGES
-            ),
-            _sum(due < on - timedelta(days=AGES[-1][1]), minor),
-            func.min(case((due < on, due))).label("late_since"),
-            func.coalesce(func.max(granted.c.hold), 0).label("hold"),
-            waived.label("waived"),
-            _sum(Instalment.plan > FIRST_PLAN, minor).label("planned"),
-            suspension_on(on).label("limit"),
-        )
-        .join_from(part, Instalment, Instalment.id == part.c.id)
-        .outerjoin(granted, granted.c.member_id == part.c.member_id)
-        .group_by(part.c.member_id)
     )

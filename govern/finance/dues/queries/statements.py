@@ -1,152 +1,147 @@
-"""A member's account over a time: what was invoiced, what came in, what is open."""
+"""A member's account over a time, movement by movement; and what all members owed on a day, by how late it was."""
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
+from typing import NamedTuple
 
-from sqlalchemy import Row, String, case, cast, literal, or_, select, union_all
+from sqlalchemy import Row, literal, or_, select, union_all
+from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
-from govern.finance.dues.models import EarlyDiscount, Payment
-from govern.finance.dues.queries.invoices import open_on
+from govern.finance.dues.models import EarlyDiscount, Movement, OpenItem, Payment
+from govern.finance.dues.queries.accounts import list_open_items
+from govern.finance.dues.rules.account import MovementKind
+from govern.finance.dues.rules.standing import AGES, age_of
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries.billing import sender_on
-from govern.finance.invoices.rules import CREDIT_NOTE, Party, Sender, title_of
+from govern.finance.invoices.rules import NOTES, Party, Sender, title_of
+from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
-from govern.people.members.queries.register import member_card
+from govern.services.cluster.queries import get_cluster
 
-KINDS = {
-    CREDIT_NOTE: _("Credit note"),
-    "payment": _("Payment"),
-    "discount": _("Discount for paying early"),
-    "returned": _("Payment taken back"),
+NAMES = {
+    MovementKind.DEFERRAL: _("Deferral"),
+    MovementKind.WRITE_OFF: _("Write-off"),
+    MovementKind.REFUND: _("Refund"),
+    MovementKind.WITHHELD: _("Tax withheld"),
+    MovementKind.MOVE: _("Merger"),
+    MovementKind.RECLAIMED: _("Refund asked back"),
 }
-"""What a movement is called that is no invoice."""
 
 
-@dataclass(frozen=True, slots=True)
-class Movement:
-    """One line: ``minor`` is what the member owes more (positive) or less; ``balance_minor`` what it owes after it.
+class StatementLine(NamedTuple):
+    """``minor``: what the member owes more after it, or below 0 less. ``is_money``: it was paid, or paid back."""
 
-    ``kind``: one of ``KINDS``, or that of the invoice.
-    """
-
+    member_id: int
     on: date
-    kind: str
+    name: str
     text: str
     minor: int
-    balance_minor: int
-
-    @property
-    def name(self) -> str:
-        """What it is called."""
-        return KINDS.get(self.kind, _("Invoice"))
+    movement: Movement | None = None
+    is_money: bool = False
 
 
 @dataclass(frozen=True, slots=True)
 class Statement:
-    """The account from ``first`` to ``last``; negative is credit. ``open_items``: what is open on ``last``."""
+    """The account from ``first`` to ``last``; negative is credit. ``movements``: each with the balance after it."""
 
-    member_id: int
     sender: Sender
     party: Party
     first: date
     last: date
     opening_minor: int
-    movements: Sequence[Movement]
+    movements: Sequence[tuple[StatementLine, int]]
     closing_minor: int
-    open_items: Sequence[Any]
+    open_items: Sequence[OpenItem]
 
 
 def get_statement(member: Member, first: date, last: date) -> Statement:
-    """The member's account. Three statements; who may see it is checked where it is asked for."""
-    lines = [line for line in _lines(member.id) if line[0] <= last]
-    opening = balance = sum(line[3] for line in lines if line[0] < first)
+    lines = [line for line in list_lines([member.id]) if line.on <= last]
+    opening = balance = sum(line.minor for line in lines if line.on < first)
     movements = []
-    for on, kind, text, minor in lines:
-        if on >= first:
-            balance += minor
-            movements.append(Movement(on, kind, text, minor, balance))
-    return Statement(
-        member_id=member.id,
-        sender=sender_on(last),
-        party=Party(member.code, member.name, member.address, member.country),
-        first=first,
-        last=last,
-        opening_minor=opening,
-        movements=movements,
-        closing_minor=balance,
-        open_items=list_open_items(last, member.id),
-    )
+    for line in lines:
+        if line.on >= first:
+            balance += line.minor
+            movements.append((line, balance))
+    party, items = Party(member.code, member.name, member.address, member.country), list_open_items(last, member.id)
+    return Statement(sender_on(last), party, first, last, opening, movements, balance, items)
 
 
-def _lines(member_id: int) -> list[tuple[date, str, str, int]]:
-    """(day, kind, text, minor units) of everything that moved the account, invoices before payments of a day."""
-
-    def lines(rank: int, table: Any, *columns: Any) -> Any:
-        on, kind, number, text, minor = columns
-        return select(
-            literal(rank).label("rank"),
-            table.id.label("id"),
-            on.label("on"),
-            cast(kind, String).label("kind"),
-            cast(number, String).label("number"),
-            cast(text, String).label("text"),
-            minor.label("minor"),
-        ).where(table.member_id == member_id)
-
-    nothing, paid = literal(""), Payment.reference
-    came_as = case((Payment.id.in_(select(EarlyDiscount.payment_id)), "discount"), else_="payment")
-    every = union_all(
-        lines(0, Invoice, Invoice.issued_on, Invoice.kind, Invoice.number, Invoice.text, Invoice.amount_minor),
-        lines(1, Payment, Payment.received_on, came_as, nothing, paid, -Payment.amount_minor),
-        lines(2, Payment, Payment.reversed_on, literal("returned"), nothing, paid, Payment.amount_minor).where(
-            Payment.reversed_on.is_not(None)
-        ),
-    ).subquery()
-    found = []
-    for row in db.session.execute(select(every).order_by(every.c.on, every.c.rank, every.c.id)):
-        reason = row.kind == CREDIT_NOTE  # its text says why, which is no name of anything
-        text = row.number if reason else title_of(row.text)
-        if row.number and not reason:
-            text = _("%(number)s %(title)s", number=row.number, title=text)
-        found.append((row.on, row.kind, text, row.minor))
-    return found
+def list_lines(members: Collection[int]) -> list[StatementLine]:
+    """Return every movement of these members by day, invoices before payments."""
+    lines = (*_invoices(members), *_payments(members), *_movements(members))
+    return sorted((line for line in lines if line.member_id in members), key=lambda line: line.on)
 
 
-def list_open_items(on: date, member_id: int | None = None) -> Sequence[Any]:
-    """Open instalments on ``on`` by member and due day, of one member or of all (for who reads the ledger).
-
-    Rows: member_code, member_name, number, text, kind, position, due_on, amount_minor, open_minor, currency.
-    """
-    part = open_on(on)
-    statement = (
-        select(
-            member_card.c.code.label("member_code"),
-            member_card.c.name.label("member_name"),
-            Invoice.number,
-            Invoice.text,
-            Invoice.kind,
-            part.c.position,
-            part.c.due_on,
-            part.c.amount_minor,
-            part.c.open_minor,
-            Invoice.currency,
+def _invoices(members: Collection[int]) -> Iterator[StatementLine]:
+    for one in db.session.scalars(select(Invoice).where(Invoice.member_id.in_(members)).order_by(Invoice.id)):
+        text = (
+            one.number if one.kind in NOTES else _("%(number)s %(title)s", number=one.number, title=title_of(one.text))
         )
-        .join(Invoice, Invoice.id == part.c.invoice_id)
-        .join(member_card, member_card.c.id == part.c.member_id)
-        .order_by(member_card.c.code, part.c.due_on, part.c.id)
-    )
-    return db.session.execute(statement if member_id is None else statement.where(part.c.member_id == member_id)).all()
+        yield StatementLine(one.member_id, one.issued_on, NOTES.get(one.kind, _("Invoice")), text, one.amount_minor)
+
+
+def _payments(members: Collection[int]) -> Iterator[StatementLine]:
+    statement = select(Payment, Payment.id.in_(select(EarlyDiscount.payment_id))).where(Payment.member_id.in_(members))
+    for one, discount in db.session.execute(statement.order_by(Payment.id)):
+        name, text = _("Discount for paying early") if discount else _("Payment"), title_of(one.reference)
+        yield StatementLine(one.member_id, one.received_on, name, text, -one.amount_minor, is_money=not discount)
+        if one.reversed_on is not None:
+            name = _("Payment taken back")
+            yield StatementLine(one.member_id, one.reversed_on, name, text, one.amount_minor, is_money=not discount)
+
+
+def _movements(members: Collection[int]) -> Iterator[StatementLine]:
+    statement = select(Movement).where(or_(Movement.member_id.in_(members), Movement.successor_id.in_(members)))
+    for one in db.session.scalars(statement.options(joinedload(Movement.counter)).order_by(Movement.id)):
+        name = _("Taken back: %(text)s", text=NAMES[one.kind]) if one.reverses_id else NAMES[one.kind]
+        if one.last_on is not None:
+            amount = Money(abs(one.amount_minor), get_cluster().currency)
+            text = _("%(amount)s until %(day)s", amount=amount, day=one.last_on)
+            yield StatementLine(one.member_id, one.on, name, text, 0, one)
+            continue
+        is_money = one.kind in (MovementKind.REFUND, MovementKind.WITHHELD)
+        yield StatementLine(one.member_id, one.on, name, one.text, one.amount_minor, one, is_money)
+        if one.successor_id is not None:
+            yield StatementLine(one.successor_id, one.on, name, one.text, -one.amount_minor, one)
 
 
 def find_proof(entry_id: int) -> Row[str, int] | None:
-    """("invoice" or "payment", its key) that an entry of the books was posted for, or None."""
+    """Return ("invoice", "payment" or "member", its key) that an entry of the books was posted for."""
     paid = or_(Payment.entry_id == entry_id, Payment.reversal_entry_id == entry_id)
     statement = union_all(
         select(literal("invoice"), Invoice.id).where(Invoice.entry_id == entry_id),
         select(literal("payment"), Payment.id).where(paid),
+        select(literal("member"), Movement.member_id).where(Movement.entry_id == entry_id),
     )
     return db.session.execute(statement.limit(1)).first()
+
+
+@dataclass(frozen=True, slots=True)
+class Aged:
+    """What one member owes in minor units, one sum for each band of lateness."""
+
+    code: str
+    name: str
+    currency: str
+    bands: tuple[int, ...]
+
+    @property
+    def total(self) -> int:
+        return sum(self.bands)
+
+
+def list_receivables(on: date) -> list[Aged]:
+    """Return every member that owed something on ``on``, by code."""
+    sums: dict[tuple[str, str, str], list[int]] = defaultdict(lambda: [0] * (len(AGES) + 1))
+    for item in list_open_items(on):
+        sums[item.member.code, item.member.name, item.invoice.currency][age_of(item.due_on, on)] += item.open_minor
+    return [Aged(*who, tuple(bands)) for who, bands in sums.items()]
+
+
+def by_band(rows: Sequence[Aged]) -> list[int]:
+    """Return the sums of all members, band by band."""
+    return [sum(row.bands[place] for row in rows) for place in range(len(AGES) + 1)]

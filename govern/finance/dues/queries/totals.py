@@ -9,12 +9,14 @@ from typing import Any
 from sqlalchemy import Select, and_, case, func, literal, select, true
 
 from govern.extensions import db
+from govern.finance.dues.models import Assessment, OpenItem
+from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.queries.early import discounted_on
-from govern.finance.dues.queries.invoices import instalments_on
-from govern.finance.dues.queries.waivers import relieved_by_year
+from govern.finance.dues.queries.invoices import credited_on, is_overdue, written_off_on
 from govern.finance.dues.rules import may_read_ledger
 from govern.finance.dues.rules.telling import FEWEST, Part, tellable
 from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.queries import live_on
 from govern.kernel.actor import Actor
 
 
@@ -22,8 +24,8 @@ from govern.kernel.actor import Actor
 class YearTotals:
     """A fiscal year in minor units; None for a sum that too few members make up.
 
-    ``late_members``: how many owe something that is overdue. ``relieved_minor``: what hardship and other reliefs took
-    off, and what is not asked for now.
+    ``late_members``: how many owe something that is overdue. ``relieved_minor``: what reliefs took off, what was
+    written off, and what is deferred now. ``invoiced_minor`` is after credit notes and write-offs.
     """
 
     year: int
@@ -43,7 +45,7 @@ def list_year_totals(on: date, fewest: int = FEWEST) -> Sequence[YearTotals]:
         found[row.fiscal_year].append(row)
     relieved = relieved_by_year(on)
     return [
-        _told(year, rows, relieved.get(year, {}), fewest)
+        _totals_of(year, rows, relieved.get(year, {}), fewest)
         for year, rows in found.items()
         if sum(row.members for row in rows) >= fewest
     ]
@@ -54,7 +56,7 @@ def find_year_totals(actor: Actor, today: date) -> YearTotals | None:
     statement."""
     on, fewest = as_read_by(actor, today)
     rows = db.session.execute(_by_parts(on, on.year)).all()
-    return _told(on.year, rows, {}, fewest) if sum(row.members for row in rows) >= fewest else None
+    return _totals_of(on.year, rows, {}, fewest) if sum(row.members for row in rows) >= fewest else None
 
 
 def as_read_by(actor: Actor, today: date) -> tuple[date, int]:
@@ -67,20 +69,23 @@ def as_read_by(actor: Actor, today: date) -> tuple[date, int]:
 
 def _by_parts(on: date, year: int | None = None) -> Select[*tuple[Any, ...]]:
     """For each year, or one, the members with something in the same ``Part``s: how many they are, and their sums."""
-    part, less = instalments_on(on), discounted_on(on, by_member=True).subquery("less")
-    overdue = case((part.c.due_on < on, part.c.open_minor), else_=0)
+    less = discounted_on(on, by_member=True).subquery("less")
+    items = select(func.coalesce(func.sum(OpenItem.open_minor), 0)).where(
+        OpenItem.invoice_id == Invoice.id, open_on(on)
+    )
+    late = items.with_only_columns(func.coalesce(func.sum(OpenItem.to_pay_minor), 0)).where(is_overdue(on))
+    invoiced = Invoice.amount_minor - credited_on(on) - written_off_on(on)
     member = (
         select(
             Invoice.fiscal_year,
-            part.c.member_id,
-            func.sum(part.c.amount_minor).label("invoiced"),
-            func.sum(part.c.settled_minor).label("settled"),
-            func.sum(part.c.open_minor).label("open"),
-            func.sum(overdue).label("overdue"),
+            Invoice.member_id,
+            func.sum(invoiced).label("invoiced"),
+            func.sum(invoiced - items.scalar_subquery()).label("settled"),
+            func.sum(items.scalar_subquery()).label("open"),
+            func.sum(late.scalar_subquery()).label("overdue"),
         )
-        .join(Invoice, Invoice.id == part.c.invoice_id)
-        .where(true() if year is None else Invoice.fiscal_year == year)
-        .group_by(Invoice.fiscal_year, part.c.member_id)
+        .where(live_on(on), true() if year is None else Invoice.fiscal_year == year)
+        .group_by(Invoice.fiscal_year, Invoice.member_id)
         .subquery("member_dues")
     )
     discounted = func.coalesce(less.c.minor, 0)
@@ -101,7 +106,24 @@ def _by_parts(on: date, year: int | None = None) -> Select[*tuple[Any, ...]]:
     )
 
 
-def _told(year: int, rows: Sequence[Any], relieved: dict[int, int], fewest: int) -> YearTotals:
+def relieved_by_year(on: date) -> dict[int, dict[int, int]]:
+    """Return year -> member -> what reliefs took off its dues, what was written off, and what is deferred on ``on``."""
+    deferred = OpenItem.open_minor - OpenItem.asked_minor
+    statements = [
+        select(Assessment.year, Assessment.member_id, Assessment.relieved_minor).where(Assessment.relieved_minor > 0),
+        select(Invoice.fiscal_year, Invoice.member_id, written_off_on(on)).where(written_off_on(on) > 0),
+        select(Invoice.fiscal_year, OpenItem.member_id, deferred)
+        .join(OpenItem.invoice)
+        .where(open_on(on), deferred > 0),
+    ]
+    found: dict[int, dict[int, int]] = defaultdict(lambda: defaultdict(int))
+    for statement in statements:
+        for year, member_id, minor in db.session.execute(statement):
+            found[year][member_id] += int(minor)
+    return found
+
+
+def _totals_of(year: int, rows: Sequence[Any], relieved: dict[int, int], fewest: int) -> YearTotals:
     may_tell = tellable({row.parts: row.members for row in rows}, fewest)
 
     def total(name: str) -> int:

@@ -11,7 +11,7 @@ from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, Tariff
 from govern.finance.dues.queries.figures import Missing, list_missing
-from govern.finance.dues.queries.invoices import open_on
+from govern.finance.dues.queries.invoices import has_open
 from govern.finance.dues.queries.payers import engine_of, granted_of, list_assessable, list_reliefs_for
 from govern.finance.dues.queries.tariffs import find_running
 from govern.finance.dues.rules.assessment import Computation
@@ -161,7 +161,6 @@ def _done(year: int) -> Sequence[Any]:
         Invoice.kind == DUES,
         ~exists().where(note.cancels_id == Invoice.id),
     )
-    part = open_on(today_here())
     sent = exists().where(InvoiceSending.invoice_id == Invoice.id)
     last = select(func.max(any_one.id)).where(
         any_one.member_id == Assessment.member_id, any_one.fiscal_year == Assessment.year, any_one.kind == DUES
@@ -174,7 +173,7 @@ def _done(year: int) -> Sequence[Any]:
             Invoice.id.label("invoice_id"),
             Invoice.number.label("invoice_number"),
             case((Invoice.id.is_(None), last.scalar_subquery())).label("cancelled_id"),
-            Invoice.id.in_(select(part.c.invoice_id)).label("is_open"),
+            has_open(today_here()).label("is_open"),
             sent.label("sent"),
             sent.where(InvoiceSending.sent_to != "").label("reached"),
         )

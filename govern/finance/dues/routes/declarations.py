@@ -11,6 +11,7 @@ from govern.finance.dues.actions import declarations as actions
 from govern.finance.dues.forms import QueryForm, RecordUnitsForm, ReliefForm, UnitsForm
 from govern.finance.dues.models import Relief, UnitDeclaration
 from govern.finance.dues.queries import declarations as queries
+from govern.finance.dues.queries.accounts import list_granted
 from govern.finance.dues.queries.needs import first_unbilled
 from govern.finance.dues.queries.requests import list_asked
 from govern.finance.dues.routes import bp
@@ -29,12 +30,13 @@ KINDS = {
     ReliefKind.REDUCTION: _l("Less dues"),
     ReliefKind.ZERO: _l("No dues"),
     ReliefKind.IN_KIND: _l("Contribution in kind"),
-    ReliefKind.WAIVER: _l("Part of the debt not asked for"),
+    ReliefKind.WAIVER: _l("Deferral: pay later"),
     ReliefKind.HOLD: _l("Vote in spite of late dues"),
     ReliefKind.PLAN: _l("Monthly parts"),
+    ReliefKind.WRITE_OFF: _l("Write-off"),
 }
-PROPOSED = tuple(kind for kind in KINDS if kind is not ReliefKind.PLAN)
-"""Monthly parts begin with a request of the member."""
+PROPOSED = tuple(kind for kind in KINDS if kind not in (ReliefKind.PLAN, ReliefKind.WRITE_OFF))
+"""Monthly parts begin with a request of the member, a write-off on its statement."""
 
 
 @bp.get("/units")
@@ -147,6 +149,7 @@ def _relief_form(form: ReliefForm) -> ReliefForm:
 
 def _reliefs_page(form: ReliefForm) -> Response:
     who, cluster, year = actor(), get_cluster(), asked_year()
+    movements = list_granted()
     return page(
         "dues/reliefs.html",
         form=form,
@@ -155,6 +158,8 @@ def _reliefs_page(form: ReliefForm) -> Response:
         members=list_names(),
         asked=list_asked(),
         kinds=KINDS,
+        fixed={one.relief_id: -one.amount_minor for one in movements if one.last_on},
+        undone={one.relief_id for one in movements} - {one.relief_id for one in movements if not one.counter},
         today=today_here(),
         currency=cluster.currency,
         keeps=rules.may_manage_dues(who),
@@ -195,7 +200,8 @@ def approve_relief(relief: Relief) -> Response:
     if form.validate_on_submit() and attempt(form, lambda: actions.approve_relief(actor(), relief)):
         late = queries.find_invoice_before(relief)
         if late is None:
-            flash_message(_("The relief is in force."))
+            gone = relief.kind is ReliefKind.WRITE_OFF
+            flash_message(_("The debt is written off.") if gone else _("The relief is in force."))
         else:
             flash_message(
                 _("The relief is in force. Invoice %(number)s was issued without it.", number=late.number),

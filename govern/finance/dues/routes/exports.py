@@ -6,8 +6,8 @@ from decimal import Decimal
 from werkzeug.wrappers import Response
 
 from govern.finance.dues import rules
+from govern.finance.dues.queries.accounts import list_open_items
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, list_invoices
-from govern.finance.dues.queries.statements import list_open_items
 from govern.finance.dues.routes import bp
 from govern.finance.dues.routes.ledger import chosen_filter
 from govern.kernel.currency import major_text
@@ -54,16 +54,16 @@ def _items() -> tuple[str, Sequence[str], list[list[Cell]]]:
     today = today_here()
     rows: list[list[Cell]] = [
         [
-            row.member_code,
-            row.member_name,
-            row.number,
-            row.text,
-            row.position,
+            row.member.code,
+            row.member.name,
+            row.invoice.number,
+            row.invoice.text,
+            row.instalment.position,
             row.due_on,
-            _amount(row.amount_minor, row.currency),
-            _amount(int(row.open_minor), row.currency),
+            _amount(row.instalment.amount_minor, row.invoice.currency),
+            _amount(row.open_minor, row.invoice.currency),
             max(0, (today - row.due_on).days),
-            row.currency,
+            row.invoice.currency,
         ]
         for row in list_open_items(today)
     ]

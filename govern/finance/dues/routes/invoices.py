@@ -8,21 +8,29 @@ from werkzeug.wrappers import Response
 from govern.finance.dues import rules
 from govern.finance.dues.actions import declarations
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, reissue_invoice
-from govern.finance.dues.forms import IssueForm, PlanForm
-from govern.finance.dues.queries.early import terms_of
+from govern.finance.dues.forms import CreditNoteForm, IssueForm, PlanForm
+from govern.finance.dues.queries.early import has_waiting_plan
 from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices
 from govern.finance.dues.routes import bp
 from govern.finance.invoices.actions import send_invoice as send_one
 from govern.finance.invoices.actions import send_invoices
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries import find_related, get_invoice, list_live
-from govern.finance.invoices.rules import lines_of, may_read_invoice, reference_of
-from govern.finance.ledger.forms import ReasonForm
+from govern.finance.invoices.queries import (
+    find_sending,
+    get_invoice,
+    list_live,
+    list_offers,
+    list_related,
+    may_open_invoice,
+    remainder_of,
+)
+from govern.finance.invoices.rules import NOTES, has_e_invoice, lines_of, name_of, reference_of
 from govern.finance.ledger.rules import may_read_books
 from govern.kernel.currency import major_text
 from govern.people.members.queries.register import Card, get_card
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
+from govern.web.amounts import minor_typed
 from govern.web.forms import PlainForm, attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
@@ -32,7 +40,7 @@ def _to(invoice_id: int) -> Response:
 
 
 @bp.get("/invoices/<int:invoice_id>")
-@allow(may_read_invoice, invoice=get_invoice)
+@allow(may_open_invoice, invoice=get_invoice)
 def invoice(invoice: Invoice) -> Response:
     """The invoice with its computation and what is open of it."""
     return _invoice_page(invoice, PlainForm(formdata=None))
@@ -40,22 +48,24 @@ def invoice(invoice: Invoice) -> Response:
 
 def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
     today = today_here()
-    rows = list_invoices(actor(), InvoiceFilter(member_id=invoice.member_id), on=today)
-    related = find_related(invoice)
-    offers, proposed, sending = terms_of(invoice)
+    rows = list_invoices(actor(), InvoiceFilter(text=invoice.number), on=today)
+    related = list_related(invoice)
     return page(
         "dues/invoice.html",
         form=form,
-        sending=sending,
+        title=name_of(invoice.kind, invoice.number),
+        related_names=[name_of(one.kind, one.number) for one in related],
+        e_invoice=has_e_invoice(invoice.currency),
+        sending=find_sending(invoice),
         invoice=invoice,
         row=next(row for row in rows if row.id == invoice.id),
         card=get_card(invoice.member_id),
         lines=lines_of(invoice.computation),
         parts=list_instalments(invoice, today),
-        offers=offers,
-        proposed=proposed,
+        offers=list_offers([invoice.id])[invoice.id],
+        proposed=has_waiting_plan(invoice),
         related=related,
-        reference=reference_of((related if related and invoice.cancels_id else invoice).number),
+        reference=reference_of((related[0] if invoice.kind in NOTES else invoice).number),
         cluster=get_cluster(),
         today=today,
         keeps=rules.may_manage_dues(actor()),
@@ -95,17 +105,21 @@ def send_chosen() -> Response:
 @bp.route("/invoices/<int:invoice_id>/cancel", methods=["GET", "POST"])
 @allow(rules.may_manage_dues, invoice=get_invoice)
 def cancel(invoice: Invoice) -> Response:
-    """Answer the invoice with a credit note."""
-    form = prefilled(ReasonForm, on=today_here())
+    """Answer the invoice, or a part of it, with a credit note; a credit note over a part with a debit note."""
+    form = prefilled(CreditNoteForm, on=today_here())
 
     def act() -> Invoice:
         key = form.key("credit note", actor().user_id, invoice.id)
-        return cancel_invoice(actor(), invoice, reason=text_value(form.reason), on=date_value(form.on), key=key)
+        minor = minor_typed(text_value(form.amount), invoice.currency) if text_value(form.amount) else None
+        reason, on = text_value(form.reason), date_value(form.on)
+        return cancel_invoice(actor(), invoice, reason=reason, on=on, amount_minor=minor, key=key)
 
     if form.validate_on_submit() and (note := attempt(form, act)):
-        flash_message(_("The invoice is cancelled by credit note %(number)s.", number=note.number))
-        return _to(invoice.id)
-    return page("dues/cancel.html", form=form, invoice=invoice)
+        whole = note.corrects_id is None
+        issued = _("%(name)s is issued.", name=name_of(note.kind, note.number))
+        flash_message(_("The invoice is cancelled by credit note %(number)s.", number=note.number) if whole else issued)
+        return _to(note.corrects_id or invoice.id)
+    return page("dues/cancel.html", form=form, invoice=invoice, left=remainder_of(invoice).amount_minor)
 
 
 @bp.route("/invoices/<int:invoice_id>/reissue", methods=["GET", "POST"])

@@ -7,10 +7,10 @@ from flask import request
 from werkzeug.wrappers import Response
 
 from govern.finance.dues import rules, signals
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.early import find_offer
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, list_invoices, list_payments
 from govern.finance.dues.queries.overview import open_figures, year_figures
-from govern.finance.dues.queries.standing import standing_of
 from govern.finance.dues.queries.tariffs import find_share
 from govern.finance.dues.queries.years import list_fiscal_years
 from govern.finance.dues.routes import bp
@@ -18,7 +18,7 @@ from govern.finance.dues.rules.declarations import may_declare_units
 from govern.finance.dues.rules.standing import Standing
 from govern.finance.invoices.handlers import payment_code
 from govern.finance.invoices.queries.billing import sender_on
-from govern.finance.invoices.rules import lines_of, reference_of
+from govern.finance.invoices.rules import lines_of, payment_address, reference_of
 from govern.people.members.queries.register import get_card, list_categories
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
@@ -58,7 +58,7 @@ def index() -> Response:
         of_year=year_figures(chosen.year, today) if chosen.year else None,
         years=list_fiscal_years(),
         categories=list_categories(),
-        more=signals.dues_links.send(),
+        more=[link for link in signals.dues_links.send() if link],
         currency=get_cluster().currency,
         keeps=rules.may_manage_dues(actor()),
     )
@@ -66,16 +66,23 @@ def index() -> Response:
 
 def next_payment(standing: Standing, invoices: list[InvoiceRow], today: date) -> dict[str, Any] | None:
     """What to pay next, to which account, with which reference, and the code a bank's app reads; None: nothing."""
-    first = next((row for row in invoices if row.open_minor), None)
-    if first is None or not standing.next_minor:
+    first = next((row for row in invoices if row.id == standing.next_invoice_id), None)
+    if first is None:
         return None
-    minor, sender = standing.next_minor, sender_on(today)
-    offer = None if standing.overdue_minor else find_offer(first.id, today)
+    minor, sender, reference = standing.next_minor, sender_on(today), reference_of(first.number)
+    offer = None if standing.overdue_minor or first.to_pay_minor < first.open_minor else find_offer(first.id, today)
     if offer is not None and offer[1] < first.open_minor:
         minor = first.open_minor - offer[1]
-    reference = reference_of(first.number)
-    code = payment_code(sender, reference, minor, first.currency)
-    return {"invoice": first, "minor": minor, "sender": sender, "reference": reference, "code": code, "offer": offer}
+    asked = (sender, reference, minor, first.currency)
+    return {
+        "invoice": first,
+        "minor": minor,
+        "sender": sender,
+        "reference": reference,
+        "code": payment_code(*asked),
+        "link": payment_address(*asked),
+        "offer": offer,
+    }
 
 
 @bp.get("/mine")

@@ -1,21 +1,29 @@
-"""Recording money that came in, and taking a payment back."""
+"""Recording what moves an account: payments, refunds, tax withheld, write-offs; and taking each back."""
+
+from collections.abc import Callable
+from typing import Any
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.finance.dues import rules
-from govern.finance.dues.actions import payments
+from govern.finance.dues.actions import movements, payments
+from govern.finance.dues.actions.declarations import propose_relief
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.forms import PaymentForm
-from govern.finance.dues.models import Payment
+from govern.finance.dues.forms import MovementForm, PaymentForm, ReversalForm, UndoForm, WriteOffForm
+from govern.finance.dues.models import Movement, Payment
+from govern.finance.dues.queries.accounts import get_movement, standing_of
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, get_payment, list_invoices
+from govern.finance.dues.queries.statements import NAMES
 from govern.finance.dues.routes import bp
+from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.queries.payers import get_payer
-from govern.finance.ledger.forms import ReasonForm
 from govern.kernel.currency import major_text
-from govern.people.members.queries.register import get_card, list_names
+from govern.people.members.models import Member
+from govern.people.members.queries.register import get_card, get_member, list_names
 from govern.services.cluster.queries import get_cluster, today_here
+from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
 from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
@@ -29,7 +37,7 @@ def new_payment() -> Response:
     form = prefilled(PaymentForm, received_on=today_here())
     if not form.is_submitted() and (rows := _row_of(request.args.get("invoice", ""))):
         form.member.data = form.reference.data = rows[0].number
-        form.amount.data = major_text(rows[0].open_minor, rows[0].currency)
+        form.amount.data = major_text(rows[0].to_pay_minor or rows[0].open_minor, rows[0].currency)
 
     def act() -> Payment:
         return record_payment(
@@ -39,6 +47,7 @@ def new_payment() -> Response:
             amount_minor=minor_typed(text_value(form.amount), get_cluster().currency),
             reference=text_value(form.reference),
             key=form.key("payment", actor().user_id),
+            ask_if_known=not form.another.data,
         )
 
     if form.validate_on_submit() and (payment := attempt(form, act)):
@@ -58,12 +67,85 @@ def _row_of(number: str) -> list[InvoiceRow]:
 @allow(rules.may_manage_dues, payment=get_payment)
 def reverse_payment(payment: Payment) -> Response:
     """Take a payment back by a reversing entry."""
-    form = prefilled(ReasonForm, on=today_here())
+    form = prefilled(ReversalForm, on=today_here())
 
     def act() -> None:
         key = form.key("reversal", actor().user_id, payment.id)
-        payments.reverse_payment(actor(), payment, on=date_value(form.on), reason=text_value(form.reason), key=key)
+        on, reason = date_value(form.on), text_value(form.reason)
+        payments.take_back_by_hand(actor(), payment, on=on, reason=reason, returned=form.returned.data, key=key)
 
     if submitted(form, act, _("The payment is taken back; what it paid is owed again.")):
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
     return page("dues/reverse_payment.html", form=form, payment=payment, card=get_card(payment.member_id))
+
+
+def _to_statement(member_id: int) -> Response:
+    return redirect(url_for("dues.statement", member_id=member_id), code=303)
+
+
+def _movement_page(form: WriteOffForm | UndoForm, member: Member, **words: Any) -> Response:
+    return page("dues/movement.html", form=form, member=member, currency=get_cluster().currency, **words)
+
+
+@bp.route("/statements/<int:member_id>/refund", methods=["GET", "POST"])
+@allow(rules.may_manage_dues, member=get_member)
+def refund(member: Member) -> Response:
+    """Record credit that was paid back."""
+    today, currency = today_here(), get_cluster().currency
+    form = prefilled(MovementForm, on=today, amount=major_text(standing_of(member.id, today).credit_minor, currency))
+    if submitted(form, lambda: _record(movements.refund, member, form), _("The refund is recorded.")):
+        return _to_statement(member.id)
+    lead = _("For credit that the cluster has paid back. When the bank brings it, it is recognised.")
+    return _movement_page(form, member, title=_("Refund to a member"), lead=lead, submit=_("Record the refund"))
+
+
+@bp.route("/statements/<int:member_id>/withheld", methods=["GET", "POST"])
+@allow(rules.may_manage_dues, member=get_member)
+def withheld(member: Member) -> Response:
+    """Record tax that the payer kept back."""
+    form = prefilled(MovementForm, on=today_here())
+    if submitted(form, lambda: _record(movements.record_withheld, member, form), _("The tax is recorded.")):
+        return _to_statement(member.id)
+    lead = _("For a part of the dues that the member paid to the tax office. It counts as paid.")
+    return _movement_page(form, member, title=_("Tax withheld by the payer"), lead=lead, submit=_("Record the tax"))
+
+
+def _record(action: Callable[..., Movement], member: Member, form: MovementForm) -> Movement:
+    minor = minor_typed(text_value(form.amount), get_cluster().currency)
+    key = form.key(action.__name__, actor().user_id, member.id)
+    return action(actor(), member, on=date_value(form.on), amount_minor=minor, reason=text_value(form.reason), key=key)
+
+
+@bp.route("/statements/<int:member_id>/write-off", methods=["GET", "POST"])
+@allow(rules.may_manage_dues, member=get_member)
+def write_off(member: Member) -> Response:
+    """Propose to give up a debt; a second person approves it."""
+    today, currency = today_here(), get_cluster().currency
+    form = prefilled(WriteOffForm, amount=major_text(standing_of(member.id, today).owed_minor, currency))
+
+    def act() -> None:
+        minor, reason = minor_typed(text_value(form.amount), currency), text_value(form.reason)
+        kind = ReliefKind.WRITE_OFF
+        propose_relief(actor(), member, kind=kind, valid_from=today, valid_to=today, reason=reason, amount_minor=minor)
+
+    if submitted(form, act, _("A second person has to approve the write-off.")):
+        return redirect(url_for("dues.reliefs"), code=303)
+    lead = _("For a debt that will never be paid. The oldest part goes first, and is booked as a loss.")
+    return _movement_page(form, member, title=_("Write off a debt"), lead=lead, submit=_("Propose it"))
+
+
+@bp.route("/movements/<int:movement_id>/reverse", methods=["GET", "POST"])
+@allow(rules.may_manage_dues, movement=get_movement)
+def reverse_movement(movement: Movement) -> Response:
+    """Undo a movement by its opposite."""
+    form, member = prefilled(UndoForm, on=today_here()), get_member(movement.member_id)
+
+    def act() -> None:
+        movements.reverse_movement(actor(), movement, on=date_value(form.on), reason=text_value(form.reason))
+
+    if submitted(form, act, _("The movement is taken back.")):
+        return _to_statement(member.id)
+    amount = formats.current().money(abs(movement.amount_minor), get_cluster().currency)
+    title = _("Take back: %(what)s, %(amount)s", what=NAMES[movement.kind], amount=amount)
+    lead = _("The movement stays on the statement, and its opposite is added.")
+    return _movement_page(form, member, title=title, lead=lead, submit=_("Take back"))

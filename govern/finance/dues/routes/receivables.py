@@ -5,7 +5,7 @@ from decimal import Decimal
 from werkzeug.wrappers import Response
 
 from govern.finance.dues import rules
-from govern.finance.dues.queries.receivables import by_band, list_receivables
+from govern.finance.dues.queries.statements import by_band, list_receivables
 from govern.finance.dues.routes import bp
 from govern.finance.ledger.routes.reports import day_of
 from govern.kernel.currency import major_text

@@ -1,5 +1,7 @@
 """The way back for a member in arrears: pay, ask for instalments, or ask for relief; and the secretariat's answer."""
 
+from functools import partial
+
 from flask import redirect, url_for
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
@@ -8,10 +10,10 @@ from werkzeug.wrappers import Response
 from govern.finance.dues import rules
 from govern.finance.dues.actions import declarations, requests
 from govern.finance.dues.forms.requests import DeclineForm, PlanRequestForm, ReliefRequestForm
-from govern.finance.dues.models import DuesRequest, Relief
+from govern.finance.dues.models import DuesRequest
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import InvoiceFilter, list_invoices
 from govern.finance.dues.queries.requests import find_last, find_waiting, get_request
-from govern.finance.dues.queries.standing import standing_of
 from govern.finance.dues.routes import bp
 from govern.finance.dues.routes.ledger import next_payment
 from govern.finance.dues.rules.declarations import ReliefKind
@@ -19,7 +21,16 @@ from govern.finance.dues.rules.requests import WAITING, may_ask_relief
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, attempt, date_value, flash_message, int_value, submitted, text_value
+from govern.web.forms import (
+    PlainForm,
+    attempt,
+    date_value,
+    flash_message,
+    int_value,
+    run_and_flash,
+    submitted,
+    text_value,
+)
 from govern.web.pages import page
 
 
@@ -41,7 +52,7 @@ def _restore_page(plan: PlanRequestForm, relief: ReliefRequestForm, shown: Flask
         "dues/restore.html",
         form=shown,
         plan=plan.show(standing.overdue_minor, currency, today),
-        relief=relief.show(standing.owed_minor, currency, today),
+        relief=relief.show(standing, currency, today),
         standing=standing,
         payment=next_payment(standing, invoices, today),
         last=last,
@@ -81,8 +92,9 @@ def _ask_plan(form: PlanRequestForm) -> DuesRequest:
 @bp.post("/restore/relief")
 @allow(may_ask_relief)
 def ask_relief() -> Response:
-    """Ask not to be asked for a share of it for a time."""
-    form = ReliefRequestForm().show(0, get_cluster().currency, today_here())
+    """Ask to pay a share of it later."""
+    today = today_here()
+    form = ReliefRequestForm().show(standing_of(actor().member_id or 0, today), get_cluster().currency, today)
     made = attempt(form, lambda: _ask_relief(form)) if form.validate_on_submit() else None
     return _asked(made) or _restore_page(PlanRequestForm(formdata=None), form, form)
 
@@ -115,16 +127,9 @@ def withdraw_request() -> Response:
 @allow(rules.may_manage_dues, asked=get_request)
 def take_up(asked: DuesRequest) -> Response:
     """The first of two persons is for it."""
-    form = PlainForm()
-    if form.validate_on_submit() and attempt(form, lambda: _take_up(asked)):
-        flash_message(_("A second person has to approve the relief."))
-    elif form.form_errors:
-        flash_message(str(form.form_errors[0]), kind="warn")
+    act = partial(declarations.take_up, actor(), asked, get_member(asked.member_id))
+    run_and_flash(act, _("A second person has to approve the relief."))
     return redirect(url_for("dues.reliefs"), code=303)
-
-
-def _take_up(asked: DuesRequest) -> Relief:
-    return declarations.take_up(actor(), asked, get_member(asked.member_id))
 
 
 @bp.route("/requests/<int:asked_id>/decline", methods=["GET", "POST"])

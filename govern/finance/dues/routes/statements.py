@@ -7,6 +7,7 @@ from werkzeug.wrappers import Response
 
 from govern.finance.dues import handlers, rules
 from govern.finance.dues.models import Payment
+from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.dues.queries.statements import Statement, find_proof, get_statement
 from govern.finance.dues.routes import bp
@@ -31,7 +32,15 @@ def _statement(card: Card) -> Statement:
 def statement(member: Card) -> Response:
     """Account movements, the balance after each, and what is open."""
     own = not rules.may_read_ledger(actor())
-    return page("dues/statement.html", card=member, found=_statement(member), own=own, currency=get_cluster().currency)
+    return page(
+        "dues/statement.html",
+        card=member,
+        found=_statement(member),
+        own=own,
+        standing=standing_of(member.member.id, today_here()),
+        keeps=rules.may_manage_dues(actor()),
+        currency=get_cluster().currency,
+    )
 
 
 @bp.get("/statements/<int:member_id>/print")
@@ -73,6 +82,5 @@ def proof_href(entry_id: int) -> str | None:
     if found is None:
         return None
     kind, key = found
-    return (
-        url_for("dues.invoice", invoice_id=key) if kind == "invoice" else url_for("dues.print_receipt", payment_id=key)
-    )
+    endpoint = {"invoice": "dues.invoice", "payment": "dues.print_receipt", "member": "dues.statement"}[kind]
+    return url_for(endpoint, **{f"{kind}_id": key})  # type: ignore[arg-type]  # the key names the argument

@@ -30,9 +30,9 @@ class DeclarationState(StrEnum):
 class ReliefKind(StrEnum):
     """What a relief does.
 
-    reduction: less dues at the assessment. zero, in_kind: no dues. waiver: a claim not pursued while it lasts, so it
-    counts as settled for standing. hold: lateness does not suspend the vote while it lasts. plan: what is late falls
-    due in monthly parts instead.
+    reduction: less dues at the assessment. zero, in_kind: no dues. waiver: a deferral; a fixed sum is not asked for
+    while it lasts. hold: lateness does not suspend the vote while it lasts. plan: what is late falls due in monthly
+    parts instead. write_off: a sum is given up for good.
     """
 
     REDUCTION = "reduction"
@@ -41,6 +41,7 @@ class ReliefKind(StrEnum):
     WAIVER = "waiver"
     HOLD = "hold"
     PLAN = "plan"
+    WRITE_OFF = "write_off"
 
 
 AT_ASSESSMENT = (ReliefKind.REDUCTION, ReliefKind.ZERO, ReliefKind.IN_KIND)
@@ -76,7 +77,7 @@ def check_relief(kind: ReliefKind, percent: int, amount_minor: int, first: date,
     """A relief has a size where its kind has one (a plan is checked as one), and an end within three years."""
     if kind in SIZED and (percent > 0) == (amount_minor > 0):
         raise RuleBrokenError(_("Say how much: either a percentage or an amount."))
-    if kind not in (*SIZED, ReliefKind.PLAN) and (percent or amount_minor):
+    if kind not in (*SIZED, ReliefKind.PLAN, ReliefKind.WRITE_OFF) and (percent or amount_minor):
         raise RuleBrokenError(_("This kind of relief has no percentage and no amount."))
     if not 0 <= percent <= 100:  # noqa: PLR2004 - percent
         raise RuleBrokenError(_("A percentage lies between 1 and 100."))
@@ -84,6 +85,11 @@ def check_relief(kind: ReliefKind, percent: int, amount_minor: int, first: date,
         raise RuleBrokenError(_("A relief ends after it begins."))
     if (last - first).days > LONGEST_RELIEF_DAYS:
         raise RuleBrokenError(_("A relief lasts three years at most; it can be proposed again."))
+
+
+def sum_to_defer(asked_minor: int, percent: int, amount_minor: int) -> int:
+    """Return the sum that a deferral fixes: its amount, or its share of what is asked; never more than that."""
+    return min(asked_minor, amount_minor or asked_minor * percent // 100)
 
 
 def check_second_person(actor_id: int, proposer_id: int) -> None:

@@ -35,7 +35,7 @@ def earned(claims: Sequence[Claim], received: Sequence[tuple[date, int]]) -> Map
         asked += claim.minor
         for offer in sorted(claim.offers, key=lambda one: one.until_on):
             day = _paid_on(asked - offer.minor, received)
-            if day is not None and day <= offer.until_on:
+            if day is not None and day <= offer.until_on and offer.minor < claim.minor:
                 found[offer.key] = max(day, claim.issued_on)
                 asked -= offer.minor
                 break
@@ -43,9 +43,9 @@ def earned(claims: Sequence[Claim], received: Sequence[tuple[date, int]]) -> Map
 
 
 def _paid_on(minor: int, received: Sequence[tuple[date, int]]) -> date | None:
-    """The day on which so much had come in."""
+    """Return the day since which so much has come in, refunds taken off; None while it has not."""
+    since = None
     for day, amount in sorted(received):
         minor -= amount
-        if minor <= 0:
-            return day
-    return None
+        since = since or day if minor <= 0 else None
+    return since

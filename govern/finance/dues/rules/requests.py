@@ -48,11 +48,11 @@ def check_plan(parts: int, first: date, today: date) -> None:
 
 
 def spread(parts: Sequence[tuple[date, int, int]], days: Sequence[date], on: date) -> list[tuple[date, int]]:
-    """An invoice's new instalments: what is late in equal parts on ``days``; what is paid or comes keeps its day.
+    """An invoice's new instalments: what is settled first, what is late in equal parts on ``days``, the rest as it was.
 
-    ``parts``: (due day, paid, open) of each instalment as it is on the day ``on``.
+    ``parts``: (due day, settled, open) of each instalment as it is on the day ``on``.
     """
-    late = sum(open_minor for day, _paid, open_minor in parts if day < on)
-    kept = [(day, paid + (0 if day < on else open_minor)) for day, paid, open_minor in parts]
+    late = sum(open_minor for day, _settled, open_minor in parts if day < on)
+    kept = [(day, settled + (0 if day < on else open_minor)) for day, settled, open_minor in parts]
     monthly = zip(days, split(late, [Fraction(1, len(days))] * len(days)), strict=True)
     return sorted((day, minor) for day, minor in (*kept, *monthly) if minor)

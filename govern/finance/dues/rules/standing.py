@@ -1,22 +1,25 @@
-"""What is open, how late it is, and whether the member may vote. Pure functions of the facts and the day.
+"""How late a member is, whether it may vote, and how to say so. Pure; minor units, days of the cluster.
 
-Who is overdue for longer than the tariff allows has no vote in what opens meanwhile; paying later counts for the next.
-Payments settle the oldest due first, whatever order they were recorded in. Amounts in minor units of ``currency``; days
-are the cluster's.
+Who is asked to pay something that is overdue for longer than the tariff allows has no vote in what opens meanwhile;
+paying later counts for the next.
 """
 
+from bisect import bisect_left
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import StrEnum
 
+from govern.finance.dues.rules.account import Item
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 
 DAYS_TO_PAY = 30
 """An invoice issued too late for the tariff's due day is due this many days after its issue."""
-HELD = _("What is late was deferred by an approved relief, so the vote is not suspended while the relief lasts.")
+AGES = (0, 30, 60, 90)
+"""Days late that end a band: not due, 1 to 30, 31 to 60, 61 to 90; the last band has no end."""
+HELD = _("An approved relief keeps the vote while it lasts, although dues are late.")
 ORDINALS = (
     _("first"),
     _("second"),
@@ -39,34 +42,36 @@ class InvoiceState(StrEnum):
     OVERDUE = "overdue"
     PAID = "paid"
     CANCELLED = "cancelled"
+    WRITTEN_OFF = "written_off"
     CREDIT_NOTE = "credit_note"
+    DEBIT_NOTE = "debit_note"
 
 
 @dataclass(frozen=True, slots=True)
 class Policy:
-    """After more than so many days overdue the vote is suspended, and later exclusion is proposed."""
+    """After more than so many days overdue the vote is suspended."""
 
     currency: str
     suspend_after_days: int = 90
-    exclude_after_days: int = 180
 
 
 @dataclass(frozen=True, slots=True)
 class Due:
-    """An instalment of a live invoice; ``what`` names it in a sentence ("second 2026 instalment")."""
+    """An open instalment of ``amount_minor``; ``what`` names it in a sentence ("second 2026 instalment")."""
 
     what: str
-    due_on: date
     amount_minor: int
+    item: Item
 
 
 @dataclass(frozen=True, slots=True)
 class Standing:
     """Where a member stands on a day. ``good``: it may vote as far as dues go.
 
-    ``owed_minor``: everything invoiced and unpaid; ``overdue_minor``: the part whose day has passed; ``credit_minor``:
-    what was paid too much. ``next_minor``: what to pay next, all that is late or else what is due on ``next_on``.
-    ``reason`` and ``way_out`` are sentences to the member.
+    ``owed_minor``: everything invoiced and unpaid. Of that, the member is not asked to pay ``deferred_minor`` and
+    ``under_way_minor``. Of the rest, ``overdue_minor`` is late and ``suspending_minor`` takes the vote away.
+    ``next_minor``: what to pay next, all that is late or else what is due on ``next_on``, on ``next_invoice_id``.
+    ``credit_minor``: what was paid too much. ``reason`` and ``way_out`` are sentences to the member.
     """
 
     good: bool = True
@@ -78,18 +83,14 @@ class Standing:
     credit_minor: int = 0
     next_minor: int = 0
     next_on: date | None = None
+    next_invoice_id: int | None = None
+    suspending_minor: int = 0
+    deferred_minor: int = 0
+    deferred_until: date | None = None
+    under_way_minor: int = 0
+    collect_on: date | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class Leave:
-    """What was granted to a member on the day: a hold keeps its vote; a waived sum or share is not pursued."""
-
-    hold: bool = False
-    waived_minor: int = 0
-    waived_percent: int = 0
-
-
-NO_LEAVE = Leave()
 NOTHING_OWED = Standing(reason=_("Nothing is owed."))
 MOVED = Standing(reason=_("Another member took this one over, with what it owed."))
 
@@ -106,47 +107,49 @@ def label_of(kind: str, fiscal_year: int, position: int, count: int) -> str:
     return _("%(nth)s %(year)s instalment", nth=nth, year=fiscal_year)
 
 
-def allocate(amounts: Sequence[int], paid_minor: int) -> list[int]:
-    """What of ``paid_minor`` falls on each of ``amounts``, which stand in the order of their due days."""
-    parts = []
-    for amount in amounts:
-        part = min(amount, paid_minor)
-        parts.append(part)
-        paid_minor -= part
-    return parts
+def age_of(due_on: date, on: date) -> int:
+    """Return the place of the band of ``AGES`` in which an amount lies."""
+    return bisect_left(AGES, (on - due_on).days)
 
 
-def standing(dues: Sequence[Due], paid_minor: int, policy: Policy, on: date, leave: Leave = NO_LEAVE) -> Standing:
-    """Standing on ``on`` from everything invoiced and everything paid until then, and what was granted.
-
-    Payments settle the oldest due day first; days overdue count from the due day of the oldest unpaid instalment. What
-    is waived counts as settled while the waiver lasts.
-    """
-    owed = max(0, sum(due.amount_minor for due in dues) - paid_minor)
-    waived = min(owed, leave.waived_minor + owed * leave.waived_percent // 100)
-    paid_minor += waived
-    ordered = sorted(dues, key=lambda due: due.due_on)
-    parts = allocate([due.amount_minor for due in ordered], paid_minor)
-    unpaid = [
-        (due, due.amount_minor - part) for due, part in zip(ordered, parts, strict=True) if due.amount_minor > part
-    ]
-    credit = paid_minor - sum(parts)
-    if not unpaid:
-        return NOTHING_OWED if credit == 0 else _in_credit(credit, policy)
-    oldest, open_minor = unpaid[0]
-    days = max(0, (on - oldest.due_on).days)
-    overdue = sum(open_minor for due, open_minor in unpaid if due.due_on < on)
-    held = leave.hold and days > policy.suspend_after_days
-    return Standing(
-        good=held or days <= policy.suspend_after_days,
-        days_overdue=days,
-        owed_minor=sum(open_minor for _due, open_minor in unpaid),
-        overdue_minor=overdue,
-        reason=HELD if held else _reason(oldest, open_minor, policy, on),
-        way_out="" if held else _way_out(oldest, overdue, policy, on),
-        next_minor=overdue or sum(open_minor for due, open_minor in unpaid if due.due_on == oldest.due_on),
-        next_on=oldest.due_on,
+def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -> Standing:
+    """Return the standing from what is open on ``on``, the oldest first; days count from the oldest that is to pay."""
+    if not dues:
+        return _in_credit(credit_minor, policy) if credit_minor else NOTHING_OWED
+    items = [due.item for due in dues]
+    found = Standing(
+        owed_minor=sum(item.open_minor for item in items),
+        deferred_minor=sum(item.open_minor - item.asked_minor for item in items),
+        deferred_until=min((item.deferred_until for item in items if item.deferred_until), default=None),
+        under_way_minor=sum(item.asked_minor - item.to_pay_minor for item in items),
+        collect_on=min((item.collect_on for item in items if item.collect_on), default=None),
     )
+    oldest = next((due for due in dues if due.item.to_pay_minor), None)
+    if oldest is None:
+        return replace(found, reason=_nothing_to_pay(found, policy))
+    due_on, limit = oldest.item.due_on, on - timedelta(days=policy.suspend_after_days)
+    overdue = sum(item.to_pay_minor for item in items if item.due_on < on)
+    held = oldest.item.held and due_on < limit
+    return replace(
+        found,
+        good=held or due_on >= limit,
+        days_overdue=max(0, (on - due_on).days),
+        overdue_minor=overdue,
+        suspending_minor=0 if held else sum(item.to_pay_minor for item in items if item.due_on < limit),
+        reason=HELD if held else _reason(oldest, policy, on),
+        way_out="" if held else _way_out(due_on, overdue, policy, on),
+        next_minor=overdue or sum(item.to_pay_minor for item in items if item.due_on == due_on),
+        next_on=due_on,
+        next_invoice_id=oldest.item.invoice_id,
+    )
+
+
+def _nothing_to_pay(found: Standing, policy: Policy) -> str:
+    if found.under_way_minor:
+        amount = Money(found.under_way_minor, policy.currency)
+        return _("%(amount)s will be collected on %(day)s", amount=amount, day=found.collect_on)
+    amount = Money(found.deferred_minor, policy.currency)
+    return _("%(amount)s is deferred until %(day)s", amount=amount, day=found.deferred_until)
 
 
 def _in_credit(credit: int, policy: Policy) -> Standing:
@@ -155,13 +158,14 @@ def _in_credit(credit: int, policy: Policy) -> Standing:
     return Standing(reason=reason, credit_minor=credit)
 
 
-def _reason(oldest: Due, open_minor: int, policy: Policy, on: date) -> str:
+def _reason(oldest: Due, policy: Policy, on: date) -> str:
+    due_on, open_minor = oldest.item.due_on, oldest.item.to_pay_minor
     values = {"what": oldest.what, "amount": Money(oldest.amount_minor, policy.currency)}
-    days, limit = (on - oldest.due_on).days, policy.suspend_after_days
+    days, limit = (on - due_on).days, policy.suspend_after_days
     if days == 0:
         return _("The %(what)s of %(amount)s is due today.", **values)
     if days < 0:
-        return _("The %(what)s of %(amount)s is due on %(day)s.", day=oldest.due_on, **values)
+        return _("The %(what)s of %(amount)s is due on %(day)s.", day=due_on, **values)
     if open_minor == oldest.amount_minor:
         late = ngettext(
             "The %(what)s of %(amount)s is %(num)s day late",
@@ -182,10 +186,10 @@ def _reason(oldest: Due, open_minor: int, policy: Policy, on: date) -> str:
     return _("%(late)s.", late=late)
 
 
-def _way_out(oldest: Due, overdue_minor: int, policy: Policy, on: date) -> str:
-    if oldest.due_on >= on:
+def _way_out(due_on: date, overdue_minor: int, policy: Policy, on: date) -> str:
+    if due_on >= on:
         return ""
-    pay, last = Money(overdue_minor, policy.currency), oldest.due_on + timedelta(days=policy.suspend_after_days)
+    pay, last = Money(overdue_minor, policy.currency), due_on + timedelta(days=policy.suspend_after_days)
     if on > last:
         return _(
             "Pay %(amount)s or ask for instalments or relief; "

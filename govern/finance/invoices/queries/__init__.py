@@ -3,14 +3,18 @@
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from datetime import date
+from typing import NamedTuple
 
 from sqlalchemy import ColumnElement, and_, exists, func, or_, select
 from sqlalchemy.orm import aliased
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.invoices.models import EarlyOffer, Instalment, Invoice, InvoiceParty
-from govern.finance.invoices.rules import DUES
+from govern.finance.invoices.models import EarlyOffer, Instalment, Invoice, InvoiceParty, InvoiceSending
+from govern.finance.invoices.rules import DUES, NOTES, may_read_invoice
+from govern.kernel.actor import Actor
+from govern.people.members.queries.membership import list_heirs
+from govern.services.cluster.queries import today_here
 
 
 def live_on(day: date) -> ColumnElement[bool]:
@@ -18,7 +22,7 @@ def live_on(day: date) -> ColumnElement[bool]:
     note = aliased(Invoice)
     return and_(
         Invoice.issued_on <= day,
-        Invoice.cancels_id.is_(None),
+        Invoice.kind.not_in(NOTES),
         ~exists().where(note.cancels_id == Invoice.id, note.issued_on <= day),
     )
 
@@ -35,7 +39,7 @@ def get_invoice(invoice_id: int) -> Invoice:
 
 def list_live(invoice_ids: Collection[int]) -> Sequence[Invoice]:
     """Those of the invoices that were not cancelled, in the order of their numbers."""
-    statement = select(Invoice).where(Invoice.id.in_(invoice_ids), _never_cancelled(), Invoice.cancels_id.is_(None))
+    statement = select(Invoice).where(Invoice.id.in_(invoice_ids), _never_cancelled(), Invoice.kind.not_in(NOTES))
     return db.session.scalars(statement.order_by(Invoice.year, Invoice.sequence)).all()
 
 
@@ -57,18 +61,46 @@ def list_billed(fiscal_year: int) -> set[int]:
     )
 
 
-def find_related(invoice: Invoice) -> Invoice | None:
-    """The credit note that answers the invoice, or the invoice that a credit note answers, or None."""
-    return db.session.scalar(
-        select(Invoice).where(
-            Invoice.id == invoice.cancels_id if invoice.cancels_id else Invoice.cancels_id == invoice.id
-        )
+def may_open_invoice(actor: Actor, invoice: Invoice) -> bool:
+    """Representatives of a member or of its successor, the secretariat, the treasurer and auditors may read its
+    invoices."""
+    if may_read_invoice(actor, invoice):
+        return True
+    return actor.pays_for is not None and list_heirs(today_here()).get(invoice.member_id) == actor.pays_for
+
+
+def list_related(invoice: Invoice) -> Sequence[Invoice]:
+    """Return what a note answers, and the notes that answer an invoice or a note, in the order of their issue."""
+    answered = Invoice.id == (invoice.cancels_id or invoice.corrects_id or 0)
+    statement = select(Invoice).where(
+        or_(answered, Invoice.cancels_id == invoice.id, Invoice.corrects_id == invoice.id)
     )
+    return db.session.scalars(statement.order_by(Invoice.id)).all()
+
+
+class Remainder(NamedTuple):
+    """What an invoice asks for after the notes that correct it, and the day of the last of them."""
+
+    amount_minor: int
+    tax_minor: int
+    since: date
+
+
+def remainder_of(invoice: Invoice) -> Remainder:
+    found = [invoice, *db.session.scalars(select(Invoice).where(Invoice.corrects_id == invoice.id))]
+    amount, tax = sum(one.amount_minor for one in found), sum(one.tax_minor for one in found)
+    return Remainder(amount, tax, max(one.issued_on for one in found))
 
 
 def find_order(invoice: Invoice) -> str:
     """The payer's purchase order, "" for none."""
     return db.session.scalar(select(InvoiceParty.purchase_order).where(InvoiceParty.invoice_id == invoice.id)) or ""
+
+
+def find_sending(invoice: Invoice) -> InvoiceSending | None:
+    """Return the last time the invoice was mailed."""
+    sendings = select(InvoiceSending).where(InvoiceSending.invoice_id == invoice.id)
+    return db.session.scalar(sendings.order_by(InvoiceSending.id.desc()).limit(1))
 
 
 def is_cancelled(invoice: Invoice) -> bool:

@@ -1,6 +1,7 @@
 """Who bills: what stood on documents about the cluster on a day."""
 
 from collections.abc import Sequence
+from dataclasses import fields
 from datetime import date
 
 from sqlalchemy import select
@@ -26,16 +27,4 @@ def sender_of(rows: Sequence[Billing], on: date) -> Sender:
     row = next((row for row in rows if row.valid_from <= on), rows[-1] if rows else None)
     if row is None:
         return Sender(get_cluster().name, "", "", "")
-    return Sender(
-        row.seller,
-        row.address,
-        row.country,
-        row.exemption,
-        row.tax_category,
-        row.registration,
-        row.vat_id,
-        row.iban,
-        row.bic,
-        row.creditor_id,
-        row.terms,
-    )
+    return Sender(**{field.name: getattr(row, field.name) for field in fields(Sender)})

@@ -6,7 +6,7 @@ from sqlalchemy import case, func, select
 
 from govern.extensions import db
 from govern.finance.invoices.models import Instalment, Invoice
-from govern.finance.invoices.rules import CREDIT_NOTE
+from govern.finance.invoices.rules import NOTES
 from govern.kernel.findings import Finding
 
 
@@ -53,16 +53,18 @@ def check_instalments() -> Finding:
 
 
 def check_credit_notes() -> Finding:
-    """A credit note takes back exactly the invoice it answers."""
-    notes = db.session.execute(
-        select(Invoice.number, Invoice.amount_minor, Invoice.cancels_id).where(Invoice.kind == CREDIT_NOTE)
+    """A note takes back exactly what is left of what it cancels, and parts never take all of an invoice."""
+    rows = db.session.execute(
+        select(Invoice.id, Invoice.number, Invoice.kind, Invoice.amount_minor, Invoice.cancels_id, Invoice.corrects_id)
     ).all()
-    answered = select(Invoice.id, Invoice.amount_minor).where(Invoice.id.in_([note.cancels_id for note in notes]))
-    amounts = {row.id: row.amount_minor for row in db.session.execute(answered)}
+    notes, left = [row for row in rows if row.kind in NOTES], {row.id: row.amount_minor for row in rows}
+    for note in notes:
+        if note.corrects_id in left:
+            left[note.corrects_id] += note.amount_minor
     faults = [
         f"Credit note {note.number} over {note.amount_minor} does not answer its invoice."
         for note in notes
-        if amounts.get(note.cancels_id) != -note.amount_minor
+        if (left.get(note.cancels_id) != -note.amount_minor if note.cancels_id else left.get(note.corrects_id, 0) <= 0)
     ]
     return Finding("dues: credit notes that answer their invoice", len(notes), tuple(faults))
 

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
@@ -14,6 +14,9 @@ from govern.finance.invoices.models import Instalment, Invoice, InvoiceParty
 from govern.finance.invoices.queries import list_offers
 from govern.finance.invoices.queries.billing import list_billings, sender_of
 from govern.finance.invoices.rules import (
+    EXEMPT,
+    NOTES,
+    TAXED,
     DirectDebit,
     EInvoice,
     Item,
@@ -22,9 +25,11 @@ from govern.finance.invoices.rules import (
     Party,
     Sender,
     lines_of,
+    name_of,
     reference_of,
     title_of,
 )
+from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import member_address
 
 
@@ -47,6 +52,10 @@ class InvoiceDocument:
         return [(day, self.invoice.amount_minor - minor) for day, minor in self.offers]
 
     @property
+    def title(self) -> str:
+        return name_of(self.invoice.kind, self.invoice.number)
+
+    @property
     def reference(self) -> str:
         """The payment reference; a credit note names that of the invoice it answers."""
         return reference_of((self.original or self.invoice).number)
@@ -54,7 +63,7 @@ class InvoiceDocument:
     @property
     def items(self) -> list[Item]:
         """The lines that contribute something; one line with the whole where there are none."""
-        total = abs(self.invoice.amount_minor)
+        total = abs(self.invoice.amount_minor - self.invoice.tax_minor)
         items = [Item(line.text, line.minor) for line in self.lines if line.minor]
         if sum(item.minor for item in items) == total:
             return items
@@ -78,6 +87,8 @@ class InvoiceDocument:
             answers=(original.number, original.issued_on) if original else None,
             debit=self.debit,
             early=self.early,
+            kind=invoice.kind,
+            tax_minor=abs(invoice.tax_minor),
         )
 
 
@@ -89,7 +100,7 @@ def get_paper(invoice: Invoice) -> InvoiceDocument:
 def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
     """Invoices as documents, in the same order. A fixed number of statements."""
     ids = [invoice.id for invoice in invoices]
-    cancelled = [one.cancels_id for one in invoices if one.cancels_id]
+    cancelled = [one.cancels_id or one.corrects_id for one in invoices if one.kind in NOTES]
     found = db.session.scalars(select(Invoice).where(Invoice.id.in_(cancelled))) if cancelled else ()
     originals = {one.id: one for one in found}
     parts: dict[int, list[tuple[date, int]]] = defaultdict(list)
@@ -103,15 +114,19 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
     orders = find_orders(invoices) if find_orders else {}
     papers = []
     for invoice in invoices:
-        original = originals.get(invoice.cancels_id or 0)
-        sender = sender_of(senders, invoice.issued_on)
+        original = originals.get(invoice.cancels_id or invoice.corrects_id or 0)
+        sender = _as_taxed(
+            invoice, sender_of(senders, invoice.issued_on), sender_of(senders, (original or invoice).issued_on)
+        )
         debit = None if original is not None or not sender.creditor_id else orders.get(invoice.id)
         papers.append(
             InvoiceDocument(
                 invoice=invoice,
                 sender=sender,
                 party=parties[invoice.id],
-                lines=lines_of((original or invoice).computation),
+                lines=lines_of(
+                    (original if original and original.amount_minor == -invoice.amount_minor else invoice).computation
+                ),
                 parts=parts[invoice.id],
                 original=original,
                 debit=debit,
@@ -119,6 +134,16 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
             )
         )
     return papers
+
+
+def _as_taxed(invoice: Invoice, sender: Sender, then: Sender) -> Sender:
+    """Return the sender with the tax that is frozen on the invoice. ``then``: as it was for what a note answers."""
+    if invoice.tax_rate:
+        name, number = then.tax_name or sender.tax_name or _("Tax"), sender.vat_id or then.vat_id
+        return replace(sender, tax_category=TAXED, tax_rate=invoice.tax_rate, tax_name=name, vat_id=number)
+    if sender.tax_category == TAXED:  # a charge, or an invoice from before the tax
+        return replace(sender, tax_category=EXEMPT, tax_rate=0, exemption=_("No tax is charged."))
+    return sender
 
 
 def _parties(invoices: Sequence[Invoice]) -> dict[int, Party]:

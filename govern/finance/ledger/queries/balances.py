@@ -1,6 +1,6 @@
 """Balances, derived from posted legs."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -68,12 +68,14 @@ def select_balance(accounts: Iterable[str], until: date) -> Select[int]:
     return statement.where(Leg.account_code.in_(list(accounts)))
 
 
-def balances_by_member(account: str) -> dict[int, int]:
-    """Debits minus credits of an account for each member that has legs there."""
+def balances_by_member(account: str, members: Collection[int] | None = None) -> dict[int, int]:
+    """Debits minus credits of an account for each member that has legs there, or for these."""
     statement = (
         select(Leg.member_id, func.sum(Leg.minor))
         .join(Entry, _posted(None))
-        .where(Leg.account_code == account, Leg.member_id.is_not(None))
+        .where(
+            Leg.account_code == account, Leg.member_id.is_not(None) if members is None else Leg.member_id.in_(members)
+        )
         .group_by(Leg.member_id)
     )
     return {member_id: int(total) for member_id, total in db.session.execute(statement) if member_id is not None}

@@ -4,7 +4,7 @@ from flask import redirect, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.finance.ledger import rules
+from govern.finance.ledger import actions, rules
 from govern.finance.ledger.actions import note_delivery, record_promise
 from govern.finance.ledger.forms import PromiseForm, ReasonForm
 from govern.finance.ledger.models import Promise
@@ -13,7 +13,7 @@ from govern.finance.ledger.queries.promises import get_promise, list_promises
 from govern.finance.ledger.routes import bp
 from govern.services.cluster.queries import get_cluster, list_departments, today_here
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
+from govern.web.forms import attempt, date_value, flash_message, prefilled, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 
@@ -75,3 +75,10 @@ def deliver(promise: Promise) -> Response:
     ):
         return redirect(url_for("ledger.promises"), code=303)
     return page("ledger/deliver.html", form=form, promise=promise)
+
+
+@bp.post("/promises/<int:promise_id>/undo")
+@allow(rules.may_manage_books, promise=get_promise)
+def undo_delivery(promise: Promise) -> Response:
+    run_and_flash(lambda: actions.undo_delivery(actor(), promise), _("Saved."))
+    return redirect(url_for("ledger.promises"), code=303)

@@ -14,6 +14,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.appointments import end_before_return, tell_leaving, tell_staying
 from govern.people.accounts.queries.terms import list_lost
+from govern.people.members import signals
 from govern.people.members.actions.register import review_composition
 from govern.people.members.models import (
     ClassAssignment,
@@ -27,7 +28,13 @@ from govern.people.members.models import (
     StatusChange,
     Succession,
 )
-from govern.people.members.queries.membership import get_by_laws, list_changes, list_due_changes, list_statuses
+from govern.people.members.queries.membership import (
+    get_by_laws,
+    list_changes,
+    list_due_changes,
+    list_heirs,
+    list_statuses,
+)
 from govern.people.members.rules import (
     GONE,
     ON_THE_ROLL,
@@ -73,7 +80,7 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
     if to is MemberStatus.RESIGNED and now in ON_THE_ROLL and not merged:
         check_notice(notice_on, on, get_by_laws().notice_months)
     if now in GONE:
-        _take_back_merger(member, on)
+        _take_back_merger(actor, member, on)
     lost = list_lost(member.id, on) if now in GONE else []
     change = _record_change(actor, member, now, to, on=on, reason=reason, document=document, notice_on=notice_on)
     _carry(member, to, on)
@@ -249,12 +256,12 @@ def lift_restriction(actor: Actor, restriction: Restriction, *, on: date, reason
 def merge_member(  # noqa: PLR0913 - the facts of a merger
     actor: Actor, member: Member, into: Member, *, on: date, reason: str, document: str
 ) -> Succession:
-    """``member`` becomes part of ``into`` on ``on``: sites and licences move with that day, open dues stay linked.
+    """``member`` becomes part of ``into`` on ``on``: sites and licences move with that day, as do open dues.
 
     The history of both stays; a vote that has opened keeps the roll it froze. RuleBrokenError when it cannot be.
     """
     check_document(document)
-    check_succession(member.id, into.id, gone=into.status in GONE)
+    check_succession(member.id, into.id, gone=into.status in GONE or into.id in list_heirs(on))
     why = in_cluster_language(_("Merged into %(name)s: %(reason)s", name=into.name, reason=reason))
     move_member(actor, member, MemberStatus.RESIGNED, on=on, reason=why, document=document, merged=True)
     made = Succession(from_id=member.id, to_id=into.id, on=on, reason=reason.strip(), document=document.strip())
@@ -263,6 +270,7 @@ def merge_member(  # noqa: PLR0913 - the facts of a merger
     db.session.flush()
     after = {"into": into.code, "on": on, "reason": reason, "document": document, **moved}
     record(actor, "member.merged", "member", member.id, after=after)
+    signals.merger_changed.send(actor, member.id, into.id, on)
     review_composition(actor, cause=_("%(name)s was merged into %(into)s.", name=member.name, into=into.name))
     return made
 
@@ -291,7 +299,7 @@ def _move_places(old: int, new: int, on: date, why: str) -> dict[str, int]:
     return {"sites": len(sites), "licences": len(licences)}
 
 
-def _take_back_merger(member: Member, on: date) -> None:
+def _take_back_merger(actor: Actor, member: Member, on: date) -> None:
     """Give ``member`` back what moved when it was merged on this very day; after that day it is part of the other."""
     made = db.session.scalar(select(Succession).where(Succession.from_id == member.id))
     if made is None:
@@ -304,8 +312,10 @@ def _take_back_merger(member: Member, on: date) -> None:
         moved = kind.member_id == made.to_id, kind.valid_from >= on
         for row in db.session.scalars(select(kind).where(*moved, name.in_(ended))).all():
             row.member_id = member.id
+    successor_id = made.to_id
     db.session.delete(made)
     db.session.flush()
+    signals.merger_changed.send(actor, member.id, successor_id, on)
 
 
 def _keep_renewals(copied: Mapping[int, int]) -> None:

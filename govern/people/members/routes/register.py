@@ -211,7 +211,7 @@ def shows_vote(late: Mapping[int, Any] | None, chosen: MemberFilter) -> bool:
 def chosen_members(late: Mapping[int, Any]) -> tuple[str, MemberFilter]:
     """The saved view and what it and the filter fields leave."""
     view = request.args.get("show", "")
-    suspended = frozenset(key for key, found in late.items() if found.suspended)
+    suspended = frozenset(key for key, found in late.items() if not found.good)
     return view, MemberFilter(
         text=request.args.get("q", "").strip(),
         category=request.args.get("category", ""),
@@ -375,7 +375,7 @@ def export() -> Response:
 
 def _vote(late: Any) -> str:
     """What the page says of the member's vote."""
-    if late and late.suspended:
+    if late and not late.good:
         return str(_("Suspended"))
     if late and rules.may_see_money(actor(), 0):
         return str(_("Late"))

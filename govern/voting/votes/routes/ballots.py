@@ -15,7 +15,7 @@ from flask_wtf import FlaskForm
 from govern.counting.electors import HERE
 from govern.counting.motion import Roll, count_motion_groups, heard
 from govern.extensions import db
-from govern.finance.dues.queries.standing import standing_of
+from govern.finance.dues.queries.accounts import standing_of
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError

@@ -15,7 +15,7 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.counting.electors import Elector
 from govern.counting.motion import count_motion
-from govern.finance.dues.queries.invoices import list_late
+from govern.finance.dues.queries.accounts import list_late
 from govern.finance.dunning.queries import bank_known_until
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
@@ -230,7 +230,7 @@ def _apart(planned: Opening) -> list[Remark]:
 
 def _arrears(planned: Opening) -> list[Remark]:
     """How many would have no vote for arrears, and how well the bank is known that says so."""
-    late = {member_id for member_id, one in list_late(planned.day).items() if one.suspended}
+    late = {member_id for member_id, one in list_late(planned.day).items() if not one.good}
     number = sum(1 for line in planned.roll if not line.entitled and line.member_id in late)
     if not number:
         return []

@@ -1,0 +1,227 @@
+"""Keep accounts and books together: every action that moves an account ends with ``settle``."""
+
+from collections import Counter
+from collections.abc import Collection
+from datetime import date, timedelta
+from typing import Any
+
+from sqlalchemy import delete, insert, or_, select, text
+
+from govern.extensions import db
+from govern.finance.dues.models import Credit, Movement, OpenItem, Relief
+from govern.finance.dues.queries.accounts import (
+    list_mergers,
+    list_outdated,
+    load_facts,
+    reckon_rows,
+    with_relatives,
+)
+from govern.finance.dues.queries.statements import list_lines
+from govern.finance.dues.rules.account import NEVER, Facts, MovementKind, history, reckon
+from govern.finance.dues.rules.declarations import ReliefKind, sum_to_defer
+from govern.finance.dues.rules.standing import due_day
+from govern.finance.invoices.actions import issue_invoice
+from govern.finance.invoices.rules import CHARGE, InvoiceDraft, Line
+from govern.finance.ledger.actions import post_entries, post_entry, seed_chart
+from govern.finance.ledger.queries.balances import balances_by_member
+from govern.finance.ledger.queries.closing import closed_through
+from govern.finance.ledger.rules import CHARGES_PASSED_ON, PREPAYMENTS, RECEIVABLES, EntryDraft, LegDraft
+from govern.kernel import clock
+from govern.kernel.actor import SYSTEM, Actor
+from govern.kernel.currency import grouped
+from govern.people.members.models import Member, Succession
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import find_cluster, get_cluster, today_here
+
+# Any number will do; it only has to be the same in every worker.
+_BOOKS_LOCK = 622_006_963
+TITLES = {
+    MovementKind.WRITE_OFF: "Write-off",
+    MovementKind.REFUND: "Refund",
+    MovementKind.WITHHELD: "Tax withheld",
+    MovementKind.MOVE: "Merger",
+    MovementKind.RECLAIMED: "Refund asked back",
+}
+"""How the books store a movement; ``invoices.rules.title_of`` says it in the reader's language."""
+
+
+def book_alone() -> None:
+    """From here to the end of the transaction nobody else books dues.
+
+    On PostgreSQL two requests would otherwise read the same balance or the same unbilled year, and both book it; on
+    SQLite the write lock is enough.
+    """
+    if db.engine.dialect.name != "sqlite":
+        db.session.execute(text("SELECT pg_advisory_xact_lock(:key)"), {"key": _BOOKS_LOCK})
+
+
+def settle(actor: Actor, members: Collection[int], *, on: date) -> None:
+    """Book what follows from a change of these accounts on ``on``, and reckon them anew."""
+    book_alone()
+    facts = load_facts(members)
+    for key, own in facts.items():
+        if _reclaim(actor, key, own, on):
+            facts = load_facts(members)
+    mergers = [merger for merger in list_mergers() if merger.from_id in facts]
+    for merger in mergers:
+        _move(actor, merger.from_id, merger.to_id, merger.on)
+    _split(actor, facts, on)
+    _store(facts)
+
+
+def reckon_anew(members: Collection[int]) -> None:
+    """Store what these members owe after a change that books nothing: a plan, a hold, a deferral, a direct debit."""
+    book_alone()
+    _store(load_facts(members))
+
+
+def _store(facts: dict[int, Facts]) -> None:
+    found = reckon_rows(facts)
+    tables: dict[type[OpenItem] | type[Credit], set[Any]] = {OpenItem: found.items, Credit: found.credits}
+    for table, rows in tables.items():
+        db.session.execute(delete(table).where(table.member_id.in_(facts)))
+        if rows:
+            names = table.__table__.columns.keys()
+            db.session.execute(insert(table), [dict(zip(names, row, strict=True)) for row in rows])
+
+
+def add_movement(actor: Actor, movement: Movement, *, against: str = "", booked_on: date | None = None) -> Movement:
+    """Store a movement, and book it against an account of the chart or its successor. The caller settles."""
+    minor = movement.amount_minor
+    if movement.kind is not MovementKind.DEFERRAL:
+        seed_chart(actor)
+        legs = (
+            LegDraft(RECEIVABLES, minor, movement.member_id),
+            LegDraft(against, -minor) if against else LegDraft(RECEIVABLES, -minor, movement.successor_id),
+        )
+        title = f"{'Taken back: ' if movement.reverses_id else ''}{TITLES[movement.kind]}: {movement.text}"
+        day, currency = booked_on or movement.on, get_cluster().currency
+        movement.entry_id = post_entry(
+            actor, booked_on=day, text=title, source="account", currency=currency, legs=legs
+        ).id
+    db.session.add(movement)
+    db.session.flush()
+    after = {"member": movement.member_id, "kind": movement.kind.value, "on": movement.on, "amount_minor": minor}
+    action = "movement.reversed" if movement.reverses_id else "movement.recorded"
+    record(actor, action, "account_movement", movement.id, after=after | {"reason": movement.text})
+    return movement
+
+
+def _open_day(day: date) -> date:
+    """Return ``day``, or the first one after it on which the books are open."""
+    closed = closed_through()
+    return max(day, closed + timedelta(days=1)) if closed else day
+
+
+def _reclaim(actor: Actor, member_id: int, own: Facts, on: date) -> bool:
+    """Invoice what was paid back although the payment behind it is gone; return whether there was any."""
+    paid_back = [span.first for one in own.family(NEVER) for span in one.money if span.minor < 0]
+    if not paid_back:
+        return False
+    day = _open_day(max(on, *paid_back))
+    missing = -reckon(own, max(day, today_here())).credit_minor
+    if missing <= 0:
+        return False
+    title, currency = TITLES[MovementKind.RECLAIMED], get_cluster().currency
+    draft = InvoiceDraft(member_id, CHARGE, day.year, title, currency, missing, [Line(title, missing)])
+    invoice = issue_invoice(actor, draft, [(due_day(day.year, 1, 1, day), missing)], issued_on=day)
+    made = Movement(
+        member_id=member_id, kind=MovementKind.RECLAIMED, on=day, amount_minor=-missing, text=invoice.number
+    )
+    add_movement(actor, made, against=CHARGES_PASSED_ON)
+    return True
+
+
+def _move(actor: Actor, member_id: int, successor_id: int, merged_on: date) -> None:
+    """Book moves so that, from ``merged_on`` until today, the member's balance is its successor's on every day."""
+    own, moved = Counter({merged_on: 0}), Counter[date]()
+    for line in list_lines([member_id]):
+        to = line.movement.successor_id if line.movement else None
+        (moved if to == successor_id else own)[line.on] += line.minor
+    balance = gone = 0
+    for day in sorted(day for day in {*own, *moved} if day <= today_here()):
+        balance, gone = balance + own[day], gone + moved[day]
+        if minor := (-balance if day >= merged_on else 0) - gone:
+            names = " → ".join(db.session.get_one(Member, key).name for key in (member_id, successor_id))
+            made = Movement(member_id=member_id, successor_id=successor_id, on=day, amount_minor=minor, text=names)
+            made.kind = MovementKind.MOVE
+            add_movement(actor, made, booked_on=_open_day(day))
+            gone += minor
+
+
+def _split(actor: Actor, members: Collection[int], on: date) -> None:
+    """Keep what a member owes on receivables, and what it paid beyond that on prepayments."""
+    owed, held = balances_by_member(RECEIVABLES, members), balances_by_member(PREPAYMENTS, members)
+    drafts = []
+    for key in sorted(members):
+        if move := min(owed.get(key, 0), -held.get(key, 0)):
+            title = "Credit set against what is owed" if move > 0 else "Credit kept for the next invoice"
+            legs = (LegDraft(PREPAYMENTS, move, key), LegDraft(RECEIVABLES, -move, key))
+            drafts.append(EntryDraft(_open_day(on), title, "settlement", legs))
+    if drafts:
+        post_entries(actor, drafts, currency=get_cluster().currency)
+
+
+def follow_merger(actor: Actor, member_id: int, successor_id: int, on: date) -> None:
+    """Move an account to the successor when a merger was recorded, and back when it was taken back."""
+    book_alone()
+    if db.session.scalar(select(Succession.id).where(Succession.from_id == member_id)) is None:
+        _move(actor, member_id, successor_id, NEVER)
+    settle(actor, [member_id, successor_id], on=min(on, today_here()))
+
+
+def book_mergers(_arguments: object = None) -> None:
+    """Daily job: move the accounts of mergers whose day has come."""
+    if mergers := list_mergers():
+        settle(SYSTEM, [merger.from_id for merger in mergers], on=today_here())
+
+
+def defer(actor: Actor, relief: Relief, on: date, minor: int) -> None:
+    """Fix the sum of an approved deferral. The caller reckons anew."""
+    values: dict[str, Any] = {"member_id": relief.member_id, "relief_id": relief.id, "last_on": relief.valid_to}
+    add_movement(actor, Movement(kind=MovementKind.DEFERRAL, on=on, amount_minor=-minor, text="", **values))
+
+
+def carry_over() -> list[str]:
+    """End of every upgrade: make movements of older waivers and mergers, and reckon what is not stored yet.
+
+    Returns a sentence for each member whose account is corrected.
+    """
+    cluster = find_cluster()
+    if cluster is None:
+        return []
+    book_alone()
+    last = db.session.scalar(select(Movement.id).order_by(Movement.id.desc()).limit(1)) or 0
+    fixed = select(Movement.relief_id).where(Movement.relief_id.is_not(None))
+    waivers = select(Relief).where(Relief.kind == ReliefKind.WAIVER, Relief.id.not_in(fixed))
+    for relief in db.session.scalars(waivers.order_by(Relief.approved_at, Relief.id)).all():
+        if relief.approved_at is not None:
+            _fix_waiver(relief, max(relief.valid_from, clock.local_day(relief.approved_at, cluster.zone)))
+    book_mergers()
+    if outdated := list_outdated(load_facts(None)):
+        reckon_anew(with_relatives(outdated, list_mergers()))
+    made = select(Movement, Member).join(
+        Member, or_(Member.id == Movement.member_id, Member.id == Movement.successor_id)
+    )
+    rows = db.session.execute(made.where(Movement.id > last).order_by(Member.code, Movement.id))
+    return [_corrected(movement, member, cluster.currency) for movement, member in rows]
+
+
+def _fix_waiver(relief: Relief, first: date) -> None:
+    """Fix a waiver on the first of its days on which something was asked."""
+    facts = load_facts([relief.member_id])[relief.member_id]
+    later = [(day, account) for day, account in history(facts) if day > first]
+    for day, account in [(first, reckon(facts, first)), *later]:
+        minor = sum_to_defer(sum(item.asked_minor for item in account.items), relief.percent, relief.amount_minor)
+        if minor and day <= relief.valid_to:
+            defer(SYSTEM, relief, day, minor)
+            return
+
+
+def _corrected(movement: Movement, member: Member, currency: str) -> str:
+    minor = movement.amount_minor if member.id == movement.member_id else -movement.amount_minor
+    amount = f"{currency} {grouped(abs(minor), currency)}"
+    if movement.last_on is not None:
+        return f"{member.code} {member.name}: its waiver defers {amount} from {movement.on} to {movement.last_on}."
+    change = "more" if minor > 0 else "less"
+    return f"{member.code} {member.name}: owes {amount} {change} from {movement.on}, by a merger ({movement.text})."

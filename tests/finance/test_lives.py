@@ -1,0 +1,289 @@
+"""Random lives of members, played through the actions beside a small model: all places name the same sum."""
+
+import re
+from collections import Counter
+from contextlib import suppress
+from datetime import date, timedelta
+from random import Random
+
+import pytest
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.finance.banking.actions import booking
+from govern.finance.banking.queries.lines import list_open
+from govern.finance.direct_debits import actions as debits
+from govern.finance.direct_debits.models import Debit, DebitBatch
+from govern.finance.direct_debits.queries import list_changed, list_debits
+from govern.finance.direct_debits.rules import Scheme
+from govern.finance.dues.actions import movements
+from govern.finance.dues.actions.accounts import book_mergers
+from govern.finance.dues.actions.declarations import approve_relief, propose_relief
+from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
+from govern.finance.dues.actions.payments import record_payment, take_back_by_hand
+from govern.finance.dues.models import Movement, Payment
+from govern.finance.dues.queries.accounts import list_standing, standing_of
+from govern.finance.dues.queries.invoices import list_invoices
+from govern.finance.dues.queries.overview import open_figures
+from govern.finance.dues.queries.statements import get_statement
+from govern.finance.dues.rules.account import MovementKind
+from govern.finance.dues.rules.declarations import ReliefKind
+from govern.finance.dunning.queries import list_cases
+from govern.finance.invoices.actions import set_billing
+from govern.finance.invoices.models import Invoice
+from govern.finance.ledger.actions import close_period
+from govern.finance.ledger.queries.balances import balance_of
+from govern.finance.ledger.rules import PREPAYMENTS, RECEIVABLES
+from govern.kernel.actor import SYSTEM, Role
+from govern.kernel.errors import RuleBrokenError
+from govern.people.members.actions.status import merge_member, move_member
+from govern.people.members.models import Member
+from govern.people.members.rules import MemberStatus
+from govern.services.audit.signals import checks
+from tests import factories
+from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.dues import OTHER, SENDER, STAFF, on_day
+
+STEPS = 60
+
+
+class Model:
+    """What each member owes, below 0 its credit: a sum of all that happened, and nothing else."""
+
+    def __init__(self, members):
+        self.own, self.mergers = Counter(dict.fromkeys((one.id for one in members), 1560_00)), {}
+
+    def payer(self, key, day):
+        heir, since = self.mergers.get(key, (None, date.max))
+        return self.payer(heir, day) if since <= day else key
+
+    def balance(self, key, day):
+        return sum(minor for other, minor in self.own.items() if self.payer(other, day) == key)
+
+
+class Life:
+    """Each step does one thing that people do, and tells the model what that means."""
+
+    def __init__(self, seed):
+        self.chance, self.day = Random(seed), date(2026, 11, 20)  # noqa: S311 - the same life in every run
+        billed(4)
+        self.model = Model(self.members)
+        set_billing(SYSTEM, SENDER, from_day=date(2026, 1, 1))
+        for one in self.members[:2]:
+            debits.add_mandate(SYSTEM, one, scheme=Scheme.CORE, iban=SENDER.iban, holder="", signed_on=self.day)
+
+    @property
+    def members(self):
+        return db.session.scalars(select(Member).order_by(Member.id)).all()
+
+    def any(self, table, *where):
+        if found := db.session.scalars(select(table).where(*where).order_by(table.id)).all():
+            return self.chance.choice(found)
+        raise RuleBrokenError("There is none yet.")
+
+    def amount(self):
+        return self.chance.choice([self.chance.randint(1, 300_00), self.chance.randint(1, 18) * 100_00])
+
+    def grant(self, member, kind, days=0, **size):
+        last = self.day + timedelta(days=days)
+        made = propose_relief(STAFF, member, kind=kind, valid_from=self.day, valid_to=last, reason="Flood", **size)
+        approve_relief(OTHER, made)
+
+    def charge(self, member):
+        minor = self.amount()
+        charge_costs(SYSTEM, member, amount_minor=minor, text="Costs", issued_on=self.day)
+        return {member.id: minor}
+
+    def pay(self, member):
+        minor, day = self.amount(), self.day - timedelta(days=self.chance.randint(0, 20))
+        record_payment(SYSTEM, member, received_on=day, amount_minor=minor)
+        return {member.id: -minor}
+
+    def pay_what_is_asked(self, member):
+        before = standing_of(member.id, self.day)
+        record_payment(SYSTEM, member, received_on=self.day, amount_minor=before.next_minor)
+        after = standing_of(member.id, self.day)
+        assert (after.good, after.overdue_minor, after.deferred_minor) == (True, 0, before.deferred_minor)
+        assert after.next_on is None or after.next_on > before.next_on
+        return {member.id: -before.next_minor}
+
+    def pay_by_bank(self, member):
+        """Half of the time the secretariat has typed it before."""
+        minor = self.chance.randint(1, 900_00)
+        if self.chance.randint(0, 1):
+            record_payment(SYSTEM, member, received_on=self.day, amount_minor=minor)
+        bring_in(camt(transaction(f"{minor // 100}.{minor % 100:02}", member.code, day=self.day.isoformat())))
+        booking.book_payment(SYSTEM, list_open()[-1].line, [(member.id, minor)])
+        return {member.id: -minor}
+
+    def take_payment_back(self, _member):
+        payment = self.any(Payment, Payment.reversed_on.is_(None))
+        take_back_by_hand(SYSTEM, payment, on=self.day, reason="No", returned=bool(self.chance.randint(0, 1)))
+        return {payment.member_id: payment.amount_minor}
+
+    def credit(self, _member):
+        invoice, part = self.any(Invoice), self.chance.choice([None, self.chance.randint(1, 300_00)])
+        note = cancel_invoice(SYSTEM, invoice, reason="Wrong", on=self.day, amount_minor=part)
+        return {invoice.member_id: note.amount_minor}
+
+    def take_credit_back(self, _member):
+        note = self.any(Invoice, Invoice.corrects_id.is_not(None))
+        cancel_invoice(SYSTEM, note, reason="Wrong", on=self.day)
+        return {note.member_id: -note.amount_minor}
+
+    def defer(self, member):
+        self.grant(member, ReliefKind.WAIVER, self.chance.randint(0, 120), percent=self.chance.choice([25, 50, 100]))
+
+    def hold(self, member):
+        self.grant(member, ReliefKind.HOLD, 20)
+
+    def plan(self, member):
+        self.grant(member, ReliefKind.PLAN, 90, parts=3)
+        assert standing_of(member.id, self.day).overdue_minor == 0
+
+    def write_off(self, member):
+        minor = self.chance.randint(1, 300_00)
+        self.grant(member, ReliefKind.WRITE_OFF, amount_minor=minor)
+        return {member.id: -minor}
+
+    def withhold(self, member):
+        movements.record_withheld(SYSTEM, member, on=self.day, amount_minor=12_00, reason="Certificate")
+        return {member.id: -12_00}
+
+    def refund(self, member):
+        minor = standing_of(member.id, self.day).credit_minor
+        movements.refund(SYSTEM, member, on=self.day, amount_minor=minor, reason="Too much")
+        return {member.id: minor}
+
+    def undo(self, _member):
+        movement = self.any(Movement)
+        movements.reverse_movement(SYSTEM, movement, on=self.day, reason="Wrong")
+        return {} if movement.kind is MovementKind.DEFERRAL else {movement.member_id: -movement.amount_minor}
+
+    def prepare_debits(self, _member):
+        debits.prepare_batch(SYSTEM, scheme=Scheme.CORE, collect_on=self.day + timedelta(days=14))
+
+    def send_debits(self, _member):
+        batch = self.any(DebitBatch, DebitBatch.sent_on.is_(None), DebitBatch.withdrawn_on.is_(None))
+        if list_changed(batch, self.day) and (batch := debits.remake_batch(SYSTEM, batch)) is None:
+            return
+        debits.send_batch(SYSTEM, batch, on=self.day)
+        taken = Counter()
+        for debit in list_debits(batch):
+            taken[debit.mandate.member_id] += debit.amount_minor
+        for key, minor in taken.items():
+            assert minor <= self.model.balance(key, self.day) - standing_of(key, self.day).deferred_minor
+
+    def book_debits(self, _member):
+        batch = self.any(DebitBatch, DebitBatch.sent_on.is_not(None), DebitBatch.booked_on.is_(None))
+        paid = Counter()
+        for debit in list_debits(batch):
+            paid[debit.mandate.member_id] -= 0 if debit.payment_id or debit.ended_on else debit.amount_minor
+        debits.book_batch(SYSTEM, batch, on=self.day)
+        return paid
+
+    def return_debit(self, _member):
+        debit = self.any(Debit, Debit.payment_id.is_not(None))
+        debits.return_debit(SYSTEM, debit, on=self.day, reason="AM04", charges_minor=3_00, pass_on=True)
+        return {debit.mandate.member_id: debit.amount_minor + 3_00}
+
+    def merge(self, member):
+        heir, on = self.chance.choice(self.members), self.day + timedelta(days=self.chance.choice([-10, 0, 10]))
+        merge_member(SYSTEM, member, heir, on=on, reason="One owner", document="Deed")
+        self.model.mergers[member.id] = (heir.id, on)
+
+    def come_back(self, member):
+        _heir, on = self.model.mergers.get(member.id, (None, self.day))
+        move_member(SYSTEM, member, MemberStatus.ACTIVE, on=on, reason="It stays")
+        self.model.mergers.pop(member.id, None)
+
+    def leave(self, member):
+        move_member(SYSTEM, member, MemberStatus.RESIGNED, on=self.day, reason="Letter", notice_on=self.day)
+
+    def close_year(self, _member):
+        close_period(SYSTEM, name="Last year", last_on=date(self.day.year - 1, 12, 31), today=self.day)
+
+
+DEEDS = [
+    "charge",
+    "charge",
+    "pay",
+    "pay",
+    "pay_what_is_asked",
+    "pay_what_is_asked",
+    "pay_by_bank",
+    "take_payment_back",
+    "credit",
+    "take_credit_back",
+    "defer",
+    "defer",
+    "hold",
+    "plan",
+    "write_off",
+    "withhold",
+    "refund",
+    "refund",
+    "undo",
+    "prepare_debits",
+    "prepare_debits",
+    "send_debits",
+    "send_debits",
+    "book_debits",
+    "book_debits",
+    "return_debit",
+    "merge",
+    "come_back",
+    "leave",
+    "close_year",
+]
+
+
+def compare(life):
+    day, standings, rows = life.day, list_standing(life.day), list_invoices(STAFF)
+    reminded = {case.member_id: case.total for case in list_cases(day)}
+    for member in life.members:
+        balance, found = life.model.balance(member.id, day), standings[member.id]
+        owed, credit = max(balance, 0), max(-balance, 0)
+        statement = get_statement(member, date(2026, 1, 1), day)
+        assert (found.owed_minor, found.credit_minor, statement.closing_minor) == (owed, credit, balance)
+        assert sum(item.open_minor for item in statement.open_items) == owed
+        assert sum(row.open_minor for row in rows if row.member_id == member.id) == owed
+        assert [balance_of(code, member_id=member.id) for code in (RECEIVABLES, PREPAYMENTS)] == [owed, -credit]
+        assert not found.overdue_minor or reminded[member.id] == found.overdue_minor
+    figures, all_of_them = open_figures(day), standings.values()
+    assert figures.open_minor == balance_of(RECEIVABLES)
+    assert figures.overdue_minor == sum(one.overdue_minor for one in all_of_them)
+    assert figures.suspended_members == sum(not one.good for one in all_of_them)
+
+
+def compare_pages(app, life, contacts):
+    key = life.chance.choice([one.id for one in life.members if one.left_on is None] or [None])
+    if key is not None:
+        minor = standing_of(key, life.day).next_minor
+        asked = [f"{minor // 100:,}.{minor % 100:02}"] if minor else []
+        client = app.test_client().as_user(contacts[key], f"member:{key}")
+        assert re.findall(r"Pay EUR\s([\d,.]+\d)<", client.get("/").text) == asked
+        card = client.get("/dues/mine").text.partition('id="pay"')[2]
+        assert re.findall(r"EUR\s([\d,.]+\d)", card)[:1] == asked
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_everything_names_the_same_sum_after_every_step(app, at_d, seed):
+    life, done = Life(seed), Counter()
+    contacts = {one.id: factories.delegate(one, role=Role.DUES_CONTACT).id for one in life.members}
+    for _step in range(STEPS):
+        life.day += timedelta(days=life.chance.choice([0, 0, 1, 3, 12]))
+        deed = life.chance.choice(DEEDS)
+        with on_day(life.day):
+            book_mergers()
+            with suppress(RuleBrokenError), db.session.begin_nested():
+                life.model.own.update(getattr(life, deed)(life.chance.choice(life.members)) or {})
+                done[deed] += 1
+            db.session.commit()
+            compare(life)
+            compare_pages(app, life, contacts)
+    with on_day(life.day):
+        assert [
+            fault for check in checks.receivers() if "finance" in check.__module__ for fault in check().faults
+        ] == []
+    assert len(done) >= 10
