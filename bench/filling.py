@@ -6,13 +6,15 @@ from datetime import timedelta
 from secrets import token_hex
 from typing import Any
 
-from sqlalchemy import insert, select
+from sqlalchemy import func, insert, select
 
 from bench.browser import Person
 from bench.material import sign_in
 from govern.demo.seed import seed_demo
 from govern.extensions import db
-from govern.finance.dues.models import Assessment, Payment
+from govern.finance.dues.actions.accounts import reckon_anew
+from govern.finance.dues.models import Assessment, OpenItem, Payment
+from govern.finance.dues.queries.accounts import open_on
 from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.ledger.actions import post_entry
 from govern.finance.ledger.rules import BANK, RECEIVABLES, LegDraft
@@ -107,6 +109,24 @@ def _books(numbers: range, member_of: dict[int, int]) -> None:
     )
     _copies(Instalment, numbers, invoice_id=dict(zip(numbers, invoices, strict=True)).get)
     _copies(Payment, numbers, member_id=member_of.get, entry_id=entries.get, received_on=lambda _n: day)
+
+
+def leave_open(count: int) -> None:
+    """Give the members, in turn, further invoices until so many are open; their due days spread over a year."""
+    members, today = db.session.scalars(select(Member.id)).all(), clock.now().date()
+    first = db.session.scalars(select(func.max(Invoice.id))).one()
+    there = select(func.count(OpenItem.invoice_id.distinct())).where(open_on(today))
+    numbers = range(first, first + count - db.session.scalars(there).one())
+    keys = _copies(
+        Invoice,
+        numbers,
+        number=lambda n: f"O-{n:05}",
+        sequence=lambda n: 200_000 + n,
+        member_id=lambda n: members[n % len(members)],
+    )
+    _copies(Instalment, numbers, invoice_id=lambda n: keys[n - first], due_on=lambda n: today - timedelta(days=n % 365))
+    reckon_anew(members)
+    db.session.commit()
 
 
 def _booked(member: int, minor: int, currency: str) -> int:

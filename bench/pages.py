@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from http import HTTPStatus
 from http.client import HTTPConnection
+from statistics import median
 
 from sqlalchemy import func, select
 
@@ -20,9 +21,11 @@ from bench.statements import asked
 from govern.extensions import db
 from govern.people.members.models import Member
 from govern.voting.votes.models import Decision
+from govern.web.paging import PAGE_SIZE
 
 MOST_STATEMENTS, MOST_MILLISECONDS, MOST_MEGABYTES = 25, 100, 150
 FIRST_VIEW, FIRST_REQUESTS = 60, 6
+LEDGER_GROWTH = 1.5
 KILO = 1000
 MEMBERS = 240
 SLOWEST, TIMES = 8, 10
@@ -53,6 +56,26 @@ def page_rows(most: int) -> Iterator[Row]:
             if size == served:
                 yield from _served_rows(inst, cookies, list(seen))
         yield _statement_row(counted, seen)
+
+
+def ledger_rows(most: int) -> Iterator[Row]:
+    """The ledger of dues with 10 open invoices, with the 50 that fill its page, and with ``most``."""
+    with installed(SQLITE) as inst:
+        story = filling.tell()
+        story.grow(min(MEMBERS - _members(), most))
+        person, times = story.people["secretariat"], {}
+        cookies = {"secretariat": Browsers(inst.app, person).cookie(person)}
+        with serving(inst.environment, inst.folder) as server:
+            for count in (10, PAGE_SIZE, most):
+                filling.leave_open(count)
+                reader = Reader(server, cookies)
+                with closing(reader.connection):
+                    times[count] = median(reader.seconds(("secretariat", "/dues/")) for _ in range(TIMES)) * KILO
+    yield Row(
+        f"the ledger of dues with {most:,} open invoices, against 10",
+        [Figure("", times[most] / times[10], LEDGER_GROWTH, "x")],
+        "; ".join(f"{count:,}: {spent:.0f} ms" for count, spent in times.items()),
+    )
 
 
 def refuse_broken(statuses: Iterable[tuple[Page, int]]) -> None:

@@ -1,4 +1,4 @@
-"""What a treasurer expects of deferrals, mergers, credit notes, write-offs, refunds, and of money that is told twice."""
+"""What a treasurer expects of deferrals, mergers, credit notes, write-offs, refunds, and of money told twice."""
 
 import re
 import shutil
@@ -22,7 +22,7 @@ from govern.finance.dues.actions.declarations import approve_relief, propose_rel
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
 from govern.finance.dues.actions.movements import refund
 from govern.finance.dues.actions.payments import record_payment, reverse_payment, take_back_by_hand
-from govern.finance.dues.models import Movement, OpenItem, Payment, Relief
+from govern.finance.dues.models import AccountMovement, OpenItem, Payment, Relief
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invariants import check_balances
 from govern.finance.dues.queries.invoices import list_invoices
@@ -283,6 +283,7 @@ def test_the_upgrade_carries_over_waivers_and_mergers_and_names_the_members(tmp_
         assert [balance_of(RECEIVABLES, member_id=key) for key in (gone, heir)] == [0, own + debt]
         assert (standing_of(heir, day).owed_minor, standing_of(spared, day).deferred_minor) == (own + debt, owed // 2)
         assert not check_balances().faults
-        made = db.session.scalar(select(func.count(Movement.id)))
+        made = db.session.scalar(select(func.count(AccountMovement.id)))
+        db.session.commit()
         migrate_database(app)
-        assert (db.session.scalar(select(func.count(Movement.id))), capsys.readouterr().out) == (made, "")
+        assert (db.session.scalar(select(func.count(AccountMovement.id))), capsys.readouterr().out) == (made, "")

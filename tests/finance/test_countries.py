@@ -57,7 +57,7 @@ def bill(currency, dues, sender):
         ("INR", 100_000_00, GST, '"1,08,000.00"', 108_000_00, 10_000_00),
     ],
 )
-def test_a_year_is_billed_paid_and_closed(app, go_to, currency, dues, sender, written, came, withheld):  # noqa: PLR0913
+def test_a_year_is_billed_paid_and_closed(app, go_to, currency, dues, sender, written, came, withheld):  # noqa: PLR0913, PLR0917
     member, invoice = bill(currency, dues, sender)
     add_account(SYSTEM, name="Main", number="50100012345678", currency=currency)
     bring_in(f"Date,Name,Description,Amount\n2026-02-03,Lotus,{invoice.number},{written}\n".encode(), "bank.csv")
@@ -95,7 +95,7 @@ def test_account_and_link_stand_on_the_invoice_in_its_mail_and_under_how_to_pay(
     link = f"https://pay.example.org/lotus?sum=118000.00&cur=INR&ref={reference_of(invoice.number)}"
     send_invoice(SYSTEM, invoice, on=TODAY)
     mail = db.session.scalars(select(Mail)).one()
-    assert (ACCOUNT in mail.body, link in mail.body) == (True, True)
+    assert (ACCOUNT in mail.text, link in mail.text) == (True, True)
     client = browse(app, contact.id, f"member:{member.id}")
     for address in ("/dues/mine", f"/dues/invoices/{key}/print"):
         page = unescape(client.get(address).text)

@@ -21,7 +21,7 @@ from govern.finance.dues.actions.accounts import book_mergers
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
 from govern.finance.dues.actions.payments import record_payment, take_back_by_hand
-from govern.finance.dues.models import Movement, Payment
+from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import list_standing, standing_of
 from govern.finance.dues.queries.invoices import list_invoices
 from govern.finance.dues.queries.overview import open_figures
@@ -156,7 +156,7 @@ class Life:
         return {member.id: minor}
 
     def undo(self, _member):
-        movement = self.any(Movement)
+        movement = self.any(AccountMovement)
         movements.reverse_movement(SYSTEM, movement, on=self.day, reason="Wrong")
         return {} if movement.kind is MovementKind.DEFERRAL else {movement.member_id: -movement.amount_minor}
 

@@ -116,7 +116,7 @@ class Payment(Model):
 
 
 @certified()
-class Movement(Model):
+class AccountMovement(Model):
     """What else moves a member's account. It never changes: a counter-movement of the opposite amount undoes it.
 
     ``amount_minor``: what the member owes more, or below 0 less; of a deferral what it is asked less until ``last_on``.
@@ -138,7 +138,7 @@ class Movement(Model):
     entry_id: Mapped[int | None] = mapped_column(ForeignKey("entry.id"))
     reverses_id: Mapped[int | None] = mapped_column(ForeignKey("account_movement.id"), unique=True)
 
-    counter: Mapped["Movement | None"] = relationship(viewonly=True, uselist=False)
+    counter: Mapped["AccountMovement | None"] = relationship(viewonly=True, uselist=False)
 
     @property
     def can_be_reversed(self) -> bool:

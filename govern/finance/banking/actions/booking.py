@@ -29,7 +29,7 @@ from govern.finance.banking.rules.matching import Proposal
 from govern.finance.dues.actions.accounts import book_alone
 from govern.finance.dues.actions.movements import record_withheld, refund, reverse_movement
 from govern.finance.dues.actions.payments import account_into, record_payment, reverse_payment
-from govern.finance.dues.models import Movement, Payment
+from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.ledger.actions import book_by_hand, post_entry, reverse_entry, seed_chart
 from govern.finance.ledger.queries.balances import find_reversal, get_entry
@@ -438,7 +438,7 @@ def _reverse(actor: Actor, booking: LineBooking, on: date, reason: str) -> None:
     if booking.kind == BookingKind.KNOWN:  # it was there before the line, and stays
         return
     if booking.kind in (BookingKind.REFUND, BookingKind.WITHHELD):
-        made = db.session.scalars(select(Movement).where(Movement.entry_id == booking.entry_id)).one()
+        made = db.session.scalars(select(AccountMovement).where(AccountMovement.entry_id == booking.entry_id)).one()
         if made.can_be_reversed:
             reverse_movement(actor, made, on=max(on, made.on), reason=reason)
     elif booking.payment_id is not None:

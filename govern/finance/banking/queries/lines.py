@@ -13,7 +13,7 @@ from govern.finance.banking.models import AccountMemory, BankAccount, BankLine, 
 from govern.finance.banking.queries.collecting import collector
 from govern.finance.banking.rules import BookingKind
 from govern.finance.banking.rules.matching import Known, OpenInvoice, Proposal, Received, Sender, propose, recognise
-from govern.finance.dues.models import Movement, OpenItem, Payment
+from govern.finance.dues.models import AccountMovement, OpenItem, Payment
 from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.queries.invoices import SAME_MONEY_DAYS, has_open, select_payments_near
 from govern.finance.dues.rules.account import MovementKind
@@ -70,17 +70,17 @@ def find_recorded(row: LineRow, member_id: int, minor: int) -> Payment | None:
     return min(same, key=lambda one: abs(one.received_on - day), default=None)
 
 
-def list_refunds(row: LineRow) -> Sequence[Movement]:
+def list_refunds(row: LineRow) -> Sequence[AccountMovement]:
     """Return the refunds recorded by hand that a line of money out can be."""
     day = row.movement.booked_on
-    tied = exists().where(LineBooking.entry_id == Movement.entry_id, LineBooking.undone_at.is_(None))
-    statement = select(Movement).where(
-        Movement.kind == MovementKind.REFUND,
-        Movement.amount_minor == -row.line.amount_minor,
-        Movement.on.between(day - SAME_MONEY_DAYS, day + SAME_MONEY_DAYS),
+    tied = exists().where(LineBooking.entry_id == AccountMovement.entry_id, LineBooking.undone_at.is_(None))
+    statement = select(AccountMovement).where(
+        AccountMovement.kind == MovementKind.REFUND,
+        AccountMovement.amount_minor == -row.line.amount_minor,
+        AccountMovement.on.between(day - SAME_MONEY_DAYS, day + SAME_MONEY_DAYS),
         ~tied,
     )
-    return [one for one in db.session.scalars(statement.order_by(Movement.id)) if one.can_be_reversed]
+    return [one for one in db.session.scalars(statement.order_by(AccountMovement.id)) if one.can_be_reversed]
 
 
 def _rows() -> Any:

@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import delete, insert, or_, select, text
 
 from govern.extensions import db
-from govern.finance.dues.models import Credit, Movement, OpenItem, Relief
+from govern.finance.dues.models import AccountMovement, Credit, OpenItem, Relief
 from govern.finance.dues.queries.accounts import (
     list_mergers,
     list_outdated,
@@ -85,7 +85,9 @@ def _store(facts: dict[int, Facts]) -> None:
             db.session.execute(insert(table), [dict(zip(names, row, strict=True)) for row in rows])
 
 
-def add_movement(actor: Actor, movement: Movement, *, against: str = "", booked_on: date | None = None) -> Movement:
+def add_movement(
+    actor: Actor, movement: AccountMovement, *, against: str = "", booked_on: date | None = None
+) -> AccountMovement:
     """Store a movement, and book it against an account of the chart or its successor. The caller settles."""
     minor = movement.amount_minor
     if movement.kind is not MovementKind.DEFERRAL:
@@ -125,7 +127,7 @@ def _reclaim(actor: Actor, member_id: int, own: Facts, on: date) -> bool:
     title, currency = TITLES[MovementKind.RECLAIMED], get_cluster().currency
     draft = InvoiceDraft(member_id, CHARGE, day.year, title, currency, missing, [Line(title, missing)])
     invoice = issue_invoice(actor, draft, [(due_day(day.year, 1, 1, day), missing)], issued_on=day)
-    made = Movement(
+    made = AccountMovement(
         member_id=member_id, kind=MovementKind.RECLAIMED, on=day, amount_minor=-missing, text=invoice.number
     )
     add_movement(actor, made, against=CHARGES_PASSED_ON)
@@ -143,7 +145,9 @@ def _move(actor: Actor, member_id: int, successor_id: int, merged_on: date) -> N
         balance, gone = balance + own[day], gone + moved[day]
         if minor := (-balance if day >= merged_on else 0) - gone:
             names = " → ".join(db.session.get_one(Member, key).name for key in (member_id, successor_id))
-            made = Movement(member_id=member_id, successor_id=successor_id, on=day, amount_minor=minor, text=names)
+            made = AccountMovement(
+                member_id=member_id, successor_id=successor_id, on=day, amount_minor=minor, text=names
+            )
             made.kind = MovementKind.MOVE
             add_movement(actor, made, booked_on=_open_day(day))
             gone += minor
@@ -179,7 +183,7 @@ def book_mergers(_arguments: object = None) -> None:
 def defer(actor: Actor, relief: Relief, on: date, minor: int) -> None:
     """Fix the sum of an approved deferral. The caller reckons anew."""
     values: dict[str, Any] = {"member_id": relief.member_id, "relief_id": relief.id, "last_on": relief.valid_to}
-    add_movement(actor, Movement(kind=MovementKind.DEFERRAL, on=on, amount_minor=-minor, text="", **values))
+    add_movement(actor, AccountMovement(kind=MovementKind.DEFERRAL, on=on, amount_minor=-minor, text="", **values))
 
 
 def carry_over() -> list[str]:
@@ -191,8 +195,8 @@ def carry_over() -> list[str]:
     if cluster is None:
         return []
     book_alone()
-    last = db.session.scalar(select(Movement.id).order_by(Movement.id.desc()).limit(1)) or 0
-    fixed = select(Movement.relief_id).where(Movement.relief_id.is_not(None))
+    last = db.session.scalar(select(AccountMovement.id).order_by(AccountMovement.id.desc()).limit(1)) or 0
+    fixed = select(AccountMovement.relief_id).where(AccountMovement.relief_id.is_not(None))
     waivers = select(Relief).where(Relief.kind == ReliefKind.WAIVER, Relief.id.not_in(fixed))
     for relief in db.session.scalars(waivers.order_by(Relief.approved_at, Relief.id)).all():
         if relief.approved_at is not None:
@@ -200,10 +204,10 @@ def carry_over() -> list[str]:
     book_mergers()
     if outdated := list_outdated(load_facts(None)):
         reckon_anew(with_relatives(outdated, list_mergers()))
-    made = select(Movement, Member).join(
-        Member, or_(Member.id == Movement.member_id, Member.id == Movement.successor_id)
+    made = select(AccountMovement, Member).join(
+        Member, or_(Member.id == AccountMovement.member_id, Member.id == AccountMovement.successor_id)
     )
-    rows = db.session.execute(made.where(Movement.id > last).order_by(Member.code, Movement.id))
+    rows = db.session.execute(made.where(AccountMovement.id > last).order_by(Member.code, AccountMovement.id))
     return [_corrected(movement, member, cluster.currency) for movement, member in rows]
 
 
@@ -218,7 +222,7 @@ def _fix_waiver(relief: Relief, first: date) -> None:
             return
 
 
-def _corrected(movement: Movement, member: Member, currency: str) -> str:
+def _corrected(movement: AccountMovement, member: Member, currency: str) -> str:
     minor = movement.amount_minor if member.id == movement.member_id else -movement.amount_minor
     amount = f"{currency} {grouped(abs(minor), currency)}"
     if movement.last_on is not None:

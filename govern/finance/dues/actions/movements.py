@@ -8,7 +8,7 @@ from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import add_movement, book_alone, defer, settle
 from govern.finance.dues.actions.beginning import begin_members
 from govern.finance.dues.actions.payments import review_discounts
-from govern.finance.dues.models import Movement, Relief
+from govern.finance.dues.models import AccountMovement, Relief
 from govern.finance.dues.queries.accounts import list_open_items, standing_of
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import sum_to_defer
@@ -26,35 +26,39 @@ from govern.services.jobs.actions import find_made, note_made
 
 def refund(  # noqa: PLR0913 - the fields of a movement
     actor: Actor, member: Member, *, on: date, amount_minor: int, reason: str, key: str = "", out_of: str = BANK
-) -> Movement:
+) -> AccountMovement:
     """Record credit that was paid back on ``on``, out of an account of the chart; RuleBrokenError beyond the credit."""
     book_alone()
     if (made := find_made(key)) is not None:
-        return db.session.get_one(Movement, made)
+        return db.session.get_one(AccountMovement, made)
     credit = min(standing_of(member.id, day).credit_minor for day in (on, today_here()))
     if not 0 < amount_minor <= credit:
         raise RuleBrokenError(
             _("%(name)s has a credit of %(amount)s. No more can be paid back.", name=member.name, amount=_money(credit))
         )
-    movement = Movement(member_id=member.id, kind=MovementKind.REFUND, on=on, amount_minor=amount_minor, text=reason)
+    movement = AccountMovement(
+        member_id=member.id, kind=MovementKind.REFUND, on=on, amount_minor=amount_minor, text=reason
+    )
     return _record(actor, movement, out_of, key)
 
 
 def record_withheld(  # noqa: PLR0913 - the fields of a movement
     actor: Actor, member: Member, *, on: date, amount_minor: int, reason: str, key: str = ""
-) -> Movement:
+) -> AccountMovement:
     """Record what the member paid to the tax office instead of the cluster; it settles dues as a payment does."""
     book_alone()
     if (made := find_made(key)) is not None:
-        return db.session.get_one(Movement, made)
+        return db.session.get_one(AccountMovement, made)
     _check_open(member, amount_minor, min(standing_of(member.id, day).owed_minor for day in (on, today_here())))
-    movement = Movement(member_id=member.id, kind=MovementKind.WITHHELD, on=on, amount_minor=-amount_minor, text=reason)
+    movement = AccountMovement(
+        member_id=member.id, kind=MovementKind.WITHHELD, on=on, amount_minor=-amount_minor, text=reason
+    )
     _record(actor, movement, TAX_WITHHELD, key)
     begin_members(actor, {member.id: on})
     return movement
 
 
-def _record(actor: Actor, movement: Movement, against: str, key: str = "") -> Movement:
+def _record(actor: Actor, movement: AccountMovement, against: str, key: str = "") -> AccountMovement:
     add_movement(actor, movement, against=against)
     note_made(key, movement.id)
     settle(actor, [movement.member_id], on=movement.on)
@@ -87,7 +91,9 @@ def write_off(actor: Actor, relief: Relief) -> None:
         parts[item.invoice] += minor
         left -= minor
     for invoice, minor in (+parts).items():
-        movement = Movement(member_id=invoice.member_id, kind=MovementKind.WRITE_OFF, on=today, amount_minor=-minor)
+        movement = AccountMovement(
+            member_id=invoice.member_id, kind=MovementKind.WRITE_OFF, on=today, amount_minor=-minor
+        )
         movement.invoice_id, movement.relief_id, movement.text = invoice.id, relief.id, invoice.number
         _record(actor, movement, WRITTEN_OFF)
 
@@ -102,7 +108,7 @@ def start_deferral(actor: Actor, relief: Relief) -> None:
     defer(actor, relief, max(today, relief.valid_from), minor)
 
 
-def reverse_movement(actor: Actor, movement: Movement, *, on: date, reason: str) -> None:
+def reverse_movement(actor: Actor, movement: AccountMovement, *, on: date, reason: str) -> None:
     """Undo a movement from ``on`` by its opposite."""
     book_alone()
     db.session.refresh(movement)
@@ -110,7 +116,7 @@ def reverse_movement(actor: Actor, movement: Movement, *, on: date, reason: str)
         raise RuleBrokenError(_("This movement cannot be taken back, or was taken back already."))
     if on < movement.on and movement.kind is not MovementKind.DEFERRAL:
         raise RuleBrokenError(_("Choose the day of the entry or a later one."))
-    counter = Movement(
+    counter = AccountMovement(
         member_id=movement.member_id,
         kind=movement.kind,
         on=max(on, movement.on),

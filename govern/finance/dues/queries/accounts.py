@@ -11,7 +11,7 @@ from sqlalchemy.orm import aliased, joinedload
 from govern.database import fetch
 from govern.extensions import db
 from govern.finance.dues import signals
-from govern.finance.dues.models import Credit, Movement, OpenItem, Payment, Relief, Tariff
+from govern.finance.dues.models import AccountMovement, Credit, OpenItem, Payment, Relief, Tariff
 from govern.finance.dues.rules.account import NEVER, Facts, Item, MovementKind, Part, Span, history
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dues.rules.standing import MOVED, Due, Policy, Standing, label_of, standing
@@ -88,14 +88,14 @@ def _of(column: Any, member_id: int | None) -> ColumnElement[bool]:
     return true() if member_id is None else column == member_id
 
 
-def get_movement(movement_id: int) -> Movement:
-    return fetch(Movement, movement_id)
+def get_movement(movement_id: int) -> AccountMovement:
+    return fetch(AccountMovement, movement_id)
 
 
-def list_granted() -> Sequence[Movement]:
+def list_granted() -> Sequence[AccountMovement]:
     """Return the deferrals and write-offs that reliefs made."""
-    statement = select(Movement).where(Movement.relief_id.is_not(None))
-    return db.session.scalars(statement.options(joinedload(Movement.counter))).all()
+    statement = select(AccountMovement).where(AccountMovement.relief_id.is_not(None))
+    return db.session.scalars(statement.options(joinedload(AccountMovement.counter))).all()
 
 
 def list_mergers() -> Sequence[Succession]:
@@ -152,9 +152,9 @@ def _add_invoices(facts: dict[int, Facts]) -> None:
 
 
 def _add_movements(facts: dict[int, Facts]) -> None:
-    counter = aliased(Movement)
-    statement = select(Movement, counter.on).outerjoin(counter, counter.reverses_id == Movement.id)
-    statement = statement.where(Movement.member_id.in_(facts), Movement.reverses_id.is_(None))
+    counter = aliased(AccountMovement)
+    statement = select(AccountMovement, counter.on).outerjoin(counter, counter.reverses_id == AccountMovement.id)
+    statement = statement.where(AccountMovement.member_id.in_(facts), AccountMovement.reverses_id.is_(None))
     for one, undone_on in db.session.execute(statement):
         span, own = Span(-one.amount_minor, one.on, undone_on or NEVER), facts[one.member_id]
         if one.last_on is not None:

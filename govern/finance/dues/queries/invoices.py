@@ -10,7 +10,7 @@ from sqlalchemy.orm import aliased, lazyload
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.dues.models import EarlyDiscount, Movement, OpenItem, Payment
+from govern.finance.dues.models import AccountMovement, EarlyDiscount, OpenItem, Payment
 from govern.finance.dues.queries.accounts import open_on, suspension_on
 from govern.finance.dues.rules import may_read_ledger, may_read_own_dues
 from govern.finance.dues.rules.standing import InvoiceState, state_of
@@ -110,7 +110,9 @@ def credited_on(day: date) -> ColumnElement[int]:
 
 def written_off_on(day: date) -> ColumnElement[int]:
     """What was written off of the invoice by ``day``."""
-    total = select(-func.sum(Movement.amount_minor)).where(Movement.invoice_id == Invoice.id, Movement.on <= day)
+    total = select(-func.sum(AccountMovement.amount_minor)).where(
+        AccountMovement.invoice_id == Invoice.id, AccountMovement.on <= day
+    )
     return func.coalesce(total.correlate(Invoice).scalar_subquery(), 0)
 
 

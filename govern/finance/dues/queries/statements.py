@@ -10,7 +10,7 @@ from sqlalchemy import Row, literal, or_, select, union_all
 from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
-from govern.finance.dues.models import EarlyDiscount, Movement, OpenItem, Payment
+from govern.finance.dues.models import AccountMovement, EarlyDiscount, OpenItem, Payment
 from govern.finance.dues.queries.accounts import list_open_items
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.standing import AGES, age_of
@@ -40,7 +40,7 @@ class StatementLine(NamedTuple):
     name: str
     text: str
     minor: int
-    movement: Movement | None = None
+    movement: AccountMovement | None = None
     is_money: bool = False
 
 
@@ -95,8 +95,10 @@ def _payments(members: Collection[int]) -> Iterator[StatementLine]:
 
 
 def _movements(members: Collection[int]) -> Iterator[StatementLine]:
-    statement = select(Movement).where(or_(Movement.member_id.in_(members), Movement.successor_id.in_(members)))
-    for one in db.session.scalars(statement.options(joinedload(Movement.counter)).order_by(Movement.id)):
+    statement = select(AccountMovement).where(
+        or_(AccountMovement.member_id.in_(members), AccountMovement.successor_id.in_(members))
+    )
+    for one in db.session.scalars(statement.options(joinedload(AccountMovement.counter)).order_by(AccountMovement.id)):
         name = _("Taken back: %(text)s", text=NAMES[one.kind]) if one.reverses_id else NAMES[one.kind]
         if one.last_on is not None:
             amount = Money(abs(one.amount_minor), get_cluster().currency)
@@ -115,7 +117,7 @@ def find_proof(entry_id: int) -> Row[str, int] | None:
     statement = union_all(
         select(literal("invoice"), Invoice.id).where(Invoice.entry_id == entry_id),
         select(literal("payment"), Payment.id).where(paid),
-        select(literal("member"), Movement.member_id).where(Movement.entry_id == entry_id),
+        select(literal("member"), AccountMovement.member_id).where(AccountMovement.entry_id == entry_id),
     )
     return db.session.execute(statement.limit(1)).first()
 

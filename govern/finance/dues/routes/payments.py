@@ -12,7 +12,7 @@ from govern.finance.dues.actions import movements, payments
 from govern.finance.dues.actions.declarations import propose_relief
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.forms import MovementForm, PaymentForm, ReversalForm, UndoForm, WriteOffForm
-from govern.finance.dues.models import Movement, Payment
+from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import get_movement, standing_of
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, get_payment, list_invoices
 from govern.finance.dues.queries.statements import NAMES
@@ -110,7 +110,7 @@ def withheld(member: Member) -> Response:
     return _movement_page(form, member, title=_("Tax withheld by the payer"), lead=lead, submit=_("Record the tax"))
 
 
-def _record(action: Callable[..., Movement], member: Member, form: MovementForm) -> Movement:
+def _record(action: Callable[..., AccountMovement], member: Member, form: MovementForm) -> AccountMovement:
     minor = minor_typed(text_value(form.amount), get_cluster().currency)
     key = form.key(action.__name__, actor().user_id, member.id)
     return action(actor(), member, on=date_value(form.on), amount_minor=minor, reason=text_value(form.reason), key=key)
@@ -136,7 +136,7 @@ def write_off(member: Member) -> Response:
 
 @bp.route("/movements/<int:movement_id>/reverse", methods=["GET", "POST"])
 @allow(rules.may_manage_dues, movement=get_movement)
-def reverse_movement(movement: Movement) -> Response:
+def reverse_movement(movement: AccountMovement) -> Response:
     """Undo a movement by its opposite."""
     form, member = prefilled(UndoForm, on=today_here()), get_member(movement.member_id)
 
