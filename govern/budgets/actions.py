@@ -26,7 +26,7 @@ from govern.budgets.queries import (
 from govern.budgets.rules import read_share
 from govern.extensions import db
 from govern.finance.ledger.models import Entry
-from govern.finance.ledger.queries.uses import COSTS, select_legs_of
+from govern.finance.ledger.queries.balances import COSTS, select_legs_of
 from govern.finance.ledger.rules import LegDraft, Use
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role

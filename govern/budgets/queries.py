@@ -27,8 +27,8 @@ from govern.budgets.rules import (
 )
 from govern.database import Instant, fetch
 from govern.extensions import db
-from govern.finance.ledger.queries.promises import list_promises
-from govern.finance.ledger.queries.uses import COSTS
+from govern.finance.ledger.queries.balances import COSTS
+from govern.finance.ledger.queries.reports import list_promises
 from govern.kernel.actor import SYSTEM, Actor, Role
 from govern.kernel.canonical import digest
 from govern.kernel.clock import local_day

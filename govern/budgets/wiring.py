@@ -10,7 +10,7 @@ from govern.budgets.routes import bp
 from govern.budgets.routes.shares import tell_kept, tell_public
 from govern.budgets.routes.spending import PROOF_HOLDER
 from govern.budgets.rules import may_read
-from govern.finance.ledger.queries.uses import Uses
+from govern.finance.ledger.queries.balances import Uses
 from govern.finance.ledger.signals import cost_uses
 from govern.overview.signals import budget_lines, pending
 from govern.reviews.signals import share_limits

@@ -10,12 +10,10 @@ from govern.demo.timeline import ZONE
 from govern.finance.direct_debits.actions import add_mandate
 from govern.finance.direct_debits.rules import Scheme
 from govern.finance.dues.actions.declarations import declare_units, propose_relief
-from govern.finance.dues.actions.documents import save_draft
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices, reissue_invoice
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
-from govern.finance.dues.queries.payers import document_of
-from govern.finance.dues.queries.tariffs import find_tariff, list_assessments
+from govern.finance.dues.actions.tariffs import adopt_tariff, open_year, save_draft
+from govern.finance.dues.queries.tariffs import document_of, find_tariff, list_assessments
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.queries import find_live_invoice

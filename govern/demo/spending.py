@@ -10,7 +10,7 @@ from govern.demo.books import GRANT, treasurer
 from govern.demo.founding import World
 from govern.extensions import db
 from govern.finance.ledger.actions import book_by_hand, note_delivery, record_promise
-from govern.finance.ledger.queries.promises import list_promises
+from govern.finance.ledger.queries.reports import list_promises
 from govern.finance.ledger.rules import BANK, LegDraft, Use
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place

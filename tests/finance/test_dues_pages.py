@@ -10,8 +10,8 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.dues.actions.documents import adopt_decided
 from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.tariffs import adopt_decided
 from govern.finance.dues.models import Assessment, InvoicePlan, Payment, Tariff
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.needs import first_unbilled, pending_items

@@ -9,14 +9,13 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.dues import handlers
-from govern.finance.dues.actions.documents import adopt_document
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
-from govern.finance.dues.actions.tariffs import open_year
+from govern.finance.dues.actions.tariffs import adopt_document, open_year
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invoices import list_payments
-from govern.finance.dues.queries.overview import year_figures
 from govern.finance.dues.queries.statements import get_statement
+from govern.finance.dues.queries.totals import year_figures
 from govern.finance.invoices.handlers import invoice_print
 from govern.finance.invoices.queries.papers import get_paper
 from govern.finance.invoices.rules import title_of

@@ -8,10 +8,9 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.dues.actions.documents import adopt_document
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs, issue_invoices, reissue_invoice
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
-from govern.finance.dues.actions.tariffs import open_year
+from govern.finance.dues.actions.tariffs import adopt_document, open_year
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.invoices.queries import get_invoice
 from govern.finance.invoices.rules import title_of

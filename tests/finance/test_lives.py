@@ -24,8 +24,8 @@ from govern.finance.dues.actions.payments import record_payment, take_back_by_ha
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.accounts import list_standing, standing_of
 from govern.finance.dues.queries.invoices import list_invoices
-from govern.finance.dues.queries.overview import open_figures
 from govern.finance.dues.queries.statements import get_statement
+from govern.finance.dues.queries.totals import open_figures
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.queries import list_cases

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from govern.finance.ledger.actions import add_fund, close_fund, note_delivery, record_promise
-from govern.finance.ledger.queries.promises import list_promises
+from govern.finance.ledger.queries.reports import list_promises
 from govern.finance.ledger.rules import FundKind
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError

@@ -14,10 +14,9 @@ from govern.finance.dues.actions.requests import ask_relief, decline_request, wi
 from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.models import DuesRequest, Relief
 from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.declarations import find_last
 from govern.finance.dues.queries.invoices import list_instalments
-from govern.finance.dues.queries.requests import find_last
-from govern.finance.dues.rules.declarations import ReliefKind
-from govern.finance.dues.rules.requests import RequestState
+from govern.finance.dues.rules.declarations import ReliefKind, RequestState
 from govern.finance.invoices.queries import find_live_invoice
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError

@@ -6,9 +6,8 @@ from flask import current_app
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.dues.actions.documents import save_draft
-from govern.finance.dues.queries.payers import document_of
-from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dues.actions.tariffs import save_draft
+from govern.finance.dues.queries.tariffs import document_of, find_tariff
 from govern.people.members.models import Member
 from govern.services.audit.models import AuditEntry
 from tests import factories

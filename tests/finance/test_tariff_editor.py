@@ -8,10 +8,9 @@ from flask import current_app
 from lxml import html
 
 from govern.extensions import db
-from govern.finance.dues.actions.documents import save_draft
+from govern.finance.dues.actions.tariffs import save_draft
 from govern.finance.dues.models import TariffDraft
-from govern.finance.dues.queries.payers import document_of, read_document
-from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dues.queries.tariffs import document_of, find_tariff, read_document
 from govern.tariffs import read_tariff
 from tests import factories
 from tests.support.dues import STAFF

@@ -16,20 +16,24 @@ from govern.finance.dues.actions.declarations import (
     propose_relief,
     query_units,
 )
-from govern.finance.dues.actions.documents import adopt_document, put_in_force, save_draft
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
-from govern.finance.dues.actions.tariffs import open_year, reassess
+from govern.finance.dues.actions.tariffs import adopt_document, open_year, put_in_force, reassess, save_draft
 from govern.finance.dues.handlers import adopt_tariffs, withdraw_tariffs
 from govern.finance.dues.models import Tariff, UnitDeclaration
 from govern.finance.dues.queries.accounts import list_late, list_standing, standing_of
 from govern.finance.dues.queries.declarations import list_declarable
 from govern.finance.dues.queries.invoices import list_instalments
-from govern.finance.dues.queries.overview import open_figures
-from govern.finance.dues.queries.payers import document_of, engine_of, find_payer
-from govern.finance.dues.queries.tariffs import find_assessment, find_tariff, weights
-from govern.finance.dues.queries.trials import try_draft
-from govern.finance.dues.queries.years import get_year
+from govern.finance.dues.queries.tariffs import (
+    document_of,
+    engine_of,
+    find_assessment,
+    find_payer,
+    find_tariff,
+    weights,
+)
+from govern.finance.dues.queries.totals import open_figures
+from govern.finance.dues.queries.years import get_year, try_draft
 from govern.finance.dues.rules.declarations import DeclarationState, ReliefKind
 from govern.finance.dues.rules.standing import HELD
 from govern.finance.invoices.queries import find_live_invoice

@@ -13,8 +13,7 @@ from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import open_year
 from govern.finance.dues.queries.accounts import list_late, standing_of
-from govern.finance.dues.queries.overview import open_figures, year_figures
-from govern.finance.dues.queries.totals import list_year_totals
+from govern.finance.dues.queries.totals import list_year_totals, open_figures, year_figures
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.queries import preview
 from govern.finance.invoices.actions import set_billing

@@ -11,7 +11,7 @@ from pypdf import PdfReader
 from govern.extensions import db
 from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.ledger.actions import book_by_hand, book_opening, seed_chart
-from govern.finance.ledger.queries.years import balance_sheets, year_balance
+from govern.finance.ledger.queries.reports import balance_sheets, year_balance
 from govern.finance.ledger.rules import BANK, AccountKind, LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.clock import frozen_at

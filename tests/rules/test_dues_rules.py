@@ -15,11 +15,11 @@ from govern.finance.dues.rules.assessment import (
     Terms,
     check_bands,
     check_scale,
+    document_of_scales,
+    lines_of_steps,
     plural,
     votes_for,
 )
-from govern.finance.dues.rules.running import lines_of_steps
-from govern.finance.dues.rules.scales import document_of_scales
 from govern.finance.dues.rules.standing import due_day, label_of, state_of
 from govern.finance.invoices.rules import check_instalments, lines_of, may_read_invoice
 from govern.kernel.actor import Actor, Capacity, Role

@@ -11,9 +11,9 @@ import pytest
 
 from govern.counting.rule import Quorum
 from govern.extensions import db
-from govern.finance.dues.actions.documents import save_draft
+from govern.finance.dues.actions.tariffs import save_draft
 from govern.finance.dues.models import Tariff, TariffDraft
-from govern.finance.dues.queries.payers import document_of
+from govern.finance.dues.queries.tariffs import document_of
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import RuleBrokenError

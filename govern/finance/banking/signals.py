@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from govern.hooks import Slot
 
 if TYPE_CHECKING:
-    from govern.finance.banking.queries.collecting import Collector
+    from govern.finance.banking.queries.lines import Collector
 
 debit_collector: Slot[Collector] = Slot()
 """Answers for a feature that collects money itself."""

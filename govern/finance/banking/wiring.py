@@ -9,7 +9,7 @@ from govern.finance.banking.actions.booking import (
     follow_returned,
     follow_withdrawn,
 )
-from govern.finance.banking.queries.closing import closing_points
+from govern.finance.banking.queries.agreement import closing_points
 from govern.finance.banking.queries.invariants import CHECKS
 from govern.finance.banking.routes import bp
 from govern.finance.dues.signals import entry_withdrawn, payment_returned, payment_withdrawn

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from datetime import date
 
-from govern.finance.banking.queries.collecting import Collector
+from govern.finance.banking.queries.lines import Collector
 from govern.finance.banking.rules.matching import Proposal, Received
 from govern.finance.direct_debits.actions import credit_debits, return_debit, uncredit_debit
 from govern.finance.direct_debits.queries import (

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any, Protocol
 
-from govern.finance.dues.actions.documents import adopt_decided, withdraw_decided
 from govern.finance.dues.actions.invoicing import issue_invoices
+from govern.finance.dues.actions.tariffs import adopt_decided, withdraw_decided
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.early import is_discount
 from govern.finance.dues.queries.invoices import list_unsent

@@ -5,9 +5,9 @@ from flask import Flask
 from govern.finance.dues.actions.accounts import book_mergers, follow_merger
 from govern.finance.dues.handlers import MAKERS
 from govern.finance.dues.queries.accounts import list_late, standing_of
-from govern.finance.dues.queries.income import years_of_entries
 from govern.finance.dues.queries.invariants import CHECKS
 from govern.finance.dues.queries.invoices import list_invoices_of, list_payments
+from govern.finance.dues.queries.statements import years_of_entries
 from govern.finance.dues.routes import bp
 from govern.finance.dues.routes.statements import proof_href
 from govern.finance.ledger.signals import entry_proof, income_years

@@ -9,8 +9,14 @@ from sqlalchemy import func, insert, select, text, update
 from govern.extensions import db
 from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Closing, Entry, Fund, Leg, Promise, Voucher
-from govern.finance.ledger.queries.balances import balance_of, find_moved, find_reversal, find_voucher, legs_of
-from govern.finance.ledger.queries.chart import get_fund
+from govern.finance.ledger.queries.balances import (
+    balance_of,
+    find_moved,
+    find_reversal,
+    find_voucher,
+    get_fund,
+    legs_of,
+)
 from govern.finance.ledger.queries.closing import closed_through, digest_of, newest_closing
 from govern.finance.ledger.queries.reports import cash_by_fund
 from govern.finance.ledger.rules import (

@@ -12,7 +12,7 @@ from govern.finance.ledger.rules import ClosingPoint
 from govern.hooks import Signal, Slot
 
 if TYPE_CHECKING:
-    from govern.finance.ledger.queries.uses import Uses
+    from govern.finance.ledger.queries.balances import Uses
 
 before_closing: Signal[[date], Sequence[ClosingPoint]] = Signal()
 """Asks for further points of the checklist before everything up to a day is closed."""

@@ -24,7 +24,7 @@ from sqlalchemy import (
 )
 
 from govern.extensions import db
-from govern.finance.banking.queries.needs import pending_items as bank_needs
+from govern.finance.banking.queries.lines import pending_items as bank_needs
 from govern.finance.dues.models import Tariff
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.needs import pending_items as dues_needs

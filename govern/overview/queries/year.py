@@ -21,8 +21,15 @@ from govern.finance.invoices.rules import Sender
 from govern.finance.ledger.models import Closing, Entry
 from govern.finance.ledger.queries.balances import Balance
 from govern.finance.ledger.queries.closing import closed_through
-from govern.finance.ledger.queries.reports import Span, income_elsewhere, list_lines
-from govern.finance.ledger.queries.years import Position, balance_sheets, owed_by_member, year_balance
+from govern.finance.ledger.queries.reports import (
+    Position,
+    Span,
+    balance_sheets,
+    income_elsewhere,
+    list_lines,
+    owed_by_member,
+    year_balance,
+)
 from govern.finance.ledger.rules import AccountKind
 from govern.kernel import clock
 from govern.kernel.actor import STAFF_ROLES, VOTING_ROLES, Role

@@ -11,7 +11,7 @@ from flask_babel import lazy_gettext as lazy
 from werkzeug.wrappers import Response as Answer
 
 from govern.finance.dues.rules import may_manage_dues, may_read_dues_of, may_read_ledger, may_read_totals
-from govern.finance.ledger.queries.years import count_lines
+from govern.finance.ledger.queries.reports import count_lines
 from govern.finance.ledger.rules import may_read_books
 from govern.kernel import messages
 from govern.kernel.actor import Actor

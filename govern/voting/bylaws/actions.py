@@ -7,9 +7,9 @@ from typing import Any
 from govern.counting.errors import CountingError
 from govern.counting.rule import Rule, parse_rule
 from govern.extensions import db
-from govern.finance.dues.actions.documents import fix_draft, put_in_force
+from govern.finance.dues.actions.tariffs import fix_draft, put_in_force
 from govern.finance.dues.models import TariffDraft
-from govern.finance.dues.queries.words import text_of_draft
+from govern.finance.dues.queries.tariffs import text_of_draft
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import canonical_text, digest

@@ -9,9 +9,9 @@ from sqlalchemy import delete, func, select
 
 from govern.extensions import db
 from govern.finance.banking.models import AccountMemory, BankLine, LineBooking
-from govern.finance.banking.queries.collecting import collector
 from govern.finance.banking.queries.lines import (
     LineRow,
+    collector,
     find_recorded,
     get_line,
     get_row,

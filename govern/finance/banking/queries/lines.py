@@ -1,26 +1,64 @@
 """Lines of statements: which are open, whose money they are, which payment a returned one takes back."""
 
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass
 from datetime import date
 from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Row, case, exists, func, select
+from sqlalchemy import ColumnElement, Date, Row, Select, case, cast, exists, false, func, literal, null, select
+from sqlalchemy.types import String
 
-from govern.database import fetch
+from govern.database import Instant, fetch
 from govern.extensions import db
+from govern.finance.banking import signals
 from govern.finance.banking.models import AccountMemory, BankAccount, BankLine, BankMovement, LineBooking
-from govern.finance.banking.queries.collecting import collector
-from govern.finance.banking.rules import BookingKind
+from govern.finance.banking.rules import BookingKind, may_manage_bank
 from govern.finance.banking.rules.matching import Known, OpenInvoice, Proposal, Received, Sender, propose, recognise
 from govern.finance.dues.models import AccountMovement, OpenItem, Payment
 from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.queries.invoices import SAME_MONEY_DAYS, has_open, select_payments_near
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.invoices.models import Invoice
+from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.people.members.queries.register import list_names, member_card
 from govern.services.cluster.queries import today_here
+
+
+def _no_accounts() -> Select[str, int]:
+    return select(AccountMemory.account, AccountMemory.member_id).where(false())
+
+
+@dataclass(frozen=True, slots=True)
+class Collector:
+    """The answers; as they are here, nothing is ever collected.
+
+    ``accounts()``: select of (account, member id) known to be a member's.
+    ``propose(lines, others)``: which lines, each with its booking day, are collected money; ``others``: what they are
+    otherwise. ``named(text)``: select of the payment whose collection a text names, or None.
+    ``credit(actor, debits, on=, into=)``: the bank has credited these debits of a proposal; returns their payments.
+    ``uncredit(actor, payment, on=, reason=)``: the money was something else after all.
+    ``give_back(actor, payment, on=, reason=, charges_minor=)``: the bank took it back. Both return False, and do
+    nothing, for a payment that was not collected.
+    ``returned()``: select of the payments whose debit came back, each with the charges that were booked for it.
+    """
+
+    accounts: Callable[[], Select[str, int]] = _no_accounts
+    propose: Callable[[Sequence[tuple[Received, date]], Mapping[int, Proposal]], dict[int, Proposal]] = (
+        lambda _lines, _others: {}
+    )
+    named: Callable[[str], Select[Any] | None] = lambda _text: None
+    credit: Callable[..., list[Payment]] = lambda *_debits, **_how: []
+    uncredit: Callable[..., bool] = lambda *_payment, **_how: False
+    give_back: Callable[..., bool] = lambda *_payment, **_how: False
+    returned: Callable[[], Select[Any, int]] = lambda: select(Payment.id, Payment.amount_minor).where(false())
+
+
+def collector() -> Collector:
+    """Who answers."""
+    return signals.debit_collector.find() or Collector()
+
 
 PER_PAGE = 50
 MOST_RETURNS = 10
@@ -250,3 +288,22 @@ def count_received() -> int:
     """How many lines of money received nobody has booked."""
     statement = select(func.count()).select_from(BankLine).where(is_open(), BankLine.amount_minor > 0)
     return db.session.scalars(statement).one()
+
+
+def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+    """Kind "bank", with the number of open lines as its title; no row when none is open."""
+    if not may_manage_bank(actor):
+        return None
+    number = func.count(BankLine.id)
+    return (
+        select(
+            cast(literal("bank"), String).label("kind"),
+            func.min(BankLine.id).label("object_id"),
+            cast(number, String).label("title"),
+            cast(literal(""), String).label("detail"),
+            cast(null(), Instant).label("due_at"),
+            cast(null(), Date).label("due_on"),
+        )
+        .where(is_open())
+        .having(number > 0)
+    )

@@ -35,8 +35,7 @@ from govern.finance.banking.routes import bp
 from govern.finance.banking.rules.matching import Proposal
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.invoices.queries.payers import get_payer
-from govern.finance.ledger.queries.chart import list_choices
-from govern.finance.ledger.queries.uses import offer_uses
+from govern.finance.ledger.queries.balances import list_choices, offer_uses
 from govern.finance.ledger.rules import DUES_FUND, Use
 from govern.kernel import messages
 from govern.kernel.currency import major_text

@@ -14,9 +14,8 @@ from govern.finance.dues.actions.tariffs import renew_unbilled
 from govern.finance.dues.models import Assessment, DuesRequest, InvoicePlan, Relief, UnitDeclaration
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.early import has_waiting_plan
-from govern.finance.dues.queries.figures import Missing
-from govern.finance.dues.queries.payers import engine_of, found_day
-from govern.finance.dues.queries.tariffs import find_tariff
+from govern.finance.dues.queries.tariffs import engine_of, find_tariff, found_day
+from govern.finance.dues.queries.years import Missing
 from govern.finance.dues.rules.declarations import (
     AT_ASSESSMENT,
     DeclarationState,

@@ -1,22 +1,31 @@
-"""Billing members: an assessment becomes an invoice, a joiner and a cost are charged, a wrong invoice is taken back."""
+"""Billing members: dues, joiners, costs and opening balances; credit notes."""
 
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 
+from sqlalchemy import func, select
+
 from govern import tariffs as engine
+from govern.extensions import db
 from govern.finance.dues.actions.accounts import book_alone, settle
-from govern.finance.dues.actions.beginning import begin_free, begin_members
-from govern.finance.dues.actions.payments import review_discounts
+from govern.finance.dues.actions.payments import begin_free, begin_members, review_discounts
 from govern.finance.dues.actions.tariffs import assess, reassess
 from govern.finance.dues.models import Assessment, Tariff
 from govern.finance.dues.queries.invoices import sum_written_off
-from govern.finance.dues.queries.payers import engine_of, find_payer, sharing_with
-from govern.finance.dues.queries.tariffs import find_assessment, list_assessments, tariff_of_year
-from govern.finance.dues.rules.running import lines_of_steps
+from govern.finance.dues.queries.tariffs import (
+    engine_of,
+    find_assessment,
+    find_payer,
+    list_assessments,
+    sharing_with,
+    tariff_of_year,
+)
+from govern.finance.dues.rules.assessment import lines_of_steps
+from govern.finance.dues.rules.opening import OpeningPlan, OpenItem
 from govern.finance.dues.rules.standing import due_day
-from govern.finance.invoices.actions import issue_invoice, issue_note
+from govern.finance.invoices.actions import issue_invoice, issue_note, take_over
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import find_live_invoice, get_invoice, list_billed, remainder_of
 from govern.finance.invoices.queries.billing import sender_on
@@ -24,6 +33,7 @@ from govern.finance.invoices.rules import (
     CHARGE,
     DUES,
     JOINING,
+    OPENING,
     InvoiceDraft,
     Line,
     Parts,
@@ -31,12 +41,15 @@ from govern.finance.invoices.rules import (
     lines_of,
     tax_on,
 )
+from govern.finance.ledger.actions import seed_chart
 from govern.kernel.actor import Actor
+from govern.kernel.canonical import sha256_hex
 from govern.kernel.currency import Money
-from govern.kernel.errors import RuleBrokenError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.models import Member
 from govern.people.members.queries.register import get_member
+from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
 from govern.services.jobs.actions import find_made, note_made
 
@@ -206,3 +219,48 @@ def charge_costs(actor: Actor, member: Member, *, amount_minor: int, text: str, 
         lines=[Line(text, amount_minor)],
     )
     return _issue(actor, draft, [(due_day(issued_on.year, 1, 1, issued_on), amount_minor)], issued_on)
+
+
+MARK = 16
+"""Digits of the file's hash that say whether it was taken over before."""
+
+
+def import_opening_balances(actor: Actor, plan: OpeningPlan, *, on: date, content: bytes) -> list[Invoice]:
+    """Book every item of ``plan`` on the day ``on``, all or nothing; standing follows each item's own due day.
+
+    One entry per item: receivables against opening balances. InputError naming rows that cannot be taken;
+    RuleBrokenError when the same file was taken over already.
+    """
+    if plan.faults:
+        raise InputError(
+            [
+                _("row %(row)s, %(column)s: %(fault)s", row=one.row, column=one.field, fault=one.why)
+                for one in plan.faults
+            ]
+        )
+    if not plan.items:
+        raise RuleBrokenError(_("The file holds no open item."))
+    book_alone()
+    mark = sha256_hex(content)[:MARK]
+    same = select(func.count()).where(Invoice.kind == OPENING, Invoice.computation.contains(mark))
+    if db.session.scalar(same):
+        raise RuleBrokenError(_("This file was imported already. Cancel its items one by one to undo it."))
+    seed_chart(actor)
+    currency = get_cluster().currency
+    made = [take_over(actor, _draft(item, currency, mark), due_on=item.due_on, booked_on=on) for item in plan.items]
+    settle(actor, {item.member_id for item in plan.items}, on=on)
+    after = {"items": len(made), "total_minor": plan.total_minor, "sha256": mark, "on": on}
+    record(actor, "opening.imported", "invoice", made[0].id, after=after)
+    return made
+
+
+def _draft(item: OpenItem, currency: str, mark: str) -> InvoiceDraft:
+    return InvoiceDraft(
+        member_id=item.member_id,
+        kind=OPENING,
+        fiscal_year=item.due_on.year,
+        text=f"Opening balance, {item.reference}" if item.reference else "Opening balance",
+        currency=currency,
+        amount_minor=item.amount_minor,
+        lines=[Line(_("From earlier books, file %(mark)s", mark=mark), item.amount_minor)],
+    )

@@ -6,8 +6,7 @@ from datetime import date
 from govern.extensions import db
 from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import add_movement, book_alone, defer, settle
-from govern.finance.dues.actions.beginning import begin_members
-from govern.finance.dues.actions.payments import review_discounts
+from govern.finance.dues.actions.payments import begin_members, review_discounts
 from govern.finance.dues.models import AccountMovement, Relief
 from govern.finance.dues.queries.accounts import list_open_items, standing_of
 from govern.finance.dues.rules.account import MovementKind

@@ -8,10 +8,17 @@ from govern.extensions import db
 from govern.finance.dues.actions.accounts import book_alone
 from govern.finance.dues.models import DuesRequest, Relief
 from govern.finance.dues.queries.accounts import list_open_items, standing_of
+from govern.finance.dues.queries.declarations import find_waiting, state_of_request
 from govern.finance.dues.queries.invoices import list_instalments
-from govern.finance.dues.queries.requests import find_waiting, state_of_request
-from govern.finance.dues.rules.declarations import ReliefKind, check_relief
-from govern.finance.dues.rules.requests import ASKED_FOR, WAITING, check_plan, months_from, spread
+from govern.finance.dues.rules.declarations import (
+    ASKED_FOR,
+    WAITING,
+    ReliefKind,
+    check_plan,
+    check_relief,
+    months_from,
+    spread,
+)
 from govern.finance.invoices.actions import agree_plan
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity

@@ -23,7 +23,7 @@ from govern.database import Instant
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, OpenItem, Tariff
 from govern.finance.dues.queries.accounts import open_on
-from govern.finance.dues.queries.requests import needs_of_reliefs
+from govern.finance.dues.queries.declarations import needs_of_reliefs
 from govern.finance.dues.rules import may_manage_dues
 from govern.finance.dues.rules.declarations import may_approve_relief
 from govern.finance.invoices.models import Invoice

@@ -1,12 +1,12 @@
-"""A member's account over a time, movement by movement; and what all members owed on a day, by how late it was."""
+"""A member's account movement by movement, what all members owed by age, and the year of each income."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from sqlalchemy import Row, literal, or_, select, union_all
+from sqlalchemy import CompoundSelect, Row, literal, or_, select, union_all
 from sqlalchemy.orm import joinedload
 
 from govern.extensions import db
@@ -14,7 +14,7 @@ from govern.finance.dues.models import AccountMovement, EarlyDiscount, OpenItem,
 from govern.finance.dues.queries.accounts import list_open_items
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.standing import AGES, age_of
-from govern.finance.invoices.models import Invoice
+from govern.finance.invoices.models import EarlyOffer, Invoice
 from govern.finance.invoices.queries.billing import sender_on
 from govern.finance.invoices.rules import NOTES, Party, Sender, title_of
 from govern.kernel.currency import Money
@@ -147,3 +147,17 @@ def list_receivables(on: date) -> list[Aged]:
 def by_band(rows: Sequence[Aged]) -> list[int]:
     """Return the sums of all members, band by band."""
     return [sum(row.bands[place] for row in rows) for place in range(len(AGES) + 1)]
+
+
+def years_of_entries() -> CompoundSelect[*tuple[Any, ...]]:
+    """(entry_id, year) of every entry that bills dues, takes them back, or credits or takes back a discount on them."""
+    billed = select(Invoice.entry_id.label("entry_id"), Invoice.fiscal_year.label("year"))
+    credited, taken_back = (
+        select(entry_id, Invoice.fiscal_year)
+        .join(EarlyDiscount, EarlyDiscount.payment_id == Payment.id)
+        .join(EarlyOffer, EarlyOffer.id == EarlyDiscount.offer_id)
+        .join(Invoice, Invoice.id == EarlyOffer.invoice_id)
+        .where(entry_id.is_not(None))
+        for entry_id in (Payment.entry_id, Payment.reversal_entry_id)
+    )
+    return union_all(billed, credited, taken_back)

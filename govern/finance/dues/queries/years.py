@@ -1,25 +1,69 @@
-"""A fiscal year as the secretariat sees it: assessed, to be assessed, invoiced."""
+"""A fiscal year before it is billed: its members, their dues, and the figures that are missing."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from sqlalchemy import and_, case, exists, func, select
+from sqlalchemy import and_, case, exists, func, literal, select, union_all
 from sqlalchemy.orm import aliased
 
 from govern import tariffs as engine
 from govern.extensions import db
-from govern.finance.dues.models import Assessment, Tariff
-from govern.finance.dues.queries.figures import Missing, list_missing
+from govern.finance.dues.models import Assessment, Tariff, TariffDraft, UnitDeclaration
 from govern.finance.dues.queries.invoices import has_open
-from govern.finance.dues.queries.payers import engine_of, granted_of, list_assessable, list_reliefs_for
-from govern.finance.dues.queries.tariffs import find_running
-from govern.finance.dues.rules.assessment import Computation
-from govern.finance.dues.rules.running import assess_all
+from govern.finance.dues.queries.tariffs import (
+    engine_of,
+    find_running,
+    granted_of,
+    list_assessable,
+    list_reliefs_for,
+    read_document,
+)
+from govern.finance.dues.rules.assessment import Computation, assess_all, is_spared
+from govern.finance.dues.rules.declarations import DeclarationState, Granted
 from govern.finance.invoices.models import Invoice, InvoiceSending
 from govern.finance.invoices.rules import DUES
+from govern.people.members.queries.membership import select_units
 from govern.people.members.queries.register import member_card
 from govern.services.cluster.queries import today_here
+
+
+@dataclass(frozen=True, slots=True)
+class Missing:
+    """A figure that ``gap.payer`` has not declared; ``last`` of ``last_year``, "" where it never had one."""
+
+    gap: engine.Gap
+    last: str = ""
+    last_year: int = 0
+
+    @property
+    def field(self) -> str:
+        """Its name in a form."""
+        return f"figure-{self.gap.payer.member_id}-{self.gap.key}"
+
+
+def list_missing(
+    made: engine.Tariff, members: Sequence[engine.Payer], year: int, granted: Mapping[int, Sequence[Granted]]
+) -> list[Missing]:
+    """What the dues of ``members`` in ``year`` ask and nobody declared; ``granted``: reliefs in force by member."""
+    gaps = engine.gaps_of(made, [one for one in members if not is_spared(granted.get(one.member_id, ()))], year)
+    last = _last_figures(year) if gaps else {}
+    return [Missing(gap, *last.get((gap.payer.member_id, gap.key), ())) for gap in gaps]
+
+
+def _last_figures(year: int) -> dict[tuple[int, str], tuple[str, int]]:
+    """(member id, name) -> the newest approved figure from before ``year``, and its year."""
+    declared = select(
+        UnitDeclaration.member_id, UnitDeclaration.unit, UnitDeclaration.value, UnitDeclaration.year
+    ).where(UnitDeclaration.state == DeclarationState.APPROVED, UnitDeclaration.year < year)
+    counted = select_units(year).add_columns(literal(1).label("counted"))
+    rows = union_all(counted, declared.add_columns(literal(0))).subquery()
+    found: dict[tuple[int, str], tuple[str, int]] = {}
+    for row in db.session.execute(select(rows).order_by(rows.c.year, rows.c.counted)):
+        names = engine.names_of_count(row.unit) if row.counted else {row.unit}
+        found |= {(row.member_id, name): (row.value, row.year) for name in names}
+    return found
+
 
 JUMP = 4
 """A change by more than this part of last year's dues is one to look at."""
@@ -188,3 +232,71 @@ def _done(year: int) -> Sequence[Any]:
 def list_fiscal_years() -> Sequence[int]:
     """Years that have invoices, newest first."""
     return db.session.scalars(select(Invoice.fiscal_year).distinct().order_by(Invoice.fiscal_year.desc())).all()
+
+
+@dataclass(frozen=True, slots=True)
+class Group:
+    """Sums of a category in minor units: now, then, and its votes then."""
+
+    name: str
+    members: int
+    before_minor: int
+    after_minor: int
+    votes: int
+
+
+@dataclass(frozen=True, slots=True)
+class Trial:
+    """Every member's amount under the draft; ``units_year``: whose declared figures were used."""
+
+    rows: Sequence[Projected]
+    faults: Sequence[str]
+    groups: Sequence[Group]
+    units_year: int
+
+    @property
+    def before_minor(self) -> int:
+        """What these members are assessed now."""
+        return sum(group.before_minor for group in self.groups)
+
+    @property
+    def after_minor(self) -> int:
+        """What they would be."""
+        return sum(group.after_minor for group in self.groups)
+
+
+def try_draft(draft: TariffDraft) -> Trial:
+    """Compute the draft with the figures of its first year, or of the year before where none are declared yet.
+
+    Hardship reliefs are left out: they belong to members, not to the tariff.
+    """
+    year = draft.from_year
+    made = read_document(draft.document)
+    members = list_assessable(year)
+    found, faults = assess_all(made, members, year, {})
+    if faults:
+        earlier = {one.member_id: one for one in list_assessable(year - 1)}
+        members = [earlier.get(one.member_id, one) for one in members]
+        again, fewer = assess_all(made, members, year, {})
+        if len(fewer) < len(faults):
+            found, faults, year = again, fewer, year - 1
+    newest = select(func.max(Assessment.year)).where(Assessment.year < draft.from_year).scalar_subquery()
+    last = select(Assessment.member_id, Assessment.amount_minor).where(Assessment.year == newest)
+    before = {row.member_id: row.amount_minor for row in db.session.execute(last)}
+    rows = [Projected(one.payer, one.computation, one.votes, before.get(one.payer.member_id)) for one in found]
+    return Trial(rows, faults, _groups(rows), year)
+
+
+def _groups(rows: Sequence[Projected]) -> list[Group]:
+    names = sorted({row.member.category[-1] for row in rows})
+    by_name = {name: [row for row in rows if row.member.category[-1] == name] for name in names}
+    return [
+        Group(
+            name,
+            len(found),
+            sum(row.before_minor or 0 for row in found),
+            sum(row.computation.amount_minor for row in found),
+            sum(row.votes for row in found),
+        )
+        for name, found in by_name.items()
+    ]

@@ -7,15 +7,12 @@ bp = Blueprint("dues", __name__, url_prefix="/dues")
 from govern.finance.dues.routes import (  # noqa: E402 - they hang on bp
     declarations,
     drafts,
-    exports,
     invoices,
     ledger,
     opening,
     payments,
-    receivables,
     requests,
     scenarios,
     statements,
-    totals,
     years,
 )

@@ -12,8 +12,8 @@ from govern.finance.dues.forms import QueryForm, RecordUnitsForm, ReliefForm, Un
 from govern.finance.dues.models import Relief, UnitDeclaration
 from govern.finance.dues.queries import declarations as queries
 from govern.finance.dues.queries.accounts import list_granted
+from govern.finance.dues.queries.declarations import list_requests
 from govern.finance.dues.queries.needs import first_unbilled
-from govern.finance.dues.queries.requests import list_asked
 from govern.finance.dues.routes import bp
 from govern.finance.dues.rules.declarations import ReliefKind, may_approve_relief, may_declare_units
 from govern.finance.invoices.queries.payers import get_payer
@@ -156,7 +156,7 @@ def _reliefs_page(form: ReliefForm) -> Response:
         rows=queries.list_reliefs(year),
         year=year,
         members=list_names(),
-        asked=list_asked(),
+        asked=list_requests(),
         kinds=KINDS,
         fixed={one.relief_id: -one.amount_minor for one in movements if one.last_on},
         undone={one.relief_id for one in movements} - {one.relief_id for one in movements if not one.counter},

@@ -8,15 +8,14 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.finance.dues import rules
-from govern.finance.dues.actions import documents as actions
+from govern.finance.dues.actions import tariffs as actions
 from govern.finance.dues.forms import DecisionForm, DraftForm
 from govern.finance.dues.forms.editor import EditorForm, editor, node_of, sent_node
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries import declarations as queries
 from govern.finance.dues.queries.needs import first_unbilled
-from govern.finance.dues.queries.payers import document_of
-from govern.finance.dues.queries.tariffs import list_tariffs
-from govern.finance.dues.queries.trials import try_draft
+from govern.finance.dues.queries.tariffs import document_of, list_tariffs
+from govern.finance.dues.queries.years import try_draft
 from govern.finance.dues.routes import bp
 from govern.people.members.queries.register import list_categories
 from govern.services.cluster.queries import get_cluster, today_here, translated_for

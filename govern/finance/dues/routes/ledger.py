@@ -1,17 +1,21 @@
-"""The dues ledger of the secretariat, and the page on which a member sees what it owes and why."""
+"""The dues ledger with its exports, receivables and totals; a member's own dues."""
 
+from collections.abc import Sequence
 from datetime import date
+from decimal import Decimal
 from typing import Any
 
 from flask import request
+from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.finance.dues import rules, signals
-from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.accounts import list_open_items, standing_of
 from govern.finance.dues.queries.early import find_offer
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, list_invoices, list_payments
-from govern.finance.dues.queries.overview import open_figures, year_figures
+from govern.finance.dues.queries.statements import by_band, list_receivables
 from govern.finance.dues.queries.tariffs import find_share
+from govern.finance.dues.queries.totals import as_read_by, list_year_totals, open_figures, year_figures
 from govern.finance.dues.queries.years import list_fiscal_years
 from govern.finance.dues.routes import bp
 from govern.finance.dues.rules.declarations import may_declare_units
@@ -19,11 +23,16 @@ from govern.finance.dues.rules.standing import Standing
 from govern.finance.invoices.handlers import payment_code
 from govern.finance.invoices.queries.billing import sender_on
 from govern.finance.invoices.rules import lines_of, payment_address, reference_of
+from govern.finance.ledger.routes.reports import day_of
+from govern.kernel.currency import major_text
 from govern.people.members.queries.register import get_card, list_categories
 from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.files.routes import send, send_table
+from govern.services.files.rules import CSV
 from govern.web.access import actor, allow
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE, cut, read_cursor
+from govern.web.sheets import XLSX, Cell, csv_file, xlsx_file
 
 
 def chosen_filter(usual: InvoiceFilter) -> InvoiceFilter:
@@ -105,4 +114,136 @@ def mine() -> Response:
         currency=get_cluster().currency,
         declares=may_declare_units(actor()),
         left=actor().left_id is not None,
+    )
+
+
+INVOICE_HEAD = (
+    "invoice",
+    "member",
+    "name",
+    "category",
+    "text",
+    "issued",
+    "due",
+    "amount",
+    "paid",
+    "open",
+    "currency",
+    "state",
+)
+ITEM_HEAD = ("member", "name", "invoice", "text", "part", "due", "amount", "open", "days late", "currency")
+
+
+def _amount(minor: int, currency: str) -> Decimal:
+    return Decimal(major_text(minor, currency))
+
+
+def _invoice(row: InvoiceRow) -> list[Cell]:
+    amounts = (_amount(minor, row.currency) for minor in (row.amount_minor, row.paid_minor, row.open_minor))
+    texts = (row.number, row.member_code, row.member_name, row.category_name, row.text)
+    return [*texts, row.issued_on, row.due_on, *amounts, row.currency, row.state.value]
+
+
+def _invoices() -> tuple[str, Sequence[str], list[list[Cell]]]:
+    today = today_here()
+    found = list_invoices(actor(), chosen_filter(InvoiceFilter(year=today.year)), on=today)
+    return f"dues-{today}", INVOICE_HEAD, [_invoice(row) for row in found]
+
+
+def _items() -> tuple[str, Sequence[str], list[list[Cell]]]:
+    today = today_here()
+    rows: list[list[Cell]] = [
+        [
+            row.member.code,
+            row.member.name,
+            row.invoice.number,
+            row.invoice.text,
+            row.instalment.position,
+            row.due_on,
+            _amount(row.instalment.amount_minor, row.invoice.currency),
+            _amount(row.open_minor, row.invoice.currency),
+            max(0, (today - row.due_on).days),
+            row.invoice.currency,
+        ]
+        for row in list_open_items(today)
+    ]
+    return f"open-items-{today}", ITEM_HEAD, rows
+
+
+def _csv(name: str, head: Sequence[str], rows: list[list[Cell]]) -> Response:
+    return send(f"{name}.csv", CSV, csv_file(head, rows))
+
+
+def _xlsx(name: str, head: Sequence[str], rows: list[list[Cell]]) -> Response:
+    return send(f"{name}.xlsx", XLSX, xlsx_file(name, head, rows))
+
+
+@bp.get("/export.csv")
+@allow(rules.may_read_ledger)
+def export() -> Response:
+    """The ledger's list as CSV."""
+    return _csv(*_invoices())
+
+
+@bp.get("/export.xlsx")
+@allow(rules.may_read_ledger)
+def export_xlsx() -> Response:
+    """The same as a workbook."""
+    return _xlsx(*_invoices())
+
+
+@bp.get("/open-items.csv")
+@allow(rules.may_read_ledger)
+def open_items() -> Response:
+    """What is open today, an instalment a line, as CSV."""
+    return _csv(*_items())
+
+
+@bp.get("/open-items.xlsx")
+@allow(rules.may_read_ledger)
+def open_items_xlsx() -> Response:
+    """The same as a workbook."""
+    return _xlsx(*_items())
+
+
+HEAD = ("member", "name", "not due", "1-30 days", "31-60 days", "61-90 days", "over 90 days", "total", "currency")
+
+
+@bp.get("/receivables")
+@allow(rules.may_read_ledger)
+def receivables() -> Response:
+    """Who owed what on a day, by how late it was."""
+    on = day_of("on", today_here())
+    rows = list_receivables(on)
+    return page("dues/receivables.html", rows=rows, bands=by_band(rows), on=on, currency=get_cluster().currency)
+
+
+@bp.get("/receivables/file")
+@allow(rules.may_read_ledger)
+def receivables_file() -> Response:
+    """The same as CSV, or as a workbook (``?file=xlsx``)."""
+    on = day_of("on", today_here())
+    rows: list[list[Cell]] = [
+        [
+            row.code,
+            row.name,
+            *(Decimal(major_text(minor, row.currency)) for minor in (*row.bands, row.total)),
+            row.currency,
+        ]
+        for row in list_receivables(on)
+    ]
+    return send_table(f"receivables-{on}", HEAD, rows)
+
+
+@bp.get("/totals")
+@allow(rules.may_read_totals)
+def totals() -> Response:
+    """What was asked for, came in and is late, by fiscal year."""
+    on, fewest = as_read_by(actor(), today_here())
+    return page(
+        "dues/totals.html",
+        years=list_year_totals(on, fewest),
+        on=on,
+        fewest=fewest,
+        currency=current_user.cluster.currency,
     )

@@ -11,7 +11,7 @@ from werkzeug.wrappers import Response
 
 from govern.database import start_writing
 from govern.finance.dues import rules
-from govern.finance.dues.actions.opening import import_opening_balances
+from govern.finance.dues.actions.invoicing import import_opening_balances
 from govern.finance.dues.forms import OPENING_FIELDS, OpeningForm
 from govern.finance.dues.routes import bp
 from govern.finance.dues.rules.opening import HEADINGS, OpeningPlan, plan_opening, understood

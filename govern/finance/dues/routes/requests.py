@@ -12,12 +12,11 @@ from govern.finance.dues.actions import declarations, requests
 from govern.finance.dues.forms.requests import DeclineForm, PlanRequestForm, ReliefRequestForm
 from govern.finance.dues.models import DuesRequest
 from govern.finance.dues.queries.accounts import standing_of
+from govern.finance.dues.queries.declarations import find_last, find_waiting, get_request
 from govern.finance.dues.queries.invoices import InvoiceFilter, list_invoices
-from govern.finance.dues.queries.requests import find_last, find_waiting, get_request
 from govern.finance.dues.routes import bp
 from govern.finance.dues.routes.ledger import next_payment
-from govern.finance.dues.rules.declarations import ReliefKind
-from govern.finance.dues.rules.requests import WAITING, may_ask_relief
+from govern.finance.dues.rules.declarations import WAITING, ReliefKind, may_ask_relief
 from govern.people.members.queries.register import get_member
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow

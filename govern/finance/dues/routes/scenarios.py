@@ -8,10 +8,9 @@ from werkzeug.wrappers import Response
 
 from govern.finance.dues import rules
 from govern.finance.dues.queries.declarations import list_drafts
-from govern.finance.dues.queries.payers import engine_of, list_assessable, read_document, reliefs_of_year
-from govern.finance.dues.queries.tariffs import find_running
+from govern.finance.dues.queries.tariffs import engine_of, find_running, list_assessable, read_document, reliefs_of_year
 from govern.finance.dues.routes import bp
-from govern.finance.dues.rules.running import Assessed, assess_all
+from govern.finance.dues.rules.assessment import Assessed, assess_all
 from govern.finance.dues.rules.shocks import Aftermath, Shock, named_in, strike, unknown_in
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.tariffs import over_the_cap

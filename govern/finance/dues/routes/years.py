@@ -20,8 +20,7 @@ from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.declarations import list_drafts
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.dues.queries.needs import first_unbilled
-from govern.finance.dues.queries.tariffs import list_tariffs
-from govern.finance.dues.queries.words import words_of
+from govern.finance.dues.queries.tariffs import list_tariffs, words_of
 from govern.finance.dues.queries.years import FiscalYear, get_year
 from govern.finance.dues.routes import bp
 from govern.finance.invoices.actions import set_billing

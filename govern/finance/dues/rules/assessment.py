@@ -1,11 +1,16 @@
-"""The computation of an assessment, plain scales, and how dues become votes. Pure; amounts in minor units."""
+"""How the dues of a member are computed from a tariff. Pure; minor units."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from fractions import Fraction
+from typing import Any
 
+from govern.finance.dues.rules.declarations import Granted, ReliefKind, relieved
 from govern.finance.invoices.rules import Line
-from govern.kernel.errors import RuleBrokenError
+from govern.kernel.currency import major_text
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.tariffs import FORMAT, Fee, Payer, Step, Tariff, compute_all, slug, spared_fee, votes_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,3 +82,133 @@ def check_bands(bands: Sequence[Band]) -> None:
 def votes_for(amount_minor: int, bands: Sequence[Band]) -> int:
     """Votes of a member whose yearly dues are ``amount_minor`` (``bands`` rising, as ``check_bands`` wants them)."""
     return next(band.votes for band in bands if band.below_minor is None or amount_minor < band.below_minor)
+
+
+MOST_UNITS = 1_000_000
+
+
+def document_of_scales(  # noqa: PLR0913 - the parts of a plain tariff
+    name: str,
+    scales: Mapping[str, Scale],
+    bands: Sequence[Band],
+    terms: Terms,
+    *,
+    category_cap: Fraction | None,
+    joining_fees: int,
+    due: tuple[int, int],
+) -> dict[str, Any]:
+    """The document; ``scales`` by code of the category. Start-ups pay half the fixed part."""
+    currency = terms.currency
+    document: dict[str, Any] = {
+        "format": FORMAT,
+        "name": name,
+        "currency": currency,
+        "units": {slug(scale.unit): _unit(scale.unit) for scale in scales.values() if scale.unit},
+        "rules": [_rule(code, scale, currency) for code, scale in scales.items()],
+        "reliefs": [
+            {
+                "name": "Start-up relief",
+                "when": "start_up",
+                "annual_fees": terms.start_up_years,
+                "fixed": "1/2",
+                "variable": "none",
+            }
+        ]
+        if terms.start_up_years
+        else [],
+        "joining_fee": {"annual_fees": joining_fees},
+        "proration": {"by": "half_year", "after": f"{terms.half_after[0]:02}-{terms.half_after[1]:02}"}
+        if terms.half_after
+        else "none",
+        "due": f"{due[0]:02}-{due[1]:02}",
+    }
+    if bands:
+        document["votes"] = {"bands": [_band(band, currency) for band in bands]}
+        if category_cap is not None:
+            document["votes"]["category_cap"] = str(category_cap)
+    return document
+
+
+def _unit(unit: str) -> dict[str, Any]:
+    return {"label": unit, "plural": plural(unit, 2), "least": 1, "most": MOST_UNITS}
+
+
+def _rule(code: str, scale: Scale, currency: str) -> dict[str, Any]:
+    parts: list[dict[str, Any]] = [{"fixed": major_text(scale.fixed_minor, currency)}]
+    if scale.per_unit_minor:
+        parts.append({"per_unit": slug(scale.unit) or "units", "amount": major_text(scale.per_unit_minor, currency)})
+    rule: dict[str, Any] = {"name": code, "for": {"category": code}, "components": parts}
+    if scale.cap_minor:
+        rule["cap"] = major_text(scale.cap_minor, currency)
+    return rule
+
+
+def _band(band: Band, currency: str) -> dict[str, Any]:
+    limit = {} if band.below_minor is None else {"below": major_text(band.below_minor, currency)}
+    return {**limit, "votes": band.votes}
+
+
+@dataclass(frozen=True, slots=True)
+class Assessed:
+    """What a member owes and why, and the votes it gives."""
+
+    payer: Payer
+    computation: Computation
+    votes: int
+
+
+def assess_all(
+    tariff: Tariff,
+    payers: Sequence[Payer],
+    year: int,
+    granted: Mapping[int, Sequence[Granted]],
+    among: Sequence[Payer] | None = None,
+) -> tuple[list[Assessed], list[str]]:
+    """Every member's dues that can be computed, and a fault for every member whose data do not allow it.
+
+    ``granted``: reliefs in force by member id. Votes follow from what remains. ``among``: who shares a total with them,
+    all ``payers`` unless said otherwise; who owes nothing by a relief of its own does not.
+    """
+    spared: list[Payer] = []
+    rest: list[Payer] = []
+    for payer in payers:
+        (spared if is_spared(granted.get(payer.member_id, ())) else rest).append(payer)
+    sharing = [payer for payer in among or payers if not is_spared(granted.get(payer.member_id, ()))]
+    fees, faults = compute_all(tariff, rest, year, among=sharing)
+    for payer in spared:
+        # Who owes nothing by a relief is not asked for figures; they are shown where they are known.
+        known, missing = compute_all(tariff, [payer], year, among=sharing)
+        fees += known or ([spared_fee(tariff, payer, year)] if missing else [])
+    fees.sort(key=lambda fee: fee.payer.code)
+    done = []
+    for fee in fees:
+        try:
+            done.append(_assessed(tariff, fee, year, granted.get(fee.payer.member_id, ())))
+        except InputError as fault:
+            faults += [
+                message if fee.payer.who in message else f"{fee.payer.who}: {message}" for message in fault.faults[:1]
+            ]
+    return done, faults
+
+
+def is_spared(granted: Sequence[Granted]) -> bool:
+    """Whether a relief takes all dues off, whatever the member counts."""
+    return any(one.kind in (ReliefKind.ZERO, ReliefKind.IN_KIND) for one in granted)
+
+
+def _assessed(tariff: Tariff, fee: Fee, year: int, granted: Sequence[Granted]) -> Assessed:
+    amount, lines = relieved(fee.amount_minor, granted, tariff.currency)
+    votes = votes_of(tariff, fee, year, amount)
+    computed = Computation((*lines_of_steps(fee.steps), *lines), amount, fee.amount_minor - amount)
+    return Assessed(fee.payer, computed, votes)
+
+
+def lines_of_steps(steps: Iterable[Step]) -> tuple[Line, ...]:
+    """Steps of the engine as the lines an assessment keeps."""
+    return tuple(Line(step.text, step.minor) for step in steps)
+
+
+def with_least_units(tariff: Tariff) -> Tariff:
+    """The tariff as if every unit not declared yet were its least count: to judge a table before all declared."""
+    units = {key: replace(unit, default=unit.default or str(unit.least)) for key, unit in tariff.units.items()}
+    return replace(tariff, units=units)

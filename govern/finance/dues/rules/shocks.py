@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 
-from govern.finance.dues.rules.running import Assessed
+from govern.finance.dues.rules.assessment import Assessed
 from govern.kernel.currency import round_half_up
 
 

@@ -1,16 +1,18 @@
-"""Balances, derived from posted legs."""
+"""Accounts, funds and their balances, derived from posted legs; what costs were for."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, Select, and_, case, func, select
+from sqlalchemy import ColumnElement, FromClause, Row, Select, and_, case, func, literal, select, union_all
 
 from govern.database import fetch
 from govern.extensions import db
+from govern.finance.ledger import signals
 from govern.finance.ledger.models import Account, Entry, Fund, Leg, Voucher
-from govern.finance.ledger.rules import LATER_DUES, AccountKind, LegDraft, source_of
+from govern.finance.ledger.rules import DUES_FUND, KEPT_BY_DUES, LATER_DUES, AccountKind, LegDraft, source_of
+from govern.kernel.actor import Actor
 from govern.people.members.queries.register import member_card
 
 
@@ -180,3 +182,92 @@ def find_reversal(entry: Entry) -> int | None:
 def find_voucher(entry: Entry) -> Voucher | None:
     """The document behind an entry written by hand; None for what another part of Govern booked."""
     return db.session.get(Voucher, entry.id)
+
+
+def list_accounts(*, usable: bool = False) -> Sequence[Account]:
+    """The whole chart by code, or only what still takes entries."""
+    statement = select(Account).order_by(Account.code)
+    return db.session.scalars(statement.where(Account.closed_on.is_(None)) if usable else statement).all()
+
+
+def list_funds(*, usable: bool = False) -> Sequence[Fund]:
+    """All funds, dues first and the others by name, or only those that still take entries."""
+    statement = select(Fund).order_by(Fund.code != DUES_FUND, Fund.name)
+    return db.session.scalars(statement.where(Fund.closed_on.is_(None)) if usable else statement).all()
+
+
+def list_choices() -> tuple[Sequence[Row[Any]], Sequence[Row[Any]]]:
+    """(code, name) of the accounts and of the funds that take entries by hand."""
+    accounts = select(Account.code, Account.name, literal(0).label("place")).where(
+        Account.closed_on.is_(None), Account.code.not_in(KEPT_BY_DUES)
+    )
+    funds = select(Fund.code, Fund.name, case((Fund.code == DUES_FUND, 1), else_=2)).where(Fund.closed_on.is_(None))
+    both = union_all(accounts, funds).subquery("both")
+    rows = db.session.execute(select(both).order_by(both.c.place, both.c.code)).all()
+    return [row for row in rows if not row.place], [row for row in rows if row.place]
+
+
+def get_fund(code: str) -> Fund:
+    """The fund, or NotFoundError."""
+    return fetch(Fund, code)
+
+
+def used_accounts() -> set[str]:
+    """Codes of the accounts somebody booked on."""
+    return set(db.session.scalars(select(Leg.account_code).distinct()))
+
+
+def used_funds() -> set[str]:
+    """Codes of the funds somebody booked in."""
+    return set(db.session.scalars(select(Leg.fund_code).distinct()))
+
+
+COSTS: FromClause = (
+    select(
+        Leg.id,
+        Leg.entry_id,
+        Leg.minor,
+        Leg.currency,
+        Leg.account_code,
+        Account.name.label("account"),
+        Entry.booked_on,
+        Entry.text,
+        Entry.reverses_id,
+        Voucher.document,
+        Voucher.file_id,
+    )
+    .join(Entry, (Entry.id == Leg.entry_id) & Entry.posted.is_(True))
+    .join(Account, (Account.code == Leg.account_code) & (Account.kind == AccountKind.EXPENSE))
+    .outerjoin(Voucher, Voucher.entry_id == Entry.id)
+    .subquery("cost")
+)
+"""For joins of other areas: posted legs on accounts of expenses, with what their entry says."""
+
+
+@dataclass(frozen=True, slots=True)
+class Uses:
+    """``offer``: what a cost can be for, as (key, name); ``follow``: told of an entry with its legs as they were given.
+
+    It is asked about entries that name a use and about reversals. ``links``: (name, path) for the page of an entry.
+    """
+
+    offer: Callable[[], Sequence[tuple[str, str]]]
+    follow: Callable[[Actor, Entry, Sequence[LegDraft]], None]
+    links: Callable[[int], Sequence[tuple[str, str]]]
+
+
+def offer_uses() -> list[tuple[str, str]]:
+    """What a cost can be for, as (key, name); nothing where nobody knows."""
+    uses = signals.cost_uses.find()
+    return list(uses.offer()) if uses else []
+
+
+def links_of(entry: Entry) -> list[tuple[str, str]]:
+    """(name, path) of what the costs of an entry were for."""
+    uses = signals.cost_uses.find()
+    return list(uses.links(entry.id)) if uses else []
+
+
+def select_legs_of(entry_id: Any) -> Any:
+    """Keys of an entry's legs, in the order in which they were given."""
+    return select(Leg.id).where(Leg.entry_id == entry_id).order_by(Leg.id)

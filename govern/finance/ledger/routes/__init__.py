@@ -4,4 +4,4 @@ from flask import Blueprint
 
 bp = Blueprint("ledger", __name__, url_prefix="/ledger")
 
-from govern.finance.ledger.routes import chart, closings, entries, exports, promises, reports  # noqa: E402 - they hang on bp
+from govern.finance.ledger.routes import chart, closings, entries, promises, reports  # noqa: E402 - they hang on bp

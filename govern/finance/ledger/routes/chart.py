@@ -7,8 +7,7 @@ from werkzeug.wrappers import Response
 from govern.finance.ledger import actions, rules
 from govern.finance.ledger.forms import AccountForm, FundForm, NameForm
 from govern.finance.ledger.models import Account, Fund
-from govern.finance.ledger.queries.balances import get_account
-from govern.finance.ledger.queries.chart import get_fund, list_accounts, list_funds, used_accounts
+from govern.finance.ledger.queries.balances import get_account, get_fund, list_accounts, list_funds, used_accounts
 from govern.finance.ledger.routes import bp
 from govern.finance.ledger.routes.reports import FUND_KINDS, KINDS
 from govern.finance.ledger.rules import AccountKind, FundKind

@@ -8,9 +8,7 @@ from govern.database import start_writing
 from govern.finance.ledger import actions, rules
 from govern.finance.ledger.forms import EntryForm, ReasonForm
 from govern.finance.ledger.models import Entry
-from govern.finance.ledger.queries.balances import find_voucher, get_entry
-from govern.finance.ledger.queries.chart import list_accounts, list_funds
-from govern.finance.ledger.queries.uses import offer_uses
+from govern.finance.ledger.queries.balances import find_voucher, get_entry, list_accounts, list_funds, offer_uses
 from govern.finance.ledger.routes import bp
 from govern.kernel import messages
 from govern.kernel.errors import NotFoundError

@@ -8,8 +8,8 @@ from govern.finance.ledger import actions, rules
 from govern.finance.ledger.actions import note_delivery, record_promise
 from govern.finance.ledger.forms import PromiseForm, ReasonForm
 from govern.finance.ledger.models import Promise
-from govern.finance.ledger.queries.chart import list_funds
-from govern.finance.ledger.queries.promises import get_promise, list_promises
+from govern.finance.ledger.queries.balances import list_funds
+from govern.finance.ledger.queries.reports import get_promise, list_promises
 from govern.finance.ledger.routes import bp
 from govern.services.cluster.queries import get_cluster, list_departments, today_here
 from govern.web.access import actor, allow

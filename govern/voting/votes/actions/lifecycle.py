@@ -7,10 +7,10 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import insert
 
 from govern.extensions import db
-from govern.finance.dues.actions.documents import fix_draft
+from govern.finance.dues.actions.tariffs import fix_draft
 from govern.finance.dues.handlers import TARIFF
 from govern.finance.dues.models import TariffDraft
-from govern.finance.dues.queries.words import text_of_draft
+from govern.finance.dues.queries.tariffs import text_of_draft
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import canonical_text, digest, sha256_hex
