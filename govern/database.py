@@ -17,14 +17,30 @@ from enum import StrEnum
 from typing import Any, TypeVar
 from weakref import WeakKeyDictionary
 
-from sqlalchemy import BindParameter, ColumnElement, Connection, DateTime, Dialect, Engine, Enum, and_, bindparam, event
+from sqlalchemy import (
+    BindParameter,
+    ColumnElement,
+    Connection,
+    DateTime,
+    Dialect,
+    Engine,
+    Enum,
+    and_,
+    bindparam,
+    event,
+    or_,
+)
 from sqlalchemy.engine import ExceptionContext
-from sqlalchemy.types import TypeDecorator
+from sqlalchemy.ext.compiler import compiles
+from sqlalchemy.sql.compiler import SQLCompiler
+from sqlalchemy.sql.functions import FunctionElement
+from sqlalchemy.types import String, TypeDecorator
 
 from govern.config import SettingsError
 from govern.extensions import Model, db
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
+from govern.kernel.texts import fold
 
 Row = TypeVar("Row", bound=Model)
 READ = "read"
@@ -96,6 +112,27 @@ def in_year(column: Any, year: int, zone: str) -> ColumnElement[bool]:
     if isinstance(column.type, Instant):
         return and_(column >= clock.start_of_day(first, zone), column < clock.start_of_day(after, zone))
     return and_(column >= first, column < after)
+
+
+class Folded(FunctionElement[str]):
+    """A text as ``kernel.texts.fold`` gives it, in one order on both engines.
+
+    SQLite calls that very function; PostgreSQL has its own, which a migration made.
+    """
+
+    type = String()
+    inherit_cache = True
+
+
+@compiles(Folded)
+def _compile_folded(element: Folded, compiler: SQLCompiler, **options: Any) -> str:
+    call = f"folded({compiler.process(element.clauses, **options)})"
+    return call if compiler.dialect.name == "sqlite" else f'({call} COLLATE "C")'
+
+
+def holds_text(text: str, *columns: Any) -> ColumnElement[bool]:
+    """Condition: one of the columns holds ``text``, whatever the capitals and accents."""
+    return or_(*(Folded(column).contains(fold(text), autoescape=True) for column in columns))
 
 
 def set_mode(mode: str) -> None:
@@ -269,6 +306,7 @@ PRAGMAS = (
 def set_up_sqlite(dbapi: Any, _record: Any) -> None:
     """Settings of every connection to SQLite."""
     dbapi.isolation_level = None  # the driver never begins by itself; the begin listener does
+    dbapi.create_function("folded", 1, lambda text: text and fold(text), deterministic=True)
     cursor = dbapi.cursor()
     for pragma in PRAGMAS:
         cursor.execute(f"PRAGMA {pragma}")

@@ -8,12 +8,15 @@ from functools import lru_cache
 from govern.bankfiles.currencies import CURRENCIES, SIGNS
 from govern.bankfiles.headings import CELLS
 from govern.bankfiles.text import amount_of, refuse
+from govern.kernel.currency import exponent
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.tables.headings import key_of
+from govern.tables.headings import UndecidedError, key_of
 
 GROUP = 3
 _BODY = re.compile(r"\d+([.,]\d+)*[.,]?|[.,]\d+")
+_TWO_NUMBERS = re.compile(r"\d\s+(?!\d{3}(?!\d))\d")
+"""A blank between digits groups thousands, or it is a slip: 12 5 is not 125."""
 _BLANKS = str.maketrans("", "", " \u00a0\u202f\u2009'\u2019`")
 
 
@@ -29,6 +32,8 @@ class Figure:
 @lru_cache(maxsize=4096)
 def figure_of(text: str) -> Figure | None:
     """Sign, digits and currency of an amount cell; None when it is no amount."""
+    if _TWO_NUMBERS.search(text):
+        return None
     plain, currency = text.strip(), None
     for sign_written, code in SIGNS.items():
         if sign_written in plain:
@@ -49,8 +54,11 @@ def figure_of(text: str) -> Figure | None:
     return Figure(sign, plain, currency) if _BODY.fullmatch(plain) else None
 
 
-def decimal_of(bodies: Iterable[str], given: str) -> str:
-    """The decimal mark of the file; InputError when its amounts contradict each other or leave it open."""
+def decimal_of(bodies: Iterable[str], given: str, currency: str | None = None) -> str:
+    """The decimal mark of the file; InputError when its amounts contradict each other or leave it open.
+
+    Where they leave it open ``currency`` may tell: won have no decimals, and dinars have three behind a dot.
+    """
     if given:
         if given not in {".", ","}:
             raise InputError(_("The map says decimal '%(given)s'; it is a dot or a comma.", given=given))
@@ -64,14 +72,23 @@ def decimal_of(bodies: Iterable[str], given: str) -> str:
             marks.add(mark)
     if len(marks) > 1:
         raise InputError(_("The amounts of the file use both dot and comma as decimal mark."))
-    if not marks and example:
-        raise InputError(
-            _(
-                "'%(example)s' can be two amounts, and no other one of the file tells which. Name its decimals.",
-                example=example,
-            )
+    if marks or not example:
+        return marks.pop() if marks else "."
+    return _decimal_by_currency(example, currency)
+
+
+def _decimal_by_currency(body: str, currency: str | None) -> str:
+    places = exponent(currency or "")
+    if not places:
+        return "." if "," in body else ","
+    if places == GROUP and "." in body:
+        return "."
+    raise UndecidedError(
+        _(
+            "'%(example)s' can be two amounts, and no other one of the file tells which. Name its decimals.",
+            example=body,
         )
-    return marks.pop() if marks else "."
+    )
 
 
 def _decimal_in(body: str) -> str:

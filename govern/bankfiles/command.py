@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 from typing import Any
 
-from govern.bankfiles.model import BankFile, Statement, UnclearTableError
+from govern.bankfiles.model import BankFile, FaultyTableError, Statement, UnclearTableError
 from govern.bankfiles.reading import read_bank_file
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
@@ -22,7 +22,8 @@ def run(file: str, map_file: str | None, *, as_json: bool) -> tuple[int, str, st
         given = read_map(Path(map_file)) if map_file else {}
         found = read_bank_file(read_bytes(Path(file)), given)
     except InputError as error:
-        faults = [*error.faults, *([BY_MAP] if isinstance(error, UnclearTableError) else [])]
+        by_map = isinstance(error, UnclearTableError) and not isinstance(error, FaultyTableError)
+        faults = [*error.faults, *([BY_MAP] if by_map else [])]
         return 1, "", "".join(f"{file}: {fault}\n" for fault in faults)
     if as_json:
         return 0, json.dumps(found.as_json(), ensure_ascii=False) + "\n", ""

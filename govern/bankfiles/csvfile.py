@@ -13,21 +13,25 @@ from typing import Any
 from govern.bankfiles.balances import running_balances
 from govern.bankfiles.cells import Figure, minor_of
 from govern.bankfiles.headings import enough
-from govern.bankfiles.model import BankFile, Detail, Draft, Entry, UnclearTableError
+from govern.bankfiles.model import BankFile, Detail, Draft, Entry, FaultyTableError, UnclearTableError
 from govern.bankfiles.mt940_details import Information, information_of, split_charges
 from govern.bankfiles.sheet import Sheet
 from govern.bankfiles.table import Table, read_table
 from govern.bankfiles.text import find_iban, refuse
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.tables.days import day_parts as parts_of
-from govern.tables.days import resolve
-from govern.tables.headings import key_of
+from govern.tables.days import day_in, resolve
+from govern.tables.headings import UndecidedError, key_of
 
 _RETURNED = re.compile(
     r"r(ü|ue)ck(lastschrift|buchung|belastung|überweisung|scheck)|retoure|returned|reversal|terugboeking|storno|rejet|impay",
     re.IGNORECASE,
 )
+_LABELS = re.compile(
+    r"konto(nummer)?|account( number| no)?|iban|compte|rekening|(numero de )?cuenta|hesap no|계좌번호|เลขที่บัญชี"
+)
+"""What stands before the account above a table."""
+_NUMBER = re.compile(r"[A-Z]{0,4}\d[\d./-]{4,}[A-Z]{0,3}")
 LEAST_COLUMNS = 2
 HINT = _("No table with a date and an amount was found. Name the columns.")
 
@@ -39,13 +43,15 @@ def read_csv(content: bytes, given: Mapping[str, Any]) -> BankFile:
         raise InputError(HINT)
     try:
         return _statements(table, given)
-    except InputError as fault:
+    except UndecidedError as fault:
         raise UnclearTableError(fault.faults) from None
+    except InputError as fault:
+        raise FaultyTableError(fault.faults) from None
 
 
 def _statements(table: Table, given: Mapping[str, Any]) -> BankFile:
     if not enough(table.columns):
-        raise InputError(HINT)
+        raise UndecidedError(HINT)
     sheet = Sheet(table, given)
     drafts: dict[tuple[str, str | None], Draft] = {}
     beside: dict[tuple[str, str | None], list[tuple[int | None, int]]] = {}
@@ -77,21 +83,14 @@ def _account(table: Table, cells: list[str]) -> str:
 
 
 def _labelled(table: Table) -> str:
+    """What is called the account above the table; a number goes before the name of its holder."""
+    said = []
     for _line, row in table.before:
         for cell, following in zip(row, [*row[1:], ""], strict=False):
             label, _mark, value = cell.partition(":")
-            if key_of(label) in {
-                "konto",
-                "kontonummer",
-                "account",
-                "account number",
-                "iban",
-                "compte",
-                "rekening",
-                "cuenta",
-            }:
-                return (value.strip() or following).strip().replace(" ", "")
-    return ""
+            if _LABELS.fullmatch(key_of(label)):
+                said.append((value.strip() or following).replace(" ", ""))
+    return next(filter(_NUMBER.fullmatch, said), said[0] if said else "")
 
 
 def _add(
@@ -109,10 +108,10 @@ def _add(
         draft.warn(_("line %(line)s: a row without an amount is left out.", line=line))
         return
     where = _("line %(line)s, %(column)s", line=line, column=sheet.heading("date"))
-    booked = resolve(parts, sheet.order, where) if (parts := parts_of(sheet.cell(cells, "date"))) else None
+    booked = resolve(parts, sheet.order, where) if (parts := day_in(sheet.cell(cells, "date"))) else None
     if booked is None:
         raise refuse(where, _("no date"))
-    valued = parts_of(sheet.cell(cells, "value_date"))
+    valued = day_in(sheet.cell(cells, "value_date"))
     entry = _entry(
         sheet, cells, minor, currency, (booked, resolve(valued, sheet.order, where) if valued else None, line)
     )

@@ -13,7 +13,11 @@ CURRENCIES = _codes(
     "TND TRY TWD UAH USD VND XAF XOF ZAR"
 )
 DOLLAR = "$"
-_OF_DOLLARS = _codes("ARS AUD BBD BSD BZD CAD COP FJD HKD JMD MXN NAD NZD SGD TTD TWD USD UYU XCD")
+SHARED = {
+    DOLLAR: _codes("ARS AUD BBD BSD BZD CAD CLP COP FJD HKD JMD MXN NAD NZD SGD TTD TWD USD UYU XCD"),
+    "Rs": _codes("INR LKR MUR NPR PKR"),
+}
+"""Signs that several currencies write."""
 SIGNS = {
     "€": "EUR",
     "£": "GBP",
@@ -23,6 +27,19 @@ SIGNS = {
     "zł": "PLN",
     "Kč": "CZK",
     "Ft": "HUF",
+    "TL": "TRY",
+    "₩": "KRW",
+    "원": "KRW",
+    "฿": "THB",
+    "บาท": "THB",
+    "₫": "VND",
+    "₪": "ILS",
+    "₱": "PHP",
+    "JD": "JOD",
+    "RM": "MYR",
+    "Rp": "IDR",
+    "Rs.": "Rs",
+    "Rs": "Rs",
     "R$": "BRL",
     "US$": "USD",
     DOLLAR: DOLLAR,
@@ -32,7 +49,7 @@ SIGNS = {
 
 def same_currency(stated: str | None, currency: str) -> bool:
     """Whether what a file states can be ``currency``: it may name none, or write $, as many countries do."""
-    return stated in {None, currency} or (stated == DOLLAR and currency in _OF_DOLLARS)
+    return stated in {None, currency} or currency in SHARED.get(stated or "", ())
 
 
 def currency_of(cell: str) -> str | None:
@@ -48,4 +65,5 @@ def currency_in(heading: str) -> str | None:
     for found in re.finditer(r"\b[A-Z]{3}\b", heading):
         if found[0] in CURRENCIES:
             return found[0]
-    return next((code for sign, code in SIGNS.items() if sign in heading), None)
+    words = re.findall(r"\w+", heading)
+    return next((code for sign, code in SIGNS.items() if sign in (words if sign.isalpha() else heading)), None)

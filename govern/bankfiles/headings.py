@@ -3,7 +3,7 @@
 import re
 from collections.abc import Collection, Mapping, Sequence
 
-from govern.bankfiles.currencies import currency_in
+from govern.bankfiles.currencies import SIGNS, currency_in
 from govern.tables.headings import key_of, words_of
 
 HEADINGS = words_of("bank")
@@ -28,7 +28,8 @@ def _without_currency(heading: str, key: str) -> str:
     code = currency_in(heading)
     if code is None:
         return key
-    return " ".join(word for word in key.split() if word not in {code.lower(), "in", "w"})
+    signs = {key_of(sign) for sign, meant in SIGNS.items() if meant == code}
+    return " ".join(word for word in key.split() if word not in {code.lower(), "in", "w", *signs})
 
 
 def meanings(headings: Sequence[str]) -> dict[int, str]:

@@ -14,6 +14,10 @@ class UnclearTableError(InputError):
     """A table that a person can help to read, by saying what its columns hold."""
 
 
+class FaultyTableError(UnclearTableError):
+    """A table that leaves nothing open and has a row that cannot be trusted."""
+
+
 @dataclass(frozen=True, slots=True)
 class Detail:
     """One payment inside an entry. ``amount_minor`` signed like the entry's, in ``currency``; "" where unknown.

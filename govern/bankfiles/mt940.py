@@ -50,9 +50,11 @@ class Field:
         return self.lines[0]
 
 
-def read_mt940(content: bytes) -> BankFile:
-    """The statements of an MT940 file; InputError with the line when it cannot be trusted."""
-    drafts = [draft for message in _messages(_fields(decode(content))) if (draft := _read(message)) is not None]
+def read_mt940(content: bytes, currency: str | None = None) -> BankFile:
+    """The statements of an MT940 file, in ``currency`` where they name none; InputError with the line at fault."""
+    drafts = [
+        draft for message in _messages(_fields(decode(content))) if (draft := _read(message, currency)) is not None
+    ]
     if not drafts:
         raise InputError(_("There is no MT940 statement in the file: no opening balance (:60F:) and no entry."))
     _compare_pages(drafts)
@@ -96,7 +98,7 @@ def _messages(fields: Iterator[Field]) -> Iterator[list[Field]]:
         yield message
 
 
-def _read(message: list[Field]) -> Draft | None:
+def _read(message: list[Field], currency: str | None) -> Draft | None:
     tags = {item.tag for item in message}
     if not tags & {*OPENING, *CLOSING, "61"}:
         return None
@@ -104,6 +106,7 @@ def _read(message: list[Field]) -> Draft | None:
         raise refuse(message[0].place, _("this is an MT942 report of the running day. Ask the bank for MT940"))
     draft = Draft()
     _read_head(draft, message)
+    draft.currency = draft.currency or currency
     if draft.currency is None:
         draft.warn(_("The statement names no currency; its amounts are read with two decimals."))
     for item, information in _lines(message):

@@ -42,6 +42,7 @@ class _Correction:
 class _Found:
     """What was met so far: statements, the open one, the open transaction, the aggregate inside it."""
 
+    currency: str | None
     drafts: list[Draft] = field(default_factory=list)
     draft: Draft | None = None
     values: dict[str, str] | None = None
@@ -53,15 +54,18 @@ class _Found:
     messages: list[str] = field(default_factory=list)
 
 
-def read_ofx(content: bytes) -> BankFile:
-    """The bank and card statements of an OFX file; InputError when there is none or it cannot be trusted."""
+def read_ofx(content: bytes, currency: str | None = None) -> BankFile:
+    """The bank and card statements of an OFX file, in ``currency`` where they name none.
+
+    InputError when there is none or it cannot be trusted.
+    """
     text = _CDATA.sub(lambda found: escape(found[1]), _decode(content))
     start = re.search(r"<OFX\b[^>]*>", text, re.IGNORECASE)
     if start is None:
         raise InputError(_("There is no <OFX> in the file."))
     if re.search(r"<!(DOCTYPE|ENTITY)", text, re.IGNORECASE):
         raise InputError(_("The file declares a document type; an OFX file has none, so it is refused."))
-    found = _Found()
+    found = _Found(currency)
     line, last = text.count("\n", 0, start.start()) + 1, start.start()
     for token in _TOKEN.finditer(text, start.end()):
         line += text.count("\n", last, token.start())
@@ -96,7 +100,7 @@ def _decode(content: bytes) -> str:
 def _open(found: _Found, name: str, value: str, line: int) -> None:
     if name in STATEMENTS:
         _end_transaction(found)
-        found.draft, found.inside, found.pending = Draft(number=""), "", False
+        found.draft, found.inside, found.pending = Draft(currency=found.currency), "", False
         found.drafts.append(found.draft)
     elif name in OTHERS:
         _end_transaction(found)

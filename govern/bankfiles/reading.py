@@ -70,9 +70,12 @@ def _read(content: bytes, given: Mapping[str, Any]) -> BankFile:
     from govern.bankfiles.mt940 import read_mt940  # noqa: PLC0415 - as above
     from govern.bankfiles.ofx import read_ofx  # noqa: PLC0415 - as above
 
-    readers = {"ofx": read_ofx, "camt": read_camt, "mt940": read_mt940}
     format_name = format_of(content)
-    return readers[format_name](content) if format_name in readers else read_csv(content, given)
+    if format_name == "table":
+        return read_csv(content, given)
+    if format_name == "camt":
+        return read_camt(content)
+    return (read_ofx if format_name == "ofx" else read_mt940)(content, given.get("account_currency"))
 
 
 def is_table(content: bytes) -> bool:

@@ -5,13 +5,12 @@ from collections.abc import Mapping
 from typing import Any
 
 from govern.bankfiles.cells import Figure, decimal_of, figure_of, sign_of
-from govern.bankfiles.currencies import CURRENCIES, DOLLAR, currency_in, currency_of, same_currency
+from govern.bankfiles.currencies import CURRENCIES, SHARED, currency_in, currency_of, same_currency
 from govern.bankfiles.headings import CELLS
 from govern.bankfiles.table import Table
 from govern.bankfiles.text import refuse
 from govern.kernel.messages import gettext as _
-from govern.tables.days import day_parts as parts_of
-from govern.tables.days import order_of
+from govern.tables.days import day_in, order_of
 from govern.tables.headings import key_of
 
 _ABBREVIATED = frozenset({"cr", "crdt", "credit", "dr", "dbit", "debit"})
@@ -30,7 +29,7 @@ class Sheet:
             day
             for _line, cells in self.rows
             for name in ("date", "value_date")
-            if (day := parts_of(self.cell(cells, name)))
+            if (day := day_in(self.cell(cells, name)))
         ]
         self.order = order_of(days, str(given.get("date_order", "")))
         figures = [
@@ -39,9 +38,12 @@ class Sheet:
             for n in ("amount", "debit", "credit", "balance")
             if (f := self.figure(line, cells, n))
         ]
-        self.decimal = decimal_of((figure.body for figure in figures), str(given.get("decimal", "")))
-        self.default_currency = self._currency(figures)
+        stated, of_account = self._currency(figures), str(given.get("account_currency", ""))
+        self.default_currency = of_account if of_account and same_currency(stated, of_account) else stated
         self.currencies = {currency_of(self.cell(cells, "currency")) for _line, cells in self.rows} - {None}
+        meant = self.currencies or {self.default_currency}
+        only = next(iter(meant)) if len(meant) == 1 else None
+        self.decimal = decimal_of((figure.body for figure in figures), str(given.get("decimal", "")), only)
         self.mark = self._mark()
         self.unsigned = self._unsigned()
         self.debit_signs = {
@@ -117,7 +119,7 @@ class Sheet:
     def _dated(self) -> list[tuple[int, list[str]]]:
         """Rows with a date. Others before or after them are told; one among them refuses the file."""
         filled = [(line, cells) for line, cells in self.table.rows if any(cells)]
-        dated = [index for index, (_line, cells) in enumerate(filled) if parts_of(self.cell(cells, "date"))]
+        dated = [index for index, (_line, cells) in enumerate(filled) if day_in(self.cell(cells, "date"))]
         for line, cells in () if dated else filled:
             # A footer has words here. A day that cannot be read must not make a statement without entries.
             if re.search(r"\d", text := self.cell(cells, "date")):
@@ -127,7 +129,7 @@ class Sheet:
                 )
         kept = []
         for index, (line, cells) in enumerate(filled):
-            if parts_of(self.cell(cells, "date")):
+            if day_in(self.cell(cells, "date")):
                 if self._is_movement(line, cells):
                     kept.append((line, cells))
             elif any(self.cell(cells, name) for name in ("amount", "debit", "credit")):
@@ -171,7 +173,7 @@ class Sheet:
         ]
         headings = [currency_in(heading) for place in places for heading in self.table.headings[place : place + 1]]
         stated = next((code for code in (*headings, *(figure.currency for figure in figures)) if code), None)
-        if stated not in {None, DOLLAR}:
+        if stated not in {None, *SHARED}:
             return stated
         text = " ".join(cell for _line, cells in self.table.before for cell in cells)
         named = {word for word in re.findall(r"\b[A-Z]{3}\b", text) if word in CURRENCIES}
@@ -181,6 +183,8 @@ class Sheet:
         """The currency of a row; InputError when its amount is in another."""
         said = self.cell(cells, "currency")
         currency = currency_of(said) or self.default_currency
+        if self.default_currency and same_currency(currency, self.default_currency):
+            currency = self.default_currency
         if said and not currency_of(said) and self.currencies:
             raise refuse(
                 _("line %(line)s, %(column)s", line=line, column=self.heading("currency")),

@@ -10,7 +10,7 @@ from govern.bankfiles.cells import figure_of
 from govern.bankfiles.currencies import CURRENCIES
 from govern.bankfiles.headings import FIELDS, enough, meanings
 from govern.bankfiles.text import find_iban, is_iban
-from govern.tables.days import day_parts
+from govern.tables.days import day_in, day_parts
 from govern.tables.headings import SETTINGS, key_of, said_columns
 from govern.tables.sheet import find_table, written_in
 
@@ -65,7 +65,7 @@ def read_table(content: bytes, given: Mapping[str, Any]) -> Table:
     for place, name in sorted(found.items()):
         columns[name] = (*columns.get(name, ()), place)
     if not understood(headings) and (places := columns.get("date")):
-        rows = list(dropwhile(lambda row: not day_parts(row[1][places[0]]), rows))
+        rows = list(dropwhile(lambda row: not day_in(row[1][places[0]]), rows))
     return Table(headings, columns, rows, before, constants)
 
 

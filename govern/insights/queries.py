@@ -28,7 +28,7 @@ from sqlalchemy import (
     true,
 )
 
-from govern.database import Instant, fetch
+from govern.database import Folded, Instant, fetch
 from govern.extensions import db
 from govern.finance.dues.queries.accounts import list_late
 from govern.finance.ledger.queries.closing import closed_through, first_booked_on
@@ -97,7 +97,7 @@ def kept(day: date) -> Sequence[Item]:
 
 
 def _members(day: date, counts: ColumnElement[bool]) -> Sequence[Item]:
-    statement = select(Member.id, Member.name, counts).where(on_the_roll(day)).order_by(Member.name, Member.id)
+    statement = select(Member.id, Member.name, counts).where(on_the_roll(day)).order_by(Folded(Member.name), Member.id)
     rows = db.session.execute(statement)  # NULL too is no: a member that left before its changes were recorded
     return [Item(name, int(part or 0), 1, "member", key) for key, name, part in rows]
 
@@ -116,7 +116,11 @@ def kinds(day: date) -> Sequence[Item]:
 
 def public_side(day: date) -> Sequence[Item]:
     """Departments that review decisions, and members that are public bodies."""
-    public = select(Member.id, Member.name).where(on_the_roll(day), Member.public_body.is_(True)).order_by(Member.name)
+    public = (
+        select(Member.id, Member.name)
+        .where(on_the_roll(day), Member.public_body.is_(True))
+        .order_by(Folded(Member.name))
+    )
     departments = [Item(department.name) for department in list_departments()]
     return [*departments, *(Item(name, kind="member", key=key) for key, name in db.session.execute(public))]
 

@@ -1,12 +1,13 @@
 """Countries: the codes of ISO 3166-1, and what people write in their place. Pure."""
 
 import re
-import unicodedata
 from collections.abc import Mapping
 from functools import cache
 
 from babel import Locale
 from babel.core import get_global
+
+from govern.kernel.texts import plain_words
 
 _CODE = re.compile("[A-Z]{2}")
 _OTHERS = frozenset(["AC", "CP", "CQ", "DG", "EA", "EU", "EZ", "IC", "QO", "TA", "UN", "XA", "XB", "XK", "ZZ"])
@@ -50,4 +51,4 @@ def _by_name(*languages: str) -> Mapping[str, str]:
 
 
 def _folded(text: str) -> str:
-    return "".join(letter for letter in unicodedata.normalize("NFKD", text) if letter.isalnum()).upper()
+    return "".join(plain_words(text)).upper()

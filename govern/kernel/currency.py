@@ -9,6 +9,7 @@ _EXPONENTS = {
     **dict.fromkeys(("XAF", "XOF", "XPF"), 0),
     **dict.fromkeys(("BHD", "IQD", "JOD", "KWD", "LYD", "OMR", "TND"), 3),
 }
+NOT_IN_HUNDREDTHS = tuple(_EXPONENTS)
 
 
 def exponent(currency: str) -> int:

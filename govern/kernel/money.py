@@ -1,4 +1,4 @@
-"""Money, and amounts as people type them. Pure."""
+"""Plain amounts, as formulas and the formats of banks write them. Pure."""
 
 import re
 
@@ -7,11 +7,7 @@ from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 
 # Plain digits only: what else a number parser takes (1e400000, 1_000, other scripts' digits) is a slip or an attack.
-_GROUPED = re.compile(r"\d{1,3}(,\d{3})+(\.\d+)?")
 _AMOUNT = re.compile(r"([+-]?)(?=\.?[0-9])([0-9]*)(?:\.([0-9]*))?")
-_DOTTED = re.compile(r"[+-]?\d{1,3}\.\d{3}")
-THOUSANDS = 3
-"""Digits of a group."""
 LONGEST_WHOLE = 13
 """Digits before the decimal point: with three decimals still within the database's 64 bits."""
 
@@ -28,16 +24,3 @@ def parse_major(text: str, currency: str) -> int:
     if len(whole) > LONGEST_WHOLE:
         raise InputError(_("'%(text)s' is too much. Check the amount.", text=text[:40]))
     return int(f"{sign}{whole or 0}{decimals.ljust(places, '0')}")
-
-
-def minor_of(text: str, currency: str) -> int:
-    """Minor units of a typed amount; a comma may group thousands ("1,250.00") and nothing else.
-
-    InputError also for "1.520", which many write for one thousand five hundred and twenty.
-    """
-    if exponent(currency) < THOUSANDS and _DOTTED.fullmatch(text.strip()):
-        raise InputError(
-            _("'%(text)s' can mean two amounts. Write thousands without a dot, such as 1234.50.", text=text.strip())
-        )
-    plain = text.replace(",", "") if _GROUPED.fullmatch(text.strip()) else text
-    return parse_major(plain, currency)

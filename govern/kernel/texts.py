@@ -1,10 +1,30 @@
-"""Text without signs that nobody sees and no XML file may hold."""
+"""Text without signs that nobody sees and no XML file may hold, and as it is compared."""
 
 import re
+from unicodedata import normalize
 
 _SOFT_BREAK = re.compile(r" *[\x0b\x0c\x85\u2028\u2029]+ *")
 """What word processors put where a line ends but no paragraph does."""
 _UNSEEN = re.compile(r"[\x00-\x08\x0e-\x1f\x7f-\x9f\ud800-\udfff\ufffe\uffff]")
+_ACCENT = re.compile(r"[\u0300-\u036f\u05b0-\u05bd\u064b-\u065f\u0670]")
+"""Marks that people leave out when they type. Those of Thai and Indian scripts are parts of their letters."""
+_PLAIN = str.maketrans(
+    {"\u0131": "i", "ø": "o", "ł": "l", "đ": "d", "ð": "d", "ħ": "h", "æ": "ae", "œ": "oe", "þ": "th"}
+)
+"""Letters that Unicode does not take apart, as they are typed without their key."""
+_WORD = re.compile(r"(?:[^\W_]|[\u0900-\u0963\u0970-\u0dff\u0e31-\u0e3a\u0e47-\u0e4e])+")
+
+
+def fold(text: str) -> str:
+    """``text`` as it is searched, ordered and matched: in small letters without accents, "izmir" for İzmir."""
+    if text.isascii():
+        return text.lower()
+    return normalize("NFC", _ACCENT.sub("", normalize("NFKD", text)).casefold().translate(_PLAIN))
+
+
+def plain_words(text: str) -> list[str]:
+    """The folded words of ``text``; all but letters and digits separates them."""
+    return _WORD.findall(fold(text))
 
 
 def printable(text: str, line_break: str = " ") -> str:

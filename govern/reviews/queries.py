@@ -27,7 +27,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute, aliased
 
-from govern.database import Instant, at_this_instant, fetch
+from govern.database import Instant, at_this_instant, fetch, holds_text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -287,7 +287,7 @@ def reviews_statement(
         statement = statement.where(Decision.year == chosen.year)
     if chosen.q:
         told = (Review.subject_title, Review.subject_code, Decision.title, Decision.number)
-        statement = statement.where(or_(*(column.icontains(chosen.q, autoescape=True) for column in told)))
+        statement = statement.where(holds_text(chosen.q, *told))
     return statement
 
 

@@ -8,24 +8,24 @@ from functools import lru_cache
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
-from govern.tables.headings import key_of
+from govern.tables.headings import UndecidedError, key_of
 
 _MONTHS = {
     name: number
     for number, names in enumerate(
         (
-            "jan janv januar january januari janvier enero gennaio gen",
-            "feb fev februar february februari fevrier febrero febbraio",
-            "mar mars marz maerz march maart mrt marzo mrz",
-            "apr avr april avril abril aprile",
-            "may mai mei mayo maggio mag maj",
-            "jun juin june juni junio giugno giu",
-            "jul juil july juli juillet julio luglio lug",
-            "aug aou aout august augustus agosto ago",
-            "sep sept september septembre septiembre settembre set",
-            "oct okt oktober october octobre octubre ottobre ott",
-            "nov november novembre noviembre",
-            "dec dez december dezember decembre diciembre dicembre dic des",
+            "jan janv januar january januari janvier enero ene gennaio gen janeiro ocak oca",
+            "feb fev februar february februari fevrier febrero febbraio fevereiro subat sub",
+            "mar mars marz maerz march maart mrt marzo mrz marco mart",
+            "apr avr april avril abril abr aprile nisan nis",
+            "may mai mei mayo maggio mag maj maio mayis",
+            "jun juin june juni junio giugno giu junho haziran haz",
+            "jul juil july juli juillet julio luglio lug julho temmuz tem",
+            "aug aou aout august augustus agosto ago agustos agu",
+            "sep sept september septembre septiembre settembre set setembro eylul eyl",
+            "oct okt oktober october octobre octubre ottobre ott outubro out ekim eki",
+            "nov november novembre noviembre novembro kasim kas",
+            "dec dez december dezember decembre diciembre dicembre dic des dezembro aralik ara",
         ),
         1,
     )
@@ -33,11 +33,14 @@ _MONTHS = {
 }
 _NUMERIC = re.compile(r"(\d{1,4})([./ -])\s?(\d{1,2})\2\s?(\d{1,4})\.?(?=$|[T ,])")
 _COMPACT = re.compile(r"(\d{4})(\d{2})(\d{2})(?=$|[T ])")
-_NAMED = re.compile(r"(\d{1,2})[. -]+(?:de )?([^\W\d]+)\.?[., -]+(?:de )?(\d{4}|\d{2})(?=$|[T ,])")
+_NAMED = re.compile(r"(\d{1,2})[./ -]+(?:de )?([^\W\d]+)\.?[.,/ -]+(?:de )?(\d{4}|\d{2})(?=$|[T ,])")
 _NAMED_FIRST = re.compile(r"([^\W\d]+)\.? (\d{1,2}),? (\d{4})(?=$|[T ,])")
 MONTHS, DAYS, DAY_DIGITS, YEAR_DIGITS = 12, 31, 2, 4
 CENTURY, SPLIT_YEAR = 100, 80
 ORDERS = ("ymd", "dmy", "mdy")
+BUDDHIST_YEARS, BUDDHIST_AHEAD = range(2400, 2700), 543
+"""Thailand counts years from 543 BC: 2570 is 2027."""
+_SERIAL = re.compile(r"([1-6]\d{4})(?:[.,]\d+)?")
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,7 +51,7 @@ class Day:
     order: str
 
 
-_ROUGH = re.compile(r"(?:(?P<m>\d{1,2})[./])?(?P<y>(?:19|20)\d\d)(?:-(?P<n>\d\d))?\.?")
+_ROUGH = re.compile(r"(?:(?P<m>\d{1,2})[./])?(?P<y>(?:19|20|25)\d\d)(?:-(?P<n>\d\d))?\.?")
 _SINCE = re.compile(r"(?:(?:member|mitglied|membro|membre)\s+)?(?:since|seit|desde|depuis|dal|sinds)\s+", re.IGNORECASE)
 """Words before a day of joining, as lists have them."""
 
@@ -67,6 +70,22 @@ def day_parts(text: str) -> Day | None:
     if first and key_of(first[1]) in _MONTHS:
         return Day((int(first[2]), _MONTHS[key_of(first[1])], int(first[3])), "dmy")
     return _numeric(head)
+
+
+def day_in(cell: str) -> Day | None:
+    """``day_parts`` where a day is expected, so that a number is one too.
+
+    Spreadsheets count days, and save the number where a column lost its format: 44378 is 2021-07-01.
+    """
+    if serial := _SERIAL.fullmatch(cell):
+        day = date(1899, 12, 30) + timedelta(days=int(serial[1]))
+        return Day((day.year, day.month, day.day), "ymd")
+    return day_parts(cell)
+
+
+def common_year(year: int) -> int:
+    """The year of our calendar, also for a Buddhist one."""
+    return year - BUDDHIST_AHEAD if year in BUDDHIST_YEARS else year
 
 
 def _numeric(head: str) -> Day | None:
@@ -108,7 +127,7 @@ def order_of(days: Iterable[Day], given: str) -> str:
         return "dmy"
     if second_over:
         return "mdy"
-    raise InputError(_("No date of the file tells whether day or month comes first. Say which."))
+    raise UndecidedError(_("No date of the file tells whether day or month comes first. Say which."))
 
 
 def resolve(day: Day, order: str, where: str) -> date:
@@ -116,10 +135,10 @@ def resolve(day: Day, order: str, where: str) -> date:
     order = day.order or order
     first, second, third = day.parts
     if order == "ymd":
-        return day_of(first, second, third, where)
+        return day_of(common_year(first), second, third, where)
     if order == "mdy":
         first, second = second, first
-    return day_of(third, second, first, where)
+    return day_of(common_year(third), second, first, where)
 
 
 def day_of(year: int, month: int, day: int, where: str) -> date:
@@ -140,7 +159,7 @@ def rough_day(cell: str | date) -> date | None:
     """The first day of a year or month alone, as in "member since 2018"; None for anything else."""
     found = _ROUGH.fullmatch(_SINCE.sub("", str(cell).strip()))
     month = int(found["m"] or found["n"] or 1) if found else 0
-    return date(int(found["y"]), month, 1) if found and 1 <= month <= MONTHS else None
+    return date(common_year(int(found["y"])), month, 1) if found and 1 <= month <= MONTHS else None
 
 
 def read_day(text: str, order: str = "") -> date:
@@ -148,10 +167,7 @@ def read_day(text: str, order: str = "") -> date:
 
     ``order`` ("dmy" or "mdy") tells which comes first where the text does not.
     """
-    if re.fullmatch(r"[1-6]\d{4}", text):
-        # Spreadsheets count days, and save the number where a column lost its format: 44378 is 2021-07-01.
-        return date(1899, 12, 30) + timedelta(days=int(text))
-    found = day_parts(text)
+    found = day_in(text)
     if found is None:
         raise InputError(_("'%(text)s' is not a day. Write it as 2026-05-31.", text=text))
     first, second = found.parts[:2]

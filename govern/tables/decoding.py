@@ -14,9 +14,23 @@ _CENTRAL = re.compile(
 """What Central European words look like when they are read as Western ones, and no Western word does."""
 _UTF_8 = re.compile(rb"(?<![\x80-\xff])[\xc3-\xc5][\x80-\xbf](?![\x80-\xff])")
 """A Latin letter with an accent in UTF-8. As one-byte text it would be a capital and a sign, which no word holds."""
-
-
 _OTHERS = ("cp1250", "cp852")
+_COUNTRIES = {
+    "cp1250": "AL BA CZ HR HU PL RO SI SK",
+    "cp1251": "BG BY KZ MK RU UA",
+    "cp1253": "CY GR",
+    "cp1254": "AZ TR",
+    "cp1255": "IL",
+    "cp1256": "AE BH EG IQ IR JO KW LB LY OM QA SA",
+    "cp1257": "EE LT LV",
+    "cp874": "TH",
+    "cp932": "JP",
+    "cp949": "KR",
+    "cp950": "HK TW",
+    "gb18030": "CN",
+}
+_OF_COUNTRY = {country: name for name, countries in _COUNTRIES.items() for country in countries.split()}
+"""What Windows saves text in, where that is not Western European."""
 
 
 def one_byte(content: bytes, western: str = "cp1252") -> str:
@@ -55,14 +69,31 @@ def two_bytes(content: bytes) -> str:
     return ""
 
 
-def readings(content: bytes, encoding: str = "") -> list[str]:
-    """The text of a CSV file in ``encoding``, or the likeliest first: UTF-8 or UTF-16, otherwise of one byte a letter.
+def reread(text: str, country: str) -> list[str]:
+    """What ``text`` said, if it was written in the encoding of ``country`` and read in another."""
+    found = []
+    for name in ("cp1252", *_OTHERS) if country in _OF_COUNTRY and not text.isascii() else ():
+        with suppress(UnicodeError):
+            found.append(text.encode(name).decode(_OF_COUNTRY[country]))
+    return found
+
+
+def _as_in(content: bytes, country: str) -> str:
+    """The text in the encoding of a country; UnicodeDecodeError when it is none."""
+    name = _OF_COUNTRY.get(country, "cp1252")
+    if name == "cp1252" or (name in {"cp1250", "cp1254", "cp1257"} and _is_mixed(content)):
+        return one_byte(content, name)
+    return content.decode(name)
+
+
+def readings(content: bytes, encoding: str = "", country: str = "") -> list[str]:
+    """The text of a CSV file in ``encoding``, or the likeliest first: UTF-8 or UTF-16, then that of ``country``.
 
     In what encodings banks of Central Europe wrote, the headings tell alone.
     """
     if encoding:
         try:
-            return [content.decode(encoding)]
+            return [printable(content.decode(encoding).removeprefix("\ufeff"))]
         except (LookupError, UnicodeDecodeError):
             raise InputError(
                 _("The file does not follow the encoding '%(encoding)s' of the map.", encoding=encoding)
@@ -73,8 +104,9 @@ def readings(content: bytes, encoding: str = "") -> list[str]:
         texts = [content.decode("utf-8-sig")]
     except UnicodeDecodeError:
         texts = []
-        with suppress(UnicodeDecodeError):
-            texts.append(one_byte(content))
+        for where in dict.fromkeys((country if country in _OF_COUNTRY else "", "")):
+            with suppress(UnicodeDecodeError):
+                texts.append(_as_in(content, where))
         for name in _OTHERS:
             with suppress(UnicodeDecodeError):
                 texts.append(content.decode(name))

@@ -1,8 +1,6 @@
 """What headings say: the words are data, in ``headings.toml``."""
 
-import re
 import tomllib
-import unicodedata
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import lru_cache
 from importlib.resources import files
@@ -10,13 +8,18 @@ from typing import Any
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import plain_words
 
 Words = Mapping[str, Collection[str]]
 """Field -> its headings."""
 Understood = Callable[[Sequence[str]], int]
 """How many headings of a row are understood."""
-SETTINGS = ("date_order", "decimal", "delimiter", "encoding", "skip")
-"""What a map of columns may say of the whole file."""
+SETTINGS = ("date_order", "decimal", "delimiter", "encoding", "skip", "country", "account_currency")
+"""What a map of columns may say of the whole file; the last two hold only where the file does not tell."""
+
+
+class UndecidedError(InputError):
+    """A table leaves open what a map can say: its columns, the order of its days, its decimal mark."""
 
 
 @lru_cache
@@ -29,11 +32,7 @@ def words_of(kind: str) -> dict[str, frozenset[str]]:
 @lru_cache(maxsize=4096)
 def key_of(heading: str) -> str:
     """How headings are compared: plain letters and digits, one blank between words."""
-    folded = unicodedata.normalize(
-        "NFKD", heading.replace("ß", "ss").replace("ø", "o").replace("ł", "l").replace("Ø", "O")
-    )
-    plain = "".join(c for c in folded if not unicodedata.combining(c)).casefold().replace("æ", "ae")
-    return " ".join(re.findall(r"[^\W_]+", plain))
+    return " ".join(plain_words(heading))
 
 
 def understood_by(words: Words) -> Understood:

@@ -57,6 +57,7 @@ class Written:
     delimiter: str = ""
     decimal: str = ""
     skip: int = 0
+    country: str = ""
 
 
 AS_FOUND = Written()
@@ -68,7 +69,7 @@ def written_in(given: Mapping[str, Any]) -> Written:
     if not isinstance(skip, int) or skip < 0:
         raise InputError(_("The map says skip; it is a number of lines."))
     encoding, delimiter, decimal = (str(given.get(name) or "") for name in ("encoding", "delimiter", "decimal"))
-    return Written(encoding, delimiter, decimal, skip)
+    return Written(encoding, delimiter, decimal, skip, str(given.get("country", "")))
 
 
 class LeftOut(NamedTuple):
@@ -116,13 +117,13 @@ def find_table(content: bytes, understood: Understood, written: Written = AS_FOU
     return _under_headings(rows, _headings_in(rows, understood)[1], ragged=ragged)
 
 
-def text_of(content: bytes, understood: Understood) -> str:
+def text_of(content: bytes, understood: Understood, written: Written = AS_FOUND) -> str:
     """The file as CSV text: of a spreadsheet the sheet that ``read_sheet`` takes, so that the numbers of rows stay."""
     if not content.startswith(ZIP):
-        return _way_of(content, understood, AS_FOUND)[0]
+        return _way_of(content, understood, written)[0]
     out, last = io.StringIO(), 0
     writer = csv.writer(out, lineterminator="\n")
-    for number, cells in _table_in(content, understood, AS_FOUND, careless=False):
+    for number, cells in _table_in(content, understood, written, careless=False):
         out.write("\n" * (number - last - 1))
         writer.writerow(cells)
         last = number
@@ -220,7 +221,7 @@ def _way_of(content: bytes, understood: Understood, written: Written) -> tuple[s
         parted = next((line for line in lines if any(mark in line for mark in DELIMITERS)), "")
         return _headings_in(rows, understood)[0], len(next(_reader([parted], delimiter), []))
 
-    texts = readings(content, written.encoding)
+    texts = readings(content, written.encoding, written.country)
     return max(product(texts, [written.delimiter] if written.delimiter else DELIMITERS), key=quality)
 
 

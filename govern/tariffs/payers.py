@@ -19,6 +19,8 @@ from govern.tariffs.rounding import plain
 
 UNKNOWN = frozenset({"", "-", "\u2013", "?", "na", "n/a", "none", "null", "unknown", "-999", "-9999", "nan"})
 NUMBER = re.compile(r"-?(?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?")
+_GROUPED = re.compile(r"\d{1,3}(?:[\s'\u2019]\d{3})+|\d{1,2}(?:,\d\d)+,\d{3}")
+"""1 250, 1'250 and the lakh of 1,25,000: whole numbers to every reader."""
 POINTS = re.compile(r"[1-9]\d{0,2}(?:\.\d{3})+")
 """12.000 is twelve to some and twelve thousand to others."""
 COMMA = re.compile(r"-?\d[\d.]*,\d+")
@@ -55,6 +57,11 @@ class MissingFigureError(InputError):
         """``message``: what is missing, for whom reads it."""
         super().__init__(message)
         self.key = key
+
+
+def ungrouped(text: str) -> str:
+    """The digits of a whole number that is grouped as only thousands can be; any other text stays."""
+    return re.sub(r"\D", "", text) if _GROUPED.fullmatch(text) else text
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +111,7 @@ class Facts:
 
     def declared(self, key: str) -> Known:
         """A declared figure or attribute."""
-        text = self.payer.facts.get(key, "").strip()
+        text = ungrouped(self.payer.facts.get(key, "").strip())
         unit = self.tariff.units.get(key)
         if text.casefold() in UNKNOWN:
             default = unit.default if unit else self.tariff.attributes.get(key) or ("no" if key in FLAGS else None)

@@ -24,10 +24,11 @@ from sqlalchemy import (
     tuple_,
 )
 
-from govern.database import Instant, fetch, in_year
+from govern.database import Instant, fetch, holds_text, in_year
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import NotFoundError
+from govern.kernel.texts import fold
 from govern.people.accounts.queries.signed_in import has_left
 from govern.people.bodies.models import Body
 from govern.people.members.models import Member
@@ -133,7 +134,7 @@ def list_tasks(
 
 
 def _named(words: str) -> ColumnElement[bool]:
-    return or_(Task.title.icontains(words, autoescape=True), OWNER.icontains(words, autoescape=True))
+    return holds_text(words, Task.title, OWNER)
 
 
 def found_tasks(actor: Actor, words: str, sources: Sources) -> Select[*tuple[Any, ...]]:
@@ -182,7 +183,7 @@ def list_owed(owners: Collection[Owner]) -> Sequence[Task]:
 
 def list_owners(day: date) -> list[tuple[int, str]]:
     """(id, name) of every organisation that can be given a task on ``day``, by name."""
-    return sorted(((member.id, member.name) for member in list_roll(day)), key=lambda owner: owner[1].casefold())
+    return sorted(((member.id, member.name) for member in list_roll(day)), key=lambda owner: fold(owner[1]))
 
 
 def name_of(owner: Owner) -> str:

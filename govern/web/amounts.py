@@ -10,9 +10,9 @@ from flask_babel import get_locale
 from flask_babel import gettext as _
 
 from govern.bankfiles.cells import GROUP, decimal_of, figure_of, minor_of
+from govern.bankfiles.currencies import same_currency
 from govern.kernel.currency import exponent
 from govern.kernel.errors import InputError
-from govern.kernel.money import minor_of as minor_of_plain
 
 K = TypeVar("K", bound=Hashable)
 WITH_COMMA = re.compile(r"-?(?:[1-9]\d{0,2}(?:[. ]\d{3})+(?:,\d+)?|\d+,\d+)")
@@ -40,12 +40,12 @@ def read_amounts(typed: Mapping[K, str], currency: str, decimal: str = "") -> tu
             mark = decimal_of(bodies, "") if any({",", "."} & set(body) for body in bodies) else mark
     found, faults = dict[K, int](), dict[K, str]()
     for key, (text, figure) in figures.items():
-        if figure is None or figure.sign < 0 or (figure.currency or currency) != currency:
+        if figure is None or figure.sign < 0 or not same_currency(figure.currency, currency):
             faults[key] = _("%(text)s is not an amount in %(currency)s.", text=text.strip()[:40], currency=currency)
             continue
         own = mark
-        with suppress(InputError):  # it can be two amounts
-            own = decimal or decimal_of([figure.body], "")
+        with suppress(InputError):  # it can be two amounts, unless the currency has no decimals
+            own = decimal or decimal_of([figure.body], "", None if exponent(currency) else currency)
         if len(figure.body.partition(own)[2]) == GROUP > exponent(currency):
             faults[key] = _(
                 "%(text)s can mean two amounts. Write thousands without a separator.", text=text.strip()[:40]
@@ -68,7 +68,7 @@ def read_amount(text: str, currency: str) -> int | None:
 
 def minor_typed(text: str, currency: str) -> int:
     """One amount that has to be there, in minor units: "1 234,50" where the reader's language writes it so."""
-    if not text.strip():
+    found = read_amount(text, currency)
+    if found is None:
         raise InputError(_("Type the amount."))
-    found = read_amount(text, currency) if get_decimal_symbol(get_locale()) == "," else None
-    return minor_of_plain(text, currency) if found is None else found
+    return found

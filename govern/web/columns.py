@@ -20,6 +20,23 @@ AMOUNTS = frozenset({"amount", "debit", "credit", "balance", "units"})
 """Fields whose cells tell how days and numbers are written."""
 ORDERS = {"": _l("as in the file"), "dmy": _l("day first: 31/12/2026"), "mdy": _l("month first: 12/31/2026")}
 DECIMALS = {"": _l("as in the file"), ",": _l("comma: 1.234,50"), ".": _l("point: 1,234.50")}
+ENCODINGS = {
+    "": _l("as in the file"),
+    "utf-8": "UTF-8",
+    "cp1252": _l("Western European"),
+    "cp1250": _l("Central European"),
+    "cp1257": _l("Baltic"),
+    "cp1254": _l("Turkish"),
+    "cp1253": _l("Greek"),
+    "cp1251": _l("Cyrillic"),
+    "cp1256": _l("Arabic"),
+    "cp1255": _l("Hebrew"),
+    "cp874": _l("Thai"),
+    "cp949": _l("Korean"),
+    "cp932": _l("Japanese"),
+    "gb18030": _l("Simplified Chinese"),
+    "cp950": _l("Traditional Chinese"),
+}
 ROWS_SHOWN = 3
 LONGEST_NAME = 80
 
@@ -38,6 +55,8 @@ def columns_page(
         (_l("Decimal sign"), "decimal", DECIMALS, given.get("decimal") or _decimal_in(figures)),
         *shown.pop("choices", ()),
     ]
+    if shown.get("keeps"):  # the file is here as it came
+        choices.append((_l("Encoding of letters"), "encoding", ENCODINGS, given.get("encoding", "")))
     return page(
         "layouts/columns.html",
         form=form,
@@ -70,7 +89,23 @@ def said_columns() -> tuple[dict[str, str], str]:
     return given | said, request.form.get("name", "")[:LONGEST_NAME]
 
 
-def columns_kept(form: FlaskForm, keep: Callable[[dict[str, str], str], object]) -> bool:
-    """Whether the map that was chosen on the page is kept now; ``keep`` takes it, and the name for the next files."""
-    given, name = said_columns()
-    return form.validate_on_submit() and accepted(form, lambda: keep(given, name))
+def columns_kept(
+    form: FlaskForm,
+    keep: Callable[[dict[str, str], str], object],
+    headers: Callable[[Mapping[str, str]], Sequence[str]],
+) -> bool:
+    """Whether the map that was chosen on the page is kept now; ``keep`` takes it, and the name for the next files.
+
+    ``headers``: the headings of the file under a map; in another encoding they are others than the page showed.
+    """
+
+    def act() -> None:
+        given, name = said_columns()
+        encoding = request.form.get("encoding")
+        if encoding in ENCODINGS:
+            written = {"encoding": encoding} if encoding else {}
+            anew = dict(zip(request.form.getlist("heading"), _names(headers(written)), strict=False))
+            given = {anew.get(heading, heading): said for heading, said in given.items()} | written
+        keep(given, name)
+
+    return form.validate_on_submit() and accepted(form, act)

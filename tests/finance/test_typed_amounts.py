@@ -49,3 +49,30 @@ def test_an_empty_amount_is_asked_for_without_a_way_to_write_it(lite_app):
 def test_a_number_of_a_tariff_is_read_as_its_reader_writes_it(lite_app, language, text, number):
     with lite_app.test_request_context(), force_locale(language):
         assert plain_number(text) == number
+
+
+@pytest.mark.parametrize(
+    ("language", "text", "currency", "minor"),
+    [
+        ("en", "12,500", "EUR", 12_500_00),
+        ("en", " 1,250,000 ", "EUR", 1_250_000_00),
+        ("en", "12,50", "EUR", 12_50),
+        ("en", "1,25,000", "INR", 125_000_00),
+        ("en", "Rs. 1,25,000.50", "INR", 125_000_50),
+        ("en", "45.000,00 TL", "TRY", 45_000_00),
+        ("en", "$18,560.00", "MXN", 18_560_00),
+        ("en", "500,000", "KRW", 500_000),
+        ("pt_PT", "500,000원", "KRW", 500_000),
+        ("en", "1.520", "KWD", 1520),
+        ("pt_PT", "750,125", "JOD", 750_125),
+    ],
+)
+def test_a_form_reads_what_a_file_may_say(lite_app, language, text, currency, minor):
+    with lite_app.test_request_context(), force_locale(language):
+        assert minor_typed(text, currency) == minor
+
+
+@pytest.mark.parametrize("text", ["1.520", "12.000", "-1.250", "1,25.00", "12 5", "1e30", "٣", "45 TL", "1" + "0" * 13])
+def test_what_can_be_two_amounts_or_is_none_in_euros_is_refused(lite_app, text):
+    with lite_app.test_request_context(), force_locale("en"), pytest.raises(InputError):
+        minor_typed(text, "EUR")

@@ -12,9 +12,9 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.applications import appeal, conclude, propose_appeal, tell_applicant
 from govern.people.members.actions.invitations import forget_contacts
-from govern.people.members.actions.status import move_member
+from govern.people.members.actions.status import move_member, set_by_laws
 from govern.people.members.models import Application, Member
-from govern.people.members.rules import MemberStatus
+from govern.people.members.rules import ByLaws, MemberStatus
 from govern.people.members.rules.admission import ApplicationState, state_of
 from govern.services.cluster.models import Cluster
 from govern.voting.bylaws.actions import ProfileDraft, store_version
@@ -175,3 +175,12 @@ def test_an_excluded_member_returns_by_the_decision_on_its_appeal(app, house):
     history = board.browse(app, house).get(f"/members/{house['North']}/history").text
     assert "2026-004" in history
     assert "2026-008" in history
+
+
+def test_the_day_to_appeal_stays_as_it_was_told(refused):
+    found = db.session.scalar(select(Application))
+    set_by_laws(SYSTEM, ByLaws(appeal_days=3))
+    assert found.appeal_on == found.told_on + timedelta(days=30)
+    with clock.frozen_at(clock.now() + timedelta(days=30)):
+        appeal(SYSTEM, found, grounds="The licence is there.")
+    assert state_of(found) is ApplicationState.APPEALED

@@ -111,3 +111,19 @@ def test_a_licence_with_another_last_day_is_told_of_again(house):
         warn_of_licences()
         warn_of_licences()
     assert len(db.session.scalars(select(Mail.id).where(Mail.key.startswith("licence:"))).all()) == 2
+
+
+def test_a_site_stands_once_and_with_the_successor_only_from_the_day(app, house):
+    north, south = member(house, "North"), member(house, "South")
+    add_site(SYSTEM, north, name="Pier", address="1 Quay Lane")
+    on = TODAY + timedelta(days=5)
+    merge_member(SYSTEM, north, south, on=on, reason="One owner", document="Deed 7")
+    client = app.test_client().as_user(house["staff"], "staff")
+
+    def shown():
+        return [client.get(f"/members/{house[name]}").text.count("1 Quay Lane") for name in ("North", "South")]
+
+    assert shown() == [1, 0]
+    move_member(SYSTEM, member(house, "North"), MemberStatus.ACTIVE, on=on, reason="The contract was not signed")
+    db.session.commit()
+    assert shown() == [1, 0]

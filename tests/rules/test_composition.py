@@ -19,6 +19,7 @@ from govern.people.members.rules.admission import (
     Finding,
     Share,
     Span,
+    appeal_by,
     both,
     check_appeal,
     check_findings,
@@ -127,9 +128,9 @@ def test_findings_and_reasons():
 
 
 def test_appeal_is_in_time_on_the_last_day():
-    check_appeal(date(2026, 11, 1), date(2026, 12, 1), 30)
+    check_appeal(appeal_by(date(2026, 11, 1), 30), date(2026, 12, 1))
     with pytest.raises(RuleBrokenError):
-        check_appeal(date(2026, 11, 1), date(2026, 12, 2), 30)
+        check_appeal(appeal_by(date(2026, 11, 1), 30), date(2026, 12, 2))
 
 
 def test_guest_members_have_no_vote():

@@ -4,7 +4,7 @@ import pytest
 
 from govern.kernel.currency import grouped
 from govern.kernel.errors import InputError
-from govern.kernel.money import minor_of, parse_major
+from govern.kernel.money import parse_major
 
 
 @pytest.mark.parametrize(
@@ -36,24 +36,6 @@ def test_what_is_no_amount_is_refused_at_once(typed):
     """1e400000 used to be computed to its last digit, holding the write lock for twenty seconds."""
     with pytest.raises(InputError):
         parse_major(typed, "EUR")
-
-
-@pytest.mark.parametrize(("typed", "minor"), [("12,500", 1250000), ("1,250.00", 125000), (" 1,250,000 ", 125000000)])
-def test_a_comma_groups_thousands_as_the_pages_print_them(typed, minor):
-    assert minor_of(typed, "EUR") == minor
-
-
-@pytest.mark.parametrize("typed", ["1.520", "12.000", "-1.250"])
-def test_a_dot_before_three_digits_may_group_thousands(typed):
-    with pytest.raises(InputError, match="two amounts"):
-        minor_of(typed, "EUR")
-    assert minor_of(typed, "KWD") == int(typed.replace(".", ""))
-
-
-@pytest.mark.parametrize("typed", ["12,5", "1,25.00", "12,50", "1250,00"])
-def test_a_comma_before_the_cents_is_refused(typed):
-    with pytest.raises(InputError, match="Write digits with a dot"):
-        minor_of(typed, "EUR")
 
 
 @pytest.mark.parametrize(("minor", "written"), [(-50, "-0.50"), (-1250_00, "-1,250.00"), (50, "0.50")])

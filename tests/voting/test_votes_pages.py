@@ -260,7 +260,7 @@ def test_from_draft_to_decision(lite_app, house):
     assert "Write the question." in refused.text
     assert "We shall." in refused.text
     refused = client.post("/votes/new", data=form | {"subjects-0-own": "1.0055"})
-    assert "more decimals than EUR has" in refused.text
+    assert "1.0055 is not an amount in EUR" in refused.text
     assert refused.status_code == 422
     address = client.post("/votes/new", data=form).location
     (subject,) = subjects_of(db.session.scalars(db.select(Motion.id)).one())

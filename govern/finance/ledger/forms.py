@@ -27,6 +27,7 @@ from govern.finance.ledger.rules import AccountKind, ClosingPoint, FundKind, Leg
 from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError
 from govern.services.jobs.rules import submission_key
+from govern.tables.days import read_day
 from govern.web.amounts import minor_typed
 from govern.web.forms import EditForm, text_value
 
@@ -188,7 +189,7 @@ class PromiseForm(FlaskForm):
         for number, line in enumerate(text_value(self.parts).splitlines(), 1):
             day, _blank, amount = line.strip().partition(" ")
             try:
-                parts.append((date.fromisoformat(day), minor_typed(amount.strip(), currency) if amount.strip() else 0))
+                parts.append((read_day(day), minor_typed(amount.strip(), currency) if amount.strip() else 0))
             except (ValueError, InputError):
                 faults.append(
                     _("Line %(number)s must be a day and an amount, such as 2027-03-01 16800.00.", number=number)

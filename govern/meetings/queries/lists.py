@@ -27,7 +27,7 @@ from sqlalchemy import (
     union_all,
 )
 
-from govern.database import Instant, at_this_instant, in_year
+from govern.database import Instant, at_this_instant, holds_text, in_year
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
@@ -76,9 +76,7 @@ def list_meetings(
     statement = _with_body().where(_readable(actor), *_shown(chosen.view))
     words = q or chosen.q
     if words:
-        statement = statement.where(
-            or_(Meeting.title.icontains(words, autoescape=True), Body.name.icontains(words, autoescape=True))
-        )
+        statement = statement.where(holds_text(words, Meeting.title, Body.name))
     if chosen.year is not None:
         statement = statement.where(in_year(Meeting.starts_at, chosen.year, get_cluster().zone))
     place, is_coming = (Meeting.starts_at, Meeting.id), chosen.view is View.COMING

@@ -25,7 +25,7 @@ from sqlalchemy import (
     union_all,
 )
 
-from govern.database import Instant, in_year
+from govern.database import Instant, holds_text, in_year
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, Meeting
@@ -221,12 +221,12 @@ def _numbers(words: str, barred: Barred) -> Select[*tuple[Any, ...]]:
 
 def _members(words: str) -> Select[*tuple[Any, ...]]:
     card = member_card.c
-    named = or_(card.name.icontains(words, autoescape=True), card.code.icontains(words, autoescape=True))
+    named = holds_text(words, card.name, card.code)
     return _hit(literal("member"), card.id, card.name, card.category_name).where(named)
 
 
 def _meetings(actor: Actor, words: str) -> Select[*tuple[Any, ...]]:
-    named = or_(Meeting.title.icontains(words, autoescape=True), Body.name.icontains(words, autoescape=True))
+    named = holds_text(words, Meeting.title, Body.name)
     return (
         _hit(literal("meeting"), Meeting.id, Meeting.title, Body.name, at=Meeting.starts_at)
         .join_from(Meeting, Body, Body.id == Meeting.body_id)

@@ -7,13 +7,13 @@ from datetime import date, datetime, timedelta
 from enum import StrEnum
 from ipaddress import IPv6Address, ip_address, ip_network
 from typing import Any, Protocol
-from unicodedata import combining, normalize
 from urllib.parse import urlsplit
 
 from govern.kernel.actor import VOTING_ROLES, Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
+from govern.kernel.texts import plain_words
 
 
 class Awaits(StrEnum):
@@ -180,12 +180,6 @@ def same_name(known: str, typed: str) -> bool:
     """Whether both can be one person's: the words of one stand in the other, whatever the accents and capitals."""
     first, second = (set(plain_words(name)) for name in (known, typed))
     return bool(first and second) and (first <= second or second <= first)
-
-
-def plain_words(text: str) -> list[str]:
-    """The words of a name without accents, dots and capitals."""
-    letters = "".join(each for each in normalize("NFKD", text) if not combining(each))
-    return "".join(each if each.isalnum() else " " for each in letters).casefold().split()
 
 
 def roles_to_give(actor: Actor) -> tuple[Role, ...]:

@@ -19,7 +19,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import aliased, contains_eager
 
-from govern.database import at_this_instant, fetch
+from govern.database import at_this_instant, fetch, holds_text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -59,7 +59,7 @@ def interests_statement(actor: Actor, *, words: str = "", kind: str = "", past: 
         statement = statement.where(Interest.kind == InterestKind(kind))
     for word in words.split():
         places = (Member.name, Member.code, User.name, Interest.name, Interest.code)
-        statement = statement.where(or_(*(place.icontains(word, autoescape=True) for place in places)))
+        statement = statement.where(holds_text(word, *places))
     return statement
 
 

@@ -36,7 +36,8 @@ class Criterion(Model):
 class Application(Model):
     """Somebody asks to become a member. Its state follows from the dates and outcomes (rules.admission.state_of).
 
-    ``answer_on``: the last day to answer, by the rule that held when it came in. ``vote_id`` and ``appeal_vote_id`` are
+    ``answer_on``: the last day to answer, by the rule that held when it came in; ``appeal_on``: the last day to
+    appeal, as the applicant was told. ``vote_id`` and ``appeal_vote_id`` are
     votes of the area above; ``decision`` and ``appeal_decision`` their numbers.
     """
 
@@ -65,6 +66,7 @@ class Application(Model):
     decided_on: Mapped[date | None]
     reasons: Mapped[str] = mapped_column(default="")
     told_on: Mapped[date | None]
+    appeal_on: Mapped[date | None]
     appealed_on: Mapped[date | None]
     appeal_grounds: Mapped[str] = mapped_column(default="")
     appeal_vote_id: Mapped[int | None]
@@ -401,11 +403,12 @@ class UnitReport(Model):
     reported_on: Mapped[date]
 
 
-@certified(without=("content",))
+@certified(without=("content", "refused_rows"))
 class ImportRun(Model):
     """One import of a member file: uploaded to be checked, then applied; an applied one can be undone as a whole.
 
     ``content`` waits here between check and application and is dropped then; ``mapping`` is the map given with it.
+    ``refused_rows``: [row, field, why] of what was left out, as stored messages.
     """
 
     __tablename__ = "import_run"
@@ -422,6 +425,7 @@ class ImportRun(Model):
     changed: Mapped[int] = mapped_column(default=0)
     unchanged: Mapped[int] = mapped_column(default=0)
     refused: Mapped[int] = mapped_column(default=0)
+    refused_rows: Mapped[str] = mapped_column(default="[]", server_default="[]")
     applied_at: Mapped[datetime | None] = mapped_column(Instant)
     undone_at: Mapped[datetime | None] = mapped_column(Instant)
 

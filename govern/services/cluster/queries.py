@@ -1,6 +1,6 @@
 """Reads of the cluster's profile."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import date
 from typing import Any, NamedTuple, Protocol
@@ -13,9 +13,11 @@ from govern import database
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.countries import country_of_zone
 from govern.kernel.errors import GovernError, NotFoundError
 from govern.kernel.messages import Message
 from govern.services.cluster.models import Cluster, Department, Holiday, Logo, StageChange
+from govern.tables.sheet import Written, written_in
 
 _PREFIX = "cluster_"
 CLUSTER_COLUMNS = (
@@ -76,6 +78,16 @@ def get_cluster() -> Cluster:
 def today_here() -> date:
     """The day it is in the cluster's time zone."""
     return clock.today(get_cluster().zone)
+
+
+def country_here() -> str:
+    """The country that the cluster's time zone is named for; "" for none."""
+    return country_of_zone(get_cluster().zone)
+
+
+def written_here(given: Mapping[str, Any]) -> Written:
+    """How a table is written: as its map says, or else as is usual in the cluster's country."""
+    return written_in({"country": country_here(), **given})
 
 
 def find_cluster() -> Cluster | None:

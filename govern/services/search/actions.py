@@ -15,7 +15,7 @@ SOURCES = frozenset({"vote", "motion", "contest_option", "agenda_item", "paper"}
 """Tables whose triggers write searchable texts."""
 _FORGET = text("DELETE FROM search_index WHERE rowid IN (SELECT document_id FROM search_index_pending)")
 _INDEX = text(
-    "INSERT INTO search_index (rowid, title, body) SELECT id, title, body FROM search_document "
+    "INSERT INTO search_index (rowid, title, body) SELECT id, folded(title), folded(body) FROM search_document "
     "WHERE id IN (SELECT document_id FROM search_index_pending)"
 )
 _DONE = text("DELETE FROM search_index_pending")

@@ -1,23 +1,17 @@
 """Words asked for, and the place where they stand. Pure."""
 
 import re
-import unicodedata
+
+from govern.kernel.texts import fold, plain_words
 
 LONGEST_QUERY = 200
 MOST_WORDS = 8
 AROUND = 70
-_WORD = re.compile(r"[^\W_]+")
-
-
-def fold(text: str) -> str:
-    """``text`` in small letters without accents: "Évora" and "evora" are one word."""
-    parts = unicodedata.normalize("NFKD", text.lower())
-    return "".join(letter for letter in parts if not unicodedata.combining(letter))
 
 
 def words_of(query: str) -> list[str]:
     """The folded words of what was typed, the first eight; everything else separates words."""
-    return _WORD.findall(fold(query[:LONGEST_QUERY]))[:MOST_WORDS]
+    return plain_words(query[:LONGEST_QUERY])[:MOST_WORDS]
 
 
 def excerpt(text: str, words: list[str]) -> str:

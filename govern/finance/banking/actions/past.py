@@ -22,9 +22,9 @@ from govern.kernel.messages import gettext as _
 from govern.people.members.actions.importing import keep_mapping
 from govern.people.members.queries.imports import fitting_mapping, list_mappings
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import in_cluster_language
+from govern.services.cluster.queries import in_cluster_language, written_here
 from govern.tables.headings import check_map, said_columns
-from govern.tables.sheet import read_sheet, written_in
+from govern.tables.sheet import read_sheet
 
 KIND = "payments"
 
@@ -34,7 +34,7 @@ def upload_past(actor: Actor, *, file_name: str, content: bytes, given: Mapping[
 
     Without a map the saved one that fits is taken.
     """
-    headers = read_sheet(content, understood, written_in(given or {})).headers
+    headers = read_sheet(content, understood, written_here(given or {})).headers
     known = fitting_mapping(list_mappings(KIND), lambda saved: said_columns(headers, HEADINGS, saved))
     start_writing()
     run = PastImport(
@@ -80,7 +80,7 @@ def import_past(  # noqa: PLR0913 - the fields of an import
     actor: Actor, *, file_name: str, content: bytes, given: Mapping[str, str], today: date, skip_refused: bool = False
 ) -> tuple[PastImport | None, PastPlan]:
     """Upload and record a table at once; (None, plan) when every payment of it is recorded already."""
-    sheet = read_sheet(content, understood, written_in(given))
+    sheet = read_sheet(content, understood, written_here(given))
     start_writing()
     book_alone()
     plan = plan_for(sheet, given, today=today)
@@ -97,7 +97,7 @@ def record_past(actor: Actor, run: PastImport, *, today: date, skip_refused: boo
     InputError with one fault per refused row unless ``skip_refused``: nothing is written then.
     """
     given = json.loads(run.mapping)
-    sheet = read_sheet(_waiting(run), understood, written_in(given))
+    sheet = read_sheet(_waiting(run), understood, written_here(given))
     start_writing()
     book_alone()
     db.session.refresh(run)

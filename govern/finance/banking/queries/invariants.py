@@ -4,6 +4,7 @@ from sqlalchemy import func, select
 
 from govern.extensions import db
 from govern.finance.banking.models import BankLine, BankMovement, LineBooking
+from govern.finance.banking.queries.misread import check_misread
 from govern.finance.banking.rules import BookingKind
 from govern.finance.dues.models import Payment
 from govern.kernel.findings import Finding
@@ -51,5 +52,5 @@ def check_payments() -> Finding:
     return Finding("bank: payments booked from one line each", len(rows), tuple(faults))
 
 
-CHECKS = (check_lines, check_payments)
+CHECKS = (check_lines, check_payments, check_misread)
 """What ``govern check`` verifies of the bank."""

@@ -16,13 +16,13 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import list_names
 from govern.people.members.rules import by_text
-from govern.services.cluster.queries import get_cluster
-from govern.tables.sheet import Sheet, read_sheet, written_in
+from govern.services.cluster.queries import get_cluster, written_here
+from govern.tables.sheet import Sheet, read_sheet
 
 
 def plan_of(content: bytes, given: Mapping[str, str], *, today: date) -> PastPlan:
     """What recording the payments of a CSV or XLSX table would do; InputError when it cannot be read as a whole."""
-    return plan_for(read_sheet(content, understood, written_in(given)), given, today=today)
+    return plan_for(read_sheet(content, understood, written_here(given)), given, today=today)
 
 
 def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> PastPlan:

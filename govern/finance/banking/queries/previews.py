@@ -14,15 +14,18 @@ from govern.bankfiles.archive import Part, is_archive
 from govern.bankfiles.currencies import same_currency
 from govern.bankfiles.model import Entry, Statement
 from govern.bankfiles.reading import is_table, read_each
-from govern.bankfiles.table import read_table
+from govern.bankfiles.table import Table, read_table
 from govern.extensions import db
 from govern.finance.banking.models import BankAccount, BankImport, BankLine, BankMovement
-from govern.finance.banking.queries.accounts import find_among, read_statements
+from govern.finance.banking.queries.accounts import find_among, list_accounts, read_statements
+from govern.finance.banking.queries.misread import Misread, list_misread
 from govern.finance.banking.rules.identity import Found, Keys, Told, sort_out, told_by, words_of
 from govern.kernel.currency import Money
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.people.members.queries.imports import fitting_mapping, list_mappings
+from govern.services.cluster.queries import country_here, get_cluster, today_here
+from govern.tables.decoding import reread
 
 MAPS = "bank"
 """Under what maps of columns of bank files are kept."""
@@ -85,6 +88,22 @@ class Preview:
         return list(dict.fromkeys(told))
 
 
+def table_of(content: bytes, given: Mapping[str, Any]) -> Table:
+    """The table in a bank's file; InputError when it cannot be read at all."""
+    return read_table(content, _for_reader(given))
+
+
+def _for_reader(given: Mapping[str, Any]) -> dict[str, Any]:
+    columns = {name: value for name, value in given.items() if name != "account_id"}
+    return {"country": country_here()} | columns
+
+
+def _currency_of(given: Mapping[str, Any]) -> str:
+    """What a file that names no currency is in: that of the account chosen, or of all accounts, or of the cluster."""
+    currencies = {one.currency for one in list_accounts() if given.get("account_id") in {None, one.id}}
+    return currencies.pop() if len(currencies) == 1 else get_cluster().currency
+
+
 def kept_map(content: bytes) -> dict[str, Any]:
     """The saved map whose columns a bank's table has, {} for none and for other files."""
     return _fitting(content, list_mappings(MAPS)) if is_table(content) else {}
@@ -93,12 +112,12 @@ def kept_map(content: bytes) -> dict[str, Any]:
 def _fitting(content: bytes, maps: Mapping[str, dict[str, Any]]) -> dict[str, Any]:
     if not maps or not is_table(content):
         return {}
-    headless = read_table(content, {}).headings[0] == "column 1"
+    headless = table_of(content, {}).headings[0] == "column 1"
 
     def columns(given: Mapping[str, Any]) -> object:
         if not headless and any(isinstance(value, int) for value in given.values()):
             raise InputError(_("This table has headings. Name the columns by their headings."))
-        return read_table(content, given)
+        return table_of(content, given)
 
     return fitting_mapping(maps, columns)
 
@@ -114,7 +133,7 @@ def preview_of(content: bytes, given: Mapping[str, Any]) -> Preview:
 
 def read_parts(content: bytes, given: Mapping[str, Any]) -> list[Part]:
     """The file, or each in a ZIP, read with the maps of columns that fit; InputError when nothing can be trusted."""
-    columns = {name: value for name, value in given.items() if name != "account_id"}
+    columns = _for_reader(given) | {"account_currency": _currency_of(given)}
     maps = list_mappings(MAPS) if is_archive(content) else {}
     return read_each(content, lambda part: _fitting(part, maps) | columns)
 
@@ -136,7 +155,8 @@ def preview_for(parts: Sequence[Part], given: Mapping[str, Any]) -> Preview:
         raise InputError(refused)
     known = _known([entry for _part, found in owned for _account, one in found for entry in one.entries])
     ends = {(account.id, day, closing) for account, day, closing in statements}
-    previews = [row for part, found in owned for row in _sorted_out(part, found, known, ends)]
+    misread = list_misread()
+    previews = [_with_misread(row, misread) for part, found in owned for row in _sorted_out(part, found, known, ends)]
     formats = dict.fromkeys(part.file.format for part, _found in owned if part.file)
     return Preview(", ".join(formats), tuple(previews), tuple(refused))
 
@@ -146,6 +166,9 @@ def _by_account(
 ) -> list[tuple[BankAccount, Statement]]:
     if part.file is None:
         raise InputError(list(part.faults))
+    last = max((entry.date for statement in part.file.statements for entry in statement.entries), default=date.min)
+    if last > today_here():
+        raise InputError(_("The file has a transaction of %(day)s, a day that has not come yet.", day=last))
     return [(_account_of(statement, accounts, chosen), statement) for statement in part.file.statements]
 
 
@@ -196,6 +219,23 @@ def _sorted_out(
         known[account.id] = here + fresh
     ends |= {(account.id, statement.last_day, statement.closing_minor) for account, statement in found}
     return rows
+
+
+def _with_misread(found: PreviewStatement, misread: Sequence[Misread]) -> PreviewStatement:
+    """What an earlier version read wrongly of this statement is here already, and is told."""
+    here = [one for one in misread if one.movement.account_id == found.account.id]
+    if not here:
+        return found
+    places = [place for place, (_entry, _keys, state) in enumerate(found.entries) if state is not Found.KNOWN]
+    new = [told_by(found.account.number, found.entries[place][0], "") for place in places]
+    entries, again = list(found.entries), set()
+    for place, one, state in zip(places, new, sort_out(new, [one.meant for one in here]), strict=True):
+        if state is not Found.NEW:
+            entries[place] = (*entries[place][:2], Found.KNOWN)
+            again.add((one.day, one.amount_minor))
+    told = [one.warning for one in here if (one.meant.day, one.meant.amount_minor) in again]
+    statement = replace(found.statement, warnings=(*found.statement.warnings, *told))
+    return replace(found, statement=statement, entries=tuple(entries))
 
 
 def _after_a_gap(account: BankAccount, statement: Statement, ends: Ends) -> Statement:
@@ -250,10 +290,12 @@ def _known(entries: Sequence[Entry]) -> dict[int, list[Told]]:
         .where(BankMovement.booked_on.between(min(days), max(days)))
         .order_by(BankMovement.id)
     )
+    country = country_here()
     for movement, group in groupby(db.session.execute(statement), key=itemgetter(0)):
         lines = list(group)
         keys = Keys(movement.bank_key, movement.sender_key, movement.content_key)
         texts = [text for line in lines for text in (line.counterparty, line.reference) if text]
+        texts += [meant for text in texts for meant in reread(text, country)]  # earlier versions garbled them
         accounts = frozenset(line.counter_account for line in lines if line.counter_account)
         said = (lines[0].format, accounts, words_of(texts))
         found[movement.account_id].append(Told(keys, movement.booked_on, movement.amount_minor, *said))

@@ -12,7 +12,7 @@ from werkzeug.wrappers import Response
 from govern.bankfiles.archive import pack
 from govern.bankfiles.headings import enough
 from govern.bankfiles.reading import is_table
-from govern.bankfiles.table import likely_columns, read_table
+from govern.bankfiles.table import likely_columns
 from govern.finance.banking import rules
 from govern.finance.banking.actions import accounts as accounts_actions
 from govern.finance.banking.actions.accounts import add_account
@@ -29,7 +29,7 @@ from govern.finance.banking.queries.accounts import get_account, list_account_ro
 from govern.finance.banking.queries.agreement import find_agreement
 from govern.finance.banking.queries.imports import get_import, list_imports
 from govern.finance.banking.queries.lines import count_open
-from govern.finance.banking.queries.previews import Preview, preview_of
+from govern.finance.banking.queries.previews import Preview, preview_of, table_of
 from govern.finance.banking.routes import bp
 from govern.finance.invoices.queries.billing import sender_on
 from govern.kernel.errors import InputError
@@ -126,7 +126,7 @@ def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | Non
     if run.content is None:
         return _at(run)
     given = json.loads(run.mapping)
-    table = read_table(run.content, {name: value for name, value in given.items() if name != "account_id"})
+    table = table_of(run.content, given)
     accounts = list_accounts()
     choice = (_("Account"), "account", account_names(accounts), given.get("account_id", 0))
     taken = {place: name for name, places in table.columns.items() for place in places}
@@ -158,7 +158,7 @@ def map_import(run: BankImport) -> Response:
     def keep(given: dict[str, str], name: str) -> None:
         map_statement(actor(), get_import(key), given | chosen, name=name)
 
-    if columns_kept(form, keep):
+    if columns_kept(form, keep, lambda written: table_of(run.content, written).headings if run.content else ()):
         return _at(get_import(key))
     return _columns_page(get_import(key), [], form)
 

@@ -1,7 +1,7 @@
 """Past payments from a table: upload, say which column is what, check, record, undo."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from flask import redirect, url_for
 from flask_babel import gettext as _
@@ -17,9 +17,9 @@ from govern.finance.banking.queries import past as queries
 from govern.finance.banking.routes import bp
 from govern.finance.banking.rules.past import HEADINGS, PastPlan, understood
 from govern.kernel.errors import InputError
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import get_cluster, today_here, written_here
 from govern.tables.headings import columns_by
-from govern.tables.sheet import read_sheet, written_in
+from govern.tables.sheet import read_sheet
 from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page
 from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted
@@ -85,7 +85,7 @@ def _columns_page(run: PastImport, unclear: Sequence[str], form: PlainForm | Non
     if run.content is None:
         return _at(run)
     given = json.loads(run.mapping)
-    sheet = read_sheet(run.content, understood, written_in(given))
+    sheet = read_sheet(run.content, understood, written_here(given))
     return columns_page(
         form or PlainForm(formdata=None),
         sheet,
@@ -107,8 +107,12 @@ def _columns_page(run: PastImport, unclear: Sequence[str], form: PlainForm | Non
 def map_past(run: PastImport) -> Response:
     """Keep what was said, and go on to the check."""
     form, key = PlainForm(), run.id
+
+    def headers(written: Mapping[str, str]) -> Sequence[str]:
+        return read_sheet(run.content, understood, written_here(written)).headers if run.content else ()
+
     if columns_kept(
-        form, lambda given, name: actions.map_past(actor(), queries.get_past_import(key), given, name=name)
+        form, lambda given, name: actions.map_past(actor(), queries.get_past_import(key), given, name=name), headers
     ):
         return _at(queries.get_past_import(key))
     return _columns_page(queries.get_past_import(key), [], form)

@@ -29,6 +29,7 @@ def is_same_account(own: str, stated: str) -> bool:
     said = re.sub(r"[\s.-]", "", stated).upper()
     if not said:
         return False
+    own = own.replace("-", "")
     if own == said:
         return True
     parts = [part.lstrip("0") for part in re.split(r"[^0-9A-Z]+", said)]

@@ -4,11 +4,11 @@ Banks of many countries have one column of text, which holds the sender too: ``T
 that stands there in full goes before any that is only similar.
 """
 
-import re
-import unicodedata
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from difflib import SequenceMatcher
+
+from govern.kernel.texts import plain_words
 
 ALIKE_PERCENT = 85
 MANY_ALIKE = 25
@@ -21,9 +21,7 @@ COMMON = frozenset(["the", "and", "und", "of", "de", "la", "le", "des", "du", "d
 
 def plain_name(name: str) -> str:
     """A name as it is compared: small letters without accents and without what every company is called."""
-    folded = unicodedata.normalize("NFKD", name.casefold())
-    words = re.findall(r"[^\W_]+", "".join(c for c in folded if not unicodedata.combining(c)))
-    return " ".join(word for word in words if word not in COMMON)
+    return " ".join(word for word in plain_words(name) if word not in COMMON)
 
 
 @dataclass(slots=True)

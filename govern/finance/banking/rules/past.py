@@ -68,7 +68,7 @@ class Books:
 def plan_past(sheet: Sheet, given: Mapping[str, str], books: Books, today: date) -> PastPlan:
     """What recording the rows would do; InputError when a column that is needed is missing."""
     columns = _columns(sheet.headers, given)
-    decimal = _decimal(sheet, columns["amount"], given.get("decimal", ""))
+    decimal = _decimal(sheet, columns["amount"], given.get("decimal", ""), books.currency)
     order = given.get("date_order") or order_in(cells[columns["date"]] for _number, cells in sheet.rows)
     rows: dict[int, Values] = {}
     refused: list[Refusal] = []
@@ -135,9 +135,9 @@ def _columns(headers: Sequence[str], given: Mapping[str, str]) -> dict[str, int]
     return found
 
 
-def _decimal(sheet: Sheet, place: int, given: str) -> str:
+def _decimal(sheet: Sheet, place: int, given: str, currency: str) -> str:
     figures = [figure_of(str(cells[place])) for _row, cells in sheet.rows]
-    return decimal_of((figure.body for figure in figures if figure is not None), given)
+    return decimal_of((figure.body for figure in figures if figure is not None), given, currency)
 
 
 def _understand(

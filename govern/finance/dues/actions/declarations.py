@@ -38,7 +38,7 @@ from govern.people.members.queries.register import get_card, get_member
 from govern.people.members.rules import LAST_YEAR
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language, today_here
-from govern.tariffs.payers import FOUNDED, NUMBER, Facts
+from govern.tariffs.payers import FOUNDED, NUMBER, Facts, ungrouped
 
 LONGEST = 200
 
@@ -50,7 +50,7 @@ def declare_units(  # noqa: PLR0913 - the fields of a declaration
 
     InputError for what nobody can have. A later declaration of the same stands beside the earlier one.
     """
-    name, value = engine.slug(unit), value.strip()
+    name, value = engine.slug(unit), ungrouped(value.strip())
     if not name or not value or len(value) > LONGEST:
         raise InputError(_("Type the figure."))
     tariff = find_tariff(year)

@@ -22,6 +22,7 @@ from govern.finance.invoices.forms import SenderForm
 from govern.finance.ledger.forms import OnceForm
 from govern.kernel.errors import InputError
 from govern.services.cluster.queries import today_here
+from govern.tables.days import read_day
 from govern.web.amounts import minor_typed
 from govern.web.forms import EditForm, text_value
 
@@ -89,7 +90,7 @@ class PlanForm(FlaskForm):
             words = line.split()
             try:
                 day, amount = words
-                parts.append((date.fromisoformat(day), minor_typed(amount, currency)))
+                parts.append((read_day(day), minor_typed(amount, currency)))
             except (ValueError, InputError):
                 faults.append(
                     _("Line %(number)s is not a day and an amount, such as 2027-01-31 225.00.", number=number)

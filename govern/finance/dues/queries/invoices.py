@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import ColumnElement, Select, and_, case, exists, extract, false, func, or_, select, tuple_
 from sqlalchemy.orm import aliased, lazyload
 
-from govern.database import fetch
+from govern.database import fetch, holds_text
 from govern.extensions import db
 from govern.finance.dues.models import AccountMovement, EarlyDiscount, OpenItem, Payment
 from govern.finance.dues.queries.accounts import open_on, suspension_on
@@ -228,7 +228,7 @@ def _conditions(actor: Actor, chosen: InvoiceFilter, day: date) -> list[ColumnEl
         found.append(member_card.c.category_code == chosen.category)
     if chosen.text:
         columns = (member_card.c.name, member_card.c.code, Invoice.number)
-        found.append(or_(*(column.icontains(chosen.text, autoescape=True) for column in columns)))
+        found.append(holds_text(chosen.text, *columns))
     return found
 
 

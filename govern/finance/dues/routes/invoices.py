@@ -31,6 +31,7 @@ from govern.people.members.queries.register import Card, get_card
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
+from govern.web.fonts import list_unprintable
 from govern.web.forms import PlainForm, attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 
@@ -49,7 +50,7 @@ def invoice(invoice: Invoice) -> Response:
 def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
     today = today_here()
     rows = list_invoices(actor(), InvoiceFilter(text=invoice.number), on=today)
-    related = list_related(invoice)
+    related, card = list_related(invoice), get_card(invoice.member_id)
     return page(
         "dues/invoice.html",
         form=form,
@@ -59,7 +60,8 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         sending=find_sending(invoice),
         invoice=invoice,
         row=next(row for row in rows if row.id == invoice.id),
-        card=get_card(invoice.member_id),
+        card=card,
+        unprintable=list_unprintable([get_cluster().name, card.member.name, card.member.address]),
         lines=lines_of(invoice.computation),
         parts=list_instalments(invoice, today),
         offers=list_offers([invoice.id])[invoice.id],

@@ -19,7 +19,7 @@ from govern.finance.invoices.models import Invoice
 from govern.kernel.errors import InputError
 from govern.people.members.queries.register import list_members
 from govern.people.members.rules import by_text
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import get_cluster, today_here, written_here
 from govern.tables.headings import check_map, columns_by
 from govern.tables.sheet import Sheet, read_sheet, text_of
 from govern.web.access import actor, allow
@@ -78,7 +78,7 @@ def opening_create() -> Response:
 def _sheet(form: OpeningForm) -> Sheet:
     """The table of the file: as it was shown, or as it comes."""
     if sent := form.file.data:
-        form.text.data = text_of(sent.read(), understood)
+        form.text.data = text_of(sent.read(), understood, written_here({}))
     return read_sheet(str(form.text.data or "").encode(), understood)
 
 

@@ -38,6 +38,7 @@ from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.actions import start_making
 from govern.services.files.models import ExportJob
 from govern.web.access import actor, allow
+from govern.web.fonts import list_unprintable
 from govern.web.forms import PlainForm, attempt, date_value, flash_message, text_value
 from govern.web.pages import page
 
@@ -67,6 +68,7 @@ def year(year: FiscalYear) -> Response:
 
 def _year_page(found: FiscalYear, form: FlaskForm, figures: FlaskForm | None = None) -> Response:
     """``figures``: those that were typed, where one of them was refused."""
+    names = [one.member.name for one in found.projected] + [row.name for row in (*found.unbilled, *found.unsent)]
     proposed = {one.field: one.last for one in found.missing}
     return page(
         "dues/year.html",
@@ -74,6 +76,7 @@ def _year_page(found: FiscalYear, form: FlaskForm, figures: FlaskForm | None = N
         issue=form if isinstance(form, IssueForm) or found.missing else _issue_form(formdata=None),
         figures=figures or _figures_form(found, formdata=None, data=proposed),
         found=found,
+        unprintable=list_unprintable([get_cluster().name, *names]),
         currency=get_cluster().currency,
         keeps=rules.may_manage_dues(actor()),
     )

@@ -137,6 +137,9 @@ def _amount(text: str, written: _Written) -> int | None:
     if figure is None or figure.sign < 0 or not same_currency(figure.currency, written.currency):
         return None
     try:
-        return minor_of(figure, written.decimal or decimal_of([figure.body], ""), written.currency, "") or None
+        return (
+            minor_of(figure, written.decimal or decimal_of([figure.body], "", written.currency), written.currency, "")
+            or None
+        )
     except InputError:
         return None

@@ -25,15 +25,16 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import aliased, contains_eager
 
-from govern.database import Instant, fetch
+from govern.database import Instant, fetch, holds_text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import STAFF_ROLES, Actor, Capacity, Role
 from govern.kernel.errors import NotFoundError
+from govern.kernel.texts import plain_words
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, RecoveryCode, Rescue, SignInLink, SignInSession, User
 from govern.people.accounts.queries.signed_in import has_left, stands_on, valid_on
-from govern.people.accounts.rules import CONFIRMS, Awaits, plain_words, same_name
+from govern.people.accounts.rules import CONFIRMS, Awaits, same_name
 from govern.people.bodies.models import Seat
 from govern.people.members.models import Member
 from govern.services.cluster.models import Department
@@ -166,10 +167,7 @@ def people_statement(actor: Actor, day: date, *, words: str = "", awaited: bool 
     if not actor.is_staff:
         statement = statement.where(Appointment.member_id == actor.member_id)
     for word in words.split():
-        like = f"%{word.replace('%', '').replace('_', '').lower()}%"
-        statement = statement.where(
-            or_(func.lower(User.name).like(like), User.email.like(like), func.lower(_label()).like(like))
-        )
+        statement = statement.where(holds_text(word, User.name, User.email, _label()))
     return statement
 
 

@@ -10,6 +10,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import fold
 from govern.people.members import signals
 from govern.people.members.actions import mails
 from govern.people.members.actions.register import add_licence, add_member, add_site, report_units
@@ -23,6 +24,7 @@ from govern.people.members.rules.admission import (
     REFUSED,
     ApplicationState,
     Finding,
+    appeal_by,
     check_appeal,
     check_findings,
     check_reasons,
@@ -143,10 +145,10 @@ def submit_application(  # noqa: PLR0913 - the fields of an application
 
 def _open_applications(name: str) -> list[Application]:
     """Those of the same organisation that wait for an answer, the oldest first."""
-    wanted = name.strip().casefold()
+    wanted = fold(name.strip())
     waiting = select(Application).where(Application.withdrawn_on.is_(None), Application.outcome == "")
     rows = db.session.scalars(waiting.order_by(Application.id))
-    return [row for row in rows if row.name.casefold() == wanted]
+    return [row for row in rows if fold(row.name) == wanted]
 
 
 def examine(actor: Actor, application: Application, findings: Mapping[int, tuple[Finding, str]]) -> None:
@@ -259,8 +261,9 @@ def tell_applicant(actor: Actor, application: Application, *, reasons: str, link
     if application.told_on is not None:
         raise RuleBrokenError(_("The applicant was told on %(day)s.", day=application.told_on))
     application.reasons, application.told_on = reasons.strip(), today_here()
+    application.appeal_on = appeal_by(application.told_on, get_by_laws().appeal_days)
     db.session.flush()
-    mails.answered(application, link, get_by_laws().appeal_days)
+    mails.answered(application, link, application.appeal_on)
     record(actor, "application.answered", "application", application.id, after={"reasons": application.reasons})
 
 
@@ -268,7 +271,7 @@ def appeal(actor: Actor, application: Application, *, grounds: str) -> None:
     """The applicant turns to the assembly against a refusal; RuleBrokenError when the time is over."""
     check_state(state_of(application), ApplicationState.REFUSED)
     today = today_here()
-    check_appeal(application.told_on, today, get_by_laws().appeal_days)
+    check_appeal(application.appeal_on, today)
     if not grounds.strip():
         raise RuleBrokenError(_("Say what the assembly should look at again."))
     application.appealed_on, application.appeal_grounds = today, grounds.strip()

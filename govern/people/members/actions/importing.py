@@ -17,6 +17,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.stored_messages import packed
 from govern.people.members.models import (
     Category,
     Contact,
@@ -32,10 +33,10 @@ from govern.people.members.rules import MemberStatus
 from govern.people.members.rules.importing import Change, Plan, understood
 from govern.people.members.rules.persons import PERSON_FIELDS, Person
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.services.cluster.queries import in_cluster_language, today_here, written_here
 from govern.services.jobs.actions import enqueue
 from govern.tables.headings import check_map, said_columns
-from govern.tables.sheet import Sheet, read_sheet, written_in
+from govern.tables.sheet import Sheet, read_sheet
 
 KIND = "members"
 DAYS = frozenset({"joined_on", "left_on", "reported_on"})
@@ -56,7 +57,7 @@ def upload_import(actor: Actor, *, file_name: str, content: bytes, given: Mappin
     """
     if given:
         plan_of(content, given, today=today)
-    headers = read_sheet(content, understood, written_in(given)).headers
+    headers = read_sheet(content, understood, written_here(given)).headers
     known = dict(given) or fitting_mapping(list_mappings(KIND), lambda saved: said_columns(headers, FIELDS, saved))
     start_writing()
     run = ImportRun(
@@ -83,7 +84,7 @@ def _waiting(run: ImportRun) -> bytes:
 
 def read_import(run: ImportRun) -> Sheet:
     """The table of an uploaded file; RuleBrokenError when it was applied or thrown away."""
-    return read_sheet(_waiting(run), understood, written_in(json.loads(run.mapping)))
+    return read_sheet(_waiting(run), understood, written_here(json.loads(run.mapping)))
 
 
 def apply_import(actor: Actor, run: ImportRun, *, today: date, skip_refused: bool = False) -> Plan:
@@ -114,6 +115,7 @@ def _apply(actor: Actor, run: ImportRun, sheet: Sheet, *, today: date, skip_refu
     run.applied_at = clock.now()
     run.created, run.changed, run.unchanged = len(plan.created), len(plan.changed), plan.unchanged
     run.refused = len(plan.refused)
+    run.refused_rows = canonical_text(packed([(one.row, one.field, one.why) for one in plan.refused]))
     db.session.flush()
     after = plan.report() | {"file": run.file_name, "sha256": run.file_hash, "refused": len(plan.refused)}
     record(actor, "import.applied", "import_run", run.id, after=after)
@@ -136,8 +138,12 @@ def map_columns(actor: Actor, run: ImportRun, given: Mapping[str, str], *, name:
 
 
 def keep_mapping(kind: str, name: str, given: Mapping[str, Any]) -> None:
-    """Keep a map of columns for the next files of this kind, in the place of one of the same name; "" keeps none."""
+    """Keep a map of columns for the next files of this kind, in the place of one of the same name; "" keeps none.
+
+    The encoding is that of one file: the next may be saved in another.
+    """
     if name.strip():
+        given = {heading: said for heading, said in given.items() if heading != "encoding"}
         db.session.execute(delete(SavedMapping).where(SavedMapping.kind == kind, SavedMapping.name == name.strip()))
         db.session.add(SavedMapping(kind=kind, name=name.strip(), mapping=canonical_text(given)))
     db.session.flush()

@@ -9,11 +9,12 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor, Role
 from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.texts import plain_words
 from govern.people.accounts.actions.appointments import tell_others
 from govern.people.accounts.actions.people import invite
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import find_person, list_people_at
-from govern.people.accounts.rules import AGREED_FIRST, looks_like_email, plain_words
+from govern.people.accounts.rules import AGREED_FIRST, looks_like_email
 from govern.people.members.models import Application, Contact
 from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.queries.register import Invitee, list_contacts, list_invitees

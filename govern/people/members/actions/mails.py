@@ -1,6 +1,7 @@
 """Mails of the register: letters to applicants, and warnings of ending licences and of votes that staff can cast."""
 
 from collections.abc import Mapping
+from datetime import date
 from typing import Any
 
 from flask_babel import gettext as _
@@ -15,7 +16,7 @@ from govern.people.accounts.rules import CASTS_VOTES, capacity_key
 from govern.people.members.models import Application, Member
 from govern.people.members.queries.composition import list_expiring
 from govern.people.members.rules import warning_due
-from govern.people.members.rules.admission import ADMITTED, appeal_by
+from govern.people.members.rules.admission import ADMITTED
 from govern.services.cluster.queries import find_cluster, get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
 
@@ -62,7 +63,7 @@ def another(application: Application, newer: Application, address: str) -> None:
         )
 
 
-def answered(application: Application, address: str, appeal_days: int) -> None:
+def answered(application: Application, address: str, appeal_on: date) -> None:
     """The answer in writing; a refusal with its reasons and the way to appeal."""
     cluster = get_cluster()
     with translated_for():
@@ -74,13 +75,12 @@ def answered(application: Application, address: str, appeal_days: int) -> None:
                 cluster=cluster.name,
             )
         else:
-            told_on = application.told_on or application.received_on
             text = _(
                 "The application of %(name)s was refused.\n\nReasons:\n%(reasons)s\n\nYou can appeal to the assembly "
                 "until %(day)s.",
                 name=application.name,
                 reasons=application.reasons,
-                day=day_text(appeal_by(told_on, appeal_days)),
+                day=day_text(appeal_on),
             )
         queue_mail(
             key=f"application-answered:{application.id}",

@@ -24,7 +24,7 @@ from sqlalchemy import (
 from sqlalchemy.orm import aliased
 from sqlalchemy.types import String
 
-from govern.database import Instant, fetch
+from govern.database import Folded, Instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity
 from govern.people.members.models import (
@@ -143,7 +143,9 @@ def list_counting(minimum: CompositionMinimum, day: date) -> Sequence[Row[int, s
     """(key, name) of the members that count for a minimum on ``day``, by name."""
     spans = _counting(minimum, _membership().get(minimum.category_id, []), _licences())
     found = {span.who for span in spans if span.first <= day <= span.last}
-    return db.session.execute(select(Member.id, Member.name).where(Member.id.in_(found)).order_by(Member.name)).all()
+    return db.session.execute(
+        select(Member.id, Member.name).where(Member.id.in_(found)).order_by(Folded(Member.name))
+    ).all()
 
 
 def is_inside(day: date) -> ColumnElement[bool]:

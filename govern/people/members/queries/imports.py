@@ -24,7 +24,8 @@ from govern.people.members.rules.importing import (
     plan_import,
     understood,
 )
-from govern.tables.sheet import Sheet, read_sheet, written_in
+from govern.services.cluster.queries import written_here
+from govern.tables.sheet import Sheet, read_sheet
 
 RUNS_SHOWN = 20
 
@@ -34,7 +35,7 @@ def plan_of(content: bytes, given: Mapping[str, str], *, today: date) -> Plan:
 
     InputError when the file as a whole cannot be read.
     """
-    return plan_for(read_sheet(content, understood, written_in(given)), given, today=today)
+    return plan_for(read_sheet(content, understood, written_here(given)), given, today=today)
 
 
 def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> Plan:

@@ -6,10 +6,10 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, Subquery, and_, exists, func, or_, select
-from sqlalchemy.orm import InstrumentedAttribute, aliased, contains_eager, joinedload, selectinload
+from sqlalchemy import ColumnElement, Row, SQLColumnExpression, Subquery, and_, exists, func, or_, select
+from sqlalchemy.orm import aliased, contains_eager, joinedload, selectinload
 
-from govern.database import fetch
+from govern.database import Folded, fetch, holds_text
 from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.kernel.errors import NotFoundError
@@ -160,10 +160,10 @@ class MemberFilter:
 EVERYBODY = MemberFilter()
 NO_COLLEGE = "none"
 """The filter value for members that have no vote because their category has no college."""
-SORTS: dict[str, InstrumentedAttribute[Any]] = {
-    "name": Member.name,
+SORTS: dict[str, SQLColumnExpression[Any]] = {
+    "name": Folded(Member.name),
     "code": Member.code,
-    "category": Category.name,
+    "category": Folded(Category.name),
     "joined": Member.joined_on,
     "status": Member.status,
 }
@@ -177,7 +177,9 @@ def get_member(member_id: int) -> Member:
 
 def list_names() -> Sequence[Any]:
     """(id, code, name) of every member by name, for fields that take any of these."""
-    return db.session.execute(select(Member.id, Member.code, Member.name).order_by(Member.name, Member.code)).all()
+    return db.session.execute(
+        select(Member.id, Member.code, Member.name).order_by(Folded(Member.name), Member.code)
+    ).all()
 
 
 def get_college(code: str) -> College:
@@ -208,7 +210,7 @@ def list_colleges() -> Sequence[College]:
 
 def list_categories() -> Sequence[Category]:
     """All categories by name."""
-    return db.session.scalars(select(Category).order_by(Category.name, Category.id)).all()
+    return db.session.scalars(select(Category).order_by(Folded(Category.name), Category.id)).all()
 
 
 def on_the_roll(day: date) -> ColumnElement[bool]:
@@ -313,7 +315,7 @@ def list_members(
 ) -> Members:
     """Members with their category and college, cut down by ``chosen``; ``sort``: a key of ``SORTS``, "-" before it
     for descending order."""
-    column = SORTS.get(sort.removeprefix("-"), Member.name)
+    column = SORTS.get(sort.removeprefix("-"), SORTS["name"])
     order = column.desc() if sort.startswith("-") else column.asc()
     statement = _narrowed(select(Member, Category, College), chosen).order_by(order, Member.id)
     rows: Members = db.session.execute(statement.limit(limit).offset(offset)).all()
@@ -329,8 +331,7 @@ def count_by_category() -> dict[int, int]:
 def _narrowed(statement: Any, chosen: MemberFilter) -> Any:
     statement = statement.select_from(Member).join(Member.category).outerjoin(Category.college)
     if chosen.text:
-        like = f"%{_escaped(chosen.text)}%"
-        statement = statement.where(or_(Member.name.ilike(like, escape="/"), Member.code.ilike(like, escape="/")))
+        statement = statement.where(holds_text(chosen.text, Member.name, Member.code))
     if chosen.category:
         statement = statement.where(Category.code == chosen.category)
     if chosen.college:
@@ -352,10 +353,6 @@ def _of_status(statement: Any, chosen: MemberFilter) -> Any:
     if chosen.gone is not None:
         return statement.where(Member.status.in_(GONE if chosen.gone else ON_THE_ROLL))
     return statement
-
-
-def _escaped(text: str) -> str:
-    return text.replace("/", "//").replace("%", "/%").replace("_", "/_")
 
 
 def count_views() -> ViewCounts:
@@ -462,4 +459,4 @@ def list_public(day: date) -> Sequence[Row[Member, str]]:
         .options(joinedload(Member.category), selectinload(Member.sites))
         .where(on_the_roll(day))
     )
-    return db.session.execute(statement.order_by(Member.name, Member.id)).all()
+    return db.session.execute(statement.order_by(Folded(Member.name), Member.id)).all()

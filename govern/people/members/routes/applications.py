@@ -38,7 +38,7 @@ from govern.people.members.queries.composition import share_inside
 from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.queries.register import get_category, list_categories
 from govern.people.members.routes import bp
-from govern.people.members.rules.admission import ApplicationState, appeal_by, state_of
+from govern.people.members.rules.admission import ApplicationState, state_of
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.rules import submission_key
 from govern.web.access import actor, allow, public
@@ -114,7 +114,7 @@ def _page(found: Application, form: Any = None) -> Response:
         laws=laws,
         today=today,
         answer_on=found.answer_on,
-        appeal_on=appeal_by(found.told_on, laws.appeal_days) if found.told_on else None,
+        appeal_on=found.appeal_on,
         link=status_address(found.number),
     )
 
@@ -312,9 +312,9 @@ def application_status(token: str) -> Response:
 
 
 def _status(token: str, form: AppealForm) -> Response:
-    found, laws = application_behind(token), get_by_laws()
+    found = application_behind(token)
     today, state = today_here(), state_of(found)
-    appeal_on = appeal_by(found.told_on, laws.appeal_days) if found.told_on else None
+    appeal_on = found.appeal_on
     told = found.told_on is not None or state in {ApplicationState.APPEALED, ApplicationState.DECIDED}
     return page(
         "members/application_status.html",

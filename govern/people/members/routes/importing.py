@@ -1,7 +1,7 @@
 """Importing members in the browser: upload, check, apply, undo."""
 
 import json
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from flask import redirect, url_for
 from flask_babel import gettext as _
@@ -10,6 +10,7 @@ from werkzeug.utils import secure_filename
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import InputError
+from govern.kernel.stored_messages import unpacked
 from govern.people.members import rules
 from govern.people.members.actions.importing import (
     apply_import,
@@ -24,8 +25,9 @@ from govern.people.members.forms import FIELD_NAMES, ROLE_NAMES, ApplyForm, Uplo
 from govern.people.members.models import ImportRun
 from govern.people.members.queries.imports import find_progress, get_run, list_runs, plan_of
 from govern.people.members.routes import bp
-from govern.people.members.rules.importing import Plan, columns_of
-from govern.services.cluster.queries import today_here
+from govern.people.members.rules.importing import Plan, Refused, columns_of, understood
+from govern.services.cluster.queries import today_here, written_here
+from govern.tables.sheet import read_sheet
 from govern.web.access import actor, allow
 from govern.web.columns import columns_kept, columns_page
 from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted
@@ -85,6 +87,7 @@ def _import_page(run: ImportRun, form: ApplyForm) -> Response:
         form=form,
         run=run,
         plan=plan,
+        refused=plan.refused if plan else [Refused(*one) for one in unpacked(json.loads(run.refused_rows))],
         most=ROWS_SHOWN,
         progress=progress,
         names=FIELD_NAMES,
@@ -125,7 +128,11 @@ def _columns_page(run: ImportRun, unclear: Sequence[str], form: PlainForm | None
 def map_import(run: ImportRun) -> Response:
     """Keep what was said, and go on to the check."""
     form, key = PlainForm(), run.id
-    if columns_kept(form, lambda given, name: map_columns(actor(), get_run(key), given, name=name)):
+
+    def headers(written: Mapping[str, str]) -> Sequence[str]:
+        return read_sheet(run.content, understood, written_here(written)).headers if run.content else ()
+
+    if columns_kept(form, lambda given, name: map_columns(actor(), get_run(key), given, name=name), headers):
         return _at(get_run(key))
     return _columns_page(get_run(key), [], form)
 

@@ -113,10 +113,10 @@ def check_reasons(outcome: str, reasons: str) -> None:
         raise RuleBrokenError(_("A refusal needs reasons in writing: say which criterion is not met and why."))
 
 
-def check_appeal(told_on: date | None, today: date, days: int) -> None:
-    """An appeal is in time until ``days`` after the applicant was told; nobody is late who was never told."""
-    if told_on is not None and today > appeal_by(told_on, days):
-        raise RuleBrokenError(_("The time to appeal ended on %(day)s.", day=appeal_by(told_on, days)))
+def check_appeal(last_day: date | None, today: date) -> None:
+    """An appeal is in time until the day that the applicant was told; nobody is late who was never told."""
+    if last_day is not None and today > last_day:
+        raise RuleBrokenError(_("The time to appeal ended on %(day)s.", day=last_day))
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,7 +1,6 @@
 """What the cells of a member file mean, and what becomes of the register by them. Pure."""
 
 import re
-import unicodedata
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
@@ -9,6 +8,7 @@ from typing import Any
 
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import fold
 from govern.people.members.rules import FIRST_YEAR, LAST_YEAR, MOST_UNITS
 from govern.people.members.rules.persons import (
     EMAIL,
@@ -23,6 +23,7 @@ from govern.people.members.rules.persons import (
 from govern.tables.days import order_in, read_day, rough_day
 from govern.tables.headings import key_of, said_columns, understood_by, words_of
 from govern.tables.sheet import Cell, Sheet
+from govern.tariffs.payers import ungrouped
 
 # --- What the headings and the cells of a member file mean. Pure.
 #
@@ -222,7 +223,7 @@ def _read_count(text: str, least: int, most: int) -> int:
     if re.fullmatch(r"[1-9]\d{0,2}\.000", text):
         raise InputError(_('"%(text)s" has two meanings. Write the number without a point', text=text))
     text = re.sub(r"(?<=\d)\.0+$", "", text)
-    digits = re.sub(r"\D", "", text) if re.fullmatch(r"\d{1,3}([ ,.'\u2019\u00a0\u202f]\d{3})*", text) else text
+    digits = re.sub(r"\D", "", text) if re.fullmatch(r"\d{1,3}([,.]\d{3})*", text) else ungrouped(text)
     if not digits.isascii() or not digits.isdigit() or not least <= int(digits) <= most:
         raise InputError(
             _('"%(text)s" is not a whole number from %(least)s to %(most)s', text=text, least=least, most=most)
@@ -591,7 +592,7 @@ def _alike(name: str, other: str) -> bool:
 
 
 def _free_code(word: str, taken: set[str]) -> str:
-    plain = unicodedata.normalize("NFKD", word).encode("ascii", "ignore").decode()
+    plain = fold(word).encode("ascii", "ignore").decode()
     base = "-".join(re.findall(r"[A-Z0-9]+", plain.upper()))[:36] or "CATEGORY"
     return next(code for code in (base, *(f"{base}-{n}" for n in range(2, len(taken) + 3))) if code not in taken)
 

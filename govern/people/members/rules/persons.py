@@ -9,7 +9,8 @@ from dataclasses import dataclass, replace
 from itertools import chain, zip_longest
 
 from govern.kernel.actor import Role
-from govern.people.accounts.rules import plain_words, same_name
+from govern.kernel.texts import plain_words
+from govern.people.accounts.rules import same_name
 
 EMAIL, PHONE, CONTACT = "email", "phone", "contact"
 HOLDERS = {"delegate": Role.DELEGATE, "dues_contact": Role.DUES_CONTACT}
@@ -23,6 +24,11 @@ NO = frozenset({"no", "n", "false", "0", "nein", "non", "não", "nee"})
 _ADDRESS = re.compile(
     r"(?:mailto:)?([^\s<>()\[\],;:\"'@]+@[^\s<>()\[\],;:\"'@]+\.[^\s<>()\[\],;:\"'@.]+)(\s*\([^)]*\))?"
 )
+_OFFICES = frozenset(
+    {"info", "office", "reception", "desk", "secretariat", "admin", "general", "contact", "geral", "secretaria"}
+    | {"rececao", "recepcion", "oficina", "buro", "empfang", "sekretariat", "kontakt", "zentrale", "accueil"}
+)
+"""What a mailbox that is nobody's own is called."""
 _EDGES = " \t<>()[]\"',:/&-"
 
 Named = tuple[str, str]
@@ -83,10 +89,11 @@ def people_in(cells: Said) -> list[Person]:
     addresses = list(chain(*said[EMAIL]))
     office = next((address for _whose, address in addresses if address), "")
     contacts = _paired(said[CONTACT], said[EMAIL])
-    # "Ana Reis <ana@a.example>" among the addresses is a contact person too, and "Reception <info@...>" is none.
-    contacts += [
-        one for one in addresses if " " in one[0] and not any(same_name(one[0], name) for name, _at in contacts)
-    ]
+    # "Ana Reis <ana@a.example>" among the addresses is a contact person too, and "Front Office <info@...>" is none.
+    signed = [one for one in addresses if " " in one[0] and _OFFICES.isdisjoint(plain_words(one[0]))]
+    signed = [one for one in signed if not any(same_name(one[0], name) for name, _at in contacts)]
+    own = [one for one in signed if one[1].partition("@")[0].lower() not in _OFFICES]
+    contacts += own if own or any(name for name, _at in contacts) else signed
     known = [Person(*one) for one in contacts if _is_name(one[0])]
     if len(phones) == len(known):
         known = [replace(one, phone=phone) for one, phone in zip(known, phones, strict=True)]

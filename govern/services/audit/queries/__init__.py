@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 
 from sqlalchemy import ColumnElement, Row, Select, String, and_, cast, exists, false, func, or_, select, true
 
-from govern.database import in_year
+from govern.database import holds_text, in_year
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -76,7 +76,7 @@ def list_entries(filters: Filters) -> Select[*tuple[Any, ...]]:
     if filters.object_id:
         statement = statement.where(AuditEntry.object_id == filters.object_id)
     if filters.person:
-        statement = statement.where(AuditEntry.actor_name.icontains(filters.person, autoescape=True))
+        statement = statement.where(holds_text(filters.person, AuditEntry.actor_name))
     if filters.year:
         statement = statement.where(in_year(AuditEntry.at, *filters.year))
     return statement.order_by(AuditEntry.id.desc())

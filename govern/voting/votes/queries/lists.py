@@ -26,7 +26,7 @@ from sqlalchemy import (
 )
 from sqlalchemy.orm import InstrumentedAttribute
 
-from govern.database import at_this_instant
+from govern.database import at_this_instant, holds_text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
@@ -156,7 +156,7 @@ def votes_statement(actor: Actor, chosen: VoteFilter) -> Select[*tuple[Any, ...]
         .order_by(Vote.id.desc())
     )
     if chosen.text:
-        statement = statement.where(Motion.title.icontains(chosen.text, autoescape=True))
+        statement = statement.where(holds_text(chosen.text, Motion.title))
     if chosen.view == "open":
         statement = statement.where(in_state(VoteState.OPEN))
     elif chosen.view == "prepared":

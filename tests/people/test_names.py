@@ -1,0 +1,113 @@
+"""Names of every alphabet: read from files, found, ordered, and printed."""
+
+# ruff: noqa: RUF001 - Turkish has an i without a dot
+
+import io
+
+import pytest
+from sqlalchemy import literal, select, update
+
+from govern.database import Folded
+from govern.extensions import db
+from govern.finance.invoices.queries.payers import get_payer
+from govern.kernel.texts import fold
+from govern.people.members.models import Member
+from govern.people.members.queries.register import MemberFilter, list_members
+from govern.people.members.rules.persons import people_in
+from govern.services.cluster.models import Cluster
+from govern.tariffs.payers import ungrouped
+from govern.web import fonts
+from tests import factories
+from tests.support.banking import billed
+
+NAMES = ["Clínica Sul", "İzmir Göz", "Özel Ege", "Yıldız Kıbrıs Tıp", "zeta 100%", "새빛병원"]
+
+
+def test_names_are_found_and_ordered_however_they_are_typed(app, at_d):
+    factories.cluster()
+    clinics = factories.category("CLI", "Clinics", factories.college())
+    made = [factories.member(clinics, f"M{n}", name) for n, name in enumerate(reversed(NAMES))]
+    assert [row.Member.name for row in list_members()] == NAMES
+    typed = {"clinica": 0, "CLÍNICA": 0, "izmir": 1, "özel": 2, "OZEL": 2, "YILDIZ KIBRIS": 3, "%": 4, "병원": 5}
+    for text, place in typed.items():
+        assert [row.Member.name for row in list_members(MemberFilter(text=text))] == [NAMES[place]], text
+    assert get_payer("YILDIZ KIBRIS TIP") is made[2]
+    for text in (*NAMES, "Straße ẞ Ærø Œuvre Łódź Đakovo Þór Ħal", "ΚΛΙΝΙΚΉΣ κλινικής", "ЁЖ Їжак Љ", "คลินิกฟัน", "أَمل"):
+        assert db.session.scalar(select(Folded(literal(text)))) == fold(text)
+
+
+@pytest.fixture
+def client(lite_app, at_d):
+    factories.cluster()
+    return lite_app.test_client().as_user(factories.staff().id, "staff")
+
+
+def upload(client, content):
+    return client.post("/members/imports", data={"file": (io.BytesIO(content), "list.csv")}).location
+
+
+@pytest.mark.parametrize(
+    ("zone", "encoding", "name"),
+    [
+        ("Europe/Istanbul", "cp1254", "Şifa Sağlık Kliniği"),
+        ("Asia/Bangkok", "cp874", "คลินิกฟันสวยภูเก็ต"),
+        ("Asia/Seoul", "cp949", "새빛병원"),
+        ("Asia/Seoul", "utf-8", "새빛병원"),
+    ],
+)
+def test_a_list_is_read_in_the_encoding_of_the_country(client, zone, encoding, name):
+    db.session.execute(update(Cluster).values(zone=zone))
+    db.session.commit()
+    client.post(upload(client, f"Name;Category;Joined\n{name};Hospital;01.03.2020\n".encode(encoding)) + "/apply")
+    assert db.session.scalars(select(Member.name)).all() == [name]
+
+
+def test_another_encoding_is_chosen_under_columns_also_where_it_changes_the_headings(client):
+    at = upload(client, "Üye adı;Category\nBarış Tıp;Hospital\n".encode("cp1254"))
+    assert 'value="cp1254"' in client.get(f"{at}/columns").text
+    said = {"heading": ["Üye adý", "Category"], "field": ["name", "category"]}
+    assert client.post(f"{at}/columns", data=said | {"encoding": "utf-8"}).status_code == 422
+    assert client.post(f"{at}/columns", data=said | {"encoding": "cp1254"}).status_code == 303
+    client.post(f"{at}/apply")
+    assert db.session.scalars(select(Member.name)).all() == ["Barış Tıp"]
+
+
+def test_refused_rows_stay_on_the_page_of_their_import(client):
+    at = upload(client, b"Name,Category,Joined\nAlder,Clinic,2020-01-01\nBirch,Clinic,someday\n")
+    client.post(f"{at}/apply", data={"skip_refused": "y"})
+    assert db.session.scalars(select(Member.name)).all() == ["Alder"]
+    assert "someday" in client.get(at).text.partition('id="refused"')[2]
+
+
+@pytest.mark.parametrize(
+    "office", ["Front Office <desk@a.example>", "Alder Clinic <info@a.example>", "info@a.example (head office)"]
+)
+def test_the_address_of_an_office_is_no_second_contact(office):
+    found = people_in([("email", f"Ana Reis <ana@a.example>; {office}")])
+    assert [one.name for one in found] == ["Ana Reis"]
+
+
+@pytest.mark.parametrize(
+    ("text", "plain"), [("1 250", "1250"), ("1,25,000", "125000"), ("12 5", "12 5"), ("1.250", "1.250")]
+)
+def test_a_figure_may_group_its_thousands(text, plain):
+    assert ungrouped(text) == plain
+
+
+def test_a_name_that_no_font_has_is_told_before_its_invoice_is_sent(lite_app, at_d, monkeypatch):
+    monkeypatch.setattr(fonts, "_covered", lambda _period: frozenset([range(0x20, 0x250)]))
+    members, invoices, _account = billed(2)
+    members[0].name, members[1].name = "คลินิกฟันสวย", "Özel Ege"
+    keys, numbers = [one.id for one in invoices], [one.number for one in invoices]
+    client = lite_app.test_client().as_user(factories.staff().id, "staff")
+    told = client.get("/dues/years/2026").text.partition('id="unprintable"')[2].partition("<form")[0]
+    assert ("คลินิกฟันสวย" in told, "Özel" in told) == (True, False)
+    assert ['id="unprintable"' in client.get(f"/dues/invoices/{key}").text for key in keys] == [True, False]
+    assert numbers[1] in client.get("/dues/?year=2026&q=ozel").text
+    assert numbers[0] not in client.get("/dues/?year=2026&q=ozel").text
+
+
+def test_the_fonts_of_this_machine_are_asked():
+    if not fonts._covered(0):
+        pytest.skip("no Fontconfig here")
+    assert fonts.list_unprintable(["Clínica", "\U00017000"]) == ["\U00017000"]
