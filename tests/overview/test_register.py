@@ -142,9 +142,19 @@ def test_the_register_is_cut_down_to_each_state_and_every_decision_has_exactly_o
 
 
 def test_texts_are_found_by_beginnings_without_accents(house, rule):
-    decision = decided(house, rule, title="Orçamento", text="The clinic of Évora gets a non-objection clock.")
+    decision = decided(house, rule, title="Orçamento", text="Clinic Évora, Łódź, 새빛병원: non-objection.")
     decided(house, rule, title="Other", text="Nothing of that.")
-    for words in ("evora", "ÉVORA", "orcamento clin", "non-objection", "objec", decision.number):
+    for words in (
+        "evora",
+        "ÉVORA",
+        "lodz",
+        "ŁÓDŹ",
+        "새빛",
+        "orcamento clin",
+        "non-objection",
+        "objec",
+        decision.number,
+    ):
         assert found_in(house.staff, today(), text=words) == [decision.number], words
     assert found_in(house.staff, today(), text="evora nothing") == []
     assert found_in(house.staff, today(), text='"*) :& |') == []

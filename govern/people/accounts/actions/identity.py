@@ -7,7 +7,7 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts import rules
+from govern.kernel.texts import plain_words
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.login import end_links
 from govern.people.accounts.actions.mailboxes import tell_apart
@@ -26,7 +26,7 @@ def rename(user: User, name: str, *, confirmed: bool = False) -> bool:
     Returns whether it is called so now. Anybody could take the name of the chair otherwise, word by word.
     """
     name = name.strip()
-    if name != user.name and not confirmed and rules.plain_words(user.name) != rules.plain_words(name):
+    if name != user.name and not confirmed and plain_words(user.name) != plain_words(name):
         user.asked_name = name
         return False
     if name != user.name or confirmed:
