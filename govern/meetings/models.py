@@ -3,12 +3,26 @@
 from datetime import date, datetime
 
 from sqlalchemy import CheckConstraint, ForeignKey, Index, UniqueConstraint, false
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
-from govern.meetings.rules.lifecycle import Answer, Duty, ItemKind, MinutesState, Mode, Outcome, Presence
+from govern.kernel import clock
+from govern.meetings.rules.lifecycle import (
+    CAME,
+    Answer,
+    Duty,
+    ItemKind,
+    MeetingState,
+    MinutesState,
+    Mode,
+    Outcome,
+    Presence,
+    state_of,
+)
 from govern.meetings.rules.minutes import without_access
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
 from govern.services.audit.models import certified
 
 
@@ -69,6 +83,21 @@ class Meeting(Model):
     minuted_place: Mapped[str | None]
     late_notices: Mapped[int] = mapped_column(default=0, server_default="0")
 
+    body: Mapped[Body] = relationship(viewonly=True)
+    approved_in: Mapped["Meeting | None"] = relationship(remote_side="Meeting.id", viewonly=True)
+
+    @property
+    def state(self) -> MeetingState:
+        return state_of(self, clock.now())
+
+    @property
+    def called(self) -> bool:
+        return self.called_at is not None
+
+    @property
+    def body_kind(self) -> BodyKind:
+        return self.body.kind
+
     @property
     def place_in_minutes(self) -> str:
         """The room, if people met in one; approved minutes say what they said then.
@@ -118,6 +147,29 @@ class AgendaItem(Model):
     release_reason: Mapped[str] = mapped_column(default="", server_default="")
     confidential: Mapped[bool] = mapped_column(default=False, server_default=false())
     earlier_vote_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"))
+
+    meeting: Mapped[Meeting] = relationship(viewonly=True)
+
+    # What the rules of access ask of a meeting (rules.lifecycle.Head), they may ask of its items.
+    @property
+    def body_id(self) -> int:
+        return self.meeting.body_id
+
+    @property
+    def body_kind(self) -> BodyKind:
+        return self.meeting.body_kind
+
+    @property
+    def state(self) -> MeetingState:
+        return self.meeting.state
+
+    @property
+    def called(self) -> bool:
+        return self.meeting.called
+
+    @property
+    def minutes_state(self) -> MinutesState:
+        return self.meeting.minutes_state
 
 
 @certified()
@@ -195,6 +247,19 @@ class Attendance(Model):
     answered_at: Mapped[datetime | None] = mapped_column(Instant)
     instead_of: Mapped[int | None] = mapped_column(ForeignKey("attendance.id"))
 
+    meeting: Mapped[Meeting] = relationship(viewonly=True)
+    movements: Mapped[list["Movement"]] = relationship(order_by="Movement.at, Movement.id", lazy="raise", viewonly=True)
+
+    @property
+    def out_since(self) -> datetime | None:
+        """When it left, while it is away."""
+        return self.movements[-1].at if self.movements and not self.movements[-1].here else None
+
+    @property
+    def here(self) -> bool:
+        """In the room or online now."""
+        return self.presence in CAME and self.out_since is None
+
 
 @certified()
 class Movement(Model):
@@ -224,6 +289,8 @@ class ActionItem(Model):
     owner: Mapped[str] = mapped_column(default="")
     due_on: Mapped[date]
 
+    item: Mapped[AgendaItem] = relationship(viewonly=True)
+
 
 @certified()
 class Correction(Model):
@@ -252,3 +319,6 @@ class Correction(Model):
     text_before: Mapped[str] = mapped_column(default="")
     text_after: Mapped[str] = mapped_column(default="")
     addendum: Mapped[bool] = mapped_column(default=False, server_default=false())
+
+    meeting: Mapped[Meeting] = relationship(viewonly=True)
+    item: Mapped[AgendaItem | None] = relationship(viewonly=True)

@@ -28,7 +28,7 @@ from govern.tasks.actions import question as question_task
 from govern.tasks.queries import tasks_of
 from govern.tasks.rules import TO_DO
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries import find_profile_in_force, in_force, list_profiles
+from govern.voting.bylaws.queries import find_profile_in_force, list_in_force
 from govern.voting.bylaws.rules.roll import BY_HEADS
 from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
@@ -63,8 +63,7 @@ def _rule_for(proposal: Proposal) -> RuleProfile:
     found = find_profile_in_force(code, today)
     if found is not None:
         return found
-    lines = in_force(list_profiles(), today).values()
-    fitting = [line.profile for line in lines if line.body_kind is kind and line.profile.counting == BY_HEADS]
+    fitting = [each for each in list_in_force(today) if each.body.kind is kind and each.counting == BY_HEADS]
     if not fitting:
         raise RuleBrokenError(_("No voting rule for this decision is in force. Adopt one first."))
     return min(fitting, key=lambda profile: profile.code)

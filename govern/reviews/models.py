@@ -3,7 +3,7 @@
 from datetime import date, datetime
 
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
@@ -51,6 +51,9 @@ class Review(Model):
     deeming_recorded_at: Mapped[datetime | None] = mapped_column(Instant)
     withdrawn_at: Mapped[datetime | None] = mapped_column(Instant)
     withdrawn_why: Mapped[str] = mapped_column(default="", server_default="")
+
+    pauses: Mapped[list["ReviewPause"]] = relationship(order_by="ReviewPause.id", lazy="raise", viewonly=True)
+    late: Mapped[list["LateReaction"]] = relationship(order_by="LateReaction.id", lazy="raise", viewonly=True)
 
 
 @certified()

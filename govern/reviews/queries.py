@@ -25,7 +25,7 @@ from sqlalchemy import (
     select,
     union_all,
 )
-from sqlalchemy.orm import InstrumentedAttribute, aliased
+from sqlalchemy.orm import InstrumentedAttribute, selectinload
 
 from govern.database import Instant, at_this_instant, fetch, holds_text
 from govern.extensions import db
@@ -187,13 +187,12 @@ def lock_review(review_id: int) -> Review:
 
 def get_line(review_id: int) -> ReviewLine:
     """The review with the names around it and its questions, or NotFoundError."""
-    pause = aliased(ReviewPause)
-    statement = lines_statement().add_columns(count_on("review", Review.id), pause).where(Review.id == review_id)
-    rows = db.session.execute(statement.outerjoin(pause, pause.review_id == Review.id).order_by(pause.id)).all()
-    if not rows:
+    row = db.session.execute(
+        lines_statement().add_columns(count_on("review", Review.id)).where(Review.id == review_id)
+    ).first()
+    if row is None:
         raise NotFoundError
-    *columns, _pause = rows[0]
-    return replace(ReviewLine(*columns), pauses=[row[-1] for row in rows if row[-1] is not None])
+    return replace(ReviewLine(*row), pauses=pauses_of(review_id))
 
 
 def get_certificate(line: ReviewLine, zone: str) -> Certificate:
@@ -339,11 +338,7 @@ def list_unrecorded_deemings() -> Sequence[int]:
 
 def check_ends() -> Finding:
     """Every clock ends where its days and its answered questions put it."""
-    zone = get_cluster().zone
-    pauses: dict[int, list[ReviewPause]] = {}
-    for pause in db.session.scalars(select(ReviewPause).where(ReviewPause.answered_at.is_not(None))):
-        pauses.setdefault(pause.review_id, []).append(pause)
-    reviews = db.session.scalars(select(Review).order_by(Review.id)).all()
+    zone, reviews = get_cluster().zone, _read_with_acts()
     faults = [
         f"Review {review.id} ends at {review.ends_at.isoformat()}, which is not what its days and questions give."
         for review in reviews
@@ -351,7 +346,7 @@ def check_ends() -> Finding:
         != rules.end_of(
             review.notified_at,
             review.days,
-            rules.paused_days(pauses.get(review.id, []), clock.now(), zone),
+            rules.paused_days([pause for pause in review.pauses if pause.answered_at], clock.now(), zone),
             zone,
         )
     ]
@@ -495,8 +490,7 @@ LATE = ("at", "by", "answer", "ground", "remark")
 
 def tell(lines: Sequence[ReviewLine]) -> list[dict[str, Any]]:
     """All that was said and done in these reviews, in their order."""
-    keys = [line.id for line in lines]
-    pauses, late = _by_review(ReviewPause, keys), _by_review(LateReaction, keys)
+    _read_with_acts(Review.id.in_([line.id for line in lines]))
     return [
         _values(line.review, KEPT)
         | {
@@ -506,23 +500,17 @@ def tell(lines: Sequence[ReviewLine]) -> list[dict[str, Any]]:
             "subject": line.review.subject_code,
             "title": line.review.subject_title,
             "state": line.state,
-            "questions": [_values(pause, ASKED) for pause in pauses[line.id]],
-            "late": [_values(reaction, LATE) for reaction in late[line.id]],
+            "questions": [_values(pause, ASKED) for pause in line.review.pauses],
+            "late": [_values(reaction, LATE) for reaction in line.review.late],
         }
         for line in lines
     ]
 
 
-def _by_review(
-    model: type[ReviewPause] | type[LateReaction], keys: Collection[int]
-) -> Mapping[int, list[ReviewPause | LateReaction]]:
-    found: defaultdict[int, list[ReviewPause | LateReaction]] = defaultdict(list)
-    rows: Iterable[ReviewPause | LateReaction] = db.session.scalars(
-        select(model).where(model.review_id.in_(keys)).order_by(model.id)
-    )
-    for row in rows:
-        found[row.review_id].append(row)
-    return found
+def _read_with_acts(*which: ColumnElement[bool]) -> Sequence[Review]:
+    """Return these reviews by key, with their questions and late reactions as they are now."""
+    statement = select(Review).where(*which).options(selectinload(Review.pauses), selectinload(Review.late))
+    return db.session.scalars(statement.order_by(Review.id).execution_options(populate_existing=True)).all()
 
 
 def _values(row: object, names: Iterable[str]) -> dict[str, Any]:

@@ -11,7 +11,11 @@ from govern.meetings.actions.attendance import record_attendance
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.minutes import assign_task, circulate, write_minute
 from govern.meetings.queries.agenda import first_items
-from govern.meetings.queries.meetings import get_meeting_detail, list_attendance, list_items
+from govern.meetings.queries.meetings import (
+    get_meeting,
+    list_attendance,
+    list_items,
+)
 from govern.meetings.rules.lifecycle import ItemKind, Presence
 from govern.people.bodies.actions import add_body, add_seat
 from govern.people.bodies.models import Body, Seat
@@ -101,7 +105,7 @@ def _item(staff, meeting, title, word, **given):
 def _plan_next(staff, body, last):
     """As the form proposes it, with nothing changed."""
     meeting = _plan(staff, body, clock.now() + 20 * DAY)
-    write_agenda(staff, meeting, first_items(get_meeting_detail(last.id)))
+    write_agenda(staff, meeting, first_items(get_meeting(last.id)))
     carry_over(staff, meeting, last)
     call_meeting(staff, meeting)
     return meeting

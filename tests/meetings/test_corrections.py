@@ -11,7 +11,12 @@ from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions.minutes import answer_correction, ask_correction
 from govern.meetings.models import AgendaItem, Attendance
-from govern.meetings.queries.meetings import get_correction_case, get_meeting, list_attendance, list_items
+from govern.meetings.queries.meetings import (
+    get_correction,
+    get_meeting,
+    list_attendance,
+    list_items,
+)
 from govern.meetings.rules.lifecycle import Presence
 from govern.services.notifications.models import Mail
 from tests.support.meetings import START, circulated, found, hold
@@ -107,7 +112,7 @@ def test_whoever_asked_hears_how_it_was_answered(house):
     item = list_items(meeting.id)[0]
     for accepted, given in ((True, {"new_text": "Offer B."}), (False, {"answer": "The recording says otherwise."})):
         key = ask(house, meeting.id, "Offer B, not A.", item)
-        answer_correction(house["staff"], get_correction_case(key).correction, accepted=accepted, **given)
+        answer_correction(house["staff"], get_correction(key), accepted=accepted, **given)
     taken, refused = db.session.scalars(
         select(Mail).where(Mail.key.startswith("correction-answered:")).order_by(Mail.id)
     )
@@ -134,7 +139,7 @@ def test_a_text_typed_in_a_browser_keeps_its_paragraphs(house, petra):
 def test_nobody_answers_from_an_older_text(house):
     meeting = circulated(house)
     item = list_items(meeting.id)[0]
-    correction = get_correction_case(ask(house, meeting.id, "Offer B.", item)).correction
+    correction = get_correction(ask(house, meeting.id, "Offer B.", item))
     with pytest.raises(RuleBrokenError, match="was changed after you opened"):
         answer_correction(house["staff"], correction, accepted=True, new_text="B", written_on="older")
 

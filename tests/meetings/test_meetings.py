@@ -22,7 +22,7 @@ from govern.meetings.actions.minutes import (
 from govern.meetings.queries.lists import find_next_meeting, items_of_vote
 from govern.meetings.queries.meetings import (
     get_item_line,
-    get_meeting_detail,
+    get_meeting,
     list_attendance,
     list_item_lines,
     list_items,
@@ -144,7 +144,7 @@ def test_a_meeting_to_which_nobody_came_is_cancelled_afterwards(house, at_d):
             cancel_meeting(house["staff"], meeting, reason="Storm")
         write_minute(house["staff"], item, "")
         cancel_meeting(house["staff"], meeting, reason="Storm")
-        assert get_meeting_detail(meeting.id).state is MeetingState.CANCELLED
+        assert get_meeting(meeting.id).state is MeetingState.CANCELLED
     assert len(mails("meeting-cancelled")) == 3
 
 

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.meetings.models import Meeting
-from govern.meetings.queries.meetings import get_meeting_detail, list_attendance
+from govern.meetings.queries.meetings import get_meeting, list_attendance
 from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.services.notifications.models import Mail
@@ -44,7 +44,7 @@ def test_a_meeting_that_was_held_is_recorded_and_found(app, house):
     assert "Recorded afterwards, on Fri 20 Nov 2026 by Petra Lund" in minutes
     assert "Fri 1 Mar 2019, 10:00" in minutes
     assert "The notice went out" not in minutes
-    sheet = get_meeting_detail(int(page.split("/")[2]))
+    sheet = get_meeting(int(page.split("/")[2]))
     assert sheet.minutes_state is MinutesState.APPROVED
     people = [(line.name, line.organisation, line.presence) for line in list_attendance(sheet.id)]
     assert people == [("Ana Brito", "Clinic M01", Presence.PRESENT), ("Rui Costa", "", Presence.PRESENT)]
@@ -60,7 +60,7 @@ def test_minutes_that_were_never_approved_take_the_usual_way(app, house):
     staff = app.test_client().as_user(house.people["petra"])
     page = staff.post("/meetings/record", data=FORM | {"body": house.board.id}).location
     key = int(page.split("/")[2])
-    assert get_meeting_detail(key).minutes_state is MinutesState.DRAFT
+    assert get_meeting(key).minutes_state is MinutesState.DRAFT
     assert staff.get(f"/meetings/{key}/minutes/edit").status_code == 200
     neither = staff.post("/meetings/record", data=FORM | {"body": 1, "text": ""})
     assert "Paste the minutes or choose their file" in neither.text

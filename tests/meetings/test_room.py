@@ -13,7 +13,11 @@ from govern.meetings.actions.attendance import add_attendee, mark, mark_rest, re
 from govern.meetings.actions.minutes import rename_attendee, write_minute
 from govern.meetings.queries.attendance import votes_here
 from govern.meetings.queries.lists import attendance
-from govern.meetings.queries.meetings import get_meeting, get_meeting_detail, list_attendance, list_items
+from govern.meetings.queries.meetings import (
+    get_meeting,
+    list_attendance,
+    list_items,
+)
 from govern.meetings.rules.lifecycle import Duty, Mark, Presence, stored
 from govern.meetings.rules.minutes import who_presided
 from govern.people.members.models import Member
@@ -45,7 +49,7 @@ def test_the_room_is_counted_from_one_register(house):
             mark(house["staff"], people[name], Mark.HERE)
     with clock.frozen_at(START + timedelta(minutes=40)):
         mark(house["staff"], people["Owen"], Mark.OUT)
-        assert votes_here(get_meeting_detail(meeting.id)) == {house.seats["hana_seat"]}
+        assert votes_here(get_meeting(meeting.id)) == {house.seats["hana_seat"]}
         assert stored(meeting.quorum)[0][2:4] == (1, 3)
         mark(house["staff"], people["Owen"], Mark.ONLINE)
         assert stored(meeting.quorum)[0][2:4] == (2, 3)
@@ -95,11 +99,11 @@ def test_a_proxy_for_the_meeting_brings_a_vote_into_the_room(house):
     db.session.add(paper)
     with clock.frozen_at(START):
         mark(house["staff"], lines(meeting)["Hana"], Mark.HERE)
-        assert votes_here(get_meeting_detail(meeting.id)) == {house.members["M01"]}
+        assert votes_here(get_meeting(meeting.id)) == {house.members["M01"]}
         rule.terms = canonical_text(Terms(proxies=1).to_dict())
-        assert votes_here(get_meeting_detail(meeting.id)) == {house.members["M01"], house.members["M03"]}
+        assert votes_here(get_meeting(meeting.id)) == {house.members["M01"], house.members["M03"]}
         paper.revoked_at = START
-        assert votes_here(get_meeting_detail(meeting.id)) == {house.members["M01"]}
+        assert votes_here(get_meeting(meeting.id)) == {house.members["M01"]}
 
 
 def test_what_is_put_right_on_the_list_counts_at_once(house, app):
@@ -210,7 +214,7 @@ def test_an_alternate_takes_the_place_of_a_delegate_at_the_door(house, app):
         assert "Rita is here" in staff.get(f"/meetings/{key}/attendance/people").text
         assert "Rita" not in staff.get(f"/meetings/{board}/attendance/people").text
         assert staff.post(f"/meetings/{key}/attendance/alternates", data={"person": rita}).status_code == 303
-        assert votes_here(get_meeting_detail(key)) == {house.members["M03"]}
+        assert votes_here(get_meeting(key)) == {house.members["M03"]}
         assert f'value="{rita}"' not in staff.get(f"/meetings/{key}/attendance/people").text
 
 

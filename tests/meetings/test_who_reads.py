@@ -15,7 +15,7 @@ from govern.meetings.actions.agenda import attach_vote
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.minutes import approve, assign_task, circulate
 from govern.meetings.queries.attendance import rules_of
-from govern.meetings.queries.meetings import get_meeting, get_meeting_detail, list_items
+from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.minutes import content_of
 from govern.meetings.rules.lifecycle import Mark
 from govern.meetings.rules.minutes import minutes_hash, without_access
@@ -92,7 +92,7 @@ def test_an_item_is_closed_and_opened_again_in_the_text_of_the_agenda(app, house
         )
         assert old in form.fields["agenda"]
         staff.post(form.action, data=dict(form.form_values()) | {"agenda": form.fields["agenda"].replace(old, new)})
-        _meeting, chapters = read_pack(ask_pack(observer, get_meeting_detail(key)))
+        _meeting, chapters = read_pack(ask_pack(observer, get_meeting(key)))
         return [chapter.item.title for chapter in chapters]
 
     assert write("decision)", "decision) (closed)") == ["Calendar"]

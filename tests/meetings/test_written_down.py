@@ -20,7 +20,7 @@ from govern.meetings.actions.minutes import answer_correction, ask_correction, c
 from govern.meetings.queries.agenda import first_items
 from govern.meetings.queries.meetings import (
     get_item_line,
-    get_meeting_detail,
+    get_meeting,
     list_attendance,
     list_corrections,
     list_items,
@@ -76,7 +76,7 @@ def test_the_release_of_an_own_purchase(house, petra):
 def test_the_agenda_that_writes_itself(house):
     last = hold(house)
     with clock.frozen_at(START + timedelta(hours=3)), force_locale("pt_PT"):
-        asked = first_items(get_meeting_detail(last.id))[0]
+        asked = first_items(get_meeting(last.id))[0]
     assert asked.purpose == "Do they say what was said and agreed?"
 
 

@@ -18,7 +18,6 @@ from govern.overview.queries.dossier import bundle
 from govern.overview.rules.verification import unpack, verify
 from govern.overview.rules.vote_verification import room_faults
 from govern.people.accounts.models import User
-from govern.people.bodies.rules import BodyKind
 from govern.people.interests.actions import ask_yearly, confirm
 from govern.services.audit.actions import seal
 from govern.services.audit.signals import checks
@@ -327,7 +326,7 @@ def half_an_hour_later(room):
         terms = Terms(second_call=SecondCall(after_days=0, after_minutes=30))
         profile.terms = canonical_text(terms.to_dict())
         db.session.commit()
-        said = " ".join(sentences(bylaw_of(profile, "Board", BodyKind.BOARD)))
+        said = " ".join(sentences(bylaw_of(profile)))
     assert "repeated in the same meeting, 30 minutes after closing" in said
 
 

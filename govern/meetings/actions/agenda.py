@@ -20,11 +20,11 @@ from govern.meetings.queries.access import SOURCE, guarded_tasks
 from govern.meetings.queries.agenda import is_about_tasks, is_confidential, list_left, task_lines
 from govern.meetings.queries.attendance import is_embedded
 from govern.meetings.queries.lists import find_prepared_meeting
-from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.access import proposes_to
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.competition import check_released, check_subject, held_words
-from govern.meetings.rules.lifecycle import ItemKind, MinutesState, Mode, Outcome, state_of
+from govern.meetings.rules.lifecycle import ItemKind, MinutesState, Mode, Outcome
 from govern.meetings.rules.minutes import check_minutable
 from govern.meetings.rules.planning import check_late_item, check_period, check_prepared
 from govern.people.accounts.queries.people import get_user
@@ -118,7 +118,7 @@ def add_item(  # noqa: PLR0913 - the fields of an item
         lock_prepared(meeting)
     else:
         db.session.refresh(meeting, with_for_update=True)
-        check_late_item(state_of(meeting, clock.now()), meeting.minutes_state, agreed_by)
+        check_late_item(meeting.state, meeting.minutes_state, agreed_by)
     check_subject(title)
     _check_vote(meeting, kind, vote_id)
     item = AgendaItem(
@@ -153,7 +153,7 @@ def change_item(  # noqa: PLR0913 - the fields of an item
     confidential: bool | None = None,
 ) -> AgendaItem:
     """Other words, time, vote or readers (None: the same), until the meeting is called."""
-    meeting = get_meeting(item.meeting_id)
+    meeting = item.meeting
     lock_prepared(meeting)
     check_subject(title)
     _check_vote(meeting, kind, vote_id, item)
@@ -172,7 +172,7 @@ def change_item(  # noqa: PLR0913 - the fields of an item
 
 def attach_vote(actor: Actor, item: AgendaItem, vote_id: int) -> None:
     """Embed a vote in a decision item of a called meeting, once: votes are often prepared after the call."""
-    meeting = get_meeting(item.meeting_id)
+    meeting = item.meeting
     db.session.refresh(meeting, with_for_update=True)
     db.session.refresh(item)
     if meeting.minutes_state is not MinutesState.DRAFT or meeting.cancelled_at is not None:
@@ -215,12 +215,12 @@ def hide_item_from_tasks(vote: Vote) -> None:
 def source_label(item: AgendaItem) -> str:
     """Name the item as the owner of a task may know it, who need not belong to the body."""
     title = in_cluster_language(_("Closed item")) if is_confidential(item) else item.title
-    return f"{get_meeting(item.meeting_id).title}, {item.position}. {title}"
+    return f"{item.meeting.title}, {item.position}. {title}"
 
 
 def move_item(actor: Actor, item: AgendaItem, *, up: bool) -> None:
     """Change places with the item before or after; nothing happens at the ends."""
-    lock_prepared(get_meeting(item.meeting_id))
+    lock_prepared(item.meeting)
     items = list(list_items(item.meeting_id))
     index = items.index(item)
     target = index - 1 if up else index + 1
@@ -238,7 +238,7 @@ def move_item(actor: Actor, item: AgendaItem, *, up: bool) -> None:
 
 def remove_item(actor: Actor, item: AgendaItem) -> None:
     """Take an item off the agenda; those behind it move up."""
-    lock_prepared(get_meeting(item.meeting_id))
+    lock_prepared(item.meeting)
     before = _item_values(item) | {"meeting": item.meeting_id}
     behind = [other for other in list_items(item.meeting_id) if other.position > item.position]
     item_id = item.id
@@ -268,7 +268,7 @@ def free_proposal(item: AgendaItem) -> None:
 def lock_prepared(meeting: Meeting) -> None:
     """The meeting as it is now, kept from others until we are done; RuleBrokenError once it is called."""
     db.session.refresh(meeting, with_for_update=True)
-    check_prepared(state_of(meeting, clock.now()))
+    check_prepared(meeting.state)
 
 
 def _check_vote(meeting: Meeting, kind: ItemKind, vote_id: int | None, item: AgendaItem | None = None) -> None:
@@ -580,9 +580,9 @@ def put_missed(actor: Actor, meeting: Meeting) -> None:
 
 def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> None:
     """The meeting did not reach the item, or (None) it did after all; the next agenda takes up what was not reached."""
-    meeting = get_meeting(item.meeting_id)
+    meeting = item.meeting
     db.session.refresh(meeting, with_for_update=True)
-    check_minutable(state_of(meeting, clock.now()), meeting.minutes_state)
+    check_minutable(meeting.state, meeting.minutes_state)
     db.session.refresh(item)
     if item.outcome is outcome:
         return

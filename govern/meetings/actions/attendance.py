@@ -28,8 +28,6 @@ from govern.meetings.queries.attendance import (
     votes_here,
 )
 from govern.meetings.queries.meetings import (
-    get_meeting,
-    get_meeting_detail,
     has_attendance_correction,
     list_attendance,
     list_item_lines,
@@ -45,11 +43,9 @@ from govern.meetings.rules.lifecycle import (
     Participant,
     Presence,
     check_ending,
-    state_of,
 )
 from govern.meetings.rules.minutes import arrives, check_attendance
 from govern.meetings.rules.planning import check_answerable
-from govern.people.bodies.queries import get_body_by_id
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.queries import draw_up_roll, terms_of
@@ -62,7 +58,7 @@ from govern.voting.votes.rules.lifecycle import VoteState
 
 def mark(actor: Actor, line: Attendance, made: Mark) -> None:
     """Somebody is here, online, goes out, is excused or absent. The time is noted while the meeting runs."""
-    meeting = lock_register(get_meeting(line.meeting_id))
+    meeting = lock_register(line.meeting)
     db.session.refresh(line)
     before = {"presence": line.presence}
     _mark(meeting, line, made)
@@ -96,7 +92,7 @@ def mark_rest(actor: Actor, meeting: Meeting, presence: Presence) -> None:
 
 def give_duty(actor: Actor, line: Attendance, duty: Duty) -> None:
     """Who presides, or takes the minutes, from now on; one person each."""
-    meeting = lock_register(get_meeting(line.meeting_id))
+    meeting = lock_register(line.meeting)
     lines = list_attendance(meeting.id)
     before = {"name": next((other.name for other in lines if other.duty is duty), "")}
     for other in lines:
@@ -156,7 +152,7 @@ def add_attendee(  # noqa: PLR0913 - the fields of a line
 
 def remove_attendee(actor: Actor, line: Attendance) -> None:
     """Take somebody off the list who was put on it by mistake."""
-    meeting = lock_register(get_meeting(line.meeting_id))
+    meeting = lock_register(line.meeting)
     before = {"name": line.name, "organisation": line.organisation, "presence": line.presence}
     strike([line])
     count_room(meeting)
@@ -204,7 +200,7 @@ def lock_register(meeting: Meeting) -> Meeting:
 def count_room(meeting: Meeting) -> None:
     """Whether enough are in the room, by the body's rule for ordinary decisions; open pages see it at once."""
     db.session.flush()
-    meeting.quorum = quorum_with(meeting, votes_here(get_meeting_detail(meeting.id)))
+    meeting.quorum = quorum_with(meeting, votes_here(meeting))
     changed(meeting)
 
 
@@ -214,7 +210,7 @@ def quorum_with(meeting: Meeting, here: Collection[int]) -> str:
     profile = find_ordinary_rule(meeting)
     rule = parse_rule(loads(profile.rule)) if profile else None
     counting, terms = (profile.counting, terms_of(profile)) if profile else (BY_HEADS, Terms())
-    roll = draw_up_roll(get_body_by_id(meeting.body_id), counting, terms, day)
+    roll = draw_up_roll(meeting.body, counting, terms, day)
     return lifecycle.store(lifecycle.quorum_of(rule, roll, here))
 
 
@@ -271,7 +267,7 @@ def reply(actor: Actor, meeting: Meeting, user_id: int, answer: Answer) -> None:
 
 def send_stand_in(actor: Actor, line: Attendance, user_id: int) -> None:
     """Somebody else of the organisation comes instead, is on the list from now on and gets the notice."""
-    meeting = get_meeting(line.meeting_id)
+    meeting = line.meeting
     _lock_called(meeting)
     day = clock.local_day(meeting.starts_at, get_cluster().zone)
     user = list_stand_ins([line], day)[line.id].get(user_id)
@@ -288,7 +284,7 @@ def send_stand_in(actor: Actor, line: Attendance, user_id: int) -> None:
         db.session.add(known)
     _answer(known, Answer.YES)
     expect(meeting)
-    items, body = list_items(meeting.id), get_body_by_id(meeting.body_id)
+    items, body = list_items(meeting.id), meeting.body
     meeting.late_notices += 1
     invitations.called(meeting, body.name, items, [participant_of(known, user)])
     after = {"who": line.name, "answer": Answer.ALTERNATE, "instead": user.name}
@@ -330,12 +326,12 @@ def _forget_stand_in(line: Attendance) -> None:
     told = [people[person.user_id] for person in gone if person.user_id in people]
     strike(gone)
     if told:
-        invitations.not_invited(get_meeting(line.meeting_id), told)
+        invitations.not_invited(line.meeting, told)
 
 
 def _lock_called(meeting: Meeting) -> None:
     db.session.refresh(meeting, with_for_update=True)
-    check_answerable(state_of(meeting, clock.now()))
+    check_answerable(meeting.state)
 
 
 # --- The list of a called meeting follows appointments until its day.
@@ -352,7 +348,7 @@ def follow_appointments(_arguments: Mapping[str, object] | None = None) -> None:
 
 def _follow(meeting: Meeting) -> None:
     db.session.refresh(meeting, with_for_update=True)
-    body, day = get_body_by_id(meeting.body_id), clock.local_day(meeting.starts_at, get_cluster().zone)
+    body, day = meeting.body, clock.local_day(meeting.starts_at, get_cluster().zone)
     entitled = {_post(person): person for person in list_participants(CLERK, body, day)}
     listed = list_lines(meeting.id)
     lines, names = {_post(line): line for line in listed}, {(line.name, line.organisation) for line in listed}

@@ -15,7 +15,7 @@ from govern.meetings.models import Meeting
 from govern.meetings.queries.attendance import list_invited, list_lines, list_participants
 from govern.meetings.queries.meetings import list_attendance, list_items
 from govern.meetings.rules.competition import check_released
-from govern.meetings.rules.lifecycle import CAME, MeetingState, Mode, Presence, state_of
+from govern.meetings.rules.lifecycle import CAME, MeetingState, Mode, Presence
 from govern.meetings.rules.planning import (
     check_call,
     check_cancelling,
@@ -24,7 +24,6 @@ from govern.meetings.rules.planning import (
     notice_days,
     took_place,
 )
-from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
@@ -37,12 +36,12 @@ def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "") -> N
     body asks for without the reason ``short_notice``, which stays on the record.
     """
     lock_prepared(meeting)
-    zone, body = get_cluster().zone, get_body_by_id(meeting.body_id)
+    zone, body = get_cluster().zone, meeting.body
     today, meets_on = clock.today(zone), clock.local_day(meeting.starts_at, zone)
     items = list_items(meeting.id)
     participants = list_participants(actor, body, max(today, meets_on))
     check_call(
-        state_of(meeting, clock.now()),
+        meeting.state,
         body.kind,
         called_on=today,
         meets_on=meets_on,
@@ -86,10 +85,10 @@ def move_meeting(  # noqa: PLR0913 - what can move
     At another time people answer anew.
     """
     db.session.refresh(meeting, with_for_update=True)
-    zone, body = get_cluster().zone, get_body_by_id(meeting.body_id)
+    zone, body = get_cluster().zone, meeting.body
     check_period(starts_at, ends_at)
     days = {name: clock.local_day(at, zone) for name, at in (("was", meeting.starts_at), ("now", starts_at))}
-    check_moving(state_of(meeting, clock.now()), body.kind, today=clock.today(zone), short_notice=short_notice, **days)
+    check_moving(meeting.state, body.kind, today=clock.today(zone), short_notice=short_notice, **days)
     if starts_at <= clock.now():
         raise RuleBrokenError(_("This time has passed. Choose a later one."))
     before, was = _place(meeting), meeting.starts_at
@@ -123,12 +122,12 @@ def _place(meeting: Meeting) -> dict[str, object]:
 def cancel_meeting(actor: Actor, meeting: Meeting, *, reason: str) -> None:
     """The meeting does not take place; whoever was invited is told why."""
     db.session.refresh(meeting, with_for_update=True)
-    state = state_of(meeting, clock.now())
+    state = meeting.state
     presences = [line.presence for line in list_attendance(meeting.id)]
     said = [item.minute for item in list_items(meeting.id)]
     check_cancelling(state, reason, took_place=took_place(meeting.minutes_state, presences, said))
     meeting.cancelled_at, meeting.cancel_reason = clock.now(), reason.strip()
     db.session.flush()
     if state is not MeetingState.PREPARED:
-        invitations.cancelled(meeting, get_body_by_id(meeting.body_id).name, list_invited(meeting.id))
+        invitations.cancelled(meeting, meeting.body.name, list_invited(meeting.id))
     record(actor, "meeting.cancelled", "meeting", meeting.id, after={"reason": meeting.cancel_reason})

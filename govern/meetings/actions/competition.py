@@ -6,9 +6,8 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, Attendance, Meeting, Objection
-from govern.meetings.queries.meetings import get_item_sheet, get_meeting, objections_of
+from govern.meetings.queries.meetings import get_item, objections_of
 from govern.meetings.rules.competition import held_words, is_own_purchase
-from govern.meetings.rules.lifecycle import state_of
 from govern.meetings.rules.minutes import check_minutable
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language
@@ -61,7 +60,7 @@ def object_to_item(actor: Actor, item: AgendaItem, *, person: Attendance | None 
 
     ``person``: for whom the secretariat notes it. InputError where that is missing.
     """
-    _lock_running(get_meeting(item.meeting_id))
+    _lock_running(item.meeting)
     if person is None and actor.is_staff:
         raise InputError(_("Choose who objects."))
     if person is not None and (not actor.is_staff or person.meeting_id != item.meeting_id):
@@ -78,16 +77,16 @@ def object_to_item(actor: Actor, item: AgendaItem, *, person: Attendance | None 
 
 def take_back_objection(actor: Actor, objection: Objection) -> None:
     """By whoever made it, or by the secretariat where it was pressed by mistake; the audit log keeps it."""
-    item = get_item_sheet(objection.item_id)
-    _lock_running(item.sheet.meeting)
+    item = get_item(objection.item_id)
+    _lock_running(item.meeting)
     if not actor.is_staff and actor.user_id != objection.user_id:
         raise NotAllowedError(_("Only the person who objected can withdraw the objection."))
     before = {"by": objection.by, "at": objection.at}
     db.session.delete(objection)
     db.session.flush()
-    record(actor, "objection.taken_back", "agenda_item", item.item.id, before=before)
+    record(actor, "objection.taken_back", "agenda_item", item.id, before=before)
 
 
 def _lock_running(meeting: Meeting) -> None:
     db.session.refresh(meeting, with_for_update=True)
-    check_minutable(state_of(meeting, clock.now()), meeting.minutes_state)
+    check_minutable(meeting.state, meeting.minutes_state)

@@ -19,7 +19,6 @@ from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.rules.lifecycle import Needed, Participant
 from govern.people.accounts.queries.people import list_holders
-from govern.people.bodies.queries import get_body_by_id
 from govern.services.attachments.queries import papers_of
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail, zone_text
@@ -107,7 +106,7 @@ def event_of(meeting: Meeting, method: str = "PUBLISH", *, to: str = "") -> "Eve
     event.add("location", vText(meeting.shown_place))
     event.add("organizer", organizer)
     event.add("url", link)
-    event.add("description", f"{get_body_by_id(meeting.body_id).name}\n{link}")
+    event.add("description", f"{meeting.body.name}\n{link}")
     event.add("sequence", _sequence(meeting, method))
     dropped = meeting.cancelled_at is not None or method == "CANCEL"
     event.add("status", "CANCELLED" if dropped else "CONFIRMED" if meeting.called_at else "TENTATIVE")

@@ -25,9 +25,6 @@ from govern.meetings.queries.access import SOURCE
 from govern.meetings.queries.agenda import approval_title, day_of
 from govern.meetings.queries.attendance import list_participants
 from govern.meetings.queries.meetings import (
-    get_item_sheet,
-    get_meeting,
-    get_meeting_detail,
     list_attendance,
     list_item_lines,
     list_items,
@@ -35,7 +32,7 @@ from govern.meetings.queries.meetings import (
 from govern.meetings.queries.minutes import content_of, count_unanswered, get_signing, list_undeclared_items
 from govern.meetings.rules import minutes
 from govern.meetings.rules.access import check_may_ask
-from govern.meetings.rules.lifecycle import PRESENCES, Duty, ItemKind, MinutesState, Mode, Presence, state_of
+from govern.meetings.rules.lifecycle import PRESENCES, Duty, ItemKind, MinutesState, Mode, Presence
 from govern.meetings.rules.minutes import (
     ListChange,
     check_answering,
@@ -53,7 +50,6 @@ from govern.meetings.rules.minutes import (
 )
 from govern.people.accounts.queries.people import get_user
 from govern.people.bodies.models import Body
-from govern.people.bodies.queries import get_body_by_id
 from govern.people.members.queries.register import list_names
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
@@ -74,10 +70,10 @@ def write_minute(actor: Actor, item: AgendaItem, text: str, *, seen: str | None 
     ``seen``: mark (rules.text_mark) of the text that the writer had before them. RuleBrokenError when another one
     stands there by now, or the minutes are no longer written; ``keep_text`` then saves what was typed.
     """
-    meeting = get_meeting(item.meeting_id)
+    meeting = item.meeting
     db.session.refresh(meeting, with_for_update=True)
     db.session.refresh(item)
-    check_minutable(state_of(meeting, clock.now()), meeting.minutes_state)
+    check_minutable(meeting.state, meeting.minutes_state)
     text = text.strip()
     if text == item.minute:
         return
@@ -125,8 +121,8 @@ def _keep_unknown(item: AgendaItem) -> None:
 
 def assign_task(actor: Actor, item: AgendaItem, **draft: Unpack[TaskDraft]) -> Task:
     """Give a task that was agreed under an item; the minutes keep it as agreed, whatever becomes of it later."""
-    meeting = _lock(get_meeting(item.meeting_id))
-    check_tasks(state_of(meeting, clock.now()), meeting.minutes_state)
+    meeting = _lock(item.meeting)
+    check_tasks(meeting.state, meeting.minutes_state)
     task = tasks.assign_task(actor, source_kind=SOURCE, source_id=item.id, source_label=source_label(item), **draft)
     name = name_of(owner_of(task))
     db.session.add(ActionItem(item_id=item.id, task_id=task.id, title=task.title, owner=name, due_on=task.due_on))
@@ -144,7 +140,7 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
     meeting.minutes_state, meeting.circulated_at = MinutesState.CIRCULATED, clock.now()
     meeting.corrections_until = last_day_for_corrections(today)
     db.session.flush()
-    body = get_body_by_id(meeting.body_id)
+    body = meeting.body
     lines = list_item_lines(actor, meeting.id, with_tasks=True)
     mails.circulated(meeting, body.name, list_participants(actor, body, today), lines)
     after = {"corrections_until": meeting.corrections_until, "minutes": {str(i.position): i.minute for i in items}}
@@ -186,7 +182,7 @@ def forget_mistake(actor: Actor, task: Task) -> None:
     line = db.session.scalars(select(ActionItem).where(ActionItem.task_id == task.id)).one_or_none()
     if line is None:
         return
-    meeting = get_item_sheet(line.item_id).sheet.meeting
+    meeting = line.item.meeting
     db.session.refresh(meeting, with_for_update=True)
     if meeting.minutes_state is not MinutesState.APPROVED:
         _strike(actor, meeting, line)
@@ -223,10 +219,9 @@ def _note(actor: Actor, meeting: Meeting, line: ActionItem, before: str, after: 
 
 
 def _lock_for_tasks(line: ActionItem) -> Meeting:
-    item = db.session.get_one(AgendaItem, line.item_id)
-    meeting = get_meeting(item.meeting_id)
+    meeting = line.item.meeting
     db.session.refresh(meeting, with_for_update=True)
-    check_tasks(state_of(meeting, clock.now()), meeting.minutes_state)
+    check_tasks(meeting.state, meeting.minutes_state)
     return meeting
 
 
@@ -244,7 +239,7 @@ def ask_correction(actor: Actor, meeting: Meeting, *, text: str, item: AgendaIte
     NotAllowedError for whoever is not of the body, RuleBrokenError outside the window.
     """
     db.session.refresh(meeting, with_for_update=True)
-    check_may_ask(actor, get_meeting_detail(meeting.id))
+    check_may_ask(actor, meeting)
     check_asking(meeting.minutes_state, meeting.corrections_until, today_here(), text)
     correction = Correction(
         meeting_id=meeting.id,
@@ -279,10 +274,10 @@ def answer_correction(  # noqa: PLR0913 - the parts of an answer
     ``new_text``: the item as it reads from now on; ``written_on``: mark of the text it was written on. ``change``:
     what becomes different on the attendance list, where the correction is about that.
     """
-    meeting = get_meeting(correction.meeting_id)
+    meeting = correction.meeting
     db.session.refresh(meeting, with_for_update=True)
     db.session.refresh(correction)
-    item = db.session.get(AgendaItem, correction.item_id) if correction.item_id is not None else None
+    item = correction.item
     check_answering(
         meeting.minutes_state,
         answered=correction.answered_at is not None,
@@ -341,7 +336,7 @@ def _change_list(actor: Actor, meeting: Meeting, wanted: ListChange | None) -> t
 
 def rename_attendee(actor: Actor, line: Attendance, *, name: str, organisation: str) -> None:
     """Put right how somebody on the list is written; an organisation that is a member's name stands for that member."""
-    meeting = lock_register(get_meeting(line.meeting_id))
+    meeting = lock_register(line.meeting)
     if (name, organisation) == (line.name, line.organisation):
         return
     others = {(one.name, one.organisation) for one in list_attendance(line.meeting_id) if one is not line}

@@ -10,9 +10,8 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.agenda import join_vote, note_outcome, set_vote
 from govern.meetings.actions.attendance import changed
-from govern.meetings.models import AgendaItem
+from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.attendance import people_here, who_came
-from govern.meetings.queries.meetings import MeetingDetail, get_meeting, get_meeting_detail
 from govern.meetings.rules.lifecycle import check_voting
 from govern.services.audit.actions import record
 from govern.voting.bylaws.models import RuleProfile
@@ -46,7 +45,7 @@ def put_to_vote(
 
     ``recusals``: name or code of an elector to the ground.
     """
-    meeting = get_meeting(item.meeting_id)
+    meeting = item.meeting
     db.session.refresh(meeting, with_for_update=True)
     db.session.refresh(item)
     check_voting(meeting, item, clock.now())
@@ -91,18 +90,18 @@ def close_vote(
 
     ``hands``: by key of the elector, None for no hand; or ``numbers`` alone.
     """
-    sheet = get_meeting_detail(item.meeting_id)
+    meeting = item.meeting
     if item.vote_id is None:
         raise RuleBrokenError(_("There is no vote on this item yet."))
     vote = get_vote(item.vote_id)
-    _check_ballots(sheet, vote)
-    changed(sheet.meeting)
-    return close_in_room(actor, vote, people_here(sheet), hands=hands, numbers=numbers)
+    _check_ballots(meeting, vote)
+    changed(meeting)
+    return close_in_room(actor, vote, people_here(meeting), hands=hands, numbers=numbers)
 
 
-def _check_ballots(sheet: MeetingDetail, vote: Vote) -> None:
+def _check_ballots(meeting: Meeting, vote: Vote) -> None:
     """InputError where somebody has voted on the phone of whom the register says that it never came."""
-    known = {voice.key for voice in list_voices(vote, who_came(sheet))}
+    known = {voice.key for voice in list_voices(vote, who_came(meeting))}
     away = [voter.label for voter in list_voters([vote.id]) if voter.took_part and voter.key not in known]
     if away:
         raise InputError(

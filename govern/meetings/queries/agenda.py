@@ -1,7 +1,7 @@
 """What the next agenda begins with, proposed items, and the papers of an item."""
 
 from collections.abc import Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from flask_babel import gettext as _
 from sqlalchemy import ColumnElement, Row, and_, func, or_, select
@@ -13,7 +13,7 @@ from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, Meeting, Proposal
 from govern.meetings.queries.access import SOURCE, guarded_tasks
 from govern.meetings.queries.lists import readable_items
-from govern.meetings.queries.meetings import ItemSheet, MeetingDetail, get_item_sheet
+from govern.meetings.queries.meetings import get_item
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState, Outcome
 from govern.services.cluster.queries import get_cluster, translated_for
@@ -21,7 +21,6 @@ from govern.services.notifications.actions.queue import day_text
 from govern.tasks.models import Task
 from govern.tasks.queries import came_from, list_readable, list_told
 from govern.tasks.rules import TaskState
-from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.votes import get_vote, lock_vote, votes_to_repeat
 
@@ -31,12 +30,12 @@ LATEST = 5
 WAITING = (TaskState.OPEN, TaskState.ACCEPTED, TaskState.DECLINED)
 
 
-def first_items(last: MeetingDetail) -> list[ItemText]:
+def first_items(last: Meeting) -> list[ItemText]:
     """Items for the meeting after this one; the whole agenda again of one that was cancelled.
 
     In the cluster's language, whoever plans it: everybody invited reads them.
     """
-    found, meeting = [], last.meeting
+    found, meeting = [], last
     with translated_for():
         if last.state is MeetingState.HELD and last.minutes_state is not MinutesState.APPROVED:
             asked = _("Do they say what was said and agreed?")
@@ -148,39 +147,27 @@ def count_proposals(body_id: int) -> int:
 # --- Papers of agenda items: who reads them, and until when they change.
 
 
-class ItemPlace(NamedTuple):
-    """An agenda item with the vote that it embeds."""
-
-    line: ItemSheet
-    vote: Vote | None
-
-
-def find_item(item_id: int) -> ItemPlace:
-    """The item, or NotFoundError."""
-    found = get_item_sheet(item_id)
-    return ItemPlace(found, get_vote(found.item.vote_id) if found.item.vote_id is not None else None)
+def lock_item(item_id: int) -> AgendaItem:
+    """Return the item while nobody else opens its vote or approves its minutes."""
+    item = get_item(item_id)
+    if item.vote_id is not None:
+        lock_vote(item.vote_id)
+    db.session.refresh(item.meeting, with_for_update=True)
+    return item
 
 
-def lock_item(item_id: int) -> ItemPlace:
-    """The same while nobody else opens its vote or approves its minutes."""
-    found = get_item_sheet(item_id)
-    vote = lock_vote(found.item.vote_id) if found.item.vote_id is not None else None
-    db.session.refresh(found.sheet.meeting, with_for_update=True)
-    return ItemPlace(found, vote)
-
-
-def reads_papers(actor: Actor, item: ItemPlace) -> bool:
+def reads_papers(actor: Actor, item: AgendaItem) -> bool:
     """Whoever may read the item."""
-    found = readable_items(actor, barred_for(actor)).where(AgendaItem.id == item.line.item.id)
+    found = readable_items(actor, barred_for(actor)).where(AgendaItem.id == item.id)
     return db.session.scalar(found) is not None
 
 
-def why_fixed(item: ItemPlace) -> str:
+def why_fixed(item: AgendaItem) -> str:
     """Why the papers of the item do not change any more, "" while they may."""
-    if item.line.minutes_state is MinutesState.APPROVED:
+    if item.meeting.minutes_state is MinutesState.APPROVED:
         return str(_("The minutes are approved, and the papers belong to them."))
-    if item.line.state is MeetingState.CANCELLED:
+    if item.meeting.state is MeetingState.CANCELLED:
         return str(_("The meeting is cancelled."))
-    if item.vote is not None and item.vote.opens_at is not None:
+    if item.vote_id is not None and get_vote(item.vote_id).opens_at is not None:
         return str(_("The vote on this item is open, and the papers belong to it."))
     return ""

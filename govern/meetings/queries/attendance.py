@@ -1,8 +1,8 @@
 """Who is invited to a meeting, who is in the room, and whose votes they carry."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
-from datetime import date, datetime
+from dataclasses import replace
+from datetime import date
 
 from sqlalchemy import ColumnElement, Select, and_, case, func, select, true
 
@@ -11,7 +11,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings import signals
 from govern.meetings.models import AgendaItem, Attendance, Meeting, Movement
-from govern.meetings.queries.meetings import MeetingDetail, attendance_of, list_attendance
+from govern.meetings.queries.meetings import list_attendance
 from govern.meetings.rules.lifecycle import CAME, Answer, Participant
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import people_statement
@@ -93,33 +93,9 @@ def _stays() -> ColumnElement[bool]:
     return and_(Attendance.presence.in_(CAME), func.coalesce(last.scalar_subquery(), true()))
 
 
-@dataclass(frozen=True, slots=True)
-class Person:
-    """Somebody on the attendance list, with every time at which it came in and went out."""
-
-    line: Attendance
-    movements: Sequence[Movement]
-
-    @property
-    def here(self) -> bool:
-        """In the room or online now."""
-        return self.line.presence in CAME and (not self.movements or self.movements[-1].here)
-
-    @property
-    def out_since(self) -> datetime | None:
-        """When it left, while it is away."""
-        return self.movements[-1].at if self.movements and not self.movements[-1].here else None
-
-
 def vote_of(kind: BodyKind, line: Attendance) -> int | None:
     """Whose vote a person stands for: key of the member in the assembly, of the seat elsewhere; None for a guest."""
     return line.member_id if kind is BodyKind.ASSEMBLY else line.seat_id
-
-
-def list_people(meeting_id: int) -> list[Person]:
-    """Everybody on the attendance list in its order."""
-    lines, movements = attendance_of(meeting_id)
-    return [Person(line, movements.get(line.id, ())) for line in lines]
 
 
 def list_here(meeting_id: int) -> Sequence[Attendance]:
@@ -139,17 +115,17 @@ def find_ordinary_rule(meeting: Meeting) -> RuleProfile | None:
     return find_profile_for(ORDINARY, day, body_id=meeting.body_id)
 
 
-def votes_here(sheet: MeetingDetail) -> frozenset[int]:
+def votes_here(meeting: Meeting) -> frozenset[int]:
     """Whose votes are represented in the room now: keys of members in the assembly, of seats elsewhere.
 
     Who carries a proxy for the meeting brings that member's vote along, where ordinary decisions allow it.
     """
-    here = list_here(sheet.id)
+    here = list_here(meeting.id)
     people = [line.user_id for line in here if line.user_id is not None]
-    own = frozenset(key for line in here if (key := vote_of(sheet.body_kind, line)) is not None)
-    rule = find_ordinary_rule(sheet.meeting)
+    own = frozenset(key for line in here if (key := vote_of(meeting.body_kind, line)) is not None)
+    rule = find_ordinary_rule(meeting)
     most = terms_of(rule).proxies if rule else 0
-    return own.union(*signals.carried_votes.send(sheet.id, people, most)) if most else own
+    return own.union(*signals.carried_votes.send(meeting.id, people, most)) if most else own
 
 
 # --- Who is on the list of a called meeting, and who of an organisation can come instead.
@@ -198,10 +174,10 @@ def list_stand_ins(lines: Collection[Attendance], day: date) -> dict[int, dict[i
     }
 
 
-def list_alternates(sheet: MeetingDetail) -> list[Participant]:
+def list_alternates(meeting: Meeting) -> list[Participant]:
     """Who is not on the list and may come instead of somebody, by organisation."""
-    lines = [line for line in list_attendance(sheet.id) if vote_of(sheet.body_kind, line) is not None]
-    day, listed = clock.local_day(sheet.meeting.starts_at, get_cluster().zone), {line.user_id for line in lines}
+    lines = [line for line in list_attendance(meeting.id) if vote_of(meeting.body_kind, line) is not None]
+    day, listed = clock.local_day(meeting.starts_at, get_cluster().zone), {line.user_id for line in lines}
     instead = list_stand_ins(lines, day)
     found = {
         user.id: replace(participant_of(line, user), name=user.name)
@@ -258,23 +234,23 @@ def is_embedded(vote_id: int, item_id: int | None = None) -> bool:
     return db.session.scalar(_embedded(item_id).where(AgendaItem.vote_id == vote_id).limit(1)) is not None
 
 
-def people_here(sheet: MeetingDetail) -> Mapping[int, int | None]:
+def people_here(meeting: Meeting) -> Mapping[int, int | None]:
     """Whose votes are represented in the room: keys of members (assembly) or seats, each with a person's key.
 
     The register of presence says it; who carries whose proxy is up to the rule of each vote.
     """
-    return _people(sheet, list_here(sheet.id))
+    return _people(meeting, list_here(meeting.id))
 
 
-def who_came(sheet: MeetingDetail) -> Mapping[int, int | None]:
+def who_came(meeting: Meeting) -> Mapping[int, int | None]:
     """The same of everybody who came, also of those who have left since."""
-    return _people(sheet, [line for line in list_attendance(sheet.id) if line.presence in CAME])
+    return _people(meeting, [line for line in list_attendance(meeting.id) if line.presence in CAME])
 
 
-def _people(sheet: MeetingDetail, lines: Sequence[Attendance]) -> Mapping[int, int | None]:
+def _people(meeting: Meeting, lines: Sequence[Attendance]) -> Mapping[int, int | None]:
     found: dict[int, int | None] = {}
     for line in lines:
-        if (key := vote_of(sheet.body_kind, line)) is not None:
+        if (key := vote_of(meeting.body_kind, line)) is not None:
             found[key] = found.get(key) or line.user_id
     return found
 

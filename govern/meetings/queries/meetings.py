@@ -2,26 +2,22 @@
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import date, datetime
-from functools import cache
+from datetime import date
 from typing import Any, NamedTuple
 
 from flask_babel import gettext as _
 from sqlalchemy import ColumnElement, Row, or_, select
-from sqlalchemy.orm import aliased
+from sqlalchemy.orm import joinedload
 
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.kernel.errors import NotFoundError
-from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, Movement, Objection
+from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, Objection
 from govern.meetings.queries.access import SOURCE, closed_items, hidden_items
 from govern.meetings.rules.competition import check_released
-from govern.meetings.rules.lifecycle import MeetingState, MinutesState, Presence, state_of
+from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.people.accounts.queries.signed_in import has_left
-from govern.people.bodies.models import Body
-from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.queries import Line as PaperLine
 from govern.services.attachments.queries import lines_of, with_papers
 from govern.services.cluster.queries import get_cluster
@@ -33,78 +29,6 @@ from govern.voting.votes.queries.electors import NO_NOTES, Notes
 from govern.voting.votes.queries.votes import Embedded, VoteDetail, list_embedded
 
 # --- One meeting with its agenda, attendance and minutes.
-
-Movements = Mapping[int, Sequence[Movement]]
-"""Who came and went when, by key of the line on the attendance list."""
-
-
-@dataclass(frozen=True, slots=True)
-class MeetingDetail:
-    """A meeting with its body. ``decided_at``: when the later meeting began that approved its minutes, if one did."""
-
-    meeting: Meeting
-    body_code: str
-    body_name: str
-    body_kind: BodyKind
-    decided_at: datetime | None = None
-
-    @property
-    def id(self) -> int:
-        """The meeting's key."""
-        return self.meeting.id
-
-    @property
-    def body_id(self) -> int:
-        """The body that meets."""
-        return self.meeting.body_id
-
-    @property
-    def state(self) -> MeetingState:
-        """Where the meeting stands at this instant."""
-        return state_of(self.meeting, clock.now())
-
-    @property
-    def called(self) -> bool:
-        """Whether it was ever called."""
-        return self.meeting.called_at is not None
-
-    @property
-    def minutes_state(self) -> MinutesState:
-        """Where its minutes stand."""
-        return self.meeting.minutes_state
-
-
-@dataclass(frozen=True, slots=True)
-class ItemSheet:
-    """An agenda item with its meeting; may be handed to the access rules of meetings."""
-
-    item: AgendaItem
-    sheet: MeetingDetail
-
-    @property
-    def body_id(self) -> int:
-        """The body that meets."""
-        return self.sheet.body_id
-
-    @property
-    def body_kind(self) -> BodyKind:
-        """Assembly or another body."""
-        return self.sheet.body_kind
-
-    @property
-    def state(self) -> MeetingState:
-        """Where the meeting stands at this instant."""
-        return self.sheet.state
-
-    @property
-    def called(self) -> bool:
-        """Whether it was ever called."""
-        return self.sheet.called
-
-    @property
-    def minutes_state(self) -> MinutesState:
-        """Where the minutes stand."""
-        return self.sheet.minutes_state
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,43 +62,19 @@ class ItemLine:
 
 
 @dataclass(frozen=True, slots=True)
-class AgreedCase:
-    """What was agreed under an item, with the item and its meeting."""
-
-    line: ActionItem
-    item: AgendaItem
-    sheet: MeetingDetail
-
-    @property
-    def id(self) -> int:
-        """The line's key."""
-        return self.line.id
-
-
-@dataclass(frozen=True, slots=True)
-class CorrectionCase:
-    """A correction with the item it is about (None: the attendance) and its meeting."""
-
-    correction: Correction
-    item: AgendaItem | None
-    sheet: MeetingDetail
-
-
-@dataclass(frozen=True, slots=True)
 class Minutes:
     """Everything minutes consist of, in order."""
 
-    sheet: MeetingDetail
+    meeting: Meeting
     lines: Sequence[ItemLine]
     attendance: Sequence[Attendance]
     corrections: Sequence[Correction] = field(default=())
     objections: Mapping[int, Sequence[Objection]] = field(default_factory=dict)
-    movements: Movements = field(default_factory=dict)
 
     @property
     def until(self) -> date | None:
         """The last day for corrections."""
-        return self.sheet.meeting.corrections_until
+        return self.meeting.corrections_until
 
 
 def get_meeting(meeting_id: int) -> Meeting:
@@ -182,47 +82,16 @@ def get_meeting(meeting_id: int) -> Meeting:
     return fetch(Meeting, meeting_id)
 
 
-def get_meeting_detail(meeting_id: int) -> MeetingDetail:
-    """The meeting with its body, or NotFoundError."""
-    found = db.session.execute(_sheets().where(Meeting.id == meeting_id)).one_or_none()
-    if found is None:
-        raise NotFoundError
-    return MeetingDetail(*found)
+def get_item(item_id: int) -> AgendaItem:
+    return fetch(AgendaItem, item_id)
 
 
-def get_item_sheet(item_id: int) -> ItemSheet:
-    """The agenda item with its meeting, or NotFoundError."""
-    statement = (_sheets().add_columns(AgendaItem).join(AgendaItem, AgendaItem.meeting_id == Meeting.id)).where(
-        AgendaItem.id == item_id
-    )
-    found = db.session.execute(statement).one_or_none()
-    if found is None:
-        raise NotFoundError
-    *head, item = found
-    return ItemSheet(item, MeetingDetail(*head))
+def get_correction(correction_id: int) -> Correction:
+    return fetch(Correction, correction_id)
 
 
-def get_correction_case(correction_id: int) -> CorrectionCase:
-    """The correction with its item and meeting, or NotFoundError."""
-    statement = (
-        _sheets()
-        .add_columns(Correction, AgendaItem)
-        .join(Correction, Correction.meeting_id == Meeting.id)
-        .outerjoin(AgendaItem, AgendaItem.id == Correction.item_id)
-        .where(Correction.id == correction_id)
-    )
-    found = db.session.execute(statement).one_or_none()
-    if found is None:
-        raise NotFoundError
-    *head, correction, item = found
-    return CorrectionCase(correction, item, MeetingDetail(*head))
-
-
-def get_agreed(agreed_id: int) -> AgreedCase:
-    """What was agreed, with its item and meeting, or NotFoundError."""
-    line = fetch(ActionItem, agreed_id)
-    found = get_item_sheet(line.item_id)
-    return AgreedCase(line, found.item, found.sheet)
+def get_agreed(agreed_id: int) -> ActionItem:
+    return fetch(ActionItem, agreed_id)
 
 
 def get_attendee(attendance_id: int) -> Attendance:
@@ -327,19 +196,12 @@ def list_attendance(meeting_id: int) -> Sequence[Attendance]:
     return db.session.scalars(select(Attendance).where(*_listed(meeting_id)).order_by(Attendance.id)).all()
 
 
-def attendance_of(meeting_id: int) -> tuple[list[Attendance], Movements]:
-    """The same list, with who came and went when."""
-    statement = select(Attendance, Movement).outerjoin(Movement, Movement.attendance_id == Attendance.id)
-    lines: list[Attendance] = []
-    movements: dict[int, list[Movement]] = {}
-    for line, movement in db.session.execute(
-        statement.where(*_listed(meeting_id)).order_by(Attendance.id, Movement.at, Movement.id)
-    ):
-        if not lines or lines[-1] is not line:
-            lines.append(line)
-        if movement is not None:
-            movements.setdefault(line.id, []).append(movement)
-    return lines, movements
+def list_with_movements(meeting_id: int) -> Sequence[Attendance]:
+    """Return the same list, with who came and went when."""
+    statement = select(Attendance).where(*_listed(meeting_id)).options(joinedload(Attendance.movements))
+    return (
+        db.session.scalars(statement.order_by(Attendance.id).execution_options(populate_existing=True)).unique().all()
+    )
 
 
 def _listed(meeting_id: int) -> tuple[ColumnElement[bool], ...]:
@@ -362,21 +224,13 @@ def has_attendance_correction(meeting_id: int) -> bool:
     return db.session.scalar(statement.limit(1)) is not None
 
 
-def get_minutes(actor: Actor, sheet: MeetingDetail) -> Minutes:
+def get_minutes(actor: Actor, meeting: Meeting) -> Minutes:
     """The minutes of a meeting as ``actor`` may see them."""
-    lines = list_item_lines(actor, sheet.id)
-    attendance, movements = attendance_of(sheet.id)
+    lines = list_item_lines(actor, meeting.id)
+    attendance = list_with_movements(meeting.id)
     objections = objections_of([line.item.id for line in lines])
-    corrections = () if sheet.minutes_state is MinutesState.DRAFT else list_corrections(sheet.id)
-    return Minutes(sheet, lines, attendance, corrections, objections, movements)
-
-
-@cache
-def _sheets() -> Any:
-    later = aliased(Meeting)
-    decided_at = select(later.starts_at).where(later.id == Meeting.approved_in_id).scalar_subquery()
-    statement = select(Meeting, Body.code, Body.name, Body.kind, decided_at)
-    return statement.join(Body, Body.id == Meeting.body_id)
+    corrections = () if meeting.minutes_state is MinutesState.DRAFT else list_corrections(meeting.id)
+    return Minutes(meeting, lines, attendance, corrections, objections)
 
 
 # --- Objections, and what of an agenda waits for a release.

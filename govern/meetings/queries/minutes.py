@@ -17,19 +17,16 @@ from govern.meetings.models import (
     Correction,
     Meeting,
     MinuteVersion,
-    Movement,
     Objection,
 )
 from govern.meetings.queries.meetings import (
-    MeetingDetail,
     Minutes,
-    Movements,
     agreed_by_item,
-    attendance_of,
-    get_meeting_detail,
+    get_meeting,
     list_attendance,
     list_corrections,
     list_items,
+    list_with_movements,
     objections_of,
 )
 from govern.meetings.rules.lifecycle import MinutesState, Outcome
@@ -54,18 +51,18 @@ def content_of(meeting: Meeting) -> dict[str, object]:
     agreed, objections = agreed_by_item(keys), objections_of(keys)
     votes = list_embedded({item.vote_id for item in items if item.vote_id is not None})
     decisions = {key: _decision(vote.sheet, meeting.approved_at) for key, vote in votes.items()}
-    attendance, movements = attendance_of(meeting.id)
+    attendance = list_with_movements(meeting.id)
     told = [
         _item(item, decisions.get(item.vote_id or 0), agreed.get(item.id, ()))
         | _more(item, objections.get(item.id, ()))
         for item in items
     ]
-    return _content(meeting, told, attendance, movements, list_corrections(meeting.id))
+    return _content(meeting, told, attendance, list_corrections(meeting.id))
 
 
 def is_altered(found: Minutes) -> bool:
     """Whether approved minutes no longer say what was approved; looks at what the page has read. No statement."""
-    meeting = found.sheet.meeting
+    meeting = found.meeting
     if meeting.minutes_state is not MinutesState.APPROVED:
         return False
     told = [
@@ -73,7 +70,7 @@ def is_altered(found: Minutes) -> bool:
         | _more(line.item, found.objections.get(line.item.id, ()))
         for line in found.lines
     ]
-    content = _content(meeting, told, found.attendance, found.movements, found.corrections)
+    content = _content(meeting, told, found.attendance, found.corrections)
     return minutes_hash(content) != meeting.minutes_hash
 
 
@@ -81,7 +78,6 @@ def _content(
     meeting: Meeting,
     items: Sequence[dict[str, object]],
     attendance: Sequence[Attendance],
-    movements: Movements,
     corrections: Sequence[Correction],
 ) -> dict[str, object]:
     return _ending(meeting) | {
@@ -97,7 +93,7 @@ def _content(
         "corrections_until": meeting.corrections_until,
         "approved_at": meeting.approved_at,
         "approved_by": meeting.approved_by,
-        "attendance": [_person(row, movements.get(row.id, ())) for row in attendance],
+        "attendance": [_person(row) for row in attendance],
         "items": items,
         "corrections": [_plain(row, IN_CORRECTION) for row in corrections if not row.addendum],
     }
@@ -110,8 +106,8 @@ def _ending(meeting: Meeting) -> dict[str, object]:
     return _statement(meeting) | {name: value for name, value in more.items() if value is not None}
 
 
-def _person(row: Attendance, movements: Sequence[Movement]) -> dict[str, object]:
-    moved = {"movements": [{"at": each.at, "here": each.here} for each in movements]} if movements else {}
+def _person(row: Attendance) -> dict[str, object]:
+    moved = {"movements": [{"at": each.at, "here": each.here} for each in row.movements]} if row.movements else {}
     return _plain(row, IN_ATTENDANCE) | moved | ({"duty": row.duty} if row.duty else {})
 
 
@@ -192,14 +188,14 @@ def check_minutes() -> Finding:
 class SigningCase:
     """Minutes with the account of who signs them, None where any chair of the body may."""
 
-    sheet: MeetingDetail
+    meeting: Meeting
     signatory: int | None
 
 
 def get_signing(meeting_id: int) -> SigningCase:
     """The meeting with who signs its minutes, or NotFoundError."""
-    sheet = get_meeting_detail(meeting_id)
-    return SigningCase(sheet, find_signatory(list_attendance(meeting_id)))
+    meeting = get_meeting(meeting_id)
+    return SigningCase(meeting, find_signatory(list_attendance(meeting_id)))
 
 
 def find_signatory(lines: Sequence[Attendance]) -> int | None:

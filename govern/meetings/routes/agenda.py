@@ -9,10 +9,8 @@ from govern.meetings.actions import agenda, competition
 from govern.meetings.actions.agenda import add_item, attach_vote, change_item, propose_item
 from govern.meetings.actions.competition import release_item, take_back_objection
 from govern.meetings.forms import ItemForm, LateItemForm, ProposalForm, ReasonForm, VoteForm
-from govern.meetings.models import Proposal
+from govern.meetings.models import AgendaItem, Meeting, Proposal
 from govern.meetings.queries.agenda import (
-    ItemPlace,
-    find_item,
     get_proposal,
     is_confidential,
     list_latest,
@@ -24,11 +22,9 @@ from govern.meetings.queries.agenda import (
 from govern.meetings.queries.attendance import list_free_votes
 from govern.meetings.queries.lists import find_prepared_meeting, readable_of
 from govern.meetings.queries.meetings import (
-    ItemSheet,
-    MeetingDetail,
     get_attendee,
-    get_item_sheet,
-    get_meeting_detail,
+    get_item,
+    get_meeting,
     get_objection,
 )
 from govern.meetings.routes import bp, words
@@ -48,8 +44,8 @@ from govern.web.pages import page
 
 
 @bp.route("/<int:meeting_id>/items/new", methods=["GET", "POST"])
-@allow(may_manage, meeting=get_meeting_detail)
-def new_item(meeting: MeetingDetail) -> Response | Redirect:
+@allow(may_manage, meeting=get_meeting)
+def new_item(meeting: Meeting) -> Response | Redirect:
     """Add an item at the end of the agenda; in the meeting with who agreed to it."""
     late = LateItemForm() if meeting.state is MeetingState.HELD else None
     form, agreed_by = _with_votes(late or ItemForm(), meeting), late and (late.agreed_by.data or "")
@@ -57,7 +53,7 @@ def new_item(meeting: MeetingDetail) -> Response | Redirect:
         check_prepared(meeting.state)
     if submitted(
         form,
-        lambda: add_item(actor(), meeting.meeting, **form.values, agreed_by=agreed_by),
+        lambda: add_item(actor(), meeting, **form.values, agreed_by=agreed_by),
         _("The item is on the agenda."),
     ):
         return redirect(url_for(".edit_minutes" if late else ".show", meeting_id=meeting.id), code=303)
@@ -65,58 +61,58 @@ def new_item(meeting: MeetingDetail) -> Response | Redirect:
 
 
 @bp.route("/items/<int:agenda_item_id>/edit", methods=["GET", "POST"])
-@allow(may_manage, agenda_item=get_item_sheet)
-def edit_item(agenda_item: ItemSheet) -> Response | Redirect:
+@allow(may_manage, agenda_item=get_item)
+def edit_item(agenda_item: AgendaItem) -> Response | Redirect:
     """Change an item."""
-    item = agenda_item.item
+    item = agenda_item
     kept = {"title": item.title, "purpose": item.purpose, "kind": item.kind.value, "vote": item.vote_id or 0}
     kept |= {"minutes_planned": item.minutes_planned, "confidential": is_confidential(item)}
-    form = _with_votes(editing(ItemForm, data=kept), agenda_item.sheet, item.id)
+    form = _with_votes(editing(ItemForm, data=kept), agenda_item.meeting, item.id)
     if not form.is_submitted():
         check_prepared(agenda_item.state)
     if submitted(form, lambda: change_item(actor(), item, **form.values), _("The changes are saved.")):
         return _back(agenda_item)
-    return page("meetings/edit_item.html", form=form, meeting=agenda_item.sheet, item=item)
+    return page("meetings/edit_item.html", form=form, meeting=agenda_item.meeting, item=item)
 
 
 @bp.post("/items/<int:agenda_item_id>/move")
-@allow(may_manage, agenda_item=get_item_sheet)
-def move_item(agenda_item: ItemSheet) -> Response | Redirect:
+@allow(may_manage, agenda_item=get_item)
+def move_item(agenda_item: AgendaItem) -> Response | Redirect:
     """One place up or down."""
-    agenda.move_item(actor(), agenda_item.item, up=request.form.get("direction") == "up")
+    agenda.move_item(actor(), agenda_item, up=request.form.get("direction") == "up")
     return _back(agenda_item)
 
 
 @bp.post("/items/<int:agenda_item_id>/remove")
-@allow(may_manage, agenda_item=get_item_sheet)
-def remove_item(agenda_item: ItemSheet) -> Redirect:
+@allow(may_manage, agenda_item=get_item)
+def remove_item(agenda_item: AgendaItem) -> Redirect:
     """Take the item off the agenda."""
-    agenda.remove_item(actor(), agenda_item.item)
+    agenda.remove_item(actor(), agenda_item)
     flash_message(_("The item is removed."))
-    return redirect(url_for(".show", meeting_id=agenda_item.sheet.id), code=303)
+    return redirect(url_for(".show", meeting_id=agenda_item.meeting.id), code=303)
 
 
 @bp.route("/items/<int:agenda_item_id>/vote", methods=["GET", "POST"])
-@allow(may_manage, agenda_item=get_item_sheet)
-def edit_vote(agenda_item: ItemSheet) -> Response | Redirect:
+@allow(may_manage, agenda_item=get_item)
+def edit_vote(agenda_item: AgendaItem) -> Response | Redirect:
     """Embed a vote of the body in a decision item; its result then stands in the minutes by itself."""
     form = VoteForm()
-    form.offer(list_free_votes(agenda_item.body_id, agenda_item.item.id))
+    form.offer(list_free_votes(agenda_item.body_id, agenda_item.id))
     if submitted(
         form,
-        lambda: attach_vote(actor(), agenda_item.item, form.vote.data),
+        lambda: attach_vote(actor(), agenda_item, form.vote.data),
         _("The vote is added to the item."),
     ):
         return _back(agenda_item)
-    return page("meetings/edit_vote.html", form=form, meeting=agenda_item.sheet, agenda_item=agenda_item)
+    return page("meetings/edit_vote.html", form=form, meeting=agenda_item.meeting, agenda_item=agenda_item)
 
 
-def _back(agenda_item: ItemSheet) -> Redirect:
-    anchor = f"item-{agenda_item.item.id}"
-    return redirect(url_for(".show", meeting_id=agenda_item.sheet.id, _anchor=anchor), code=303)
+def _back(agenda_item: AgendaItem) -> Redirect:
+    anchor = f"item-{agenda_item.id}"
+    return redirect(url_for(".show", meeting_id=agenda_item.meeting.id, _anchor=anchor), code=303)
 
 
-def _with_votes(form: ItemForm, meeting: MeetingDetail, item_id: int | None = None) -> ItemForm:
+def _with_votes(form: ItemForm, meeting: Meeting, item_id: int | None = None) -> ItemForm:
     form.offer(list_free_votes(meeting.body_id, item_id))
     return form
 
@@ -125,13 +121,13 @@ def _with_votes(form: ItemForm, meeting: MeetingDetail, item_id: int | None = No
 
 
 @bp.route("/items/<int:agenda_item_id>/release", methods=["GET", "POST"])
-@allow(may_release, agenda_item=get_item_sheet)
-def release(agenda_item: ItemSheet) -> Response | Redirect:
+@allow(may_release, agenda_item=get_item)
+def release(agenda_item: AgendaItem) -> Response | Redirect:
     """Show why the item waits, and let it pass as it is written."""
     form = ReasonForm()
     if submitted(
         form,
-        lambda: release_item(actor(), agenda_item.item, reason=form.reason.data or ""),
+        lambda: release_item(actor(), agenda_item, reason=form.reason.data or ""),
         _("The item is released."),
     ):
         if not may_read(actor(), agenda_item):
@@ -140,45 +136,45 @@ def release(agenda_item: ItemSheet) -> Response | Redirect:
     return page(
         "meetings/release.html",
         form=form,
-        meeting=agenda_item.sheet,
-        item=agenda_item.item,
-        held=held_words(agenda_item.item),
-        own=is_own_purchase(agenda_item.item),
+        meeting=agenda_item.meeting,
+        item=agenda_item,
+        held=held_words(agenda_item),
+        own=is_own_purchase(agenda_item),
         words=words,
     )
 
 
 @bp.post("/<int:meeting_id>/statement")
-@allow(may_manage, meeting=get_meeting_detail)
-def note_statement(meeting: MeetingDetail) -> Redirect:
+@allow(may_manage, meeting=get_meeting)
+def note_statement(meeting: Meeting) -> Redirect:
     """The competition statement was read out just now."""
-    competition.note_statement(actor(), meeting.meeting, read=request.form.get("read") != "no")
+    competition.note_statement(actor(), meeting, read=request.form.get("read") != "no")
     if "room" in request.form:
         return redirect(url_for(".edit_minutes", meeting_id=meeting.id), code=303)
     return redirect(url_for(".show", meeting_id=meeting.id, _anchor="statement"), code=303)
 
 
 @bp.post("/items/<int:agenda_item_id>/objections")
-@allow(may_object, agenda_item=get_item_sheet)
-def object_to_item(agenda_item: ItemSheet) -> Redirect:
+@allow(may_object, agenda_item=get_item)
+def object_to_item(agenda_item: AgendaItem) -> Redirect:
     """Record person, item and time; ``back`` names an objection that is taken back."""
     back, person = (request.form.get(name, type=int) for name in ("back", "person"))
     if back:
         objection = get_objection(back)
-        if objection.item_id != agenda_item.item.id:
+        if objection.item_id != agenda_item.id:
             raise InputError(_("This objection belongs to another item."))
         take_back_objection(actor(), objection)
         flash_message(_("The objection is withdrawn."))
     else:
         line = get_attendee(person) if person else None
-        competition.object_to_item(actor(), agenda_item.item, person=line)
+        competition.object_to_item(actor(), agenda_item, person=line)
         flash_message(_("The objection is recorded in the minutes."))
     return _to_item(agenda_item)
 
 
-def _to_item(agenda_item: ItemSheet) -> Redirect:
-    anchor = f"item-{agenda_item.item.id}"
-    return redirect(url_for(".show", meeting_id=agenda_item.sheet.id, _anchor=anchor), code=303)
+def _to_item(agenda_item: AgendaItem) -> Redirect:
+    anchor = f"item-{agenda_item.id}"
+    return redirect(url_for(".show", meeting_id=agenda_item.meeting.id, _anchor=anchor), code=303)
 
 
 # --- Items that people propose for the next meeting.
@@ -256,21 +252,21 @@ def _with_bodies(form: ProposalForm) -> ProposalForm:
 # --- Papers of agenda items, as govern.services.attachments asks about them.
 
 
-def _href(item: ItemPlace) -> str:
-    return url_for("meetings.show", meeting_id=item.line.sheet.id, _anchor=f"item-{item.line.item.id}")
+def _href(item: AgendaItem) -> str:
+    return url_for("meetings.show", meeting_id=item.meeting_id, _anchor=f"item-{item.id}")
 
 
-def _readers(item: ItemPlace) -> str:
-    return "meeting" if item.line.body_kind is BodyKind.ASSEMBLY and not is_confidential(item.line.item) else "body"
+def _readers(item: AgendaItem) -> str:
+    return "meeting" if item.body_kind is BodyKind.ASSEMBLY and not is_confidential(item) else "body"
 
 
 PAPERS = Holder(
-    find=find_item,
+    find=get_item,
     lock=lock_item,
     reads=reads_papers,
-    adds=lambda actor, item: actor.is_staff or chairs(actor, item.line),
+    adds=lambda actor, item: actor.is_staff or chairs(actor, item),
     fixed=why_fixed,
-    name=lambda item: f"{item.line.item.position}. {item.line.item.title}",
+    name=lambda item: f"{item.position}. {item.title}",
     href=_href,
     readers=_readers,
 )

@@ -12,9 +12,14 @@ from govern.meetings.actions import attendance as attendance_actions
 from govern.meetings.actions import minutes
 from govern.meetings.actions.attendance import add_attendee, end_meeting, mark, mark_rest, take_minutes
 from govern.meetings.forms import GuestForm, NameForm
-from govern.meetings.models import Attendance
-from govern.meetings.queries.attendance import list_alternates, list_people, vote_of
-from govern.meetings.queries.meetings import MeetingDetail, get_attendee, get_meeting_detail, has_attendance_correction
+from govern.meetings.models import Attendance, Meeting
+from govern.meetings.queries.attendance import list_alternates, vote_of
+from govern.meetings.queries.meetings import (
+    get_attendee,
+    get_meeting,
+    has_attendance_correction,
+    list_with_movements,
+)
 from govern.meetings.routes import bp, words
 from govern.meetings.rules import lifecycle
 from govern.meetings.rules.access import may_manage
@@ -29,23 +34,23 @@ Choice = TypeVar("Choice", bound=StrEnum)
 
 
 @bp.get("/<int:meeting_id>/attendance")
-@allow(may_manage, meeting=get_meeting_detail)
-def attendance(meeting: MeetingDetail) -> Redirect:
+@allow(may_manage, meeting=get_meeting)
+def attendance(meeting: Meeting) -> Redirect:
     """The register stands on the page where minutes are written."""
     return _back(meeting.id)
 
 
 @bp.post("/<int:meeting_id>/attendance")
-@allow(may_manage, meeting=get_meeting_detail)
-def record_attendance(meeting: MeetingDetail) -> Response | Redirect:
+@allow(may_manage, meeting=get_meeting)
+def record_attendance(meeting: Meeting) -> Response | Redirect:
     """One press: ``mark`` names a person and what it does ("17 out"), ``rest`` is for everybody not recorded yet.
 
     ``minutes``: who presses takes the minutes.
     """
     if "minutes" in request.form:
-        take_minutes(actor(), meeting.meeting)
+        take_minutes(actor(), meeting)
     elif rest := request.form.get("rest"):
-        mark_rest(actor(), meeting.meeting, _choice(Presence, rest))
+        mark_rest(actor(), meeting, _choice(Presence, rest))
     else:
         key, _space, made = request.form.get("mark", "").partition(" ")
         line = get_attendee(int(key) if key.isdecimal() else 0)
@@ -58,23 +63,23 @@ def record_attendance(meeting: MeetingDetail) -> Response | Redirect:
 
 
 @bp.get("/<int:meeting_id>/attendance/now")
-@allow(may_manage, meeting=get_meeting_detail)
-def see_register(meeting: MeetingDetail) -> Response | Redirect:
+@allow(may_manage, meeting=get_meeting)
+def see_register(meeting: Meeting) -> Response | Redirect:
     """The register, when it has changed since a page showed it (``seen``); nothing otherwise."""
     if not wants_fragment():
         return _back(meeting.id)
-    if request.args.get("seen") == str(meeting.meeting.changes):
+    if request.args.get("seen") == str(meeting.changes):
         return Response(status=204)
     return _register(meeting)
 
 
 @bp.route("/<int:meeting_id>/attendance/people", methods=["GET", "POST"])
-@allow(may_manage, meeting=get_meeting_detail)
-def new_attendee(meeting: MeetingDetail) -> Response | Redirect:
+@allow(may_manage, meeting=get_meeting)
+def new_attendee(meeting: Meeting) -> Response | Redirect:
     """Put somebody on the list who was not invited."""
     form = GuestForm()
     form.offer(tasks.list_owners(today_here()))
-    if form.validate_on_submit() and accepted(form, lambda: add_attendee(actor(), meeting.meeting, **form.values)):
+    if form.validate_on_submit() and accepted(form, lambda: add_attendee(actor(), meeting, **form.values)):
         flash_message(_("%(name)s is on the list.", name=form.name.data))
         return _back(meeting.id)
     stand_ins = list_alternates(meeting)
@@ -82,8 +87,8 @@ def new_attendee(meeting: MeetingDetail) -> Response | Redirect:
 
 
 @bp.post("/<int:meeting_id>/attendance/alternates")
-@allow(may_manage, meeting=get_meeting_detail)
-def add_alternate(meeting: MeetingDetail) -> Redirect:
+@allow(may_manage, meeting=get_meeting)
+def add_alternate(meeting: Meeting) -> Redirect:
     """One of those who may stand in, by one press."""
     asked = request.form.get("person", type=int)
     chosen = next((one for one in list_alternates(meeting) if one.user_id == asked), None)
@@ -91,7 +96,7 @@ def add_alternate(meeting: MeetingDetail) -> Redirect:
         raise NotFoundError
     add_attendee(
         actor(),
-        meeting.meeting,
+        meeting,
         name=chosen.name,
         organisation=chosen.organisation,
         presence=Presence.PRESENT,
@@ -142,11 +147,11 @@ def remove_attendee(attendance: Attendance) -> Redirect:
 
 
 @bp.post("/<int:meeting_id>/end")
-@allow(may_manage, meeting=get_meeting_detail)
-def end(meeting: MeetingDetail) -> Redirect:
+@allow(may_manage, meeting=get_meeting)
+def end(meeting: Meeting) -> Redirect:
     """The meeting is over, so that the minutes can be circulated; ``over`` "no": it goes on after all."""
     over = request.form.get("over") != "no"
-    end_meeting(actor(), meeting.meeting, over=over)
+    end_meeting(actor(), meeting, over=over)
     flash_message(_("The meeting has ended.") if over else _("The meeting continues."))
     return _back(meeting.id)
 
@@ -155,16 +160,16 @@ def _back(meeting_id: int) -> Redirect:
     return redirect(url_for(".edit_minutes", meeting_id=meeting_id, _anchor="register"), code=303)
 
 
-def _register(meeting: MeetingDetail) -> Response:
+def _register(meeting: Meeting) -> Response:
     return page("meetings/register.html", fragment="register", meeting=meeting, words=words, **context(meeting))
 
 
 def _show_attendee(attendance: Attendance, form: NameForm) -> Response:
-    sheet = get_meeting_detail(attendance.meeting_id)
-    person = next((one for one in list_people(sheet.id) if one.line.id == attendance.id), None)
+    meeting = attendance.meeting
+    person = next((one for one in list_with_movements(meeting.id) if one.id == attendance.id), None)
     if person is None:
         raise NotFoundError
-    return page("meetings/attendee.html", form=form, meeting=sheet, person=person, words=words)
+    return page("meetings/attendee.html", form=form, meeting=meeting, person=person, words=words)
 
 
 def _choice(kind: type[Choice], text: str) -> Choice:
@@ -174,17 +179,17 @@ def _choice(kind: type[Choice], text: str) -> Choice:
         raise InputError(_("This entry is unknown. Reload the page and press the button again.")) from None
 
 
-def context(meeting: MeetingDetail) -> dict[str, Any]:
+def context(meeting: Meeting) -> dict[str, Any]:
     """What the register needs: everybody by group, and whether enough are here.
 
     Nobody's line moves by a press: a second press at the same place would meet somebody else.
     """
-    people = list_people(meeting.id)
-    voting = [one for one in people if vote_of(meeting.body_kind, one.line) is not None]
+    people = list_with_movements(meeting.id)
+    voting = [one for one in people if vote_of(meeting.body_kind, one) is not None]
     return {
         "people": voting,
         "guests": [one for one in people if one not in voting],
         "fixed": meeting.minutes_state is not MinutesState.DRAFT and not has_attendance_correction(meeting.id),
-        "minuted": any(one.line.duty is Duty.MINUTES for one in people),
-        "quorums": lifecycle.stored(meeting.meeting.quorum),
+        "minuted": any(one.duty is Duty.MINUTES for one in people),
+        "quorums": lifecycle.stored(meeting.quorum),
     }

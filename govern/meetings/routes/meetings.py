@@ -13,15 +13,13 @@ from govern.meetings.actions.attendance import send_stand_in
 from govern.meetings.actions.competition import competition_statement
 from govern.meetings.actions.invitations import calendar_entry, read_token, reply_token
 from govern.meetings.forms import meeting_filter
-from govern.meetings.models import Attendance
+from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.agenda import count_proposals
 from govern.meetings.queries.attendance import lines_of, list_stand_ins
 from govern.meetings.queries.lists import count_views, list_meetings
 from govern.meetings.queries.meetings import (
-    ItemSheet,
-    MeetingDetail,
-    get_item_sheet,
-    get_meeting_detail,
+    get_item,
+    get_meeting,
     list_attendance,
     list_item_lines,
     objections_of,
@@ -79,15 +77,15 @@ def reply(token: str) -> Response | Redirect:
     return redirect(url_for(".ask_reply", token=token), code=303)
 
 
-def _invited(token: str) -> tuple[MeetingDetail, list[Attendance]]:
+def _invited(token: str) -> tuple[Meeting, list[Attendance]]:
     meeting_id, user_id = read_token(token)
     lines = list(lines_of(meeting_id, user_id))
     if not lines:
         raise NotFoundError
-    return get_meeting_detail(meeting_id), lines
+    return get_meeting(meeting_id), lines
 
 
-def _keep(who: Actor, meeting: MeetingDetail, lines: list[Attendance]) -> None:
+def _keep(who: Actor, meeting: Meeting, lines: list[Attendance]) -> None:
     instead = request.form.get("instead", type=int)
     line = next((line for line in lines if line.id == request.form.get("line", type=int)), lines[0])
     if instead is not None:
@@ -96,26 +94,26 @@ def _keep(who: Actor, meeting: MeetingDetail, lines: list[Attendance]) -> None:
         answers = {answer.value: answer for answer in (Answer.YES, Answer.ONLINE, Answer.NO)}
         if (answer := answers.get(request.form.get("answer", ""))) is None:
             raise InputError(_("Press one of the answers below."))
-        attendance_actions.reply(who, meeting.meeting, who.user_id, answer)
+        attendance_actions.reply(who, meeting, who.user_id, answer)
 
 
-def _ask(meeting: MeetingDetail, lines: list[Attendance], token: str, form: FlaskForm) -> Response:
+def _ask(meeting: Meeting, lines: list[Attendance], token: str, form: FlaskForm) -> Response:
     return page(
         "meetings/reply.html", form=form, meeting=meeting, words=words, reply=reply_choices(meeting, lines, token)
     )
 
 
-def reply_choices(meeting: MeetingDetail, lines: list[Attendance], token: str = "") -> dict[str, object] | None:
+def reply_choices(meeting: Meeting, lines: list[Attendance], token: str = "") -> dict[str, object] | None:
     """What the block of answers needs; None where this person is not invited or the meeting has begun."""
     if not lines or meeting.state is not MeetingState.CALLED:
         return None
-    day = clock.local_day(meeting.meeting.starts_at, get_cluster().zone)
+    day = clock.local_day(meeting.starts_at, get_cluster().zone)
     return {
         "token": token or reply_token(meeting.id, lines[0].user_id or 0),
         "lines": lines,
         "others": {key: others.values() for key, others in list_stand_ins(lines, day).items()},
-        "online": meeting.meeting.mode is not Mode.IN_PERSON,
-        "on_site": meeting.meeting.mode is not Mode.ONLINE,
+        "online": meeting.mode is not Mode.IN_PERSON,
+        "on_site": meeting.mode is not Mode.ONLINE,
     }
 
 
@@ -143,8 +141,8 @@ def index() -> Response:
 
 
 @bp.get("/<int:meeting_id>")
-@allow(may_read, meeting=get_meeting_detail)
-def show(meeting: MeetingDetail) -> Response:
+@allow(may_read, meeting=get_meeting)
+def show(meeting: Meeting) -> Response:
     """One meeting: agenda with its votes, who is invited, where the minutes stand."""
     reads_minutes = may_read_minutes(actor(), meeting)
     attendance = list_attendance(meeting.id)
@@ -156,9 +154,9 @@ def show(meeting: MeetingDetail) -> Response:
         lines=lines,
         followed_up=words.followed_up(meeting, lines),
         ballots={line.item.id: words.ballot_of(line) for line in lines},
-        quorums=lifecycle.stored(meeting.meeting.quorum),
-        runs=lifecycle.runs(meeting.meeting, clock.now()),
-        arrives=arrives(meeting.meeting, clock.now()),
+        quorums=lifecycle.stored(meeting.quorum),
+        runs=lifecycle.runs(meeting, clock.now()),
+        arrives=arrives(meeting, clock.now()),
         planned=sum(line.item.minutes_planned for line in lines),
         attendance=attendance,
         reply=reply_choices(meeting, [line for line in attendance if line.user_id == actor().user_id]),
@@ -184,39 +182,39 @@ def show(meeting: MeetingDetail) -> Response:
 
 
 @bp.get("/<int:meeting_id>/now")
-@allow(may_read, meeting=get_meeting_detail)
-def now(meeting: MeetingDetail) -> Response | Redirect:
+@allow(may_read, meeting=get_meeting)
+def now(meeting: Meeting) -> Response | Redirect:
     """Who is here and what is put to the vote, when that has changed since a page showed it (``seen``)."""
     if not wants_fragment():
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
-    runs = lifecycle.runs(meeting.meeting, clock.now())
-    if runs and request.args.get("seen") == str(meeting.meeting.changes):
+    runs = lifecycle.runs(meeting, clock.now())
+    if runs and request.args.get("seen") == str(meeting.changes):
         return Response(status=204)
     return page(
         "meetings/now.html",
         fragment="now",
         meeting=meeting,
         lines=list_item_lines(actor(), meeting.id),
-        quorums=lifecycle.stored(meeting.meeting.quorum),
+        quorums=lifecycle.stored(meeting.quorum),
         runs=runs,
         words=words,
     )
 
 
 @bp.get("/items/<int:agenda_item_id>")
-@allow(may_read, agenda_item=get_item_sheet)
-def item(agenda_item: ItemSheet) -> Redirect:
+@allow(may_read, agenda_item=get_item)
+def item(agenda_item: AgendaItem) -> Redirect:
     """Where an item stands: in the minutes for those who may read them, otherwise on the agenda."""
     reads = agenda_item.state is MeetingState.HELD and may_read_minutes(actor(), agenda_item)
     endpoint = ".minutes" if reads else ".show"
-    anchor = f"item-{agenda_item.item.id}"
-    return redirect(url_for(endpoint, meeting_id=agenda_item.sheet.id, _anchor=anchor), code=302)
+    anchor = f"item-{agenda_item.id}"
+    return redirect(url_for(endpoint, meeting_id=agenda_item.meeting.id, _anchor=anchor), code=302)
 
 
 @bp.get("/<int:meeting_id>/calendar.ics")
-@allow(may_read, meeting=get_meeting_detail)
-def calendar(meeting: MeetingDetail) -> Response:
+@allow(may_read, meeting=get_meeting)
+def calendar(meeting: Meeting) -> Response:
     """The meeting as an iCalendar file (RFC 5545), with a key that stays the same."""
-    response = Response(calendar_entry(meeting.meeting), mimetype="text/calendar")
+    response = Response(calendar_entry(meeting), mimetype="text/calendar")
     response.headers["Content-Disposition"] = f"attachment; filename=meeting-{meeting.id}.ics"
     return response

@@ -15,16 +15,13 @@ from werkzeug.wrappers import Response as Redirect
 from govern.finance.invoices.queries.billing import sender_on
 from govern.meetings.actions import minutes as minutes_actions
 from govern.meetings.forms import YES, AddendumForm, AnswerForm, CorrectionForm, ListAnswerForm
-from govern.meetings.models import Attendance
+from govern.meetings.models import Attendance, Correction, Meeting
 from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.meetings import (
-    CorrectionCase,
     ItemLine,
-    MeetingDetail,
     Minutes,
-    get_correction_case,
+    get_correction,
     get_meeting,
-    get_meeting_detail,
     get_minutes,
     list_attendance,
     list_item_lines,
@@ -70,11 +67,13 @@ from govern.web.pdf import Document
 BEFORE = timedelta(hours=1)
 
 
-def hints_of(sheet: MeetingDetail, lines: Sequence[ItemLine], people: Sequence[Attendance]) -> list[str]:
+def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Attendance]) -> list[str]:
     """What does not fit together, each with what to look at."""
     presided = who_presided(people)
-    listed = [Listed(one.name, vote_of(sheet.body_kind, one), one.presence in CAME, one is presided) for one in people]
-    voters = list_voters([line.vote.vote.id for line in lines if line.vote is not None and _held_there(sheet, line)])
+    listed = [
+        Listed(one.name, vote_of(meeting.body_kind, one), one.presence in CAME, one is presided) for one in people
+    ]
+    voters = list_voters([line.vote.vote.id for line in lines if line.vote is not None and _held_there(meeting, line)])
     items = [
         Told(line.item.position, line.item.minute, [task.due_on for task in line.agreed], _roll(line, voters))
         for line in lines
@@ -92,12 +91,12 @@ def _spoken_of(lines: Sequence[ItemLine]) -> list[str]:
     ]
 
 
-def _held_there(sheet: MeetingDetail, line: ItemLine) -> bool:
+def _held_there(meeting: Meeting, line: ItemLine) -> bool:
     """A vote on the members' own pages while they met. One held in the room has counted who was there itself."""
     vote = line.vote.vote if line.vote is not None else None
     if vote is None or vote.room is not None or vote.opens_at is None:
         return False
-    return sheet.meeting.starts_at - BEFORE <= vote.opens_at <= (sheet.meeting.ended_at or sheet.meeting.ends_at)
+    return meeting.starts_at - BEFORE <= vote.opens_at <= (meeting.ended_at or meeting.ends_at)
 
 
 def _roll(line: ItemLine, voters: Sequence[Voter]) -> dict[int, tuple[str, bool]]:
@@ -127,13 +126,13 @@ def _said(hint: Hint) -> str:
 
 
 @bp.get("/<int:meeting_id>/minutes")
-@allow(may_read_minutes, meeting=get_meeting_detail)
-def minutes(meeting: MeetingDetail) -> Response:
+@allow(may_read_minutes, meeting=get_meeting)
+def minutes(meeting: Meeting) -> Response:
     """The minutes as a document, with the corrections asked for."""
     return show_minutes(meeting)
 
 
-def show_minutes(meeting: MeetingDetail, form: FlaskForm | None = None) -> Response:
+def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
     """The minutes' page; ``form``: a correction or an addendum that was refused, so that what was typed stays."""
     window, told = words.window_of(meeting), document_of(meeting)
     found: Minutes = told["minutes"]
@@ -156,11 +155,11 @@ def show_minutes(meeting: MeetingDetail, form: FlaskForm | None = None) -> Respo
     )
 
 
-def document_of(meeting: MeetingDetail) -> dict[str, Any]:
+def document_of(meeting: Meeting) -> dict[str, Any]:
     """What the minutes say, on their page and on paper."""
     found = get_minutes(actor(), meeting)
     presided, closed = who_presided(found.attendance), {line.item.id for line in found.lines if line.closed}
-    waits = meeting.minutes_state is MinutesState.APPROVED and meeting.meeting.signed_at is None
+    waits = meeting.minutes_state is MinutesState.APPROVED and meeting.signed_at is None
     return {
         "meeting": meeting,
         "minutes": found,
@@ -176,9 +175,9 @@ def document_of(meeting: MeetingDetail) -> dict[str, Any]:
     }
 
 
-def _ballot_of(meeting: MeetingDetail, line: ItemLine) -> words.Ballot | None:
+def _ballot_of(meeting: Meeting, line: ItemLine) -> words.Ballot | None:
     """An item that was not reached takes its vote along; the result stands in the minutes of the next meeting."""
-    ended = meeting.meeting.ended_at or meeting.meeting.ends_at
+    ended = meeting.ended_at or meeting.ends_at
     opened = line.vote.vote.opens_at if line.vote else None
     moved_on = line.item.outcome is Outcome.NOT_REACHED and (opened is None or opened > ended)
     return None if moved_on else words.ballot_of(line)
@@ -189,7 +188,7 @@ def _may_sign(found: Minutes) -> bool:
     presided = who_presided(found.attendance)
     if presided is not None and presided.user_id == actor().user_id:
         return True
-    case = SigningCase(found.sheet, None)
+    case = SigningCase(found.meeting, None)
     return may_sign(actor(), case) and find_signatory(found.attendance) is None
 
 
@@ -197,13 +196,13 @@ def _may_sign(found: Minutes) -> bool:
 
 
 @bp.route("/<int:meeting_id>/circulate", methods=["GET", "POST"])
-@allow(may_manage, meeting=get_meeting_detail)
-def circulate(meeting: MeetingDetail) -> Response | Redirect:
+@allow(may_manage, meeting=get_meeting)
+def circulate(meeting: Meeting) -> Response | Redirect:
     """Show the minutes as they will go out, and send them to the people of the body."""
     form = FlaskForm()
     if submitted(
         form,
-        lambda: minutes_actions.circulate(actor(), meeting.meeting),
+        lambda: minutes_actions.circulate(actor(), meeting),
         _("The minutes are circulated. Corrections are possible for ten days."),
     ):
         return redirect(url_for(".minutes", meeting_id=meeting.id), code=303)
@@ -223,17 +222,15 @@ def circulate(meeting: MeetingDetail) -> Response | Redirect:
 
 
 @bp.post("/<int:meeting_id>/corrections")
-@allow(may_ask_correction, meeting=get_meeting_detail)
-def ask_correction(meeting: MeetingDetail) -> Response | Redirect:
+@allow(may_ask_correction, meeting=get_meeting)
+def ask_correction(meeting: Meeting) -> Response | Redirect:
     """Ask for a correction to the circulated minutes."""
     lines = list_item_lines(actor(), meeting.id)
     form, items = CorrectionForm(), {line.item.id: line.item for line in lines if not line.hidden}
     form.offer([(item.id, item.title) for item in items.values()])
     if form.validate_on_submit():
         item = items.get(form.item.data)
-        attempt(
-            form, lambda: minutes_actions.ask_correction(actor(), meeting.meeting, text=form.text.data or "", item=item)
-        )
+        attempt(form, lambda: minutes_actions.ask_correction(actor(), meeting, text=form.text.data or "", item=item))
     if form.errors:
         return show_minutes(meeting, form)
     flash_message(_("Your correction was sent to the secretariat. You will find the answer on this page."))
@@ -241,15 +238,15 @@ def ask_correction(meeting: MeetingDetail) -> Response | Redirect:
 
 
 @bp.route("/corrections/<int:correction_id>/answer", methods=["GET", "POST"])
-@allow(may_manage, correction=get_correction_case)
-def answer_correction(correction: CorrectionCase) -> Response | Redirect:
+@allow(may_manage, correction=get_correction)
+def answer_correction(correction: Correction) -> Response | Redirect:
     """Take the correction over, or refuse it with the reason."""
     form = _answer_form(correction)
 
     def act() -> None:
         minutes_actions.answer_correction(
             actor(),
-            correction.correction,
+            correction,
             accepted=form.accepted.data == YES,
             answer=form.answer.data or "",
             new_text=form.new_text.data or "",
@@ -258,25 +255,25 @@ def answer_correction(correction: CorrectionCase) -> Response | Redirect:
         )
 
     if submitted(form, act, _("The correction is answered. The person who asked gets an e-mail.")):
-        return redirect(url_for(".minutes", meeting_id=correction.sheet.id, _anchor="corrections"), code=303)
+        return redirect(url_for(".minutes", meeting_id=correction.meeting.id, _anchor="corrections"), code=303)
     return _show_answer(correction, form)
 
 
-def _answer_form(case: CorrectionCase) -> AnswerForm:
-    if case.item is not None:
-        text = case.item.minute
+def _answer_form(correction: Correction) -> AnswerForm:
+    if correction.item is not None:
+        text = correction.item.minute
         return prefilled(AnswerForm, new_text=text, written_on=text_mark(text))
     form = ListAnswerForm()
-    form.offer(list_attendance(case.sheet.id))
+    form.offer(list_attendance(correction.meeting.id))
     return form
 
 
-def _show_answer(case: CorrectionCase, form: AnswerForm) -> Response:
+def _show_answer(correction: Correction, form: AnswerForm) -> Response:
     """A refused answer stands beside the present text, and may now replace that one."""
-    if case.item is not None and form.written_on.data != text_mark(case.item.minute):
-        form.written_on.data = text_mark(case.item.minute)
+    if correction.item is not None and form.written_on.data != text_mark(correction.item.minute):
+        form.written_on.data = text_mark(correction.item.minute)
         form.form_errors = [*(told for told in form.form_errors if told != CHANGED_SINCE), CHANGED_SINCE]
-    return page("meetings/answer.html", form=form, case=case, meeting=case.sheet)
+    return page("meetings/answer.html", form=form, correction=correction, meeting=correction.meeting)
 
 
 # --- The end of minutes: approved, signed, on paper, added to.
@@ -285,20 +282,20 @@ TEMPLATE = "meetings/paper.html"
 
 
 @bp.get("/<int:meeting_id>/approve")
-@allow(may_approve, meeting=get_meeting_detail)
-def ask_approve(meeting: MeetingDetail) -> Response:
+@allow(may_approve, meeting=get_meeting)
+def ask_approve(meeting: Meeting) -> Response:
     """What approving means, before it is done."""
     return _ask_approve(meeting, PlainForm())
 
 
 @bp.post("/<int:meeting_id>/approve")
-@allow(may_approve, meeting=get_meeting_detail)
-def approve(meeting: MeetingDetail) -> Answer:
+@allow(may_approve, meeting=get_meeting)
+def approve(meeting: Meeting) -> Answer:
     """Fix the minutes for good: by silence, or because the meeting ``decided_in`` approved them."""
     form, key = PlainForm(), request.form.get("decided_in", type=int)
     decided_in = get_meeting(key) if key else None
     if form.validate_on_submit():
-        attempt(form, lambda: minutes_actions.approve(actor(), meeting.meeting, decided_in=decided_in))
+        attempt(form, lambda: minutes_actions.approve(actor(), meeting, decided_in=decided_in))
     if form.errors:
         return _ask_approve(meeting, form)
     told = _("The minutes are approved and can no longer be changed.")
@@ -314,18 +311,18 @@ def approve(meeting: MeetingDetail) -> Answer:
 @allow(minutes_rules.may_sign, meeting=get_signing)
 def sign(meeting: SigningCase) -> Answer:
     """Put one's name under the minutes of the meeting one presided over."""
-    minutes_actions.sign(actor(), meeting.sheet.meeting)
+    minutes_actions.sign(actor(), meeting.meeting)
     flash_message(_("You signed the minutes."))
-    return redirect(url_for(".minutes", meeting_id=meeting.sheet.id), code=303)
+    return redirect(url_for(".minutes", meeting_id=meeting.meeting.id), code=303)
 
 
 @bp.post("/<int:meeting_id>/addenda")
-@allow(may_approve, meeting=get_meeting_detail)
-def add_to_minutes(meeting: MeetingDetail) -> Answer:
+@allow(may_approve, meeting=get_meeting)
+def add_to_minutes(meeting: Meeting) -> Answer:
     """Write down beside the sealed minutes what they lack."""
     form = AddendumForm()
     if form.validate_on_submit():
-        attempt(form, lambda: minutes_actions.add_to_minutes(actor(), meeting.meeting, form.text.data or ""))
+        attempt(form, lambda: minutes_actions.add_to_minutes(actor(), meeting, form.text.data or ""))
     if form.errors:
         return show_minutes(meeting, form)
     flash_message(_("Your addition is saved below the minutes."))
@@ -333,21 +330,21 @@ def add_to_minutes(meeting: MeetingDetail) -> Answer:
 
 
 @bp.get("/<int:meeting_id>/minutes/print")
-@allow(may_read_minutes, meeting=get_meeting_detail)
-def print_minutes(meeting: MeetingDetail) -> Response:
+@allow(may_read_minutes, meeting=get_meeting)
+def print_minutes(meeting: Meeting) -> Response:
     """The minutes as a document to be printed, at every stage."""
     return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **_on_paper(meeting)))
 
 
 @bp.get("/<int:meeting_id>/minutes.pdf")
-@allow(may_read_minutes, meeting=get_meeting_detail)
-def minutes_pdf(meeting: MeetingDetail) -> Answer:
+@allow(may_read_minutes, meeting=get_meeting)
+def minutes_pdf(meeting: Meeting) -> Answer:
     """The same as PDF."""
     instead = url_for(".print_minutes", meeting_id=meeting.id)
     return send_pdf(Document(render_document(TEMPLATE, **_on_paper(meeting))), f"minutes-{meeting.id}", instead)
 
 
-def _on_paper(meeting: MeetingDetail) -> dict[str, Any]:
+def _on_paper(meeting: Meeting) -> dict[str, Any]:
     language = get_cluster().locale
     with force_locale(language):
         return document_of(meeting) | {
@@ -357,12 +354,12 @@ def _on_paper(meeting: MeetingDetail) -> dict[str, Any]:
         }
 
 
-def _ask_approve(meeting: MeetingDetail, form: FlaskForm) -> Response:
+def _ask_approve(meeting: Meeting, form: FlaskForm) -> Response:
     return page(
         "meetings/approve.html",
         form=form,
         meeting=meeting,
         window=words.window_of(meeting),
         unanswered=count_unanswered(meeting.id),
-        deciding=list_deciding(meeting.meeting),
+        deciding=list_deciding(meeting),
     )

@@ -19,12 +19,12 @@ from govern.meetings.forms import KINDS, CallForm, MeetingForm, ReasonForm, Reco
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.agenda import first_items, list_latest
 from govern.meetings.queries.attendance import list_participants
-from govern.meetings.queries.meetings import MeetingDetail, get_meeting, get_meeting_detail, list_items
+from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.routes import bp
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.agenda_text import ItemText, agenda_text, read_agenda
 from govern.meetings.rules.competition import held_words
-from govern.meetings.rules.lifecycle import ItemKind, MeetingState, Mode, Participant, state_of
+from govern.meetings.rules.lifecycle import ItemKind, MeetingState, Mode, Participant
 from govern.meetings.rules.planning import NOTICE_DAYS, check_prepared, next_day, next_title, notice_days
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.services.attachments.forms import uploads
@@ -43,10 +43,10 @@ from govern.web.transaction import reads_first, take_files
 def new() -> Response:
     """A form for a meeting; ``after`` names the one it follows, which then fills it in."""
     after = request.args.get("after", type=int)
-    last = get_meeting_detail(after) if after else None
+    last = get_meeting(after) if after else None
     latest = list_latest(last.body_id) if last else ()
     form = _with_bodies(MeetingForm(data=_next(last, latest) if last else None))
-    waiting = next((one for one in latest if state_of(one, clock.now()) is MeetingState.PREPARED), None)
+    waiting = next((one for one in latest if one.state is MeetingState.PREPARED), None)
     return page("meetings/edit.html", form=form, meeting=None, waiting=waiting)
 
 
@@ -62,23 +62,23 @@ def create() -> Response | Redirect:
 
 
 @bp.get("/<int:meeting_id>/edit")
-@allow(may_manage, meeting=get_meeting_detail)
-def edit(meeting: MeetingDetail) -> Response:
+@allow(may_manage, meeting=get_meeting)
+def edit(meeting: Meeting) -> Response:
     """The form with what is planned."""
     if meeting.state is not MeetingState.CALLED:
         check_prepared(meeting.state)
     return page("meetings/edit.html", form=_with_bodies(_stored(meeting)), meeting=meeting)
 
 
-def _stored(meeting: MeetingDetail) -> MeetingForm:
+def _stored(meeting: Meeting) -> MeetingForm:
     items = list_items(meeting.id)
-    form = MeetingForm(formdata=None, data=_kept(meeting.meeting), agenda=_as_text(items), seen=agenda_mark(items))
+    form = MeetingForm(formdata=None, data=_kept(meeting), agenda=_as_text(items), seen=agenda_mark(items))
     return form.guard(form)
 
 
 @bp.post("/<int:meeting_id>/edit")
-@allow(may_manage, meeting=get_meeting_detail)
-def update(meeting: MeetingDetail) -> Response | Redirect:
+@allow(may_manage, meeting=get_meeting)
+def update(meeting: Meeting) -> Response | Redirect:
     """Another title, time, place or agenda; once it is called everybody invited is told of another time or place."""
     form, moves = _with_bodies(MeetingForm(data={"body": meeting.body_id})), meeting.state is MeetingState.CALLED
     stored = _stored(meeting)
@@ -104,15 +104,15 @@ def _plan(form: MeetingForm) -> Meeting:
     return made
 
 
-def _change(meeting: MeetingDetail, form: MeetingForm) -> None:
-    change_meeting(actor(), meeting.meeting, **_values(form))
-    _write(meeting.meeting, form)
+def _change(meeting: Meeting, form: MeetingForm) -> None:
+    change_meeting(actor(), meeting, **_values(form))
+    _write(meeting, form)
 
 
-def _move(meeting: MeetingDetail, form: MeetingForm) -> None:
+def _move(meeting: Meeting, form: MeetingForm) -> None:
     given = _values(form)
     del given["title"]
-    move_meeting(actor(), meeting.meeting, **given, short_notice=form.short_notice.data or "")
+    move_meeting(actor(), meeting, **given, short_notice=form.short_notice.data or "")
 
 
 def _write(meeting: Meeting, form: MeetingForm) -> None:
@@ -136,10 +136,10 @@ def _kinds() -> dict[str, ItemKind]:
     return said | {_("decision").casefold(): ItemKind.DECISION}  # Portuguese has two words for it
 
 
-def _next(last: MeetingDetail, latest: Sequence[Meeting]) -> dict[str, object]:
+def _next(last: Meeting, latest: Sequence[Meeting]) -> dict[str, object]:
     """The form for the meeting after this one: as the last, on its next day, with what it left open."""
-    kept, zone = _kept(last.meeting), current_user.cluster.zone
-    was = clock.local_day(last.meeting.starts_at, zone)
+    kept, zone = _kept(last), current_user.cluster.zone
+    was = clock.local_day(last.starts_at, zone)
     with translated_for():  # as the title was written, whoever plans
         months = get_locale().months["format"]["wide"]
     notice = timedelta(days=NOTICE_DAYS[last.body_kind])
@@ -147,7 +147,7 @@ def _next(last: MeetingDetail, latest: Sequence[Meeting]) -> dict[str, object]:
     if last.state is MeetingState.CANCELLED:  # a week later
         days = [was, was - timedelta(weeks=1)]
     day = next_day(days, clock.today(zone) + notice)
-    title = next_title(last.meeting.title, was, day, [months[number] for number in range(1, 13)])
+    title = next_title(last.title, was, day, [months[number] for number in range(1, 13)])
     agenda = _as_text(first_items(last))
     return kept | {"day": day, "title": title, "agenda": agenda, "after": last.id}
 
@@ -180,23 +180,23 @@ def _with_bodies(form: MeetingForm) -> MeetingForm:
 
 
 @bp.route("/<int:meeting_id>/call", methods=["GET", "POST"])
-@allow(may_manage, meeting=get_meeting_detail)
-def call(meeting: MeetingDetail) -> Response | Redirect:
+@allow(may_manage, meeting=get_meeting)
+def call(meeting: Meeting) -> Response | Redirect:
     """Show who gets the notice and how much notice it gives; then fix the agenda and send it."""
     form = CallForm()
     if not form.is_submitted():
         check_prepared(meeting.state)
     if submitted(
         form,
-        lambda: call_meeting(actor(), meeting.meeting, short_notice=form.short_notice.data or ""),
+        lambda: call_meeting(actor(), meeting, short_notice=form.short_notice.data or ""),
         _("The meeting is called. Everybody invited gets the notice."),
     ):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     zone = current_user.cluster.zone
-    today, meets_on = clock.today(zone), clock.local_day(meeting.meeting.starts_at, zone)
+    today, meets_on = clock.today(zone), clock.local_day(meeting.starts_at, zone)
     given, asked = notice_days(meeting.body_kind, today, meets_on)
     items = list_items(meeting.id)
-    participants = list_participants(actor(), get_body_by_id(meeting.body_id), max(today, meets_on))
+    participants = list_participants(actor(), meeting.body, max(today, meets_on))
     return page(
         "meetings/call.html",
         form=form,
@@ -210,13 +210,13 @@ def call(meeting: MeetingDetail) -> Response | Redirect:
 
 
 @bp.route("/<int:meeting_id>/cancel", methods=["GET", "POST"])
-@allow(may_manage, meeting=get_meeting_detail)
-def cancel(meeting: MeetingDetail) -> Response | Redirect:
+@allow(may_manage, meeting=get_meeting)
+def cancel(meeting: Meeting) -> Response | Redirect:
     """Cancel a meeting."""
     form = ReasonForm()
     if submitted(
         form,
-        lambda: cancel_meeting(actor(), meeting.meeting, reason=form.reason.data or ""),
+        lambda: cancel_meeting(actor(), meeting, reason=form.reason.data or ""),
         _("The meeting is cancelled."),
     ):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
@@ -224,7 +224,7 @@ def cancel(meeting: MeetingDetail) -> Response | Redirect:
 
 
 def _faults(
-    meeting: MeetingDetail, items: Sequence[AgendaItem], participants: Sequence[Participant]
+    meeting: Meeting, items: Sequence[AgendaItem], participants: Sequence[Participant]
 ) -> Iterator[tuple[str, str]]:
     """What has to be done before the notice, and where."""
     if not items:

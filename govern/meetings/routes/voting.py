@@ -10,7 +10,7 @@ from govern.meetings.actions import voting
 from govern.meetings.forms import HandsForm, MotionForm, NumbersForm, hands_form
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.attendance import people_here, rules_of
-from govern.meetings.queries.meetings import ItemLine, ItemSheet, get_item_line, get_item_sheet
+from govern.meetings.queries.meetings import ItemLine, get_item, get_item_line
 from govern.meetings.routes import bp, words
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.lifecycle import runs
@@ -29,15 +29,15 @@ RUNNING = {VoteState.OPEN, VoteState.CLOSED}
 
 
 @bp.get("/items/<int:agenda_item_id>/ballot")
-@allow(may_manage, agenda_item=get_item_sheet)
-def ballot(agenda_item: ItemSheet) -> Response:
+@allow(may_manage, agenda_item=get_item)
+def ballot(agenda_item: AgendaItem) -> Response:
     """Where the vote on the item stands: the words to put to it, the hands, or its result."""
     return _show(agenda_item)
 
 
 @bp.post("/items/<int:agenda_item_id>/ballot")
-@allow(may_manage, agenda_item=get_item_sheet)
-def open_ballot(agenda_item: ItemSheet) -> Response | Redirect:
+@allow(may_manage, agenda_item=get_item)
+def open_ballot(agenda_item: AgendaItem) -> Response | Redirect:
     """Put the item to the vote, by a show of hands or on phones."""
     waiting = _vote_of(agenda_item)
     room = Room.PHONES if request.form.get("room") == Room.PHONES else Room.HANDS
@@ -48,8 +48,8 @@ def open_ballot(agenda_item: ItemSheet) -> Response | Redirect:
 
 
 @bp.post("/items/<int:agenda_item_id>/ballot/close")
-@allow(may_manage, agenda_item=get_item_sheet)
-def close_ballot(agenda_item: ItemSheet) -> Response | Redirect:
+@allow(may_manage, agenda_item=get_item)
+def close_ballot(agenda_item: AgendaItem) -> Response | Redirect:
     """Close and count: the hands name by name, or by numbers alone. "Everybody else: For" only fills the list in."""
     prefix, vote = _prefix(agenda_item), _vote_of(agenda_item)
     numbers = NumbersForm(prefix=prefix) if f"{prefix}yes" in request.form else None
@@ -62,35 +62,35 @@ def close_ballot(agenda_item: ItemSheet) -> Response | Redirect:
     return _after(agenda_item, form, closed=True)
 
 
-def _open(agenda_item: ItemSheet, form: RecusingForm, room: Room) -> object:
+def _open(agenda_item: AgendaItem, form: RecusingForm, room: Room) -> object:
     proposal = None
     if isinstance(form, MotionForm):
         proposal = voting.Proposal(
             form.title.data or "", form.text.data or "", get_profile(form.rule.data), form.confidential.data
         )
-    return voting.put_to_vote(actor(), agenda_item.item, room, proposal, form.recused())
+    return voting.put_to_vote(actor(), agenda_item, room, proposal, form.recused())
 
 
-def _close(agenda_item: ItemSheet, form: FlaskForm) -> object:
+def _close(agenda_item: AgendaItem, form: FlaskForm) -> object:
     if isinstance(form, NumbersForm):
-        return voting.close_vote(actor(), agenda_item.item, numbers=form.numbers)
-    return voting.close_vote(actor(), agenda_item.item, hands=form.hands if isinstance(form, HandsForm) else None)
+        return voting.close_vote(actor(), agenda_item, numbers=form.numbers)
+    return voting.close_vote(actor(), agenda_item, hands=form.hands if isinstance(form, HandsForm) else None)
 
 
-def _after(agenda_item: ItemSheet, form: FlaskForm, *, closed: bool = False) -> Response | Redirect:
+def _after(agenda_item: AgendaItem, form: FlaskForm, *, closed: bool = False) -> Response | Redirect:
     """The next step in the place of this one; a refused one again with what was typed. ``closed``: the result."""
-    agenda_item = get_item_sheet(agenda_item.item.id)
+    agenda_item = get_item(agenda_item.id)
     if form.errors or wants_fragment():
         return _show(agenda_item, form if form.errors else None, closed=closed)
-    item, vote = agenda_item.item, _vote_of(agenda_item)
+    item, vote = agenda_item, _vote_of(agenda_item)
     if vote is not None and vote.state in RUNNING:
         return redirect(url_for(".ballot", agenda_item_id=item.id), code=303)
     flash_message(_("The vote is closed. The decision is shown in the item."))
     return redirect(url_for(".edit_minutes", meeting_id=item.meeting_id, _anchor=f"item-{item.id}"), code=303)
 
 
-def _show(agenda_item: ItemSheet, tried: FlaskForm | None = None, *, closed: bool = False) -> Response:
-    line, meeting = get_item_line(actor(), agenda_item.item), agenda_item.sheet
+def _show(agenda_item: AgendaItem, tried: FlaskForm | None = None, *, closed: bool = False) -> Response:
+    line, meeting = get_item_line(actor(), agenda_item), agenda_item.meeting
     vote = _alive(line)
     running = vote is not None and vote.state in RUNNING and vote.vote.room is not None
     voices = _voices(agenda_item, vote) if running else []
@@ -110,9 +110,9 @@ def _show(agenda_item: ItemSheet, tried: FlaskForm | None = None, *, closed: boo
     )
 
 
-def _asking(agenda_item: ItemSheet, vote: VoteDetail | None, tried: FlaskForm | None) -> RecusingForm | None:
+def _asking(agenda_item: AgendaItem, vote: VoteDetail | None, tried: FlaskForm | None) -> RecusingForm | None:
     """The form that opens the vote: with the words, unless they stand in a vote that was prepared."""
-    if not runs(agenda_item.sheet.meeting, clock.now()) or (vote and vote.state is not VoteState.PREPARED):
+    if not runs(agenda_item.meeting, clock.now()) or (vote and vote.state is not VoteState.PREPARED):
         return None
     if isinstance(tried, RecusingForm):
         return tried
@@ -131,16 +131,16 @@ def _on_phones(vote: VoteDetail | None) -> bool:
     return vote is not None and vote.vote.room is Room.PHONES
 
 
-def _numbers(agenda_item: ItemSheet, vote: VoteDetail | None, tried: FlaskForm | None) -> NumbersForm | None:
+def _numbers(agenda_item: AgendaItem, vote: VoteDetail | None, tried: FlaskForm | None) -> NumbersForm | None:
     """The form for hands counted without names, where the rule allows it."""
     if vote is None or not counts_heads(vote.rule, vote.vote.counting):
         return None
     return tried if isinstance(tried, NumbersForm) else NumbersForm(formdata=None, prefix=_prefix(agenda_item))
 
 
-def _vote_of(agenda_item: ItemSheet) -> VoteDetail | None:
+def _vote_of(agenda_item: AgendaItem) -> VoteDetail | None:
     """The vote of the item; None where none was prepared, or it was withdrawn."""
-    return _alive(get_item_line(actor(), agenda_item.item))
+    return _alive(get_item_line(actor(), agenda_item))
 
 
 def _alive(line: ItemLine) -> VoteDetail | None:
@@ -150,17 +150,17 @@ def _alive(line: ItemLine) -> VoteDetail | None:
     return None if line.vote is None or line.vote.state is VoteState.WITHDRAWN else line.vote
 
 
-def _voices(agenda_item: ItemSheet, vote: VoteDetail | None) -> list[Voice]:
-    return list_voices(vote.vote, people_here(agenda_item.sheet)) if vote else []
+def _voices(agenda_item: AgendaItem, vote: VoteDetail | None) -> list[Voice]:
+    return list_voices(vote.vote, people_here(agenda_item.meeting)) if vote else []
 
 
-def _prefix(agenda_item: ItemSheet) -> str:
+def _prefix(agenda_item: AgendaItem) -> str:
     """Several items may be open on one page."""
-    return f"b{agenda_item.item.id}-"
+    return f"b{agenda_item.id}-"
 
 
-def _motion_form(agenda_item: ItemSheet) -> MotionForm:
-    item = agenda_item.item
+def _motion_form(agenda_item: AgendaItem) -> MotionForm:
+    item = agenda_item
     given = {"title": item.title, "text": item.purpose or item.title, "recusals": _recused_before(item)}
     form = MotionForm(prefix=_prefix(agenda_item), data=given)
     form.offer([(rule.id, rule.name) for rule in rules_of(agenda_item.body_id)])

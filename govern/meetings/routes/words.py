@@ -20,8 +20,11 @@ from govern.kernel import clock
 from govern.meetings.forms import KINDS, MODES
 from govern.meetings.models import Attendance, Meeting, Movement
 from govern.meetings.queries.agenda import is_about_tasks, list_followed_up
-from govern.meetings.queries.attendance import Person, vote_of
-from govern.meetings.queries.meetings import ItemLine, MeetingDetail, Minutes
+from govern.meetings.queries.attendance import vote_of
+from govern.meetings.queries.meetings import (
+    ItemLine,
+    Minutes,
+)
 from govern.meetings.rules import lifecycle
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.competition import held_words, is_own_purchase
@@ -37,7 +40,6 @@ from govern.meetings.rules.lifecycle import (
     Presence,
     lasts,
     runs,
-    state_of,
 )
 from govern.voting.bylaws.rules.roll import BY_WEIGHT
 from govern.voting.votes.queries.votes import VoteDetail
@@ -73,11 +75,11 @@ MARKS = {
 }
 
 
-def presses(person: Person) -> list[tuple[Mark, str]]:
+def presses(person: Attendance) -> list[tuple[Mark, str]]:
     """What the register offers for somebody by one press; the rest stands on the person's own page."""
     if person.here:
         return [(Mark.OUT, str(MARKS[Mark.OUT]))]
-    back = Mark.ONLINE if person.line.presence is Presence.ONLINE else Mark.HERE
+    back = Mark.ONLINE if person.presence is Presence.ONLINE else Mark.HERE
     if person.out_since is not None:
         return [(back, str(_("Returns")))]
     return [(mark, str(MARKS[mark])) for mark in (Mark.HERE, Mark.ONLINE)]
@@ -96,7 +98,7 @@ def here_words(needed: lifecycle.Needed) -> str:
 
 def state_tag(meeting: Meeting) -> tuple[str, str, str]:
     """Kind, word and icon: where the meeting stands, or its minutes once it was held."""
-    state = state_of(meeting, clock.now())
+    state = meeting.state
     kind, word, icon = MINUTES[meeting.minutes_state] if state is MeetingState.HELD else STATES[state]
     return kind, str(word), icon
 
@@ -117,10 +119,10 @@ TOLD = {
 }
 
 
-def expected_of(sheet: MeetingDetail) -> tuple[str, bool] | None:
+def expected_of(meeting: Meeting) -> tuple[str, bool] | None:
     """ "4 of 9 said yes, 5 needed", and whether that is enough; None unless the meeting is called."""
-    needed = next(iter(lifecycle.stored(sheet.meeting.expected)), None)
-    if needed is None or sheet.state is not MeetingState.CALLED:
+    needed = next(iter(lifecycle.stored(meeting.expected)), None)
+    if needed is None or meeting.state is not MeetingState.CALLED:
         return None
     said = _("%(here)s of %(entitled)s said yes", here=needed.here, entitled=needed.entitled)
     least = _("%(least)s needed", least=needed.least)
@@ -177,12 +179,12 @@ def ballot_of(line: ItemLine) -> Ballot | None:
     )
 
 
-def followed_up(meeting: MeetingDetail, lines: Sequence[ItemLine]) -> dict[int, Sequence[Row[Any]]]:
+def followed_up(meeting: Meeting, lines: Sequence[ItemLine]) -> dict[int, Sequence[Row[Any]]]:
     """The reader's own list of open tasks under the item that follows them up, until the minutes are out."""
     if meeting.minutes_state is not MinutesState.DRAFT:
         return {}
     item = next((line.item for line in lines if not line.hidden and is_about_tasks(line.item)), None)
-    return {item.id: list_followed_up(actor(), meeting.meeting)} if item else {}
+    return {item.id: list_followed_up(actor(), meeting)} if item else {}
 
 
 def is_under_way(meeting: Meeting) -> bool:
@@ -190,21 +192,21 @@ def is_under_way(meeting: Meeting) -> bool:
     return lasts(meeting, clock.now())
 
 
-def next_deed(meeting: MeetingDetail, line: ItemLine) -> str | None:
+def next_deed(meeting: Meeting, line: ItemLine) -> str | None:
     """What the secretariat can do now about the vote on an item, as the words of its button."""
     if not may_manage(actor()) or line.item.kind is not ItemKind.DECISION:
         return None
     state = line.vote.state if line.vote else VoteState.WITHDRAWN
     if line.vote is not None and line.vote.vote.room is not None and state in {VoteState.OPEN, VoteState.CLOSED}:
         return str(_("Continue the vote"))  # also after the meeting: nobody else closes it
-    if not runs(meeting.meeting, clock.now()):
+    if not runs(meeting, clock.now()):
         return None
     if line.notes.further:
         return str(_("Vote again"))
     return str(_("Put to the vote")) if state in {VoteState.WITHDRAWN, VoteState.PREPARED} else None
 
 
-def may_embed(meeting: MeetingDetail, line: ItemLine) -> bool:
+def may_embed(meeting: Meeting, line: ItemLine) -> bool:
     """Whether a vote that exists already can be made part of the item."""
     lacks = line.item.kind is ItemKind.DECISION and line.vote is None
     return lacks and meeting.minutes_state is MinutesState.DRAFT and may_manage(actor())
@@ -238,9 +240,8 @@ class Window:
     until: date
 
 
-def window_of(sheet: MeetingDetail) -> Window | None:
+def window_of(meeting: Meeting) -> Window | None:
     """Where the time for corrections stands; None while the minutes are not circulated."""
-    meeting = sheet.meeting
     if meeting.circulated_at is None or meeting.corrections_until is None:
         return None
     zone = current_user.cluster.zone
@@ -255,7 +256,7 @@ def approve_label(window: Window) -> str:
     return str(_("Approve") if window.over else _("Approve (from %(day)s)", day=first))
 
 
-def by_presence(meeting: MeetingDetail, lines: Sequence[Attendance]) -> list[tuple[str, list[Attendance]]]:
+def by_presence(meeting: Meeting, lines: Sequence[Attendance]) -> list[tuple[str, list[Attendance]]]:
     """The attendance list in groups: present first, guests apart; groups without anybody are left out.
 
     Where nobody is known to have a vote, as of meetings that were recorded afterwards, nobody is called a guest.
@@ -276,11 +277,11 @@ LATE = timedelta(minutes=10)
 
 def moves(found: Minutes) -> list[tuple[str, str]]:
     """(name, what it did when) of everybody who came late or left while the meeting ran."""
-    meeting, told = found.sheet.meeting, []
+    meeting, told = found.meeting, []
     for line in found.attendance:
         steps: list[str] = []
         away = False
-        for step in _lasting(found.movements.get(line.id, ())):
+        for step in _lasting(line.movements):
             late = not steps and step.here and step.at > meeting.starts_at + LATE
             if late or away or not step.here:
                 steps.append(_step(step, back=away))

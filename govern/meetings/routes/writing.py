@@ -11,17 +11,13 @@ from govern.kernel import clock
 from govern.meetings.actions import agenda, minutes
 from govern.meetings.actions.minutes import change_agreed, keep_text, take_out
 from govern.meetings.forms import MinuteForm
-from govern.meetings.models import ActionItem
+from govern.meetings.models import ActionItem, AgendaItem, Meeting
 from govern.meetings.queries.meetings import (
-    AgreedCase,
     ItemLine,
-    ItemSheet,
-    MeetingDetail,
     get_agreed,
+    get_item,
     get_item_line,
-    get_item_sheet,
     get_meeting,
-    get_meeting_detail,
     list_item_lines,
 )
 from govern.meetings.queries.minutes import get_version, list_to_approve, list_versions
@@ -57,25 +53,25 @@ class ItemForms(NamedTuple):
 
 
 @bp.get("/<int:meeting_id>/minutes/edit")
-@allow(may_manage, meeting=get_meeting_detail)
-def edit_minutes(meeting: MeetingDetail) -> Response:
+@allow(may_manage, meeting=get_meeting)
+def edit_minutes(meeting: Meeting) -> Response:
     """All items on one screen, each with its minutes and its tasks, and who is in the room."""
     return _write(meeting)
 
 
 @bp.post("/items/<int:agenda_item_id>/minute")
-@allow(may_manage, agenda_item=get_item_sheet)
-def write_minute(agenda_item: ItemSheet) -> Response | Redirect:
+@allow(may_manage, agenda_item=get_item)
+def write_minute(agenda_item: AgendaItem) -> Response | Redirect:
     """Save the minutes of one item, and the task whose name was typed below them."""
     forms = _sent(agenda_item)
     return _save(agenda_item, forms, with_task=bool(forms.task.title.data))
 
 
 @bp.post("/items/<int:agenda_item_id>/typed")
-@allow(may_manage, agenda_item=get_item_sheet)
-def save_typed(agenda_item: ItemSheet) -> Response | Redirect:
+@allow(may_manage, agenda_item=get_item)
+def save_typed(agenda_item: AgendaItem) -> Response | Redirect:
     """Save what is being typed, as the page does by itself; answers with the line below the text alone."""
-    form = _minute_form(agenda_item.item.id)
+    form = _minute_form(agenda_item.id)
     if form.validate():
         _store(agenda_item, form)
     else:
@@ -83,57 +79,57 @@ def save_typed(agenda_item: ItemSheet) -> Response | Redirect:
     if not wants_fragment():
         return _back(agenda_item)
     return page(
-        "meetings/saved.html", fragment="saved", status=200, item=agenda_item.item, minute_form=form, now=clock.now()
+        "meetings/saved.html", fragment="saved", status=200, item=agenda_item, minute_form=form, now=clock.now()
     )
 
 
 @bp.post("/items/<int:agenda_item_id>/tasks")
-@allow(may_manage, agenda_item=get_item_sheet)
-def assign_task(agenda_item: ItemSheet) -> Response | Redirect:
+@allow(may_manage, agenda_item=get_item)
+def assign_task(agenda_item: AgendaItem) -> Response | Redirect:
     """Turn an action item into a task with an owner and a day; what was typed above it is saved with it."""
     return _save(agenda_item, _sent(agenda_item), with_task=True)
 
 
 @bp.post("/items/<int:agenda_item_id>/outcome")
-@allow(may_manage, agenda_item=get_item_sheet)
-def note_outcome(agenda_item: ItemSheet) -> Redirect:
+@allow(may_manage, agenda_item=get_item)
+def note_outcome(agenda_item: AgendaItem) -> Redirect:
     """The meeting did not reach the item, or did so after all (without ``outcome``)."""
     reached = request.form.get("outcome") != Outcome.NOT_REACHED
-    agenda.note_outcome(actor(), agenda_item.item, None if reached else Outcome.NOT_REACHED)
+    agenda.note_outcome(actor(), agenda_item, None if reached else Outcome.NOT_REACHED)
     return _back(agenda_item)
 
 
 @bp.get("/items/<int:agenda_item_id>/versions")
-@allow(may_manage, agenda_item=get_item_sheet)
-def versions(agenda_item: ItemSheet) -> Response:
+@allow(may_manage, agenda_item=get_item)
+def versions(agenda_item: AgendaItem) -> Response:
     """Every text that was typed under an item, newest first."""
     return page(
         "meetings/versions.html",
-        meeting=agenda_item.sheet,
-        item=agenda_item.item,
-        versions=list_versions(agenda_item.item.id),
+        meeting=agenda_item.meeting,
+        item=agenda_item,
+        versions=list_versions(agenda_item.id),
         writable=agenda_item.minutes_state is MinutesState.DRAFT,
     )
 
 
 @bp.post("/items/<int:agenda_item_id>/versions")
-@allow(may_manage, agenda_item=get_item_sheet)
-def take_back(agenda_item: ItemSheet) -> Redirect:
+@allow(may_manage, agenda_item=get_item)
+def take_back(agenda_item: AgendaItem) -> Redirect:
     """Put an earlier text in the place of the one that stands, which is kept in its turn."""
-    version = get_version(agenda_item.item.id, request.form.get("version", type=int) or 0)
-    minutes.write_minute(actor(), agenda_item.item, version.text)
+    version = get_version(agenda_item.id, request.form.get("version", type=int) or 0)
+    minutes.write_minute(actor(), agenda_item, version.text)
     flash_message(_("The earlier text is restored. The other one is saved under “Earlier texts”."))
     return _back(agenda_item)
 
 
-def _back(agenda_item: ItemSheet) -> Redirect:
-    anchor = f"item-{agenda_item.item.id}"
-    return redirect(url_for(".edit_minutes", meeting_id=agenda_item.sheet.id, _anchor=anchor), code=303)
+def _back(agenda_item: AgendaItem) -> Redirect:
+    anchor = f"item-{agenda_item.id}"
+    return redirect(url_for(".edit_minutes", meeting_id=agenda_item.meeting.id, _anchor=anchor), code=303)
 
 
-def _owners(meeting: MeetingDetail) -> Owners:
+def _owners(meeting: Meeting) -> Owners:
     """Who can be given a task here: any member, and the body that meets."""
-    return [(f"body:{meeting.body_id}", meeting.body_name), *tasks.list_owners(today_here())]
+    return [(f"body:{meeting.body_id}", meeting.body.name), *tasks.list_owners(today_here())]
 
 
 def _minute_form(item_id: int, **data: Any) -> MinuteForm:
@@ -147,29 +143,29 @@ def _task_form(item_id: int, owners: Owners, *, fresh: bool = False) -> TaskForm
     return form
 
 
-def _sent(agenda_item: ItemSheet) -> ItemForms:
+def _sent(agenda_item: AgendaItem) -> ItemForms:
     """The forms of one item as they were sent; minutes that were not sent are those that stand."""
-    item, owners = agenda_item.item, _owners(agenda_item.sheet)
+    item, owners = agenda_item, _owners(agenda_item.meeting)
     return ItemForms(_minute_form(item.id, minute=item.minute), _task_form(item.id, owners), owners)
 
 
-def _store(agenda_item: ItemSheet, form: MinuteForm) -> None:
+def _store(agenda_item: AgendaItem, form: MinuteForm) -> None:
     """Save the text. Where another one stands by now, or nothing is written any more, what was typed is still kept."""
-    item, text = agenda_item.item, form.minute.data or ""
+    item, text = agenda_item, form.minute.data or ""
     seen = None if form.over.data and form.over.data == text_mark(item.minute) else form.seen.data or None
     if form.join.data and item.minute not in text:
         text, seen = join_texts(item.minute, text), None
     attempt(form, lambda: minutes.write_minute(actor(), item, text, seen=seen))
     if form.form_errors:
         keep_text(actor(), item, text)
-        writes = get_meeting(item.meeting_id).minutes_state is MinutesState.DRAFT
+        writes = item.meeting.minutes_state is MinutesState.DRAFT
         form.differs = item.minute if writes else None
     else:
         form.minute.data = item.minute
 
 
-def _save(agenda_item: ItemSheet, forms: ItemForms, *, with_task: bool) -> Response | Redirect:
-    item, minute, task = agenda_item.item, forms.minute, forms.task
+def _save(agenda_item: AgendaItem, forms: ItemForms, *, with_task: bool) -> Response | Redirect:
+    item, minute, task = agenda_item, forms.minute, forms.task
     said = _("The minutes of item %(number)s are saved.", number=item.position)
     if minute.minute.name in request.form and minute.validate():
         _store(agenda_item, minute)
@@ -190,8 +186,8 @@ def _context(line: ItemLine, owners: Owners, tried: ItemForms | None = None) -> 
     }
 
 
-def _write(meeting: MeetingDetail, tried: ItemForms | None = None, item_id: int | None = None) -> Response:
-    check_room(meeting.meeting, clock.now())
+def _write(meeting: Meeting, tried: ItemForms | None = None, item_id: int | None = None) -> Response:
+    check_room(meeting, clock.now())
     owners = tried.owners if tried else _owners(meeting)
     lines = list_item_lines(actor(), meeting.id)
     return page(
@@ -200,12 +196,12 @@ def _write(meeting: MeetingDetail, tried: ItemForms | None = None, item_id: int 
         meeting=meeting,
         blocks=[_context(line, owners, tried if line.item.id == item_id else None) for line in lines],
         words=words,
-        to_approve=list_to_approve(meeting.meeting),
+        to_approve=list_to_approve(meeting),
         **attendance.context(meeting),
     )
 
 
-def _written(agenda_item: ItemSheet, forms: ItemForms, said: str) -> Response | Redirect:
+def _written(agenda_item: AgendaItem, forms: ItemForms, said: str) -> Response | Redirect:
     """The item's block for a swap; otherwise the whole screen again, at the item."""
     if wants_fragment():
         tried = forms if forms.refused else None
@@ -213,13 +209,13 @@ def _written(agenda_item: ItemSheet, forms: ItemForms, said: str) -> Response | 
             "meetings/item_block.html",
             fragment="item",
             form=forms.refused,
-            meeting=agenda_item.sheet,
+            meeting=agenda_item.meeting,
             said=None if tried else said,
-            block=_context(get_item_line(actor(), agenda_item.item), forms.owners, tried),
+            block=_context(get_item_line(actor(), agenda_item), forms.owners, tried),
             words=words,
         )
     if forms.refused:
-        return _write(agenda_item.sheet, forms, agenda_item.item.id)
+        return _write(agenda_item.meeting, forms, agenda_item.id)
     flash_message(said)
     return _back(agenda_item)
 
@@ -229,25 +225,25 @@ def _written(agenda_item: ItemSheet, forms: ItemForms, said: str) -> Response | 
 
 @bp.route("/agreed/<int:agreed_id>/edit", methods=["GET", "POST"])
 @allow(may_manage, agreed=get_agreed)
-def edit_agreed(agreed: AgreedCase) -> Response | Redirect:
+def edit_agreed(agreed: ActionItem) -> Response | Redirect:
     """Correct title, owner and day as they were minuted, and the task with them."""
-    form = _agreed_form(agreed.line)
+    form = _agreed_form(agreed)
 
     def act() -> None:
         given: dict[str, Any] = {"title": form.title.data, "owner": form.chosen, "due_on": form.due_on.data}
-        change_agreed(actor(), agreed.line, **given)
+        change_agreed(actor(), agreed, **given)
 
     if submitted(form, act, _("The minutes and the task are changed.")):
         return _back_to_agreed(agreed)
-    check_tasks(agreed.sheet.state, agreed.sheet.minutes_state)
-    return page("meetings/edit_agreed.html", form=form, agreed=agreed, meeting=agreed.sheet)
+    check_tasks(agreed.item.meeting.state, agreed.item.meeting.minutes_state)
+    return page("meetings/edit_agreed.html", form=form, agreed=agreed, meeting=agreed.item.meeting)
 
 
 @bp.post("/agreed/<int:agreed_id>/remove")
 @allow(may_manage, agreed=get_agreed)
-def remove_agreed(agreed: AgreedCase) -> Redirect:
+def remove_agreed(agreed: ActionItem) -> Redirect:
     """It was entered by mistake."""
-    take_out(actor(), agreed.line)
+    take_out(actor(), agreed)
     flash_message(_("The task is removed from the minutes and cancelled."))
     return _back_to_agreed(agreed)
 
@@ -264,6 +260,6 @@ def _agreed_form(line: ActionItem) -> TaskForm:
     return form
 
 
-def _back_to_agreed(agreed: AgreedCase) -> Redirect:
+def _back_to_agreed(agreed: ActionItem) -> Redirect:
     anchor = f"item-{agreed.item.id}"
-    return redirect(url_for(".edit_minutes", meeting_id=agreed.sheet.id, _anchor=anchor), code=303)
+    return redirect(url_for(".edit_minutes", meeting_id=agreed.item.meeting.id, _anchor=anchor), code=303)

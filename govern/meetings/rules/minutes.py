@@ -306,7 +306,7 @@ class Signing(Protocol):
     """A meeting with the account of who presided over it, None where nobody is noted."""
 
     @property
-    def sheet(self) -> Head:
+    def meeting(self) -> Head:
         """The meeting."""
 
     @property
@@ -324,11 +324,11 @@ def who_presided(lines: Iterable[Line]) -> Line | None:
     return noted or next((line for line in listed if line.seat_id and line.presence in CAME), None)
 
 
-def may_sign(actor: Actor, meeting: Signing) -> bool:
+def may_sign(actor: Actor, signing: Signing) -> bool:
     """Whoever presided over a meeting may sign its minutes (chairs, where that is not known)."""
-    if meeting.signatory is not None:
-        return actor.user_id == meeting.signatory
-    return chairs(actor, meeting.sheet)
+    if signing.signatory is not None:
+        return actor.user_id == signing.signatory
+    return chairs(actor, signing.meeting)
 
 
 def check_signing(minutes: MinutesState, signed_at: datetime | None) -> None:

@@ -9,8 +9,8 @@ from govern.kernel.canonical import digest
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.kernel.writing import MEGABYTE
-from govern.meetings.models import AgendaItem
-from govern.meetings.queries.meetings import MeetingDetail, get_meeting_detail, list_item_lines, list_items
+from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.meetings import get_meeting, list_item_lines, list_items
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.queries import get_papers, papers_of
 from govern.services.attachments.rules.renderer import Joined, Renderer
@@ -40,7 +40,7 @@ class Chapter(NamedTuple):
     papers: Sequence[Bound]
 
 
-def ask_pack(actor: Actor, meeting: MeetingDetail) -> dict[str, Any]:
+def ask_pack(actor: Actor, meeting: Meeting) -> dict[str, Any]:
     """What the pack of this reader holds, as arguments of its making: equal for all who may read the same.
 
     Another paper, title or time makes other arguments, and so another pack.
@@ -53,13 +53,12 @@ def ask_pack(actor: Actor, meeting: MeetingDetail) -> dict[str, Any]:
         if (vote := motions.get(line.item.id)) is not None and may_see(actor, vote):
             papers += [paper.id for paper in papers_of("motion", vote.motion.id)]
         items.append([line.item.id, not line.hidden, papers])
-    held = meeting.meeting
-    told = [held.title, held.starts_at, held.ends_at, held.shown_place, get_cluster().locale]
+    told = [meeting.title, meeting.starts_at, meeting.ends_at, meeting.shown_place, get_cluster().locale]
     told += [[line.item.position, line.item.title, "" if line.hidden else line.item.purpose] for line in lines]
     return {"meeting": meeting.id, "items": items, "told": digest(told), "drawing": DRAWING}
 
 
-def read_pack(asked: Mapping[str, Any]) -> tuple[MeetingDetail, list[Chapter]]:
+def read_pack(asked: Mapping[str, Any]) -> tuple[Meeting, list[Chapter]]:
     """The meeting and its items with the content of their papers, for the worker."""
     items = {item.id: item for item in list_items(asked["meeting"])}
     if any(key not in items for key, _shown, _papers in asked["items"]):
@@ -75,7 +74,7 @@ def read_pack(asked: Mapping[str, Any]) -> tuple[MeetingDetail, list[Chapter]]:
                 bound.append(Bound(paper, joined if size <= left else None))
                 left -= size if size <= left else 0
             chapters.append(Chapter(items[key], shown, bound))
-    return get_meeting_detail(asked["meeting"]), chapters
+    return get_meeting(asked["meeting"]), chapters
 
 
 def _prepare(paper: Attachment, renderer: Renderer) -> Joined | None:

@@ -13,7 +13,8 @@ from govern.finance.invoices.queries.billing import sender_on
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
-from govern.meetings.queries.meetings import MeetingDetail, get_meeting_detail
+from govern.meetings.models import Meeting
+from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.rules.access import may_read
 from govern.overview.queries.packs import ask_pack, read_pack
 from govern.overview.routes import bp
@@ -133,16 +134,16 @@ MOST_SECONDS = 300
 
 
 @bp.get("/meetings/<int:meeting_id>/pack")
-@allow(may_read, meeting=get_meeting_detail)
-def pack(meeting: MeetingDetail) -> Response:
+@allow(may_read, meeting=get_meeting)
+def pack(meeting: Meeting) -> Response:
     """Where the making stands; the block asks for itself again until the PDF is there."""
     making = find_making(PACK, ask_pack(actor(), meeting))
     return page("overview/pack.html", fragment="progress", meeting=meeting, making=making)
 
 
 @bp.post("/meetings/<int:meeting_id>/pack")
-@allow(may_read, meeting=get_meeting_detail)
-def make_pack(meeting: MeetingDetail) -> Response:
+@allow(may_read, meeting=get_meeting)
+def make_pack(meeting: Meeting) -> Response:
     """Open the PDF if somebody who may read the same had it made already; otherwise have it made."""
     asked = ask_pack(actor(), meeting)
     making = find_making(PACK, asked)
@@ -150,13 +151,13 @@ def make_pack(meeting: MeetingDetail) -> Response:
         return redirect(url_for("overview.pack_pdf", meeting_id=meeting.id), code=303)
     if making is None or making.state is MakingState.FAILED:
         # Nobody's own: who may read it is asked anew each time.
-        start_making(SYSTEM, PACK, meeting.meeting.title, arguments=asked, total=1)
+        start_making(SYSTEM, PACK, meeting.title, arguments=asked, total=1)
     return redirect(url_for("overview.pack", meeting_id=meeting.id), code=303)
 
 
 @bp.get("/meetings/<int:meeting_id>/papers.pdf")
-@allow(may_read, meeting=get_meeting_detail)
-def pack_pdf(meeting: MeetingDetail) -> Response:
+@allow(may_read, meeting=get_meeting)
+def pack_pdf(meeting: Meeting) -> Response:
     """The PDF of what this reader may read now."""
     making = find_making(PACK, ask_pack(actor(), meeting))
     if making is None or making.file_id is None:
@@ -184,9 +185,7 @@ def make_document(step: Step) -> list[Part]:
         if joined is not None:
             placed[number] = joined
         number += _length(joined)
-    return [
-        Part(f"{in_cluster_language(_('Papers of %(title)s', title=meeting.meeting.title))}.pdf", join(frame, placed))
-    ]
+    return [Part(f"{in_cluster_language(_('Papers of %(title)s', title=meeting.title))}.pdf", join(frame, placed))]
 
 
 def _length(joined: Joined | None) -> int:

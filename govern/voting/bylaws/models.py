@@ -3,10 +3,11 @@
 from datetime import date, datetime
 
 from sqlalchemy import CheckConstraint, ForeignKey, UniqueConstraint
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
+from govern.people.bodies.models import Body
 from govern.services.audit.models import certified
 from govern.voting.bylaws.rules.terms import ProfileStatus
 
@@ -39,6 +40,9 @@ class RuleProfile(Model):
     status: Mapped[ProfileStatus] = mapped_column(
         choice_type(ProfileStatus), default=ProfileStatus.ADOPTED, server_default=ProfileStatus.ADOPTED.value
     )
+
+    body: Mapped[Body] = relationship(viewonly=True)
+    draft: Mapped["RuleDraft | None"] = relationship(lazy="raise", viewonly=True)
 
 
 @certified()

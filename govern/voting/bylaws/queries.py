@@ -1,12 +1,13 @@
 """Reads of by-laws, and of the roll they give."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from json import loads
 from typing import Any, Protocol
 
 from sqlalchemy import Date, Row, Select, String, cast, literal, null, select
+from sqlalchemy.orm import joinedload
 
 from govern.counting.errors import CountingError
 from govern.counting.rule import Rule, parse_rule
@@ -18,7 +19,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.models import Body
-from govern.people.bodies.queries import get_body_by_id, list_seat_lines
+from govern.people.bodies.queries import list_seat_lines
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import list_colleges, list_roll
 from govern.services.cluster.queries import in_cluster_language, today_here
@@ -66,14 +67,14 @@ def find_profile_for(purpose: str, day: date, *, body_id: int | None = None) -> 
     A rule whose code begins with the purpose ("ordinary-board") goes before others, then the one adopted last.
     ``body_id``: only rules by which that body decides.
     """
-    found = [line.profile for line in in_force(list_profiles(), day).values()]
+    found = list_in_force(day)
     fitting = [profile for profile in found if body_id in {None, profile.body_id} and _is_for(profile, purpose)]
     return max(fitting, key=lambda each: (each.code.startswith(purpose), each.id), default=None)
 
 
 def list_motion_rules(body_id: int, day: date) -> list[RuleProfile]:
     """The rules by which a body decides motions on ``day`` with named ballots, by name."""
-    found = [line.profile for line in in_force(list_profiles(), day).values()]
+    found = list_in_force(day)
     return [each for each in found if each.body_id == body_id and _names_ballots(terms_of(each))]
 
 
@@ -98,39 +99,17 @@ def rule_data(profile: RuleProfile) -> dict[str, Any]:
     return found
 
 
-@dataclass(frozen=True, slots=True)
-class ProfileLine:
-    """A version of a rule with the body that decides by it."""
-
-    profile: RuleProfile
-    body_name: str
-    body_kind: BodyKind
+def list_profiles() -> Sequence[RuleProfile]:
+    """Return every version of every rule with its body: by name, newest version first."""
+    statement = select(RuleProfile).options(joinedload(RuleProfile.body))
+    return db.session.scalars(statement.order_by(RuleProfile.name, RuleProfile.code, RuleProfile.version.desc())).all()
 
 
-def list_profiles() -> list[ProfileLine]:
-    """Every version of every rule: by name, newest version first."""
-    statement = (
-        select(RuleProfile, Body.name, Body.kind)
-        .join(Body, Body.id == RuleProfile.body_id)
-        .order_by(RuleProfile.name, RuleProfile.code, RuleProfile.version.desc())
-    )
-    return [ProfileLine(*row) for row in db.session.execute(statement)]
-
-
-def in_force(lines: Sequence[ProfileLine], day: date) -> dict[str, ProfileLine]:
-    """The version of each rule, by its code, that is in force on ``day``, out of ``list_profiles``."""
-    found: dict[str, ProfileLine] = {}
-    for line in lines:
-        profile, here = line.profile, found.get(line.profile.code)
-        reached = (profile.in_force_from, profile.version)
-        adopted = profile.status is ProfileStatus.ADOPTED
-        if (
-            adopted
-            and profile.in_force_from <= day
-            and (here is None or reached > (here.profile.in_force_from, here.profile.version))
-        ):
-            found[profile.code] = line
-    return found
+def list_in_force(day: date) -> list[RuleProfile]:
+    """Return the version of each rule that is in force on ``day``, by name."""
+    begun = [each for each in list_profiles() if each.status is ProfileStatus.ADOPTED and each.in_force_from <= day]
+    latest = {each.code: each for each in sorted(begun, key=lambda each: (each.in_force_from, each.version))}
+    return [each for each in begun if latest[each.code] is each]
 
 
 def terms_of(stored: HasTerms) -> Terms:
@@ -143,14 +122,14 @@ def noun_of(kind: BodyKind) -> str:
     return "members" if kind == BodyKind.ASSEMBLY else "seats"
 
 
-def bylaw_of(profile: RuleProfile, body_name: str, body_kind: BodyKind) -> Bylaw:
+def bylaw_of(profile: RuleProfile) -> Bylaw:
     """A rule profile as the sentences read it."""
     return Bylaw(
         rule=parse_rule(loads(profile.rule)),
         terms=terms_of(profile),
         counting=profile.counting,
-        body=body_name,
-        noun=noun_of(body_kind),
+        body=profile.body.name,
+        noun=noun_of(profile.body.kind),
         opening_days=profile.opening_days,
         review_days=profile.review_days,
         mandate_days=profile.mandate_days,
@@ -169,21 +148,15 @@ def find_draft(motion_id: int) -> Row[RuleDraft, RuleProfile] | None:
 
 def text_of_version(profile: RuleProfile) -> str:
     """Write what a version says, in the cluster's language: the words on which members vote."""
-    body = get_body_by_id(profile.body_id)
     begins = _("This rule is in force from %(day)s:", day=profile.in_force_from)
-    return "\n\n".join(map(in_cluster_language, [begins, *sentences(bylaw_of(profile, body.name, body.kind))]))
+    return "\n\n".join(map(in_cluster_language, [begins, *sentences(bylaw_of(profile))]))
 
 
-def list_versions(code: str) -> Sequence[Row[*tuple[Any, ...]]]:
-    """Every version of a rule, newest first: RuleProfile, name and kind of its body, its RuleDraft or None."""
-    statement = (
-        select(RuleProfile, Body.name, Body.kind, RuleDraft)
-        .join(Body, Body.id == RuleProfile.body_id)
-        .outerjoin(RuleDraft, RuleDraft.profile_id == RuleProfile.id)
-        .where(RuleProfile.code == code)
-        .order_by(RuleProfile.version.desc())
-    )
-    return db.session.execute(statement).all()
+def list_versions(code: str) -> Sequence[RuleProfile]:
+    """Return every version of a rule with its body and its draft, newest first."""
+    statement = select(RuleProfile).options(joinedload(RuleProfile.body), joinedload(RuleProfile.draft))
+    statement = statement.where(RuleProfile.code == code).order_by(RuleProfile.version.desc())
+    return db.session.scalars(statement.execution_options(populate_existing=True)).all()
 
 
 def list_adopted_by(decision_number: str) -> Sequence[RuleProfile]:

@@ -27,11 +27,11 @@ from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.discussion import rules
 from govern.voting.discussion.models import Amendment, Comment, CommentWording, Discussion
 from govern.voting.discussion.rules import UNDECIDED, AmendmentState, Window
-from govern.voting.votes.models import Motion, Subject, SubjectShare, Vote
+from govern.voting.votes.models import Motion, Subject, SubjectShare, TextVersion, Vote
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.ballots import Exported
 from govern.voting.votes.queries.lists import in_state
-from govern.voting.votes.queries.motions import Version, list_versions_of
+from govern.voting.votes.queries.motions import list_versions_of
 from govern.voting.votes.queries.roll import Opening
 from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, state_of
@@ -364,7 +364,7 @@ def _comments(comments: Sequence[Comment]) -> list[dict[str, object]]:
     ]
 
 
-def _versions(motion: Motion, versions: Collection[Version]) -> list[dict[str, object]]:
+def _versions(motion: Motion, versions: Collection[TextVersion]) -> list[dict[str, object]]:
     """The words of the motion from the first draft on."""
     return [
         {

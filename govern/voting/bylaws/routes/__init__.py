@@ -27,7 +27,7 @@ from govern.voting.bylaws.queries import (
     find_profile_in_force,
     find_voted_rule,
     get_profile,
-    in_force,
+    list_in_force,
     list_paper_votes,
     list_profiles,
     list_versions,
@@ -53,18 +53,18 @@ USUAL = "ordinary"
 def index() -> Response:
     """Every rule in force in plain sentences, with what is coming."""
     profiles = list_profiles()
-    current = in_force(profiles, today_here())
-    codes = list(dict.fromkeys(line.profile.code for line in profiles))
-    newest = {code: next(line for line in profiles if line.profile.code == code) for code in codes}
-    shown = [current.get(code) or newest[code] for code in codes]
+    current, newest = {each.code: each for each in list_in_force(today_here())}, dict[str, RuleProfile]()
+    for profile in profiles:
+        newest.setdefault(profile.code, profile)
+    shown = list((newest | current).values())
     return page(
         "bylaws/index.html",
         shown=shown,
         paper_votes=list_paper_votes(),
-        in_force={line.profile.id for line in current.values()},
+        in_force={profile.id for profile in current.values()},
         newest=newest,
         today=today_here(),
-        said={line.profile.id: _said(line.profile, line.body_name, line.body_kind) for line in shown},
+        said={profile.id: _said(profile) for profile in shown},
         may_manage=may_write(actor()),
     )
 
@@ -74,15 +74,14 @@ def index() -> Response:
 def show(profile: RuleProfile) -> Response:
     """The versions of a rule, and what each says differently from the one before."""
     versions = list_versions(profile.code)
-    this, *earlier = [row for row in versions if row[0].version <= profile.version]
-    before = next((row for row in earlier if _is_adopted(row[0])), None)
-    changes = compare(_said(*before[:3]) if before else [], _said(*this[:3]))
+    before = next((each for each in versions if each.version < profile.version and _is_adopted(each)), None)
+    changes = compare(_said(before) if before else [], _said(profile))
     in_force = find_profile_in_force(profile.code, today_here())
     return page(
         "bylaws/show.html",
         profile=profile,
         versions=versions,
-        before=before[0] if before else None,
+        before=before,
         changes=[(each.op, each.text) for each in changes],
         in_force=in_force.id if in_force else None,
         today=today_here(),
@@ -95,7 +94,7 @@ def show(profile: RuleProfile) -> Response:
 def new() -> Response:
     """The form for the next version of ``?code=`` as a copy, or for a new rule from the usual one for ``?like=``."""
     code, like = request.args.get("code", ""), request.args.get("like", "")
-    versions = [row[0] for row in list_versions(code)] if code else []
+    versions = list_versions(code) if code else []
     newest = next(filter(_is_adopted, versions), next(iter(versions), None))
     bodies = list_bodies()
     begun = _copied(newest) if newest else _begun(like if like in PATTERNS else USUAL, bodies)
@@ -226,5 +225,5 @@ def _free_code(name: str) -> str:
     return next(code for code in chain([plain], numbered) if find_newest_profile(code) is None)
 
 
-def _said(profile: RuleProfile, body_name: str, body_kind: Any) -> list[str]:
-    return sentences_alone(bylaw_of(profile, body_name, body_kind))
+def _said(profile: RuleProfile) -> list[str]:
+    return sentences_alone(bylaw_of(profile))

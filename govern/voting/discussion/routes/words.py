@@ -15,7 +15,7 @@ from govern.voting.discussion import rules
 from govern.voting.discussion.models import Amendment, Comment
 from govern.voting.discussion.queries import Forum
 from govern.voting.discussion.rules import AmendmentState, Disposition, Window
-from govern.voting.votes.queries.motions import Version
+from govern.voting.votes.models import TextVersion
 from govern.voting.votes.rules import figures
 from govern.web import formats
 
@@ -166,18 +166,18 @@ def grace(window: Window) -> str:
 class Comparison:
     """Two versions of a text side by side."""
 
-    old: Version
-    new: Version
+    old: TextVersion
+    new: TextVersion
     changes: list[Change]
     added: int
     removed: int
 
 
-def compare(versions: Sequence[Version], old: int | None, new: int | None) -> Comparison | None:
+def compare(versions: Sequence[TextVersion], old: int | None, new: int | None) -> Comparison | None:
     """The chosen versions, by default the last two; None while there is one alone."""
     if len(versions) < 2:  # noqa: PLR2004 - two versions
         return None
-    by_number: Mapping[int, Version] = {version.number: version for version in versions}
+    by_number: Mapping[int, TextVersion] = {version.number: version for version in versions}
     later = by_number.get(new or 0, versions[-1])
     earlier = by_number.get(old or 0, by_number.get(later.number - 1, versions[0]))
     changes = texts.compare(earlier.text, later.text)

@@ -13,7 +13,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import list_colleges
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries import find_profile_in_force, in_force, list_profiles
+from govern.voting.bylaws.queries import find_profile_in_force
 from govern.voting.elections.actions import answer_nomination, prepare_contest, revise_contest, seat_elected
 from govern.voting.elections.forms import ContestForm, contest_data, contest_form
 from govern.voting.elections.models import ContestOption
@@ -25,7 +25,7 @@ from govern.voting.votes.actions.lifecycle import change_profile
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
-from govern.voting.votes.routes.votes import say_saved
+from govern.voting.votes.routes.votes import offered_rules, say_saved
 from govern.voting.votes.rules.access import may_answer_nomination, may_declare, may_manage, may_manage_prepared
 from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.web.access import actor, allow
@@ -136,12 +136,9 @@ def _people() -> dict[int, str]:
 
 
 def _form(data: dict[str, Any] | None = None) -> ContestForm:
-    today = today_here()
-    lines = list_profiles()
-    chosen = in_force(lines, today).values()
     rows = sum(name.endswith("-label") for name in request.form)
     return contest_form(
-        profiles=[(each.profile.code, f"{each.profile.name} ({each.body_name})") for each in lines if each in chosen],
+        profiles=offered_rules(),
         colleges=[(college.code, f"{college.code} {college.name}") for college in list_colleges()],
         bodies=[(str(body.id), body.name) for body in list_bodies() if body.kind is not BodyKind.ASSEMBLY],
         people=_people(),

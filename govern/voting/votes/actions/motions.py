@@ -17,7 +17,6 @@ from govern.voting.votes import signals
 from govern.voting.votes.actions.recusals import tell_proposed
 from govern.voting.votes.models import Decision, Motion, Subject, SubjectShare, TextVersion
 from govern.voting.votes.queries.motions import (
-    Version,
     check_free_words,
     count_versions,
     first_version,
@@ -48,10 +47,11 @@ def keep_version(actor: Actor, motion: Motion, text: str, *, reason: str, rewrit
     words by an amendment; what touches none of them stays with it.
     """
     if db.session.scalar(db.select(TextVersion.id).where(TextVersion.motion_id == motion.id).limit(1)) is None:
-        _store_version(motion, first_version(motion))
+        db.session.add(first_version(motion))
     number = count_versions(motion) + 1
-    made = Version(number, text, sha256_hex(text.encode()), clock.now(), actor.signature, reason)
-    _store_version(motion, made)
+    made = TextVersion(motion_id=motion.id, number=number, text=text, text_hash=sha256_hex(text.encode()))
+    made.made_at, made.made_by, made.reason = clock.now(), actor.signature, reason
+    db.session.add(made)
     clauses = texts.split(motion.text)
     rewording = Rewording(number, reason, clauses, texts.follow(clauses, texts.split(text), rewritten))
     signals.reworded.send(actor, motion, rewording)
@@ -96,21 +96,6 @@ def store_subjects(motion: Motion, subjects: Sequence[SubjectDraft]) -> None:
         db.session.add_all(
             SubjectShare(subject_id=subject.id, department_id=key, minor=minor) for key, minor in draft.shares.items()
         )
-    db.session.flush()
-
-
-def _store_version(motion: Motion, version: Version) -> None:
-    db.session.add(
-        TextVersion(
-            motion_id=motion.id,
-            number=version.number,
-            text=version.text,
-            text_hash=version.text_hash,
-            made_at=version.made_at,
-            made_by=version.made_by,
-            reason=version.reason,
-        )
-    )
     db.session.flush()
 
 

@@ -35,13 +35,14 @@ from govern.voting.votes.models import (
     RegisterAct,
     Subject,
     SubjectShare,
+    TextVersion,
     Vote,
 )
 from govern.voting.votes.queries.ballots import ballots_of
 from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.electors import list_carriers, own
 from govern.voting.votes.queries.lists import closed_to, visible
-from govern.voting.votes.queries.motions import Version, list_versions_of
+from govern.voting.votes.queries.motions import list_versions_of
 from govern.voting.votes.queries.votes import (
     SubjectLine,
     Verdict,
@@ -330,7 +331,7 @@ class DossierContents:
 
     motion_id: int | None = None
     subjects: Sequence[SubjectLine] = ()
-    versions: Sequence[Version] = ()
+    versions: Sequence[TextVersion] = ()
     own: RollEntry | None = None
     roll: Sequence[RollEntry] = ()
     more: bool = False

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date
 from typing import Any, NamedTuple
 
 from sqlalchemy import ScalarSelect, Select, and_, case, func, or_, select, true
@@ -33,33 +33,23 @@ from govern.voting.votes.rules.lifecycle import Choice, SubjectDraft, check_clos
 # --- Versions of a motion's text, and the reasons given with ballots.
 
 
-@dataclass(frozen=True, slots=True)
-class Version:
-    """The words of a motion at one time, with who wrote them and why."""
-
-    number: int
-    text: str
-    text_hash: str
-    made_at: datetime
-    made_by: str
-    reason: str
-
-
-def list_versions_of(motion: Motion) -> list[Version]:
+def list_versions_of(motion: Motion) -> list[TextVersion]:
     """Every version of the text, oldest first; a motion never changed has its own words as version 1."""
     statement = select(TextVersion).where(TextVersion.motion_id == motion.id).order_by(TextVersion.number)
-    found = [version_of(row) for row in db.session.scalars(statement)]
-    return found or [first_version(motion)]
+    return list(db.session.scalars(statement)) or [first_version(motion)]
 
 
-def version_of(row: TextVersion) -> Version:
-    """A stored version."""
-    return Version(row.number, row.text, row.text_hash, row.made_at, row.made_by, row.reason)
-
-
-def first_version(motion: Motion) -> Version:
-    """The words as they were drafted."""
-    return Version(1, motion.text, sha256_hex(motion.text.encode()), motion.created_at, motion.mover, "")
+def first_version(motion: Motion) -> TextVersion:
+    """Return the words as they were drafted, as a row that is not stored yet."""
+    return TextVersion(
+        motion_id=motion.id,
+        number=1,
+        text=motion.text,
+        text_hash=sha256_hex(motion.text.encode()),
+        made_at=motion.created_at,
+        made_by=motion.mover,
+        reason="",
+    )
 
 
 def count_versions(motion: Motion) -> int:

@@ -52,15 +52,21 @@ class VoteDetail:
     vote: Vote
     motion: Motion
     profile: RuleProfile
-    body_code: str
-    body_name: str
-    body_kind: BodyKind
+    body: Body
     decision: Decision | None
 
     @classmethod
     def of(cls, row: Row[*tuple[Any, ...]]) -> "VoteDetail":
         """Out of a row of ``sheet_statement``, whatever stands behind its columns."""
         return cls(*row[: len(fields(cls))])
+
+    @property
+    def body_name(self) -> str:
+        return self.body.name
+
+    @property
+    def body_kind(self) -> BodyKind:
+        return self.body.kind
 
     @property
     def state(self) -> VoteState:
@@ -136,7 +142,7 @@ def lock_motion(motion_id: int) -> Motion:
 def select_details() -> Select[*tuple[Any, ...]]:
     """A vote and everything that stands at its head, one row each."""
     return (
-        select(Vote, Motion, RuleProfile, Body.code, Body.name, Body.kind, Decision)
+        select(Vote, Motion, RuleProfile, Body, Decision)
         .join(Motion, Motion.id == Vote.motion_id)
         .join(RuleProfile, RuleProfile.id == Vote.profile_id)
         .join(Body, Body.id == Vote.body_id)
@@ -240,7 +246,7 @@ def terms_of_vote(sheet: VoteDetail) -> Terms:
 
 def bylaw_of_vote(sheet: VoteDetail) -> Bylaw:
     """The by-law a vote is held under: what it froze, before opening what its profile says."""
-    says = bylaw_of(sheet.profile, sheet.body_name, sheet.body_kind)
+    says = bylaw_of(sheet.profile)
     return replace(says, rule=sheet.rule, terms=terms_of_vote(sheet), counting=sheet.vote.counting)
 
 

@@ -190,7 +190,7 @@ def _shown(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         Elector(line.code, None, line.label, line.kind.value, line.college, line.category, weight=Fraction(line.weight))
         for line in voting
     ]
-    says, reviewing = bylaw_of(planned.profile, vote.body_name, vote.body_kind), _reviewing(planned)
+    says, reviewing = bylaw_of(planned.profile), _reviewing(planned)
     bylaw = replace(says, rule=planned.rule, review_days=says.review_days if reviewing else 0)
     kind, other = signals.vote_kinds.find(vote.vote.kind), signals.kind_pages.find(vote.vote.kind)
     if kind:

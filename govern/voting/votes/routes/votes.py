@@ -17,7 +17,7 @@ from govern.kernel.errors import InputError
 from govern.services.cluster.queries import get_cluster, list_departments, today_here
 from govern.services.files.routes import send_table
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries import find_profile_in_force, in_force, list_profiles
+from govern.voting.bylaws.queries import find_profile_in_force, list_in_force
 from govern.voting.bylaws.rules.roll import NO_QUORUM
 from govern.voting.votes import signals
 from govern.voting.votes.actions import declaring, lifecycle
@@ -229,9 +229,7 @@ def _form(source: VoteDetail | None, data: dict[str, object] | None = None) -> M
 
 def offered_rules() -> list[tuple[str, str]]:
     """Code and name of every rule that is in force today."""
-    lines = list_profiles()
-    chosen = in_force(lines, today_here()).values()
-    return [(each.profile.code, f"{each.profile.name} ({each.body_name})") for each in lines if each in chosen]
+    return [(each.code, f"{each.name} ({each.body.name})") for each in list_in_force(today_here())]
 
 
 def chosen_rule(code: str) -> RuleProfile:
