@@ -10,6 +10,7 @@ from wtforms.validators import InputRequired, Length
 from govern.kernel.actor import Actor
 from govern.reviews.queries import ReviewFilter, Show
 from govern.reviews.rules import Answer, Ground, ReviewState, acts_as_liaison
+from govern.web.forms import EditForm
 from govern.web.years import asked_year
 
 LONGEST = 4000
@@ -29,7 +30,7 @@ ANSWERS = [
 ]
 
 
-class AnswerForm(FlaskForm):
+class AnswerForm(EditForm):
     """What a department says; nothing is chosen beforehand. An objection also needs ground and remedy (a by-law)."""
 
     answer = RadioField(

@@ -61,7 +61,7 @@ def show(review: ReviewLine) -> Response:
 @allow(rules.may_answer, review=queries.get_review)
 def answer(review: Review) -> Response | Redirect:
     """Record the department's answer or question, then open the next clock that waits."""
-    form = AnswerForm()
+    form = AnswerForm().guard(_given(queries.get_line(review.id)))
     if form.validate_on_submit():
         attempt(form, lambda: _record(review, form))
     if form.errors:
@@ -181,7 +181,7 @@ def _show(line: ReviewLine, tried: FlaskForm | None = None) -> Response:
     sheet = get_vote_detail(line.vote_id)
     _check_papers(sheet.vote)
     who, asked = _answering(line), request.args.get("say", "")
-    form = (tried if isinstance(tried, AnswerForm) else _given(line)).offer(line.standing)
+    form = (tried if isinstance(tried, AnswerForm) else _given(line).guard(_given(line))).offer(line.standing)
     offered = {str(value) for value, _label, *_rest in form.answer.iter_choices()}
     objected = line.state is rules.ReviewState.OBJECTED
     chain = read_motion(sheet.motion.id).chain if objected else []

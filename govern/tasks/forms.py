@@ -75,7 +75,7 @@ class LongerForm(FlaskForm):
     note = TextAreaField(_l("Reason"), validators=[Length(max=LONGEST)])
 
 
-class ReassignForm(OwnerForm):
+class ReassignForm(OwnerForm, EditForm):
     """A new owner, with a word to them."""
 
     note = TextAreaField(_l("Note to the new owner"), validators=[Length(max=LONGEST)])

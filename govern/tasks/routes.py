@@ -203,7 +203,7 @@ def cancel(task: Task) -> Response | Redirect:
 @allow(rules.may_assign, task=queries.get_task)
 def reassign(task: Task) -> Response | Redirect:
     """Give the task to another owner."""
-    form, said = _with_owners(ReassignForm(prefix=TaskAction.REASSIGN)), _("The task has a new owner.")
+    form, said = _reassign_form(task), _("The task has a new owner.")
     give = partial(actions.reassign, actor(), task, due_on=date_value(form.due_on))
     return _do(task, TaskAction.REASSIGN, lambda note: give(**form.chosen._asdict(), note=note), said, form)
 
@@ -266,8 +266,7 @@ def _show(
     forms["longer"] = LongerForm(prefix="longer")
     forms[TaskAction.CANCEL] = CancelForm(prefix=TaskAction.CANCEL.value)
     if TaskAction.REASSIGN in deeds:
-        offered = ReassignForm(prefix="reassign", owner=key_of(rules.owner_of(row.Task)), due_on=row.Task.due_on)
-        forms[TaskAction.REASSIGN] = _with_owners(offered)
+        forms[TaskAction.REASSIGN] = _reassign_form(row.Task, formdata=None)
     if tried is not None and deed is not None:
         forms[deed] = tried
     history, papers = queries.read_task(row.Task)
@@ -313,6 +312,12 @@ def _source_href(task: Task) -> str | None:
         return None
     values: dict[str, Any] = {f"{task.source_kind}_id": task.source_id}
     return link(task.source_id) if link else url_for(str(endpoint), **values)
+
+
+def _reassign_form(task: Task, **sent: Any) -> ReassignForm:
+    """Return the form with the present owner and day, which it does not replace unseen."""
+    stored = {"prefix": "reassign", "owner": key_of(rules.owner_of(task)), "due_on": task.due_on}
+    return _with_owners(ReassignForm(**stored, **sent)).guard(ReassignForm(formdata=None, **stored))
 
 
 def _with_owners(form: F) -> F:

@@ -104,8 +104,8 @@ WHY_OBJECTLESS = {
         *("meetings.record_attendance", "meetings.add_alternate", "meetings.take_back"),
     },
     "the story has no vote between options; test_contests and test_contest_pages open these": {
-        *("elections.answer", "elections.nomination", "elections.check_marks", "elections.mark"),
-        *("elections.edit", "elections.seat", "elections.seats"),
+        *("elections.nomination", "elections.nomination", "elections.check_marks", "elections.mark"),
+        *("elections.edit", "elections.seats", "elections.seats"),
     },
 }
 """Doors behind which the demo and _objects have nothing: the rule is tried, the page is not."""

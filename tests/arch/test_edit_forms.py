@@ -7,20 +7,18 @@ from tests.support.edits import forms_of, guarded, mark_of, meanwhile, opened, s
 
 WHY_UNGUARDED = {
     "it adds something new; what is filled in is a proposal": {
-        *("banking.book", "bodies.new_seat", "budgets.add_limit", "bylaws.create", "discussion.new_amendment"),
+        *("banking.book", "bodies.new_seat", "budgets.add_limit", "bylaws.new", "discussion.new_amendment"),
         *("dues.plan", "dues.refund", "dues.write_off"),
         *("dues.create_draft", "dues.new_draft_text", "dues.record_units", "elections.new", "meetings.new_item"),
         *("members.invite_all", "members.new_class", "members.new_units", "members.renew_licence"),
     },
     "it is one person's own": {
-        *("accounts.password", "discussion.edit_comment"),
-        *("secret_ballots.assign_key", "secret_ballots.open_ballots", "secret_ballots.store_passphrase"),
+        *("accounts.password", "secret_ballots.open_ballots", "secret_ballots.passphrase"),
     },
     "the earlier version stays": {"attachments.update"},
     "its action checks the text that it was written on": {"meetings.answer_correction"},
-    "no guard yet; it holds figures and no text": {"discussion.order_amendment"},
 }
-"""Where forms are sent that come filled in and need no guard, or have none yet."""
+"""Where forms are sent that come filled in and need no guard."""
 
 
 @pytest.fixture

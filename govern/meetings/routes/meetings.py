@@ -42,39 +42,28 @@ from govern.people.accounts.queries.people import get_user
 from govern.services.cluster.queries import get_cluster
 from govern.tasks import rules as task_rules
 from govern.web.access import actor, allow, find_actor, public
-from govern.web.forms import attempt, flash_message
+from govern.web.forms import accepted, flash_message
 from govern.web.pages import page, wants_fragment
 from govern.web.paging import PAGE_SIZE, cut
 
 # --- Whether people come: answered from the mail without signing in, or from the meeting's page.
 
-RIGHT = "Whoever holds the link from an invitation may say whether that person comes to the meeting"
 
-
-@bp.get("/replies/<token>")
-@public(RIGHT)
-def ask_reply(token: str) -> Response:
-    """When and where, and one press for the answer."""
-    meeting, lines = _invited(token)
-    return _ask(meeting, lines, token, FlaskForm())
-
-
-@bp.post("/replies/<token>")
-@public(RIGHT)
+@bp.route("/replies/<token>", methods=["GET", "POST"])
+@public("Whoever holds the link from an invitation may say whether that person comes to the meeting")
 def reply(token: str) -> Response | Redirect:
     """Keep the answer; another one can follow until the meeting begins."""
     meeting, lines = _invited(token)
     user = get_user(lines[0].user_id or 0)
     form, who = FlaskForm(), Actor(user.id, user.name, label=lines[0].organisation)
-    if form.validate_on_submit():
-        attempt(form, lambda: _keep(who, meeting, lines))
-    if form.errors:
-        return _ask(meeting, lines, token, form)
+    if not (form.validate_on_submit() and accepted(form, lambda: _keep(who, meeting, lines))):
+        choices = reply_choices(meeting, lines, token)
+        return page("meetings/reply.html", form=form, meeting=meeting, words=words, reply=choices)
     me = find_actor()
     if me is not None and me.user_id == user.id and may_read(me, meeting):
         flash_message(_("Your answer is saved. You can change it until the meeting begins."))
         return redirect(url_for(".show", meeting_id=meeting.id, _anchor="reply"), code=303)
-    return redirect(url_for(".ask_reply", token=token), code=303)
+    return redirect(url_for(".reply", token=token), code=303)
 
 
 def _invited(token: str) -> tuple[Meeting, list[Attendance]]:
@@ -95,12 +84,6 @@ def _keep(who: Actor, meeting: Meeting, lines: list[Attendance]) -> None:
         if (answer := answers.get(request.form.get("answer", ""))) is None:
             raise InputError(_("Press one of the answers below."))
         attendance_actions.reply(who, meeting, who.user_id, answer)
-
-
-def _ask(meeting: Meeting, lines: list[Attendance], token: str, form: FlaskForm) -> Response:
-    return page(
-        "meetings/reply.html", form=form, meeting=meeting, words=words, reply=reply_choices(meeting, lines, token)
-    )
 
 
 def reply_choices(meeting: Meeting, lines: list[Attendance], token: str = "") -> dict[str, object] | None:

@@ -58,7 +58,7 @@ from govern.voting.votes.queries.room import Voter, list_voters
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.documents import render_document, render_print
-from govern.web.forms import PlainForm, attempt, flash_message, prefilled, submitted
+from govern.web.forms import PlainForm, accepted, attempt, flash_message, prefilled, submitted
 from govern.web.pages import page
 from govern.web.pdf import Document
 
@@ -281,23 +281,18 @@ def _show_answer(correction: Correction, form: AnswerForm) -> Response:
 TEMPLATE = "meetings/paper.html"
 
 
-@bp.get("/<int:meeting_id>/approve")
-@allow(may_approve, meeting=get_meeting)
-def ask_approve(meeting: Meeting) -> Response:
-    """What approving means, before it is done."""
-    return _ask_approve(meeting, PlainForm())
-
-
-@bp.post("/<int:meeting_id>/approve")
+@bp.route("/<int:meeting_id>/approve", methods=["GET", "POST"])
 @allow(may_approve, meeting=get_meeting)
 def approve(meeting: Meeting) -> Answer:
     """Fix the minutes for good: by silence, or because the meeting ``decided_in`` approved them."""
     form, key = PlainForm(), request.form.get("decided_in", type=int)
     decided_in = get_meeting(key) if key else None
-    if form.validate_on_submit():
-        attempt(form, lambda: minutes_actions.approve(actor(), meeting, decided_in=decided_in))
-    if form.errors:
-        return _ask_approve(meeting, form)
+    if not (
+        form.validate_on_submit()
+        and accepted(form, lambda: minutes_actions.approve(actor(), meeting, decided_in=decided_in))
+    ):
+        shown = {"window": words.window_of(meeting), "unanswered": count_unanswered(meeting.id)}
+        return page("meetings/approve.html", form=form, meeting=meeting, deciding=list_deciding(meeting), **shown)
     told = _("The minutes are approved and can no longer be changed.")
     back = url_for(".minutes", meeting_id=meeting.id)
     if decided_in is None or decided_in.minutes_state is not MinutesState.DRAFT or not may_manage(actor()):
@@ -352,14 +347,3 @@ def _on_paper(meeting: Meeting) -> dict[str, Any]:
             "language": language,
             "on_paper": True,
         }
-
-
-def _ask_approve(meeting: Meeting, form: FlaskForm) -> Response:
-    return page(
-        "meetings/approve.html",
-        form=form,
-        meeting=meeting,
-        window=words.window_of(meeting),
-        unanswered=count_unanswered(meeting.id),
-        deciding=list_deciding(meeting),
-    )

@@ -31,61 +31,41 @@ from govern.services.attachments.forms import uploads
 from govern.services.attachments.rules import MOST_AT_ONCE
 from govern.services.cluster.queries import translated_for
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, flash_message, submitted, text_value
+from govern.web.forms import attempt, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first, take_files
 
 # --- Planning a meeting with its whole agenda on one page, also as the next one after a meeting that was.
 
 
-@bp.get("/new")
+@bp.route("/new", methods=["GET", "POST"])
 @allow(may_manage)
-def new() -> Response:
-    """A form for a meeting; ``after`` names the one it follows, which then fills it in."""
+def new() -> Response | Redirect:
+    """Plan a meeting; nobody is invited yet. ``after`` names the one it follows, which then fills the form in."""
     after = request.args.get("after", type=int)
     last = get_meeting(after) if after else None
     latest = list_latest(last.body_id) if last else ()
-    form = _with_bodies(MeetingForm(data=_next(last, latest) if last else None))
+    form = _with_bodies(prefilled(MeetingForm, data=_next(last, latest) if last else None))
+    if form.validate_on_submit() and (made := attempt(form, lambda: _plan(form))):
+        flash_message(_("The meeting is planned. Nobody is invited until you call it."))
+        return redirect(url_for(".show", meeting_id=made.id), code=303)
     waiting = next((one for one in latest if one.state is MeetingState.PREPARED), None)
     return page("meetings/edit.html", form=form, meeting=None, waiting=waiting)
 
 
-@bp.post("/new")
-@allow(may_manage)
-def create() -> Response | Redirect:
-    """Plan a meeting; nobody is invited yet."""
-    form = _with_bodies(MeetingForm())
-    if form.validate_on_submit() and (made := attempt(form, lambda: _plan(form))):
-        flash_message(_("The meeting is planned. Nobody is invited until you call it."))
-        return redirect(url_for(".show", meeting_id=made.id), code=303)
-    return page("meetings/edit.html", form=form, meeting=None)
-
-
-@bp.get("/<int:meeting_id>/edit")
+@bp.route("/<int:meeting_id>/edit", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_meeting)
-def edit(meeting: Meeting) -> Response:
-    """The form with what is planned."""
-    if meeting.state is not MeetingState.CALLED:
+def edit(meeting: Meeting) -> Response | Redirect:
+    """Change title, time, place or agenda; once it is called everybody invited is told of another time or place."""
+    items, moves = list_items(meeting.id), meeting.state is MeetingState.CALLED
+    form = _with_bodies(editing(MeetingForm, data=_kept(meeting), agenda=_as_text(items), seen=agenda_mark(items)))
+    form.body.data = meeting.body_id
+    if not moves and not form.is_submitted():
         check_prepared(meeting.state)
-    return page("meetings/edit.html", form=_with_bodies(_stored(meeting)), meeting=meeting)
-
-
-def _stored(meeting: Meeting) -> MeetingForm:
-    items = list_items(meeting.id)
-    form = MeetingForm(formdata=None, data=_kept(meeting), agenda=_as_text(items), seen=agenda_mark(items))
-    return form.guard(form)
-
-
-@bp.post("/<int:meeting_id>/edit")
-@allow(may_manage, meeting=get_meeting)
-def update(meeting: Meeting) -> Response | Redirect:
-    """Another title, time, place or agenda; once it is called everybody invited is told of another time or place."""
-    form, moves = _with_bodies(MeetingForm(data={"body": meeting.body_id})), meeting.state is MeetingState.CALLED
-    stored = _stored(meeting)
-    if form.guard(stored).meanwhile:  # the refusal shows another agenda too
-        form.seen.data = stored.seen.data
-    if form.validate_on_submit() and accepted(form, lambda: (_move if moves else _change)(meeting, form)):
-        flash_message(_("Everybody invited gets an e-mail.") if moves else _("The changes are saved."))
+    if form.meanwhile:  # the refusal shows another agenda too
+        form.seen.data = agenda_mark(items)
+    done = _("Everybody invited gets an e-mail.") if moves else _("The changes are saved.")
+    if submitted(form, lambda: (_move if moves else _change)(meeting, form), done):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     return page("meetings/edit.html", form=form, meeting=meeting)
 
@@ -251,24 +231,17 @@ def take_more(endpoint: str | None, _values: dict[str, Any] | None) -> None:
         take_files(MOST_AT_ONCE)
 
 
-@bp.get("/record")
-@allow(may_manage)
-def ask_record() -> Response:
-    """When it was, who came, and its minutes."""
-    return _ask(RecordForm())
-
-
-@bp.post("/record")
+@bp.route("/record", methods=["GET", "POST"])
 @allow(may_manage)
 @reads_first
 def record_held() -> Response | Redirect:
-    """Enter the meeting; nobody is told."""
+    """Enter a meeting that was held, with who came and its minutes; nobody is told."""
     form = RecordForm()
     form.offer([(body.id, body.name) for body in list_bodies()])
     if form.validate_on_submit() and (made := attempt(form, lambda: _record(form))):
         flash_message(_("The meeting is recorded."))
         return redirect(url_for(".minutes", meeting_id=made.id), code=303)
-    return _ask(form)
+    return page("meetings/record.html", form=form)
 
 
 def _record(form: RecordForm) -> Meeting:
@@ -287,8 +260,3 @@ def _record(form: RecordForm) -> Meeting:
         approved=bool(form.approved.data),
         files=files,
     )
-
-
-def _ask(form: RecordForm) -> Response:
-    form.offer([(body.id, body.name) for body in list_bodies()])
-    return page("meetings/record.html", form=form)

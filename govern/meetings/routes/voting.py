@@ -28,17 +28,12 @@ from govern.web.pages import page, wants_fragment
 RUNNING = {VoteState.OPEN, VoteState.CLOSED}
 
 
-@bp.get("/items/<int:agenda_item_id>/ballot")
+@bp.route("/items/<int:agenda_item_id>/ballot", methods=["GET", "POST"])
 @allow(may_manage, agenda_item=get_item)
-def ballot(agenda_item: AgendaItem) -> Response:
-    """Where the vote on the item stands: the words to put to it, the hands, or its result."""
-    return _show(agenda_item)
-
-
-@bp.post("/items/<int:agenda_item_id>/ballot")
-@allow(may_manage, agenda_item=get_item)
-def open_ballot(agenda_item: AgendaItem) -> Response | Redirect:
-    """Put the item to the vote, by a show of hands or on phones."""
+def ballot(agenda_item: AgendaItem) -> Response | Redirect:
+    """Show where the vote on the item stands, or open it: by a show of hands or on phones."""
+    if request.method != "POST":
+        return _show(agenda_item)
     waiting = _vote_of(agenda_item)
     room = Room.PHONES if request.form.get("room") == Room.PHONES else Room.HANDS
     form = _motion_form(agenda_item) if waiting is None else RecusingForm(prefix=_prefix(agenda_item))

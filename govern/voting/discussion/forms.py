@@ -34,6 +34,12 @@ class CommentForm(FlaskForm):
     parent = HiddenField()
 
 
+class EditCommentForm(EditForm):
+    """Other words for one's own comment."""
+
+    text = CommentForm.text
+
+
 class DispositionForm(EditForm):
     """What became of a comment."""
 
@@ -54,7 +60,7 @@ class AmendmentForm(FlaskForm):
     seen = HiddenField()
 
 
-class DistanceForm(FlaskForm):
+class DistanceForm(EditForm):
     """How far an amendment goes from the text."""
 
     distance = IntegerField(

@@ -8,8 +8,10 @@ from flask_wtf import FlaskForm
 from wtforms import IntegerField, PasswordField, SelectField
 from wtforms.validators import InputRequired
 
+from govern.web.forms import EditForm
 
-class HoldersForm(FlaskForm):
+
+class HoldersForm(EditForm):
     """Up to five people, and how many of them open the ballots."""
 
     first = SelectField(_l("Key holder"))
@@ -24,17 +26,13 @@ class HoldersForm(FlaskForm):
         """The five fields."""
         return [self.first, self.second, self.third, self.fourth, self.fifth]
 
+    def offer(self, people: Sequence[tuple[int, str]]) -> None:
+        for field in self.people:
+            field.choices = [("", ""), *((str(key), name) for key, name in people)]
+
     def chosen(self) -> list[int]:
         """The keys of the people named."""
         return [int(field.data) for field in self.people if field.data]
-
-
-def holders_form(people: Sequence[tuple[int, str]], data: dict[str, Any] | None = None) -> HoldersForm:
-    """The form with everybody who can be chosen."""
-    form = HoldersForm(data=data)
-    for field in form.people:
-        field.choices = [("", ""), *((str(key), name) for key, name in people)]
-    return form
 
 
 class PassphraseForm(FlaskForm):

@@ -14,7 +14,7 @@ from govern.people.accounts.queries.people import list_holders as list_people
 from govern.services.cluster.queries import today_here
 from govern.voting.secret_ballots import rules as secrecy
 from govern.voting.secret_ballots.actions import give_share, locked_by, name_holders, seal_ballot, set_passphrase
-from govern.voting.secret_ballots.forms import CeremonyForm, HoldersForm, PassphraseForm, holders_form
+from govern.voting.secret_ballots.forms import CeremonyForm, HoldersForm, PassphraseForm
 from govern.voting.secret_ballots.queries import (
     KeyRing,
     find_box,
@@ -51,7 +51,7 @@ from govern.voting.votes.routes.ballots import (
 from govern.voting.votes.rules.access import may_cast, may_manage_prepared, may_see, may_see_ballots
 from govern.voting.votes.rules.lifecycle import FEW, VoteKind, VoteState
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, flash_message
+from govern.web.forms import attempt, editing, submitted
 from govern.web.pages import page
 from govern.web.transaction import release
 
@@ -133,54 +133,34 @@ def _sealed(vote: VoteDetail, ring: KeyRing) -> Response:
     )
 
 
-@bp.get("/<int:vote_id>/key-holders")
+@bp.route("/<int:vote_id>/key-holders", methods=["GET", "POST"])
 @allow(may_manage_prepared, vote=get_vote_detail)
-def key_holders(vote: VoteDetail) -> Response:
-    """Who holds the key, and a form to name them anew."""
+def key_holders(vote: VoteDetail) -> Response | Redirect:
+    """Say who holds the key, and how many are needed."""
     ring = get_key_ring(vote.vote.id)
     names = ("first", "second", "third", "fourth", "fifth")
     held = dict(zip(names, map(str, ring.holder_ids), strict=False)) or {"first": str(actor().user_id)}
-    return _holders_page(ring, _holders_form(held | {"needed": ring.box.needed if ring.box else 1}))
-
-
-@bp.post("/<int:vote_id>/key-holders")
-@allow(may_manage_prepared, vote=get_vote_detail)
-def assign_key(vote: VoteDetail) -> Response | Redirect:
-    """Say who holds the key, and how many are needed."""
-    form = _holders_form()
-    if form.validate_on_submit() and accepted(
-        form, lambda: name_holders(actor(), vote.vote, form.chosen(), needed=form.needed.data or 0)
+    form = editing(HoldersForm, **held, needed=ring.box.needed if ring.box else 1)
+    form.offer([(user.id, user.name) for user in list_people(HOLDING, today_here())])
+    if submitted(
+        form,
+        lambda: name_holders(actor(), vote.vote, form.chosen(), needed=form.needed.data or 0),
+        _("Saved. Each key holder must now sign in and set a passphrase."),
     ):
-        flash_message(_("Saved. Each key holder must now sign in and set a passphrase."))
-        return redirect(url_for("secret_ballots.key_holders", vote_id=vote.vote.id), code=303)
-    return _holders_page(get_key_ring(vote.vote.id), form)
+        return redirect(url_for(".key_holders", vote_id=vote.vote.id), code=303)
+    return page("secret_ballots/key_holders.html", vote=vote, ring=ring, form=form, me=actor().user_id)
 
 
-def _holders_form(data: dict[str, Any] | None = None) -> HoldersForm:
-    people = list_people(HOLDING, today_here())
-    return holders_form([(user.id, user.name) for user in people], data)
-
-
-def _holders_page(ring: KeyRing, form: HoldersForm) -> Response:
-    return page("secret_ballots/key_holders.html", vote=ring.sheet, ring=ring, form=form, me=actor().user_id)
-
-
-@bp.get("/<int:vote_id>/passphrase")
+@bp.route("/<int:vote_id>/passphrase", methods=["GET", "POST"])
 @allow(secrecy.may_set_passphrase, vote=get_key_ring)
-def passphrase(vote: KeyRing) -> Response:
-    """A holder's own passphrase for the ballots of this vote."""
-    return _passphrase_page(vote, PassphraseForm())
-
-
-@bp.post("/<int:vote_id>/passphrase")
-@allow(secrecy.may_set_passphrase, vote=get_key_ring)
-def store_passphrase(vote: KeyRing) -> Response | Redirect:
-    """Set it; only what it opens is stored."""
+def passphrase(vote: KeyRing) -> Response | Redirect:
+    """Set a holder's own passphrase for the ballots of this vote; only what it opens is stored."""
     form, vote_id = PassphraseForm(), vote.vote.id
-    if form.validate_on_submit() and accepted(form, lambda: _set(form, vote_id)):
-        flash_message(_("Your passphrase is set. You need it when the ballots are opened."))
+    if submitted(
+        form, lambda: _set(form, vote_id), _("Your passphrase is set. You need it when the ballots are opened.")
+    ):
         return redirect(url_for("votes.index"), code=303)
-    return _passphrase_page(get_key_ring(vote_id), form)
+    return page("secret_ballots/passphrase.html", vote=vote.sheet, form=form, own=find_holder(actor(), vote_id))
 
 
 def _set(form: PassphraseForm, vote_id: int) -> None:
@@ -190,11 +170,6 @@ def _set(form: PassphraseForm, vote_id: int) -> None:
     release()  # the derivation is slow on purpose; nobody waits for our lock meanwhile
     locked = locked_by(given)
     set_passphrase(me, get_vote(vote_id), locked)
-
-
-def _passphrase_page(ring: KeyRing, form: PassphraseForm) -> Response:
-    own = find_holder(actor(), ring.vote.id)
-    return page("secret_ballots/passphrase.html", vote=ring.sheet, form=form, own=own)
 
 
 @bp.get("/<int:vote_id>/ceremony")

@@ -8,7 +8,6 @@ TABLE = {
     "bylaws.show": ("may_read", EVERYBODY),
     "bylaws.preview": ("may_write", STAFF),
     "bylaws.new": ("may_write", STAFF),
-    "bylaws.create": ("may_write", STAFF),
     "paper_votes.enter_tariff": ("may_write", STAFF),
     "paper_votes.show": ("may_read", EVERYBODY, ENTERED),
     "paper_votes.confirm": ("may_confirm", STAFF | {"chair"}, ENTERED),

@@ -6,10 +6,8 @@ TABLE = {
     "elections.new": ("may_manage", STAFF),
     "elections.edit": ("may_manage_prepared", STAFF, {"vote_id": "@prepared_contest"}),
     "elections.nomination": ("may_answer_nomination", STAFF),
-    "elections.answer": ("may_answer_nomination", STAFF),
     "elections.check_marks": ("may_cast", {"delegate", "alternate"}, {"vote_id": "@open_contest"}),
     "elections.carried_ballot": ("may_cast", {"delegate", "alternate"}, {"vote_id": "@open_contest"}),
     "elections.mark": ("may_cast", {"delegate", "alternate"}, {"vote_id": "@open_contest"}),
     "elections.seats": ("may_declare", {"secretariat", "chair"}),
-    "elections.seat": ("may_declare", {"secretariat", "chair"}),
 }

@@ -4,9 +4,7 @@ from tests.arch.access_table.votes import EVERYBODY, INSIDE, PREPARED, STAFF
 
 TABLE = {
     "secret_ballots.key_holders": ("may_manage_prepared", STAFF, PREPARED),
-    "secret_ballots.assign_key": ("may_manage_prepared", STAFF, PREPARED),
     "secret_ballots.passphrase": ("may_set_passphrase", STAFF, {"vote_id": "@secret_prepared"}),
-    "secret_ballots.store_passphrase": ("may_set_passphrase", STAFF, {"vote_id": "@secret_prepared"}),
     "secret_ballots.ceremony": ("may_follow", {"secretariat", "auditor", "chair"}, {"vote_id": "@secret_closed"}),
     "secret_ballots.open_ballots": ("may_hold", STAFF, {"vote_id": "@secret_closed"}),
     "secret_ballots.seal": ("may_cast", {"delegate", "alternate", "chair"}, {"vote_id": "@secret_open"}),

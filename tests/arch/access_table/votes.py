@@ -22,7 +22,6 @@ TABLE = {
     "votes.index": ("may_read", EVERYBODY),
     "votes.export": ("may_read", EVERYBODY),
     "votes.new": ("may_manage", STAFF),
-    "votes.create": ("may_manage", STAFF),
     "votes.propose_tariff": ("may_manage", STAFF),
     "votes.show": ("may_see", EVERYBODY),
     "votes.cast": ("may_cast", {"delegate", "alternate", "seat", "chair"}),

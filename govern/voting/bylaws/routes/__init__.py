@@ -89,10 +89,17 @@ def show(profile: RuleProfile) -> Response:
     )
 
 
-@bp.get("/new")
+@bp.route("/new", methods=["GET", "POST"])
 @allow(may_write)
-def new() -> Response:
-    """The form for the next version of ``?code=`` as a copy, or for a new rule from the usual one for ``?like=``."""
+def new() -> Response | Redirect:
+    """Record a version adopted on paper, or draft one with its motion.
+
+    The form begins as a copy of ``?code=``, or for a new rule as the usual one for ``?like=``.
+    """
+    if request.method == "POST":
+        form = _form(list_bodies())
+        answer = attempt(form, lambda: _store(form)) if form.validate_on_submit() else None
+        return _page(form, _preview(form)) if answer is None else redirect(answer, code=303)
     code, like = request.args.get("code", ""), request.args.get("like", "")
     versions = list_versions(code) if code else []
     newest = next(filter(_is_adopted, versions), next(iter(versions), None))
@@ -102,15 +109,6 @@ def new() -> Response:
         begun["adoption"] = "motion"
     form = _form(bodies, begun)
     return _page(form, _preview(form, on_roll=False), like=like or USUAL)
-
-
-@bp.post("/new")
-@allow(may_write)
-def create() -> Response | Redirect:
-    """Record a version adopted on paper, or draft one with its motion."""
-    form = _form(list_bodies())
-    answer = attempt(form, lambda: _store(form)) if form.validate_on_submit() else None
-    return _page(form, _preview(form)) if answer is None else redirect(answer, code=303)
 
 
 @bp.post("/preview")

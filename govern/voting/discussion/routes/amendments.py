@@ -17,7 +17,7 @@ from govern.voting.discussion.routes.comments import clause_of, frame
 from govern.voting.discussion.rules import AmendmentState
 from govern.voting.votes.rules import figures
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, flash_message
+from govern.web.forms import accepted, attempt, editing, flash_message
 from govern.web.pages import page
 
 
@@ -54,14 +54,15 @@ def new_amendment(vote: Forum) -> Response | Redirect:
 def amendment(vote: Forum, number: int) -> Response:
     """The words side by side, and where it stands."""
     found = read.get_amendment(vote.motion.id, number)
-    return _page(vote, found, DistanceForm(data={"distance": found.distance}))
+    return _page(vote, found, editing(DistanceForm, distance=found.distance))
 
 
 @bp.post("/<int:vote_id>/amendments/<int:number>/order")
 @allow(may.may_order, vote=read.get_forum)
 def order_amendment(vote: Forum, number: int) -> Response | Redirect:
     """Say how far it goes."""
-    found, form = read.get_amendment(vote.motion.id, number), DistanceForm()
+    found = read.get_amendment(vote.motion.id, number)
+    form = editing(DistanceForm, distance=found.distance)
     if form.validate_on_submit() and accepted(
         form, lambda: actions.order_amendment(actor(), vote, found, distance=form.distance.data or 0)
     ):

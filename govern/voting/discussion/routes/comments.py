@@ -20,7 +20,7 @@ from govern.voting.discussion import queries as read
 from govern.voting.discussion import rules
 from govern.voting.discussion import rules as may
 from govern.voting.discussion.actions import comments as comments_actions
-from govern.voting.discussion.forms import CommentForm, DispositionForm, WindowForm
+from govern.voting.discussion.forms import CommentForm, DispositionForm, EditCommentForm, WindowForm
 from govern.voting.discussion.models import Amendment, Comment
 from govern.voting.discussion.queries import Forum, get_forum, list_unanswered
 from govern.voting.discussion.routes import bp
@@ -102,7 +102,7 @@ def new_comment(vote: Forum) -> Response | Redirect:
 def edit_comment(vote: Forum, number: int) -> Response | Redirect:
     """Let the author change a comment for a quarter of an hour; the earlier wording is kept."""
     comment = read.get_comment(vote.motion.id, number)
-    form = prefilled(CommentForm, text=comment.text)
+    form = editing(EditCommentForm, text=comment.text)
     if not form.is_submitted():
         may.check_author(actor(), comment, clock.now())
     if submitted(

@@ -70,50 +70,38 @@ def _kept(vote: VoteDetail) -> dict[str, Any]:
     return kept | head | {"profile": vote.profile.code}
 
 
-@bp.get("/nominations/<int:option_id>")
+@bp.route("/nominations/<int:option_id>", methods=["GET", "POST"])
 @allow(may_answer_nomination, option=get_nomination)
-def nomination(option: ContestOption) -> Response:
-    """The question to somebody nominated: accept or decline."""
+def nomination(option: ContestOption) -> Response | Redirect:
+    """Ask somebody who is nominated to accept or decline."""
+    if request.method == "POST":
+        given = request.form.get("standing", "")
+        standing = Standing(given) if given in set(Standing) else Standing.NOMINATED
+        answer_nomination(actor(), option, standing, note=request.form.get("note", "")[:200])
+        flash_message(_("The answer is recorded."))
+        target = url_for("votes.show", vote_id=option.vote_id) if may_manage(actor()) else url_for("votes.index")
+        return redirect(target, code=303)
     vote = get_vote_detail(option.vote_id)
     barred = option.barred or list_barred([option], vote.profile).get(option.id)
     shown = {"own": option.user_id == actor().user_id, "answered": STANDINGS[option.standing][1]}
     return page("elections/nomination.html", option=option, vote=vote, barred=barred, Standing=Standing, **shown)
 
 
-@bp.post("/nominations/<int:option_id>")
-@allow(may_answer_nomination, option=get_nomination)
-def answer(option: ContestOption) -> Redirect:
-    """Accept or decline."""
-    given = request.form.get("standing", "")
-    standing = Standing(given) if given in set(Standing) else Standing.NOMINATED
-    answer_nomination(actor(), option, standing, note=request.form.get("note", "")[:200])
-    flash_message(_("The answer is recorded."))
-    target = url_for("votes.show", vote_id=option.vote_id) if may_manage(actor()) else url_for("votes.index")
-    return redirect(target, code=303)
-
-
-@bp.get("/<int:vote_id>/seats")
+@bp.route("/<int:vote_id>/seats", methods=["GET", "POST"])
 @allow(may_declare, vote=get_vote_detail)
-def seats(vote: VoteDetail) -> Response:
-    """Which seat each person elected takes."""
+def seats(vote: VoteDetail) -> Response | Redirect:
+    """Show which seat each person elected takes, and give them: from today or when the last terms end."""
     _only_options(vote)
     if vote.decision is None:
         raise NotFoundError
+    if request.method == "POST":
+        seat_elected(actor(), vote.decision, on=today_here())
+        flash_message(_("The seats are assigned."))
+        return redirect(url_for(".seats", vote_id=vote.vote.id), code=303)
     sheet = get_contest(vote.vote.id)
     today = today_here()
     places = plan_seats(vote.decision, sheet, today)
     return page("elections/seats.html", vote=vote, places=places, today=today, body_id=sheet.contest.body_id)
-
-
-@bp.post("/<int:vote_id>/seats")
-@allow(may_declare, vote=get_vote_detail)
-def seat(vote: VoteDetail) -> Redirect:
-    """Put those elected into their seats, from today or when the last terms end."""
-    if vote.decision is None:
-        raise NotFoundError
-    seat_elected(actor(), vote.decision, on=today_here())
-    flash_message(_("The seats are assigned."))
-    return redirect(url_for("elections.seats", vote_id=vote.vote.id), code=303)
 
 
 def _tell_vacant(vote_id: int) -> None:

@@ -104,29 +104,22 @@ def _own(row: Row[Any]) -> tuple[str, str]:
 # --- Drafting motions, withdrawing votes, declaring results.
 
 
-@bp.get("/new")
+@bp.route("/new", methods=["GET", "POST"])
 @allow(may_manage)
-def new() -> Response:
-    """A form for a motion, prefilled from the vote that ``?follows=`` names; ``?part=``: from one subject of it."""
-    key = request.args.get("follows", type=int)
+def new() -> Response | Redirect:
+    """Draft a motion and prepare the vote on it; ``?follows=`` names a vote to begin with, ``?part=`` one subject."""
+    key = request.values.get("follows", type=int)
     earlier = get_vote_detail(key) if key else None
-    data = _kept(earlier, request.args.get("part", "")) | {"follows": str(key)} if earlier else {}
-    if earlier and has_brought_into_force(earlier.motion):  # the same words typed anew would bring nothing
-        data = {name: data[name] for name in ("follows", "profile")}
-    return _form_page(_form(earlier, data), None, earlier)
-
-
-@bp.post("/new")
-@allow(may_manage)
-def create() -> Response | Redirect:
-    """Draft a motion and prepare the vote on it."""
-    key = request.form.get("follows", type=int)
-    earlier = get_vote_detail(key) if key else None
-    form = _form(earlier)
+    form = _form(earlier) if request.method == "POST" else _form(earlier, _taken_up(earlier) if earlier else {})
     vote = attempt(form, lambda: _draft(form, earlier)) if form.validate_on_submit() else None
-    if vote is None:
-        return _form_page(form, None, earlier)
-    return _prepared(vote)
+    return _form_page(form, None, earlier) if vote is None else _prepared(vote)
+
+
+def _taken_up(earlier: VoteDetail) -> dict[str, Any]:
+    data = _kept(earlier, request.args.get("part", "")) | {"follows": str(earlier.vote.id)}
+    if has_brought_into_force(earlier.motion):  # the same words typed anew would bring nothing
+        return {name: data[name] for name in ("follows", "profile")}
+    return data
 
 
 @bp.post("/tariffs/<int:draft_id>")
