@@ -186,13 +186,14 @@ def test_forged_standards_rules_minutes_and_promises_are_found(demo_app):
 def test_rolls_and_ballots_have_proofs_of_their_own(demo_app, table, how):
     """Ballots between options and sealed ones, which the demo lacks, are forged in the tests of their areas."""
     other = {"id": "null", "elector_id": "elector_id + 1000", "code": "'X'", "user_id": "1", "position": "99"}
-    copied = ", ".join(other.get(column.name, column.name) for column in db.metadata.tables[table].c)
+    columns = db.metadata.tables[table].c.keys()
+    copied = ", ".join(other.get(name, name) for name in columns)
     last = f"where rowid = (select max(rowid) from {table})"
     tamper(
         {
             "changed": f"update {table} set {OWN_PROOF[table]} = '{{\"blank\":true}}' {last}",
             "removed": f"delete from {table} {last}",
-            "added": f"insert into {table} select {copied} from {table} {last}",
+            "added": f"insert into {table} ({', '.join(columns)}) select {copied} from {table} {last}",
         }[how]
     )
     assert any(check().faults for check in (check_references, *checks.CHECKS, *CHECKS))

@@ -25,8 +25,7 @@ from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.models import Ballot
 from govern.voting.votes.queries.checks import check_commitments
 from tests import factories
-from tests.support import votes
-from tests.voting import test_proxies
+from tests.support import proxies, votes
 
 ROOT = Path(__file__).resolve().parents[2]
 MERGED = "tests/arch/merged_migrations.txt"
@@ -242,8 +241,8 @@ def test_whoever_wanted_no_reminders_gets_none_of_any_kind():
 def test_ballots_under_a_proxy_and_raised_hands_lose_their_negative_person_and_get_it_back(empty):
     migrate(upgrade)
     house = votes.found(members=("M01", "M02", "M13"), weights=False)
-    vote = test_proxies.opened(house)
-    proxy = test_proxies.accepted(house, vote, "M01", "M02").id
+    vote = proxies.opened(house)
+    proxy = proxies.accepted(house, vote, "M01", "M02").id
     cast_by_proxy(house.delegate("M02"), vote.id, get_proxy(proxy), votes.YES)
     for code in ("M02", "M13"):
         cast_ballot(house.delegate(code), vote, votes.NO)

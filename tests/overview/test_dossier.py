@@ -158,7 +158,7 @@ def test_what_closes_as_the_year_ends_is_dated_by_its_last_day(app, house):
 
 def test_names_that_only_look_the_same_stay_provable(house, monkeypatch):
     """An e with two dots as one sign and as two: the form of an election once took both."""
-    for module in ("rules", "actions.contests"):
+    for module in ("rules", "actions"):
         monkeypatch.setattr(f"govern.voting.elections.{module}.plain_label", str)
     draft = ContestDraft(
         asked=Asked.PROPOSALS, method=Method.PLURALITY, options=[OptionDraft("Zo\u00eb"), OptionDraft("Zoe\u0308")]

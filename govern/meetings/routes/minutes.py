@@ -291,8 +291,14 @@ def approve(meeting: Meeting) -> Answer:
         form.validate_on_submit()
         and accepted(form, lambda: minutes_actions.approve(actor(), meeting, decided_in=decided_in))
     ):
-        shown = {"window": words.window_of(meeting), "unanswered": count_unanswered(meeting.id)}
-        return page("meetings/approve.html", form=form, meeting=meeting, deciding=list_deciding(meeting), **shown)
+        return page(
+            "meetings/approve.html",
+            form=form,
+            meeting=meeting,
+            deciding=list_deciding(meeting),
+            window=words.window_of(meeting),
+            unanswered=count_unanswered(meeting.id),
+        )
     told = _("The minutes are approved and can no longer be changed.")
     back = url_for(".minutes", meeting_id=meeting.id)
     if decided_in is None or decided_in.minutes_state is not MinutesState.DRAFT or not may_manage(actor()):

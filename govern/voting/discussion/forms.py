@@ -37,7 +37,9 @@ class CommentForm(FlaskForm):
 class EditCommentForm(EditForm):
     """Other words for one's own comment."""
 
-    text = CommentForm.text
+    text = TextAreaField(
+        _l("Your comment"), validators=[InputRequired(_l("Write your comment.")), Length(max=LONGEST_COMMENT)]
+    )
 
 
 class DispositionForm(EditForm):
