@@ -15,7 +15,7 @@ from govern.voting.votes.actions.casting import cast_ballot, cast_by_key
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import announce_vote
 from govern.voting.votes.queries import motions
-from tests.support import contests
+from tests.support import contests, edits
 from tests.support import votes as story
 from tests.support.motions import YEAR, announced, opened, propose, sign_in
 from tests.support.votes import NO, YES
@@ -130,8 +130,8 @@ def test_what_was_written_on_a_clause_that_changed_meanwhile_is_not_lost(lite_ap
     key = announced(house).vote.id
     member, staff = sign_in(lite_app, house, "M01"), sign_in(lite_app, house, "staff")
     forms = {
-        kind: lxml.html.fromstring(member.get(f"/votes/{key}/{kind}/new?clause=/1").text).get_element_by_id(name)
-        for kind, name in (("comments", "comment-form"), ("amendments", "amendment-form"))
+        kind: lxml.html.fromstring(member.get(f"/votes/{key}/{kind}/new?clause=/1").text).find(".//main//form")
+        for kind in ("comments", "amendments")
     }
     said = {"comments": {"text": "Too seldom."}, "amendments": {"words": "1. Too seldom.", "reason": "Risks change."}}
     changed = {"title": "A motion", "text": "1. We dance.", "profile": "rule"}
@@ -183,7 +183,7 @@ def test_the_last_day_for_comments_is_set_on_its_page(lite_app, house):
     assert staff.post(f"/votes/{key}/comments-until", data={"last_day": past, "grace_days": "0"}).status_code == 422
     assert staff.post(f"/votes/{key}/comments-until", data={"last_day": soon, "grace_days": "5"}).status_code == 303
     assert "Departments until" in staff.get(f"/votes/{key}/discussion").text
-    shown = lxml.html.fromstring(staff.get(f"/votes/{key}/comments-until").text).get_element_by_id("window-form")
+    shown = edits.opened(staff, f"/votes/{key}/comments-until")
     assert dict(shown.form_values()).items() >= {"last_day": soon, "grace_days": "5"}.items()
 
 
