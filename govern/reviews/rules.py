@@ -348,17 +348,17 @@ ANSWERED, REACTED_LATE, WITHDRAWN = "review.answered", "review.reacted_late", "r
 ACTIONS = (STARTED, PAUSED, RESUMED, ANSWERED, REACTED_LATE, WITHDRAWN)
 UNANSWERED = {"answered_at": None, "answered_by": "", "ground": None, "remark": "", "remedy": ""}
 LONGEST_TRANSACTION = timedelta(hours=1)
-"""A deed and its entry are written in one transaction."""
+"""An action and its entry are written in one transaction."""
 
 
 @dataclass(frozen=True, slots=True)
 class Around:
-    """The instant of the entry, where it does not name the one of the deed."""
+    """The instant of the entry, where it does not name the one of the action."""
 
     at: str
 
     def fits(self, said: object) -> bool:
-        """Whether the deed may have had this instant."""
+        """Whether the action may have had this instant."""
         if not isinstance(said, str):
             return False
         return abs(datetime.fromisoformat(said) - datetime.fromisoformat(self.at)) <= LONGEST_TRANSACTION
@@ -393,7 +393,7 @@ def retell(entries: Sequence[Entry]) -> dict[str, Any]:
 
 
 def _add(told: dict[str, Any], action: str, entry: Entry, after: dict[str, Any]) -> None:
-    """One deed more. What the entry itself names goes before what follows from who wrote it, and when."""
+    """One action more. What the entry itself names goes before what follows from who wrote it, and when."""
     at, by = Around(entry["at"]), ", ".join(filter(None, (entry["name"], entry["with"]["label"])))
     if action == STARTED:
         after["department_id"] = after.pop("department")

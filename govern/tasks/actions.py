@@ -22,10 +22,10 @@ from govern.tasks.rules import (
     Owner,
     TaskAction,
     TaskState,
+    check_action,
     check_asking,
     check_closing,
     check_comment,
-    check_deed,
     check_goal,
     check_judging,
     check_title,
@@ -71,7 +71,7 @@ def assign_task(
     db.session.add(task)
     db.session.flush()
     mails.assigned(actor, task, add_history(actor, task, "assigned"))
-    record(actor, "task.assigned", "task", task.id, after=_told(task) | {"source": [source_kind, source_id]})
+    record(actor, "task.assigned", "task", task.id, after=_audit_values(task) | {"source": [source_kind, source_id]})
     return task
 
 
@@ -116,7 +116,7 @@ def correct_task(actor: Actor, task: Task, *, title: str, due_on: date, owner: O
     """Put right what was written down wrongly; its owner is told, and opens it anew when that was wrong."""
     db.session.refresh(task, with_for_update=True)
     check_title(title)
-    before = _told(task)
+    before = _audit_values(task)
     if (title, due_on, owner) == (task.title, task.due_on, owner_of(task)):
         return
     moved, running = owner != owner_of(task), task.state not in {TaskState.DONE, TaskState.CANCELLED}
@@ -132,25 +132,25 @@ def correct_task(actor: Actor, task: Task, *, title: str, due_on: date, owner: O
         mails.assigned(actor, task, event)
     elif running:
         mails.tell_owner(actor, task, event, mails.CORRECTED)
-    record(actor, "task.corrected", "task", task.id, before=before, after=_told(task))
+    record(actor, "task.corrected", "task", task.id, before=before, after=_audit_values(task))
 
 
-def drop(actor: Actor, task: Task, *, reason: str, deed: TaskAction = TaskAction.CANCEL) -> bool:
+def drop(actor: Actor, task: Task, *, reason: str, action: TaskAction = TaskAction.CANCEL) -> bool:
     """Cancel a task whose ground has gone, whoever acts, and tell its owner; False when nothing was left to do.
 
-    ``deed``: Deed.COMPLETE for one that is met by what happened elsewhere.
+    ``action``: TaskAction.COMPLETE for one that is met by what happened elsewhere.
     """
     db.session.refresh(task, with_for_update=True)
     before = task.state
-    allowed, task_state = TRANSITIONS[deed]
+    allowed, task_state = TRANSITIONS[action]
     if before not in allowed:
         return False
     task.state, task.asked_until = task_state, None
     db.session.flush()
-    event = add_history(actor, task, PAST[deed], reason)
+    event = add_history(actor, task, PAST[action], reason)
     after = {"state": task.state, "note": event.note}
-    record(actor, f"task.{PAST[deed]}", "task", task.id, before={"state": before}, after=after)
-    mails.tell_owner(actor, task, event, mails.OF_DEEDS[deed])
+    record(actor, f"task.{PAST[action]}", "task", task.id, before={"state": before}, after=after)
+    mails.tell_owner(actor, task, event, mails.OF_ACTIONS[action])
     return True
 
 
@@ -180,15 +180,15 @@ def reassign(  # noqa: PLR0913 - the fields of an owner
     Who had it until now hears that it is in other hands.
     """
     db.session.refresh(task, with_for_update=True)
-    before, owner = {"state": task.state} | _told(task), Owner(member_id, body_id, department_id)
-    state = check_deed(actor, task, task.state, TaskAction.REASSIGN, note)
+    before, owner = {"state": task.state} | _audit_values(task), Owner(member_id, body_id, department_id)
+    state = check_action(actor, task, task.state, TaskAction.REASSIGN, note)
     event = add_history(actor, task, PAST[TaskAction.REASSIGN], note)
     if owner != owner_of(task):
         mails.tell_owner(actor, task, event, mails.TAKEN_AWAY)
     task.state, task.given_by = state, giver_of(actor)
     _hand_over(task, owner, due_on)
     mails.assigned(actor, task, event)
-    after = {"state": task.state, "note": note} | _told(task)
+    after = {"state": task.state, "note": note} | _audit_values(task)
     record(actor, "task.reassigned", "task", task.id, before=before, after=after)
 
 
@@ -200,27 +200,27 @@ def _hand_over(task: Task, owner: Owner, due_on: date) -> None:
     db.session.flush()
 
 
-def _told(task: Task) -> dict[str, object]:
+def _audit_values(task: Task) -> dict[str, object]:
     """What the log says of a task; of its owner only what is there."""
     owner = {"member": task.member_id, "body": task.body_id, "department": task.department_id}
     named = {name: key for name, key in owner.items() if key is not None or name == "member"}
     return {"title": task.title, "due": task.due_on} | named
 
 
-def _move(actor: Actor, task: Task, deed: TaskAction, note: str = "") -> None:
+def _move(actor: Actor, task: Task, action: TaskAction, note: str = "") -> None:
     db.session.refresh(task, with_for_update=True)
     before = task.state
-    task.state = check_deed(actor, task, before, deed, note)
-    if deed is not TaskAction.ACCEPT:
+    task.state = check_action(actor, task, before, action, note)
+    if action is not TaskAction.ACCEPT:
         task.asked_until = None  # nobody needs more time for what has ended
     db.session.flush()
-    event = add_history(actor, task, PAST[deed], note)
+    event = add_history(actor, task, PAST[action], note)
     after = {"state": task.state, "note": event.note}
-    record(actor, f"task.{PAST[deed]}", "task", task.id, before={"state": before}, after=after)
-    if deed is TaskAction.COMPLETE and (goal := find_goal(task.id)) is not None:
+    record(actor, f"task.{PAST[action]}", "task", task.id, before={"state": before}, after=after)
+    if action is TaskAction.COMPLETE and (goal := find_goal(task.id)) is not None:
         mails.ask_judge(task, goal)
-    if deed in mails.OF_DEEDS:
-        mails.tell_concerned(actor, task, event, mails.OF_DEEDS[deed])
+    if action in mails.OF_ACTIONS:
+        mails.tell_concerned(actor, task, event, mails.OF_ACTIONS[action])
 
 
 def giver_of(actor: Actor) -> int | None:

@@ -25,7 +25,7 @@ LONGEST_TITLE = 300
 
 
 class NoteForm(FlaskForm):
-    """A remark or reason in free words; whether it is needed depends on the deed."""
+    """A remark or reason in free words; whether it is needed depends on the action."""
 
     note = TextAreaField(_l("Note"), validators=[Length(max=LONGEST)])
 

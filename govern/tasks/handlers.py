@@ -54,7 +54,7 @@ def meet_objections(decision: Decision, vote: Vote, _profile: RuleProfile, subje
                 SYSTEM,
                 task,
                 reason=_("Decision %(number)s was adopted instead.", number=decision.number),
-                deed=TaskAction.COMPLETE,
+                action=TaskAction.COMPLETE,
             )
 
 

@@ -32,7 +32,7 @@ MISSED = _l("Goal missed: %(title)s")
 CLOSED = _l("Goal closed: %(title)s")
 TO_JUDGE = _l("Is this goal reached? %(title)s")
 TAKEN_AWAY = _l("Task given to somebody else: %(title)s")
-OF_DEEDS: Mapping[TaskAction, LazyString] = {
+OF_ACTIONS: Mapping[TaskAction, LazyString] = {
     TaskAction.DECLINE: _l("Task declined: %(title)s"),
     TaskAction.COMPLETE: _l("Task done: %(title)s"),
     TaskAction.REOPEN: _l("Task open again: %(title)s"),

@@ -259,7 +259,7 @@ def list_kept(actor: Actor, task_ids: Collection[int]) -> set[int]:
     return set(db.session.scalars(select(Task.id).where(*kept)))
 
 
-def list_told(which: ColumnElement[bool], marked: ColumnElement[bool]) -> Sequence[Row[*tuple[Any, ...]]]:
+def list_marked(which: ColumnElement[bool], marked: ColumnElement[bool]) -> Sequence[Row[*tuple[Any, ...]]]:
     """Rows ``(Task, owner, whether ``marked`` holds)`` of these tasks, by due day."""
     return db.session.execute(_with_owner().add_columns(marked).where(which).order_by(Task.due_on, Task.id)).all()
 

@@ -253,22 +253,22 @@ def _do(
 
 
 def _show(
-    row: Row[*tuple[Any, ...]], tried: FlaskForm | None = None, deed: str | None = None, *, opens: bool | None = None
+    row: Row[*tuple[Any, ...]], tried: FlaskForm | None = None, action: str | None = None, *, opens: bool | None = None
 ) -> Response:
     """The task's page; ``tried`` is the form that was refused, so that what was typed stays. ``opens``: its source."""
     if opens is None:
         opens = queries.reach(actor(), row.Task)[1]
-    deeds, goal = rules.open_deeds(actor(), row.Task, row.Task.state), _goal(row.Task)
+    allowed, goal = rules.allowed_actions(actor(), row.Task, row.Task.state), _goal(row.Task)
     if goal and goal["found"].met is not None:
-        deeds -= {TaskAction.REOPEN}
-    noted = (*deeds, "answer", "comment", "finding", "closure")
+        allowed -= {TaskAction.REOPEN}
+    noted = (*allowed, "answer", "comment", "finding", "closure")
     forms: dict[str, FlaskForm] = {name: NoteForm(prefix=name) for name in noted}
     forms["longer"] = LongerForm(prefix="longer")
     forms[TaskAction.CANCEL] = CancelForm(prefix=TaskAction.CANCEL.value)
-    if TaskAction.REASSIGN in deeds:
+    if TaskAction.REASSIGN in allowed:
         forms[TaskAction.REASSIGN] = _reassign_form(row.Task, formdata=None)
-    if tried is not None and deed is not None:
-        forms[deed] = tried
+    if tried is not None and action is not None:
+        forms[action] = tried
     history, papers = queries.read_task(row.Task)
     notes = rules.readable_notes(actor(), row.Task, [event.what for event in history])
     return page(
@@ -279,8 +279,8 @@ def _show(
         goal=goal,
         history=list(zip(history, notes, strict=True)),
         papers=papers,
-        deeds=deeds,
-        accepts_first=TaskAction.ACCEPT in deeds and not rules.is_near(row.Task.due_on, today_here()),
+        allowed=allowed,
+        accepts_first=TaskAction.ACCEPT in allowed and not rules.is_near(row.Task.due_on, today_here()),
         may_ask=rules.may_answer(actor(), row.Task) and not actor().is_staff and row.Task.state in rules.TO_DO,
         may_comment=rules.may_report(actor(), row.Task),
         forms=forms,

@@ -41,15 +41,15 @@ TRANSITIONS: Mapping[TaskAction, tuple[frozenset[TaskState], TaskState]] = {
     TaskAction.CANCEL: (TO_DO | {TaskState.DECLINED}, TaskState.CANCELLED),
     TaskAction.REASSIGN: (TO_DO | {TaskState.DECLINED}, TaskState.OPEN),
 }
-"""Deed -> (states it may start from, state it leads to)."""
+"""Action -> (states it may start from, state it leads to)."""
 
 GIVEN = frozenset({"assigned", "reassigned"})
 """Events by which a task gets an owner."""
 RESULTS = frozenset({"done", "met", "missed", "closed"})
 """Events whose note whoever may open the task reads."""
 NEEDS_REASON = frozenset({TaskAction.DECLINE, TaskAction.CANCEL, TaskAction.REOPEN})
-OWNER_DEEDS = frozenset({TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE, TaskAction.REOPEN})
-STAFF_DEEDS = frozenset({TaskAction.COMPLETE, TaskAction.REOPEN, TaskAction.CANCEL, TaskAction.REASSIGN})
+OWNER_ACTIONS = frozenset({TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE, TaskAction.REOPEN})
+STAFF_ACTIONS = frozenset({TaskAction.COMPLETE, TaskAction.REOPEN, TaskAction.CANCEL, TaskAction.REASSIGN})
 ANSWERING_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.MEMBER_ADMIN)
 READING_CAPACITIES = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF, Capacity.OFFICE, Capacity.LIAISON})
 SOON = timedelta(days=3)
@@ -108,34 +108,34 @@ def actions_for(actor: Actor, task: Owned) -> frozenset[TaskAction]:
     """What ``actor`` may do to a task with this owner, whatever its state."""
     owner = owner_of(task)
     if actor.is_staff:
-        return STAFF_DEEDS | (OWNER_DEEDS if owner == SECRETARIAT else frozenset())
-    return OWNER_DEEDS if owner == answers_for(actor) != SECRETARIAT else frozenset()
+        return STAFF_ACTIONS | (OWNER_ACTIONS if owner == SECRETARIAT else frozenset())
+    return OWNER_ACTIONS if owner == answers_for(actor) != SECRETARIAT else frozenset()
 
 
-def open_deeds(actor: Actor, task: Owned, state: TaskState) -> frozenset[TaskAction]:
+def allowed_actions(actor: Actor, task: Owned, state: TaskState) -> frozenset[TaskAction]:
     """What ``actor`` may do to the task now."""
     return frozenset(
-        deed
-        for deed in actions_for(actor, task)
-        if state in TRANSITIONS[deed][0] and not _cancelled_by_staff(actor, state, deed)
+        action
+        for action in actions_for(actor, task)
+        if state in TRANSITIONS[action][0] and not _cancelled_by_staff(actor, state, action)
     )
 
 
-def _cancelled_by_staff(actor: Actor, state: TaskState, deed: TaskAction) -> bool:
+def _cancelled_by_staff(actor: Actor, state: TaskState, action: TaskAction) -> bool:
     """Only the secretariat cancels, so only the secretariat takes a cancelled task up again."""
-    return deed is TaskAction.REOPEN and state is TaskState.CANCELLED and not actor.is_staff
+    return action is TaskAction.REOPEN and state is TaskState.CANCELLED and not actor.is_staff
 
 
-def check_deed(actor: Actor, task: Owned, state: TaskState, deed: TaskAction, reason: str = "") -> TaskState:
-    """The state after ``deed``; NotAllowedError for the wrong person, RuleBrokenError for the wrong moment."""
-    if deed not in actions_for(actor, task):
+def check_action(actor: Actor, task: Owned, state: TaskState, action: TaskAction, reason: str = "") -> TaskState:
+    """The state after ``action``; NotAllowedError for the wrong person, RuleBrokenError for the wrong moment."""
+    if action not in actions_for(actor, task):
         raise NotAllowedError(_("Only the owner of a task can do this."))
-    starts, leads_to = TRANSITIONS[deed]
+    starts, leads_to = TRANSITIONS[action]
     if state not in starts:
         raise RuleBrokenError(_("The task has changed, so this is no longer possible. Reload the page."))
-    if _cancelled_by_staff(actor, state, deed):
+    if _cancelled_by_staff(actor, state, action):
         raise RuleBrokenError(_("The secretariat cancelled this task. Ask the secretariat to reopen it."))
-    if deed in NEEDS_REASON and not reason.strip():
+    if action in NEEDS_REASON and not reason.strip():
         raise RuleBrokenError(_("Give the reason. It stays in the history of the task."))
     return leads_to
 

@@ -16,9 +16,10 @@ from govern.tasks import queries
 from govern.tasks.actions import accept, cancel, complete, decline, reassign, reopen
 from govern.tasks.models import Task
 from govern.tasks.queries import Show, TaskFilter
-from govern.tasks.rules import TaskAction, TaskState, open_deeds
+from govern.tasks.rules import TaskAction, TaskState, allowed_actions
 from govern.tasks.signals import source_links
 from tests import factories as make
+from tests.support import edits
 from tests.support.tasks import TODAY, _world, assign
 
 
@@ -152,6 +153,20 @@ def test_pages_of_the_secretariat(world, app):
     assert client.get("/tasks/99999").status_code == 404
 
 
+def test_who_reassigns_second_sees_the_first_owner_before_replacing_it(world, app):
+    task = assign(world).id
+    client = app.test_client().as_user(world["petra"])
+    first, second = (edits.opened(client, f"/tasks/{task}") for _tab in range(2))
+    assert edits.save(client, first, **{"reassign-owner": str(world["chamber"])}).status_code == 303
+    refused = edits.save(client, second, **{"reassign-owner": "0", "reassign-note": "We do it ourselves"})
+    assert (refused.status_code, edits.meanwhile(refused)) == (422, ["Medical Chamber"])
+    assert db.session.get(Task, task).member_id == world["chamber"]
+    again = edits.guarded(refused)
+    assert again.fields["reassign-note"].strip() == "We do it ourselves"
+    assert edits.save(client, again).status_code == 303
+    assert db.session.get(Task, task).member_id is None
+
+
 def test_the_list_costs_the_same_at_any_size(lite_app, at_d):
     world = _world()
     client = lite_app.test_client().as_user(world["hana"])
@@ -167,7 +182,7 @@ def test_the_list_costs_the_same_at_any_size(lite_app, at_d):
 def test_a_member_does_not_reopen_what_the_secretariat_cancelled(world):
     task = assign(world)
     cancel(world["staff"], task, reason="Not needed any more")
-    assert TaskAction.REOPEN not in open_deeds(world["owner"], task, task.state)
+    assert TaskAction.REOPEN not in allowed_actions(world["owner"], task, task.state)
     with pytest.raises(RuleBrokenError, match="The secretariat cancelled this task"):
         reopen(world["owner"], task, reason="It is")
     reopen(world["staff"], task, reason="It is needed after all")

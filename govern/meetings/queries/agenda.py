@@ -19,7 +19,7 @@ from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState
 from govern.services.cluster.queries import get_cluster, translated_for
 from govern.services.notifications.actions.queue import day_text
 from govern.tasks.models import Task
-from govern.tasks.queries import came_from, list_readable, list_told
+from govern.tasks.queries import came_from, list_marked, list_readable
 from govern.tasks.rules import TaskState
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.votes import get_vote, lock_vote, votes_to_repeat
@@ -97,7 +97,7 @@ def task_lines(body_id: int) -> list[str]:
                 owner=owner or _("Secretariat"),
                 day=day_text(task.due_on),
             )
-            for task, owner, guarded in list_told(_waiting(Meeting.body_id == body_id), guarded_tasks())
+            for task, owner, guarded in list_marked(_waiting(Meeting.body_id == body_id), guarded_tasks())
         ]
 
 

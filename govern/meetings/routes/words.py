@@ -192,7 +192,7 @@ def is_under_way(meeting: Meeting) -> bool:
     return lasts(meeting, clock.now())
 
 
-def next_deed(meeting: Meeting, line: ItemLine) -> str | None:
+def next_action(meeting: Meeting, line: ItemLine) -> str | None:
     """What the secretariat can do now about the vote on an item, as the words of its button."""
     if not may_manage(actor()) or line.item.kind is not ItemKind.DECISION:
         return None

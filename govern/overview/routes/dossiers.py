@@ -37,7 +37,7 @@ from govern.voting.bylaws.queries import noun_of
 from govern.voting.elections.models import Contest
 from govern.voting.elections.queries import lot_of
 from govern.voting.elections.routes import words as contest_words
-from govern.voting.elections.rules import contest_told, labels_of, question_of
+from govern.voting.elections.rules import contest_to_dict, labels_of, question_of
 from govern.voting.votes.models import RegisterAct
 from govern.voting.votes.queries.decisions import ActLine, DossierContents, RollEntry, get_decision, in_words
 from govern.voting.votes.queries.votes import VoteDetail, find_annulment, find_certificate
@@ -171,7 +171,7 @@ def _told(dossier: Dossier, reader: Actor) -> dict[str, Any]:
         "effect": effect_tag(dossier.state, dossier.effect),
         "rule": question_of(frozen, sheet.rule, noun) if asked else sheet.rule.sentences(noun),
         **({} if asked else glance_at(sheet.rule, result)._asdict()),
-        "contest": contest_told(frozen, result, lot_of(asked)) if asked else None,
+        "contest": contest_to_dict(frozen, result, lot_of(asked)) if asked else None,
         "say": contest_words,
         "lines": _lines(dossier),
         "reviews": [(line, *REVIEW_WORDS[line.state]) for line in dossier.reviews],

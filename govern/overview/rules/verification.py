@@ -37,7 +37,7 @@ from govern.overview.rules.vote_verification import (
 from govern.reviews.rules import STARTED, differences
 from govern.services.audit.rules.heads import Head, fingerprint, parse_head
 from govern.services.audit.rules.merkle import extends, includes, leaf_hash
-from govern.voting.elections.rules import contest_told
+from govern.voting.elections.rules import contest_to_dict
 from govern.voting.votes.rules.decisions import correction, count_of, recountable, steps_of
 
 # --- The canonical zip of an export: the same content always gives the same bytes. Pure.
@@ -150,7 +150,7 @@ def _says_contest(files: Mapping[str, bytes], folder: str, document: Mapping[str
     if "contest" not in document:
         return True
     frozen, lot = json.loads(files[folder + OPTIONS]), json.loads(files[f"{folder}contest.json"])
-    return canonical_text(contest_told(frozen, decision["result"], lot)) == canonical_text(document["contest"])
+    return canonical_text(contest_to_dict(frozen, decision["result"], lot)) == canonical_text(document["contest"])
 
 
 def _hash_in_log(logged: Sequence[Mapping[str, Any]], decision: Mapping[str, Any]) -> str | None:

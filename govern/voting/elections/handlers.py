@@ -24,7 +24,7 @@ from govern.voting.elections.queries import (
     list_barred,
     lot_of,
 )
-from govern.voting.elections.rules import ContestResult, check_bylaw, check_ready, contest_told, question_of
+from govern.voting.elections.rules import ContestResult, check_bylaw, check_ready, contest_to_dict, question_of
 from govern.voting.secret_ballots.queries import list_holders
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.roll import Opening
@@ -67,7 +67,7 @@ class Options:
 
     def certify(self, asked: ContestSheet, result: Mapping[str, Any]) -> dict[str, object]:
         """``contest``: what was asked, who won, the figures, the lot."""
-        return {"contest": contest_told(asked.frozen, result, lot_of(asked.contest))}
+        return {"contest": contest_to_dict(asked.frozen, result, lot_of(asked.contest))}
 
     def verdict_of(self, vote: Vote, count: int) -> ContestResult:
         """By the frozen method."""

@@ -441,7 +441,7 @@ def places_words(asked: str, seats: int) -> list[Message]:
     return [ngettext("%(num)s is chosen.", "%(num)s are chosen.", seats)] if asked == Asked.PROPOSALS else []
 
 
-def contest_told(frozen: Frozen, result: Mapping[str, Any], lot: Mapping[str, Any]) -> dict[str, object]:
+def contest_to_dict(frozen: Frozen, result: Mapping[str, Any], lot: Mapping[str, Any]) -> dict[str, object]:
     """What was decided, out of the frozen question, the stored result and the published lot.
 
     ``lot``: public_input, seed, and tie_order as numbers of options. Without quorum nobody has won.

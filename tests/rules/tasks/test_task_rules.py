@@ -18,7 +18,7 @@ LIAISON = Actor(6, "Helena", Capacity.LIAISON, "liaison:1", "Tourism", frozenset
 
 
 def test_the_owner_answers_and_nobody_else():
-    assert rules.actions_for(DELEGATE, Owner(5)) == rules.OWNER_DEEDS
+    assert rules.actions_for(DELEGATE, Owner(5)) == rules.OWNER_ACTIONS
     assert rules.actions_for(DELEGATE, Owner(6)) == rules.actions_for(DELEGATE, Owner()) == frozenset()
     assert (
         rules.actions_for(DUES, Owner(5))
@@ -34,7 +34,7 @@ def test_the_secretariat_does_not_answer_in_a_members_name():
 
 
 @pytest.mark.parametrize(
-    ("deed", "before", "after"),
+    ("action", "before", "after"),
     [
         (TaskAction.ACCEPT, TaskState.OPEN, TaskState.ACCEPTED),
         (TaskAction.DECLINE, TaskState.ACCEPTED, TaskState.DECLINED),
@@ -42,25 +42,25 @@ def test_the_secretariat_does_not_answer_in_a_members_name():
         (TaskAction.REOPEN, TaskState.DONE, TaskState.OPEN),
     ],
 )
-def test_the_owners_moves(deed, before, after):
-    assert rules.check_deed(DELEGATE, Owner(5), before, deed, "because") is after
+def test_the_owners_moves(action, before, after):
+    assert rules.check_action(DELEGATE, Owner(5), before, action, "because") is after
 
 
-@pytest.mark.parametrize("deed", [TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE])
-def test_an_ended_task_takes_no_answer(deed):
+@pytest.mark.parametrize("action", [TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE])
+def test_an_ended_task_takes_no_answer(action):
     for state in rules.ENDED:
         with pytest.raises(RuleBrokenError, match="is no longer possible"):
-            rules.check_deed(DELEGATE, Owner(5), state, deed, "because")
+            rules.check_action(DELEGATE, Owner(5), state, action, "because")
 
 
 def test_declining_needs_a_reason():
     with pytest.raises(RuleBrokenError, match="Give the reason"):
-        rules.check_deed(DELEGATE, Owner(5), TaskState.OPEN, TaskAction.DECLINE, "  ")
+        rules.check_action(DELEGATE, Owner(5), TaskState.OPEN, TaskAction.DECLINE, "  ")
 
 
 def test_others_are_refused_by_the_rule_itself():
     with pytest.raises(NotAllowedError):
-        rules.check_deed(DELEGATE, Owner(6), TaskState.OPEN, TaskAction.COMPLETE)
+        rules.check_action(DELEGATE, Owner(6), TaskState.OPEN, TaskAction.COMPLETE)
 
 
 def test_every_state_has_a_way_on():
