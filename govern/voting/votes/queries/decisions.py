@@ -10,7 +10,7 @@ from typing import Any
 
 from flask_babel import get_locale
 from sqlalchemy import ColumnElement, Row, Select, String, and_, cast, exists, or_, select, tuple_
-from sqlalchemy.orm import InstrumentedAttribute, aliased, selectinload
+from sqlalchemy.orm import InstrumentedAttribute, aliased, joinedload
 
 from govern.database import fetch
 from govern.extensions import db
@@ -157,10 +157,11 @@ class RegisterStatus:
 
 def statuses_of(decision_ids: Collection[int], day: date) -> dict[int, RegisterStatus]:
     statement = select(Decision, is_annulled(), is_replaced(day)).join(Vote, Vote.id == Decision.vote_id)
-    statement = statement.where(Decision.id.in_(decision_ids)).options(selectinload(Decision.acts))
+    statement = statement.where(Decision.id.in_(decision_ids)).options(joinedload(Decision.acts))
+    rows = db.session.execute(statement.execution_options(populate_existing=True)).unique()
     return {
         decision.id: RegisterStatus(annulled, standing_act(decision.acts, day), replaced)
-        for decision, annulled, replaced in db.session.execute(statement.execution_options(populate_existing=True))
+        for decision, annulled, replaced in rows
     }
 
 
