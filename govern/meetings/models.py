@@ -248,9 +248,7 @@ class Attendance(Model):
     instead_of: Mapped[int | None] = mapped_column(ForeignKey("attendance.id"))
 
     meeting: Mapped[Meeting] = relationship(viewonly=True)
-    movements: Mapped[list["Movement"]] = relationship(
-        lambda: Movement, order_by=lambda: (Movement.at, Movement.id), lazy="raise", viewonly=True
-    )
+    movements: Mapped[list["Movement"]] = relationship(order_by="Movement.at, Movement.id", lazy="raise", viewonly=True)
 
     @property
     def out_since(self) -> datetime | None:
