@@ -126,7 +126,7 @@ def load_dossier(
         effect=effect,
         reviews=reviews,
         items=items,
-        tasks=_readable(actor, tasks_behind(decision, reviews, items)),
+        tasks=() if hidden else _readable(actor, tasks_behind(decision, reviews, items)),
         hidden=hidden,
         state=state_of(
             decision.outcome,
@@ -141,7 +141,7 @@ def load_dossier(
 
 def _without_papers(dossier: Dossier) -> Dossier:
     papers = replace(dossier.papers, subjects=(), versions=(), motion_id=None, annulment=None)
-    return replace(dossier, papers=papers, reviews=(), items=(), tasks=(), acts=())
+    return replace(dossier, papers=papers, reviews=(), items=(), acts=())
 
 
 def tasks_behind(decision: Decision, reviews: Sequence[ReviewLine], items: Sequence[Any]) -> Sequence[Any]:
