@@ -17,8 +17,8 @@ from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.invoices.queries import count_issued, list_issued
 from govern.finance.invoices.queries.papers import papers_of
 from govern.kernel.actor import SYSTEM
-from govern.services.files.actions import start_making
-from govern.services.files.queries import get_making
+from govern.services.files.actions import start_export
+from govern.services.files.queries import get_export
 from govern.services.jobs.actions import run_chains
 from govern.web import pdf
 
@@ -52,14 +52,14 @@ def _printing_alone(invoices: int) -> float:
 
 
 def _job(invoices: int) -> float:
-    start_making(SYSTEM, INVOICES_ZIP, "Invoices", arguments={"year": YEAR}, total=count_issued(YEAR))
+    start_export(SYSTEM, INVOICES_ZIP, "Invoices", arguments={"year": YEAR}, total=count_issued(YEAR))
     db.session.commit()
     db.session.remove()
     began = time.monotonic()
     while run_chains():
         pass
     seconds = time.monotonic() - began
-    making = get_making(1)
+    making = get_export(1)
     if making.done != invoices or making.file_id is None:
         raise RuntimeError(f"{making.done} of {invoices} invoices were made: {making.fault}")
     return seconds

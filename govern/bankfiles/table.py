@@ -66,7 +66,19 @@ def read_table(content: bytes, given: Mapping[str, Any]) -> Table:
         columns[name] = (*columns.get(name, ()), place)
     if not understood(headings) and (places := columns.get("date")):
         rows = list(dropwhile(lambda row: not day_in(row[1][places[0]]), rows))
-    return Table(headings, columns, rows, before, constants)
+    return Table(headings, columns, _between_rules(rows, columns.get("date", (0,))[0]), before, constants)
+
+
+def _between_rules(rows: list[Row], dated: int) -> list[Row]:
+    """Leave out lines of stars or dashes, and the summary below one, in which no row has a day."""
+    kept: list[Row] = []
+    last = max((number for number, cells in rows if day_in(cells[dated])), default=0)
+    for number, cells in rows:
+        if not re.fullmatch(r"[*=_-]{8,}", "".join(cells)):
+            kept.append((number, cells))
+        elif last and number > last:
+            break
+    return kept
 
 
 def likely_columns(table: Table) -> dict[int, str]:

@@ -82,7 +82,7 @@ class _Count:
         figures: dict[str, object] = {
             "quota": decimals(self.quota, PLACES),
             "valid": self.valid,
-            "stages": [self._told(stage) for stage in self.stages],
+            "stages": [self._to_dict(stage) for stage in self.stages],
         }
         return Outcome(tuple(self.elected), ties, tuple(self.lot.steps), figures)
 
@@ -178,7 +178,7 @@ class _Count:
                 _("Stage %(number)s: elected, %(how)s: %(names)s.", number=len(self.stages), how=how, names=who)
             )
 
-    def _told(self, stage: _Stage) -> dict[str, object]:
+    def _to_dict(self, stage: _Stage) -> dict[str, object]:
         options = self.ballots.options
         return {
             "votes": {options[option]: decimals(votes, PLACES) for option, votes in stage.votes.items()},

@@ -488,7 +488,7 @@ def read_standard(text: str) -> Reading:
     for passage, end, level in zip(found, ends, _levels(found), strict=True):
         clause = next(iter(read_clauses(_spelled(passage, level))), None)
         if passage.kind not in {"heading", "title"}:
-            passages.append(_told(passage, clause, level))
+            passages.append(_to_dict(passage, clause, level))
         if passage.kind != "title":
             unsigned = passage.kind == "heading" and not lines[passage.line - 1].lstrip().startswith("#")
             rewritten = unsigned or (clause and not (passage.is_coded and passage.text.startswith(clause.level)))
@@ -545,7 +545,7 @@ def _spelled(passage: Passage, level: Level | None) -> str:
     )
 
 
-def _told(passage: Passage, clause: Clause | None, level: Level | None) -> dict[str, Any]:
+def _to_dict(passage: Passage, clause: Clause | None, level: Level | None) -> dict[str, Any]:
     return {
         "code": passage.code,
         "level": clause.level.value if clause else level and level.value,

@@ -107,9 +107,10 @@ def test_after_a_merger_the_successor_pays_once_and_nobody_owes_or_has_credit(ap
     assert [client.get(f"/dues/invoices/{invoice_id}").status_code for client in (heirs, others)] == [200, 403]
 
 
-def test_a_merger_moves_what_is_open_and_leaves_paid_what_was_paid(four):
+@pytest.mark.parametrize("paid_on", [date(2026, 2, 1), TODAY])
+def test_a_merger_moves_what_is_open_and_leaves_paid_what_was_paid(four, paid_on):
     gone, heir = four[0][:2]
-    pay(heir, DUES, date(2026, 2, 1))
+    pay(heir, DUES, paid_on)
     merge_member(SYSTEM, gone, heir, on=TODAY, reason="One owner", document="Deed 7")
     rows = {row.id: (row.member_id, row.open_minor) for row in list_invoices(STAFF)}
     assert [rows[invoice.id] for invoice in four[1][:2]] == [(heir.id, DUES), (heir.id, 0)]

@@ -188,3 +188,14 @@ def test_a_name_in_the_capitals_of_a_bank_is_the_member():
     names = Names()
     names.add(7, "Yıldız Kıbrıs Tıp")
     assert names.find("YILDIZ KIBRIS TIP", "") == ({7}, set())
+
+
+def test_lines_of_stars_and_the_summary_below_them_are_no_transactions():
+    stars = ",".join(["********"] * 5)
+    table = (
+        f"Date,Narration,Withdrawal Amt.,Deposit Amt.,Closing Balance\n{stars}\n"
+        f'24/12/26,NEFT CR,,"1,18,000.00","1,18,000.00"\n26/12/26,NEFT DR,"7,000.00",,"1,11,000.00"\n{stars}\n'
+        'STATEMENT SUMMARY :-,,,,\nOpening Balance,,Debits,Credits,\n0.00,,"7,000.00","1,18,000.00",\n'
+    )
+    (statement,) = read_bank_file(table.encode()).statements
+    assert [entry.amount_minor for entry in statement.entries] == [118_000_00, -7_000_00]

@@ -160,7 +160,7 @@ def test_a_plan_whose_arrears_were_paid_meanwhile_is_not_approved(late):
 
 def test_one_button_leads_from_the_lock_to_the_answer(late):
     member, asker = late
-    need = f"{member.name} asks to pay less or later"
+    need = f"Relief or write-off for {member.name}"
     contact = current_app.test_client().as_user(asker.user_id, f"member:{member.id}")
     staff = current_app.test_client().as_user(factories.staff(), "staff")
     second = current_app.test_client().as_user(factories.staff(), "staff")

@@ -17,9 +17,9 @@ from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.files import actions, signals
-from govern.services.files.models import ExportJob, FileContent, MakingPart, StoredFile
-from govern.services.files.queries import check_contents, content_of, get_making, list_makings
-from govern.services.files.rules import PDF, PNG, TEXT, XLSX, ZIP, MakingState, check_upload, clean_name, type_of
+from govern.services.files.models import ExportJob, FileContent, ExportPart, StoredFile
+from govern.services.files.queries import check_contents, content_of, get_export, list_makings
+from govern.services.files.rules import PDF, PNG, TEXT, XLSX, ZIP, ExportState, check_upload, clean_name, type_of
 from govern.services.jobs.actions import run_chains, run_due
 from govern.services.jobs.models import Job
 from tests import factories
@@ -112,14 +112,14 @@ def makers():
 
 
 def started(kind, total=7, **more):
-    making = actions.start_making(CLERK, kind, "Letters", arguments=more, total=total, back="/dues/")
+    making = actions.start_export(CLERK, kind, "Letters", arguments=more, total=total, back="/dues/")
     db.session.commit()
     return making.id
 
 
 def after(key):
     db.session.rollback()
-    return get_making(key)
+    return get_export(key)
 
 
 def test_parts_become_one_zip(app, at_d, makers):
@@ -127,12 +127,12 @@ def test_parts_become_one_zip(app, at_d, makers):
     db.session.remove()
     assert run_chains() == 4
     making = after(key)
-    assert (making.state, making.done) == (MakingState.FINISHED, 7)
+    assert (making.state, making.done) == (ExportState.FINISHED, 7)
     file = db.session.get(StoredFile, making.file_id)
     assert (file.name, file.media_type) == ("Letters.zip", ZIP)
     with zipfile.ZipFile(io.BytesIO(content_of(file))) as archive:
         assert archive.namelist() == [f"{letter}.txt" for letter in LETTERS]
-    assert db.session.scalar(select(func.count()).select_from(MakingPart)) == 0
+    assert db.session.scalar(select(func.count()).select_from(ExportPart)) == 0
 
 
 def test_a_worker_that_dies_loses_one_step_and_nothing_else(app, at_d, makers, monkeypatch):
@@ -151,7 +151,7 @@ def test_a_worker_that_dies_loses_one_step_and_nothing_else(app, at_d, makers, m
     assert run_chains() == 0, "the dead worker's lease still runs"
     with clock.frozen_at(at_d + timedelta(minutes=11)):
         assert run_chains() == 3
-    assert after(key).state is MakingState.FINISHED
+    assert after(key).state is ExportState.FINISHED
 
 
 def _die(*_given):
@@ -163,15 +163,15 @@ def test_cancelled_between_two_steps(app, at_d, makers):
     db.session.remove()
     run_due(1)
     making = after(key)
-    actions.cancel_making(CLERK, making)
+    actions.cancel_export(CLERK, making)
     db.session.commit()
     db.session.remove()
     run_chains()
     assert makers == [0]
     making = after(key)
-    assert (making.state, making.done) == (MakingState.CANCELLED, 2)
+    assert (making.state, making.done) == (ExportState.CANCELLED, 2)
     with pytest.raises(RuleBrokenError, match="ended"):
-        actions.cancel_making(CLERK, making)
+        actions.cancel_export(CLERK, making)
 
 
 def test_a_refusal_ends_it_with_a_sentence_in_the_language_of_the_cluster(app, at_d, makers):
@@ -180,7 +180,7 @@ def test_a_refusal_ends_it_with_a_sentence_in_the_language_of_the_cluster(app, a
     db.session.remove()
     run_chains()
     making = after(key)
-    assert (making.state, making.fault, making.done) == (MakingState.FAILED, "Não há nada para fazer.", 4)
+    assert (making.state, making.fault, making.done) == (ExportState.FAILED, "Não há nada para fazer.", 4)
 
 
 def test_a_step_runs_once_however_often_its_job_is_queued(app, at_d, makers):
@@ -201,7 +201,7 @@ def test_made_files_are_forgotten_after_a_month(app, at_d, makers):
     run_chains()
     with clock.frozen_at(at_d + timedelta(days=31)):
         actions.forget_made({})
-    assert get_making(key).file_id is None
+    assert get_export(key).file_id is None
     assert db.session.scalar(select(func.count()).select_from(FileContent)) == 0
 
 
@@ -209,7 +209,7 @@ def test_progress_is_seen_by_who_asked_for_it(lite_app, at_d, makers):
     factories.cluster()
     petra, other = factories.staff(), factories.staff("Other")
     clerk = Actor(petra.id, "Petra", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
-    making = actions.start_making(clerk, "files", "Letters", arguments={}, total=7, back="/dues/").id
+    making = actions.start_export(clerk, "files", "Letters", arguments={}, total=7, back="/dues/").id
     assert [one.id for one in list_makings(clerk, "files")] == [making]
     assert not list_makings(OTHER, "files")
     mine = lite_app.test_client().as_user(petra.id, "staff")

@@ -127,7 +127,7 @@ NOT_THERE = {
 
 
 def check_state(state: BatchState, expected: BatchState) -> None:
-    """RuleBrokenError when the batch is not where this deed needs it."""
+    """RuleBrokenError when the batch is not where this action needs it."""
     if state is not expected:
         raise RuleBrokenError(NOT_THERE[expected])
 

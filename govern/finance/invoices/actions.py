@@ -238,7 +238,7 @@ def issue_note(actor: Actor, invoice: Invoice, *, reason: str, on: date, amount_
 def _check_answerable(invoice: Invoice, reason: str) -> None:
     if invoice.cancels_id is not None:
         raise RuleBrokenError(_("A credit note is not cancelled. Issue a new invoice instead."))
-    for one in (invoice, db.session.get(Invoice, invoice.corrects_id or 0)):
+    for one in (invoice, invoice.corrects):
         if one is not None and is_cancelled(one):
             raise RuleBrokenError(_("Invoice %(number)s is cancelled already.", number=one.number))
     if not reason.strip():

@@ -3,7 +3,7 @@
 from datetime import date, datetime
 
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index, UniqueConstraint
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant
 from govern.extensions import Model
@@ -39,6 +39,8 @@ class Invoice(Model):
     corrects_id: Mapped[int | None] = mapped_column(ForeignKey("invoice.id"), index=True)
     tax_minor: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
     tax_rate: Mapped[int] = mapped_column(default=0, server_default="0")
+
+    corrects: Mapped["Invoice | None"] = relationship(foreign_keys=corrects_id, remote_side=id, viewonly=True)
 
 
 @certified()

@@ -252,7 +252,7 @@ def post_entry(  # noqa: PLR0913 - the fields of a booking
     db.session.execute(insert(Leg), _rows(entry.id, legs, currency))
     entry.posted = True
     db.session.flush()
-    record(actor, "entry.posted", "entry", entry.id, after=_told(booked_on, text, currency, legs))
+    record(actor, "entry.posted", "entry", entry.id, after=_audit_values(booked_on, text, currency, legs))
     uses = signals.cost_uses.find()
     if uses and (reverses is not None or any(leg.use for leg in legs)):
         uses.follow(actor, entry, legs)
@@ -273,7 +273,7 @@ def _rows(entry_id: int, legs: Sequence[LegDraft], currency: str) -> list[dict[s
     ]
 
 
-def _told(booked_on: date, text: str, currency: str, legs: Sequence[LegDraft]) -> dict[str, object]:
+def _audit_values(booked_on: date, text: str, currency: str, legs: Sequence[LegDraft]) -> dict[str, object]:
     booked = [(leg.account, leg.minor, leg.fund) for leg in legs]
     return {"on": booked_on, "text": text, "currency": currency, "legs": booked}
 
@@ -304,7 +304,7 @@ def _post_some(actor: Actor, drafts: Sequence[EntryDraft], currency: str, at: da
         update(Entry).where(Entry.id.in_(keys)).values(posted=True), execution_options={"synchronize_session": False}
     )
     for key, draft in zip(keys, drafts, strict=True):
-        after = _told(draft.booked_on, draft.text, currency, draft.legs)
+        after = _audit_values(draft.booked_on, draft.text, currency, draft.legs)
         record(actor, "entry.posted", "entry", key, after=after)
     return keys
 

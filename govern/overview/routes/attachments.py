@@ -23,10 +23,10 @@ from govern.reviews.queries import ReviewLine, get_line, lock_review
 from govern.services.attachments.rules import PACK, Holder
 from govern.services.attachments.rules.renderer import Joined
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
-from govern.services.files.actions import Maker, Part, Step, start_making
-from govern.services.files.queries import find_making, get_file
+from govern.services.files.actions import Maker, Part, Step, start_export
+from govern.services.files.queries import find_export, get_file
 from govern.services.files.routes import send_file
-from govern.services.files.rules import MakingState
+from govern.services.files.rules import ExportState
 from govern.tasks import rules as tasks
 from govern.tasks.models import Task
 from govern.tasks.queries import get_task, is_readable
@@ -137,7 +137,7 @@ MOST_SECONDS = 300
 @allow(may_read, meeting=get_meeting)
 def pack(meeting: Meeting) -> Response:
     """Where the making stands; the block asks for itself again until the PDF is there."""
-    making = find_making(PACK, ask_pack(actor(), meeting))
+    making = find_export(PACK, ask_pack(actor(), meeting))
     return page("overview/pack.html", fragment="progress", meeting=meeting, making=making)
 
 
@@ -146,12 +146,12 @@ def pack(meeting: Meeting) -> Response:
 def make_pack(meeting: Meeting) -> Response:
     """Open the PDF if somebody who may read the same had it made already; otherwise have it made."""
     asked = ask_pack(actor(), meeting)
-    making = find_making(PACK, asked)
+    making = find_export(PACK, asked)
     if making is not None and making.file_id is not None:
         return redirect(url_for("overview.pack_pdf", meeting_id=meeting.id), code=303)
-    if making is None or making.state is MakingState.FAILED:
+    if making is None or making.state is ExportState.FAILED:
         # Nobody's own: who may read it is asked anew each time.
-        start_making(SYSTEM, PACK, meeting.title, arguments=asked, total=1)
+        start_export(SYSTEM, PACK, meeting.title, arguments=asked, total=1)
     return redirect(url_for("overview.pack", meeting_id=meeting.id), code=303)
 
 
@@ -159,7 +159,7 @@ def make_pack(meeting: Meeting) -> Response:
 @allow(may_read, meeting=get_meeting)
 def pack_pdf(meeting: Meeting) -> Response:
     """The PDF of what this reader may read now."""
-    making = find_making(PACK, ask_pack(actor(), meeting))
+    making = find_export(PACK, ask_pack(actor(), meeting))
     if making is None or making.file_id is None:
         return redirect(url_for("overview.pack", meeting_id=meeting.id), code=302)
     return send_file(get_file(making.file_id), inline=True)

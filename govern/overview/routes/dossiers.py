@@ -81,7 +81,7 @@ def decision(decision: Declared) -> Response:
     if is_closed_to(actor(), decision.sheet):
         return page("overview/closed_decision.html", sheet=decision.sheet)
     today = today_here()
-    told = _told(load_dossier(actor(), decision.sheet, today), actor())
+    told = _page_values(load_dossier(actor(), decision.sheet, today), actor())
     mine = told["papers"].own
     if mine and told["roll"]:
         told["roll"].sort(key=lambda line: line[0] != mine.elector)
@@ -152,12 +152,12 @@ def _on_paper(declared: Declared, reader: Actor, *, official: bool = False) -> d
     today = clock.today(cluster.zone)
     found = load_dossier(reader, declared.sheet, today, electors=ON_PAPER, official=official)
     with translated_for():
-        told = _told(found, reader)
+        told = _page_values(found, reader)
         told["steps"] = in_words(declared.sheet, steps_of(loads(decision_of(declared.sheet).result)))
     return told | {"notes": declared.notes.told_to(reader), "sender": sender_on(today), "language": cluster.locale}
 
 
-def _told(dossier: Dossier, reader: Actor) -> dict[str, Any]:
+def _page_values(dossier: Dossier, reader: Actor) -> dict[str, Any]:
     """What the page and the paper show, without any address: paper has none."""
     sheet, decision, papers = dossier.sheet, dossier.decision, dossier.papers
     result = loads(decision.result)

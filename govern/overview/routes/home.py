@@ -133,7 +133,7 @@ def _with_day(said: str) -> str:
 
 
 class Kind(NamedTuple):
-    """How a need of one kind is shown: its headline, where it leads, its icon, the deed in words.
+    """How a need of one kind is shown: its headline, where it leads, its icon, the action in words.
 
     ``headline``: the sentence that the title of the need stands in, or what writes one.
     """
@@ -273,7 +273,7 @@ KINDS = {
     "joiner": Kind(
         lazy("First invoice for %(name)s"), "dues.joiner", "member_id", "receipt-text", lazy("Create invoice")
     ),
-    "relief": Kind(lazy("%(name)s asks to pay less or later"), "dues.reliefs", "", "handshake", lazy("Answer")),
+    "relief": Kind(lazy("Relief or write-off for %(name)s"), "dues.reliefs", "", "handshake", lazy("Answer")),
     "application": Kind(
         lazy("Application: %(title)s"), "members.application", "application_id", "mail", lazy("Next step")
     ),
@@ -339,24 +339,24 @@ class Line:
 @allow(rules.may_open_home)
 def home() -> Response:
     """What needs this person, by when: under every role, each line naming for whom."""
-    today, worn = today_here(), actor()
+    today, current = today_here(), actor()
     others = [capacity for capacity in current_user.capacities if not capacity.current]
-    cards, needs = home_cards(worn, today), list_pending(worn, *map(current_user.actor_as, others))
+    cards, needs = home_cards(current, today), list_pending(current, *map(current_user.actor_as, others))
     needs = sorted(needs, key=lambda need: need.kind != "alarm")  # it has no deadline, and cannot wait
     return page(
         "overview/home.html",
         greeting=_greeting(),
         badges=badges_of(need for need in needs if need.role == 0),
-        needs=[_line(need, [worn, *others]) for need in needs if not _is_old(need)],
-        old=[_line(need, [worn, *others]) for need in needs if _is_old(need)],
+        needs=[_line(need, [current, *others]) for need in needs if not _is_old(need)],
+        old=[_line(need, [current, *others]) for need in needs if _is_old(need)],
         cards=cards,
-        coming=list_held(worn.user_id, today) if worn.capacity is Capacity.NONE else [],
-        deputy_of=worn.member_id if worn.has(Role.DELEGATE) else None,
+        coming=list_held(current.user_id, today) if current.capacity is Capacity.NONE else [],
+        deputy_of=current.member_id if current.has(Role.DELEGATE) else None,
         setup=setup_lines(),
         recent=decision_rows(cards.decisions, cards.effects),
         currency=current_user.cluster.currency,
-        daily=daily_work(worn),
-        shares=share_bars(worn, find_figures(worn, today), current_user.cluster.currency),
+        daily=daily_work(current),
+        shares=share_bars(current, find_figures(current, today), current_user.cluster.currency),
     )
 
 
@@ -369,7 +369,7 @@ def _greeting() -> str:
 
 
 def _line(need: PendingItem, roles: Sequence[Any]) -> Line:
-    """``roles``: the one worn now, then the others of this person."""
+    """``roles``: the one current now, then the others of this person."""
     kind, role = KINDS[need.kind], roles[need.role]
     arguments: dict[str, Any] = {kind.argument: need.object_id} if kind.argument else {}
     if need.role:
@@ -500,7 +500,7 @@ def undelivered() -> Response | Redirect:
     if request.method != "POST":
         return page("overview/undelivered.html", lines=list_undelivered(), pause=find_pause())
     to = request.form.get("to", "")
-    if request.form.get("deed") == "settle":
+    if request.form.get("action") == "settle":
         settle(to)
         flash_message(_("Removed from the list. The mails to %(address)s are not sent.", address=to))
     else:

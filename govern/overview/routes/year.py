@@ -22,7 +22,7 @@ from govern.overview.routes import bp
 from govern.overview.rules import PartState, Topic, YearPart
 from govern.people.members.queries.register import Card, get_card
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.files.actions import Maker, Part, Step, start_making
+from govern.services.files.actions import Maker, Part, Step, start_export
 from govern.services.files.models import ExportJob
 from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import actor, allow
@@ -205,7 +205,7 @@ def make_accounts(year: int) -> Answer:
 def _start(year: int) -> ExportJob:
     title = messages.gettext("Annual accounts %(year)s", year=str(year))
     back = url_for("ledger.index")
-    return start_making(actor(), MAKING, title, arguments={"year": year}, total=1, back=back)
+    return start_export(actor(), MAKING, title, arguments={"year": year}, total=1, back=back)
 
 
 def make_document(step: Step) -> list[Part]:

@@ -19,7 +19,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 from govern.services.files import signals
-from govern.services.files.models import ExportJob, FileContent, MakingPart, StoredFile
+from govern.services.files.models import ExportJob, FileContent, ExportPart, StoredFile
 from govern.services.files.rules import KEPT_MADE, PDF, ZIP, Checked, clean_name
 from govern.services.jobs.actions import enqueue
 
@@ -102,7 +102,7 @@ def drop_file(file: StoredFile) -> None:
         db.session.execute(delete(FileContent).where(FileContent.sha256 == digest))
 
 
-def start_making(  # noqa: PLR0913 - what a making is
+def start_export(  # noqa: PLR0913 - what a making is
     actor: Actor,
     kind: str,
     title: str,
@@ -139,7 +139,7 @@ def start_making(  # noqa: PLR0913 - what a making is
     return making
 
 
-def cancel_making(actor: Actor, making: ExportJob) -> None:
+def cancel_export(actor: Actor, making: ExportJob) -> None:
     """Stop after the present step; what is done stays done. RuleBrokenError when it has ended."""
     db.session.refresh(making, with_for_update=True)
     if making.ended_at is not None:
@@ -193,7 +193,7 @@ def _advance(making_id: int, parts: Sequence[Part]) -> None:
         _fail(making_id, in_cluster_language(error))
         return
     for position, part in enumerate(parts, making.done):
-        db.session.add(MakingPart(making_id=making_id, position=position, name=part.name, content=part.content))
+        db.session.add(ExportPart(making_id=making_id, position=position, name=part.name, content=part.content))
     making.done += count
     db.session.flush()
     if count and making.done < making.total:
@@ -210,7 +210,7 @@ def _fail(making_id: int, fault: str) -> None:
 
 
 def _end(making: ExportJob) -> None:
-    parts = select(MakingPart).where(MakingPart.making_id == making.id).order_by(MakingPart.position)
+    parts = select(ExportPart).where(ExportPart.making_id == making.id).order_by(ExportPart.position)
     if not making.cancelled and not making.fault and (found := db.session.scalars(parts).all()):
         name, media_type, content = found[0].name, PDF, found[0].content
         if not signals.makers.get(making.kind).alone:
@@ -219,7 +219,7 @@ def _end(making: ExportJob) -> None:
         making.file_id = keep_made(name, media_type, content).id
     making.ended_at = clock.now()
     db.session.flush()
-    db.session.execute(delete(MakingPart).where(MakingPart.making_id == making.id))
+    db.session.execute(delete(ExportPart).where(ExportPart.making_id == making.id))
 
 
 def zipped(parts: Sequence[Part]) -> bytes:

@@ -8,7 +8,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from govern.database import Instant
 from govern.extensions import Model
 from govern.services.audit.models import certified
-from govern.services.files.rules import MakingState
+from govern.services.files.rules import ExportState
 
 
 class FileContent(Model):
@@ -62,16 +62,16 @@ class ExportJob(Model):
     fault: Mapped[str] = mapped_column(default="")
 
     @property
-    def state(self) -> MakingState:
+    def state(self) -> ExportState:
         """Derived from what is recorded."""
         if self.ended_at is None:
-            return MakingState.RUNNING if self.done else MakingState.WAITING
+            return ExportState.RUNNING if self.done else ExportState.WAITING
         if self.cancelled:
-            return MakingState.CANCELLED
-        return MakingState.FAILED if self.fault else MakingState.FINISHED
+            return ExportState.CANCELLED
+        return ExportState.FAILED if self.fault else ExportState.FINISHED
 
 
-class MakingPart(Model):
+class ExportPart(Model):
     """A file of a making that is not finished; all parts become one zip."""
 
     __tablename__ = "making_part"

@@ -40,12 +40,12 @@ def content_of(file: StoredFile) -> bytes:
     return content
 
 
-def get_making(making_id: int) -> ExportJob:
+def get_export(making_id: int) -> ExportJob:
     """The making, or NotFoundError."""
     return fetch(ExportJob, making_id)
 
 
-def find_making(kind: str, arguments: Mapping[str, Any]) -> ExportJob | None:
+def find_export(kind: str, arguments: Mapping[str, Any]) -> ExportJob | None:
     """The newest making of this kind with exactly these arguments that was not cancelled and can still be fetched."""
     asked = (ExportJob.kind == kind, ExportJob.arguments == json.dumps(dict(arguments)), ExportJob.cancelled.is_(False))
     runs = and_(ExportJob.ended_at.is_(None), ExportJob.asked_at > clock.now() - LONGEST)

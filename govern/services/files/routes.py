@@ -10,7 +10,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import NotFoundError
 from govern.services.files import actions, queries, rules
 from govern.services.files.models import ExportJob, StoredFile
-from govern.services.files.rules import MakingState
+from govern.services.files.rules import ExportState
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, flash_message
 from govern.web.pages import page, wants_fragment
@@ -72,29 +72,29 @@ def send_file(file: StoredFile, *, inline: bool = False) -> Response:
 
 
 @bp.get("/<int:making_id>")
-@allow(rules.may_read_making, making=queries.get_making)
+@allow(rules.may_read_export, making=queries.get_export)
 def show(making: ExportJob) -> Response:
     """How far it is; the block asks for itself again while it runs, and goes back where nothing is to be fetched."""
     answer = page("files/show.html", fragment="progress", making=making, form=PlainForm(formdata=None))
-    if making.state is MakingState.FINISHED and making.file_id is None and wants_fragment():
+    if making.state is ExportState.FINISHED and making.file_id is None and wants_fragment():
         flash_message(_("%(title)s: done.", title=making.title))
         answer.headers["HX-Redirect"] = making.back
     return answer
 
 
 @bp.post("/<int:making_id>/cancel")
-@allow(rules.may_read_making, making=queries.get_making)
+@allow(rules.may_read_export, making=queries.get_export)
 def cancel(making: ExportJob) -> Response:
     """Stop after the present step."""
     form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: actions.cancel_making(actor(), making)):
+    if form.validate_on_submit() and accepted(form, lambda: actions.cancel_export(actor(), making)):
         flash_message(_("Stopped. What is done already stays."), kind="info")
         return redirect(url_for("files.show", making_id=making.id), code=303)
-    return page("files/show.html", making=queries.get_making(making.id), form=form)
+    return page("files/show.html", making=queries.get_export(making.id), form=form)
 
 
 @bp.get("/<int:making_id>/file")
-@allow(rules.may_read_making, making=queries.get_making)
+@allow(rules.may_read_export, making=queries.get_export)
 def download(making: ExportJob) -> Response:
     """The finished file."""
     if making.file_id is None:

@@ -53,7 +53,7 @@ _OLD_OFFICE, _PHONE = b"\xd0\xcf\x11\xe0", re.compile(rb"(?s)....ftyp(heic|heix|
 _FORBIDDEN = re.compile(r'[\x00-\x1f\x7f<>:"/\\|?*\u200b-\u200f\u202a-\u202e\u2066-\u2069]')
 
 
-class MakingState(StrEnum):
+class ExportState(StrEnum):
     """State of a making, derived."""
 
     WAITING = "waiting"
@@ -138,7 +138,7 @@ def check_upload(name: str, content: bytes, *, allowed: Collection[str] = DOCUME
     return Checked(clean_name(name, media_type), media_type, content)
 
 
-def may_read_making(actor: Actor, making: object) -> bool:
+def may_read_export(actor: Actor, making: object) -> bool:
     """Whoever asked for a file, and the secretariat for its own work, may follow, stop and fetch what is made."""
     own = actor.user_id == getattr(making, "user_id", None) and actor.capacity_key == getattr(making, "hat_key", None)
     return own or (bool(getattr(making, "for_staff", False)) and actor.is_staff)

@@ -11,7 +11,7 @@ from govern.services.notifications.rules import Cause
 
 
 class Mail(Model):
-    """One e-mail. ``key`` makes it unique: the same deed is never announced twice to the same person.
+    """One e-mail. ``key`` makes it unique: the same action is never announced twice to the same person.
 
     ``secret``: the text holds a way in, so it is wiped once sent. ``unsubscribe``: where one click ends
     mails of this kind, "" for what everybody must be told. ``enclosure``: the file that goes with it, as kind and key.

@@ -85,7 +85,7 @@ def draft_edition(  # noqa: PLR0913 - the fields of an edition
     )
     db.session.add(edition)
     db.session.flush()
-    record(actor, "edition.drafted", "edition", edition.id, after=_told(edition))
+    record(actor, "edition.drafted", "edition", edition.id, after=_audit_values(edition))
     return edition
 
 
@@ -109,10 +109,10 @@ def revise_edition(  # noqa: PLR0913 - the fields of an edition
     _check_label(edition.standard_id, label, edition.id)
     if from_on is not None and months is not None:
         raise InputError(_("Give the first day or the months after adoption, not both."))
-    before = _told(edition)
+    before = _audit_values(edition)
     edition.label, edition.text, edition.from_on, edition.months = label, _kept(text), from_on, months
     db.session.flush()
-    record(actor, "edition.revised", "edition", edition.id, before=before, after=_told(edition))
+    record(actor, "edition.revised", "edition", edition.id, before=before, after=_audit_values(edition))
 
 
 def write_clauses(actor: Actor, edition: Edition, clauses: Mapping[str, Clause]) -> None:
@@ -144,7 +144,7 @@ def put_to_vote(actor: Actor, standard: Standard, edition: Edition) -> Vote:
     return prepare_vote(actor, move_edition(actor, standard, edition, mover=mover), rule)
 
 
-def _told(edition: Edition) -> dict[str, object]:
+def _audit_values(edition: Edition) -> dict[str, object]:
     told = ("standard_id", "label", "from_on", "months", "adopted_on", "adopted_by")
     return {name: getattr(edition, name) for name in told} | {"text_hash": sha256_hex(edition.text.encode())}
 

@@ -2,7 +2,7 @@
 
 NOBODY_ELSE = {"secretariat"}
 TABLE = {
-    "files.show": ("may_read_making", NOBODY_ELSE),
-    "files.cancel": ("may_read_making", NOBODY_ELSE),
-    "files.download": ("may_read_making", NOBODY_ELSE),
+    "files.show": ("may_read_export", NOBODY_ELSE),
+    "files.cancel": ("may_read_export", NOBODY_ELSE),
+    "files.download": ("may_read_export", NOBODY_ELSE),
 }

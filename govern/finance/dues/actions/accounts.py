@@ -66,7 +66,7 @@ def settle(actor: Actor, members: Collection[int], *, on: date) -> None:
     for merger in mergers:
         _move(actor, merger.from_id, merger.to_id, merger.on)
     _split(actor, facts, on)
-    _store(facts)
+    _store(load_facts(members) if mergers else facts)
 
 
 def reckon_anew(members: Collection[int]) -> None:

@@ -68,6 +68,10 @@ def begin_free(actor: Actor, member: Member, on: date) -> None:
         move_member(actor, member, MemberStatus.ACTIVE, on=on, reason=in_cluster_language(_("No first dues are asked")))
 
 
+class KnownPaymentError(RuleBrokenError):
+    """A payment seems to be recorded already."""
+
+
 def record_payment(  # noqa: PLR0913 - the fields of a payment
     actor: Actor,
     member: Member,
@@ -91,7 +95,7 @@ def record_payment(  # noqa: PLR0913 - the fields of a payment
         return db.session.get_one(Payment, made)
     alike = select_payments_near(received_on, received_on).filter_by(member_id=member.id, amount_minor=amount_minor)
     if ask_if_known and (known := db.session.scalar(alike.limit(1))):
-        raise RuleBrokenError(
+        raise KnownPaymentError(
             _(
                 "A payment of this amount is recorded for %(day)s already. If this is another one, tick the box below.",
                 day=known.received_on,

@@ -43,6 +43,7 @@ class PaymentForm(OnceForm):
     received_on = DateField(_l("Received on"), [InputRequired(_l("Choose the day it came in.")), until_today])
     reference = StringField(_l("Reference"), [Length(max=LONG)])
     another = BooleanField(_l("This is another payment"))
+    asks_if_another = False
 
 
 class UndoForm(OnceForm):

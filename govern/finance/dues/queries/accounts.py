@@ -92,6 +92,12 @@ def get_movement(movement_id: int) -> AccountMovement:
     return fetch(AccountMovement, movement_id)
 
 
+def was_refunded(member_id: int) -> bool:
+    """Whether more was ever paid back to the member than was taken back or invoiced again."""
+    total = select(func.sum(AccountMovement.amount_minor)).where(AccountMovement.member_id == member_id)
+    return bool(db.session.scalar(total.where(AccountMovement.kind.in_([MovementKind.REFUND, MovementKind.RECLAIMED]))))
+
+
 def list_granted() -> Sequence[AccountMovement]:
     """Return the deferrals and write-offs that reliefs made."""
     statement = select(AccountMovement).where(AccountMovement.relief_id.is_not(None))
@@ -121,9 +127,11 @@ def load_facts(members: Collection[int] | None) -> dict[int, Facts]:
             facts[merger.to_id].absorbed.append(facts[merger.from_id])
     _add_invoices(facts)
     _add_movements(facts)
-    payments = select(Payment.member_id, Payment.amount_minor, Payment.received_on, Payment.reversed_on)
-    for key, minor, received_on, reversed_on in db.session.execute(payments.where(Payment.member_id.in_(keys))):
-        facts[key].money.append(Span(minor, received_on, reversed_on or NEVER))
+    payments = select(
+        Payment.member_id, Payment.amount_minor, Payment.received_on, Payment.reversed_on, Payment.entry_id
+    )
+    for key, minor, first, until, entry_id in db.session.execute(payments.where(Payment.member_id.in_(keys))):
+        facts[key].money.append(Span(minor, first, until or NEVER, entry=entry_id))
     holds = select(Relief).where(Relief.kind == ReliefKind.HOLD, Relief.approved_at.is_not(None))
     for hold in db.session.scalars(holds.where(Relief.member_id.in_(keys))):
         facts[hold.member_id].holds.append(Span(0, hold.valid_from, hold.valid_to + DAY))
@@ -156,13 +164,15 @@ def _add_movements(facts: dict[int, Facts]) -> None:
     statement = select(AccountMovement, counter.on).outerjoin(counter, counter.reverses_id == AccountMovement.id)
     statement = statement.where(AccountMovement.member_id.in_(facts), AccountMovement.reverses_id.is_(None))
     for one, undone_on in db.session.execute(statement):
-        span, own = Span(-one.amount_minor, one.on, undone_on or NEVER), facts[one.member_id]
+        span, own = Span(-one.amount_minor, one.on, undone_on or NEVER, entry=one.entry_id or 0), facts[one.member_id]
         if one.last_on is not None:
             own.deferrals.append(span._replace(until=min(span.until, one.last_on + DAY), day=one.last_on))
         elif one.invoice_id is not None:
             own.forgiven.setdefault(one.invoice_id, []).append(span)
         elif one.kind is not MovementKind.MOVE:  # moves follow the merger into statement and books
             own.money.append(span)
+        elif one.on == own.merged_on:
+            own.moved_by = min(own.moved_by or span.entry, span.entry)
 
 
 class Rows(NamedTuple):

@@ -28,7 +28,7 @@ NAMES = {
     MovementKind.REFUND: _("Refund"),
     MovementKind.WITHHELD: _("Tax withheld"),
     MovementKind.MOVE: _("Merger"),
-    MovementKind.RECLAIMED: _("Refund asked back"),
+    MovementKind.RECLAIMED: _("Refund moved to invoice"),
 }
 
 

@@ -104,8 +104,8 @@ def record_units() -> Response:
 
 def _declare(form: UnitsForm, member: Member) -> UnitDeclaration:
     said = {"unit": text_value(form.unit), "value": text_value(form.value), "evidence": text_value(form.evidence)}
-    deed = actions.record_figure if rules.may_manage_dues(actor()) else actions.declare_units
-    return deed(actor(), member, year=int_value(form.year), on=today_here(), **said)
+    action = actions.record_figure if rules.may_manage_dues(actor()) else actions.declare_units
+    return action(actor(), member, year=int_value(form.year), on=today_here(), **said)
 
 
 @bp.post("/units/<int:declaration_id>/approve")

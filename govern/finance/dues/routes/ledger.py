@@ -19,8 +19,9 @@ from govern.finance.dues.queries.totals import as_read_by, list_year_totals, ope
 from govern.finance.dues.queries.years import list_fiscal_years
 from govern.finance.dues.routes import bp
 from govern.finance.dues.rules.declarations import may_declare_units
-from govern.finance.dues.rules.standing import Standing
+from govern.finance.dues.rules.standing import MOVED, Standing
 from govern.finance.invoices.handlers import payment_code
+from govern.finance.invoices.queries import find_live_invoice
 from govern.finance.invoices.queries.billing import sender_on
 from govern.finance.invoices.rules import lines_of, payment_address, reference_of
 from govern.finance.ledger.routes.reports import day_of
@@ -110,6 +111,8 @@ def mine() -> Response:
         payment=next_payment(standing, invoices, today),
         payments=list_payments(actor(), member_id),
         share=share,
+        invoice=find_live_invoice(member_id, today.year),
+        merged=standing is MOVED,
         lines=lines_of(share.assessment.computation) if share else [],
         currency=get_cluster().currency,
         declares=may_declare_units(actor()),

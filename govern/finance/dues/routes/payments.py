@@ -13,7 +13,7 @@ from govern.finance.dues.actions.declarations import propose_relief
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.forms import MovementForm, PaymentForm, ReversalForm, UndoForm, WriteOffForm
 from govern.finance.dues.models import AccountMovement, Payment
-from govern.finance.dues.queries.accounts import get_movement, standing_of
+from govern.finance.dues.queries.accounts import get_movement, standing_of, was_refunded
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, get_payment, list_invoices
 from govern.finance.dues.queries.statements import NAMES
 from govern.finance.dues.routes import bp
@@ -40,15 +40,19 @@ def new_payment() -> Response:
         form.amount.data = major_text(rows[0].to_pay_minor or rows[0].open_minor, rows[0].currency)
 
     def act() -> Payment:
-        return record_payment(
-            actor(),
-            get_payer(text_value(form.member)),
-            received_on=date_value(form.received_on),
-            amount_minor=minor_typed(text_value(form.amount), get_cluster().currency),
-            reference=text_value(form.reference),
-            key=form.key("payment", actor().user_id),
-            ask_if_known=not form.another.data,
-        )
+        try:
+            return record_payment(
+                actor(),
+                get_payer(text_value(form.member)),
+                received_on=date_value(form.received_on),
+                amount_minor=minor_typed(text_value(form.amount), get_cluster().currency),
+                reference=text_value(form.reference),
+                key=form.key("payment", actor().user_id),
+                ask_if_known=not form.another.data,
+            )
+        except payments.KnownPaymentError:
+            form.asks_if_another = True
+            raise
 
     if form.validate_on_submit() and (payment := attempt(form, act)):
         flash_message(_("The payment is recorded."))
@@ -76,7 +80,13 @@ def reverse_payment(payment: Payment) -> Response:
 
     if submitted(form, act, _("The payment is taken back; what it paid is owed again.")):
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
-    return page("dues/reverse_payment.html", form=form, payment=payment, card=get_card(payment.member_id))
+    return page(
+        "dues/reverse_payment.html",
+        form=form,
+        payment=payment,
+        card=get_card(payment.member_id),
+        refunded=was_refunded(payment.member_id),
+    )
 
 
 def _to_statement(member_id: int) -> Response:
@@ -121,7 +131,8 @@ def _record(action: Callable[..., AccountMovement], member: Member, form: Moveme
 def write_off(member: Member) -> Response:
     """Propose to give up a debt; a second person approves it."""
     today, currency = today_here(), get_cluster().currency
-    form = prefilled(WriteOffForm, amount=major_text(standing_of(member.id, today).owed_minor, currency))
+    found = standing_of(member.id, today)
+    form = prefilled(WriteOffForm, amount=major_text(found.overdue_minor or found.owed_minor, currency))
 
     def act() -> None:
         minor, reason = minor_typed(text_value(form.amount), currency), text_value(form.reason)

@@ -35,7 +35,7 @@ from govern.kernel import messages
 from govern.kernel.countries import country_of_zone
 from govern.kernel.errors import InputError
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.files.actions import start_making
+from govern.services.files.actions import start_export
 from govern.services.files.models import ExportJob
 from govern.web.access import actor, allow
 from govern.web.fonts import list_unprintable
@@ -76,6 +76,7 @@ def _year_page(found: FiscalYear, form: FlaskForm, figures: FlaskForm | None = N
         issue=form if isinstance(form, IssueForm) or found.missing else _issue_form(formdata=None),
         figures=figures or _figures_form(found, formdata=None, data=proposed),
         found=found,
+        sender=sender_on(today_here()),
         unprintable=list_unprintable([get_cluster().name, *names]),
         currency=get_cluster().currency,
         keeps=rules.may_manage_dues(actor()),
@@ -113,7 +114,7 @@ def record_figures(year: FiscalYear) -> Response:
 @bp.post("/years/<int:year_id>/bill")
 @allow(rules.may_manage_dues, year=get_fiscal_year)
 def bill(year: FiscalYear) -> Response:
-    """Assess everybody, issue every invoice and send it: the deed of the year, in the background."""
+    """Assess everybody, issue every invoice and send it: the action of the year, in the background."""
     form = _issue_form()
     making = attempt(form, lambda: _bill(year, form)) if form.validate_on_submit() else None
     if making is None:
@@ -140,7 +141,7 @@ def _start(year: FiscalYear, form: IssueForm, kind: str, *, total: int, back: st
     renew_unbilled(actor(), year.year)
     arguments = {"year": year.year, "issued_on": date_value(form.issued_on).isoformat()}
     title = messages.gettext("Invoices of %(year)s", year=str(year.year))
-    return start_making(actor(), kind, title, arguments=arguments, total=total, back=back, for_staff=True)
+    return start_export(actor(), kind, title, arguments=arguments, total=total, back=back, for_staff=True)
 
 
 @bp.post("/years/<int:year_id>/open")
@@ -196,7 +197,7 @@ def send_year(year: FiscalYear) -> Response:
 def _mail(year: FiscalYear) -> ExportJob:
     title = messages.gettext("Invoices of %(year)s", year=str(year.year))
     back, total = url_for("dues.year", year_id=year.year), len(list_unsent(year.year, today_here()))
-    return start_making(
+    return start_export(
         actor(), handlers.YEARS_MAIL, title, arguments={"year": year.year}, total=total, back=back, for_staff=True
     )
 
@@ -216,7 +217,7 @@ def _zip(year: FiscalYear) -> ExportJob:
     title = messages.gettext("Invoices %(year)s as PDF", year=str(year.year))
     back = url_for("dues.year", year_id=year.year)
     total = count_issued(year.year)
-    return start_making(actor(), INVOICES_ZIP, title, arguments={"year": year.year}, total=total, back=back)
+    return start_export(actor(), INVOICES_ZIP, title, arguments={"year": year.year}, total=total, back=back)
 
 
 @bp.get("/tariffs")

@@ -31,12 +31,16 @@ class MovementKind(StrEnum):
 
 
 class Span(NamedTuple):
-    """An amount that counts from ``first`` on, and no longer on ``until``. ``day``: when it ends, or is collected."""
+    """An amount that counts from ``first`` on, and no longer on ``until``.
+
+    ``day``: when a deferral ends, or a debit is collected. ``entry``: of the books; it orders the money of one day.
+    """
 
     minor: int
     first: date
     until: date = NEVER
     day: date | None = None
+    entry: int = 0
 
 
 class Part(NamedTuple):
@@ -54,7 +58,8 @@ class Facts:
     """All that ever moved one account.
 
     ``forgiven``: by invoice. ``money``: what came in, below 0 what was paid back. ``holds``: when lateness keeps the
-    vote. ``absorbed``: members that merged into this one, the first first. ``merged_on``: when it merged itself.
+    vote. ``absorbed``: members that merged into this one, the first first. ``merged_on``: when it merged itself,
+    ``moved_by``: the entry that moved its balance on that day.
     """
 
     parts: list[Part] = field(default_factory=list)
@@ -65,6 +70,7 @@ class Facts:
     holds: list[Span] = field(default_factory=list)
     absorbed: list["Facts"] = field(default_factory=list)
     merged_on: date = NEVER
+    moved_by: int = 0
 
     def family(self, on: date) -> Iterator["Facts"]:
         """Yield these facts, and those of all members that were merged into them by ``on``."""
@@ -155,9 +161,9 @@ def _pay(facts: Facts, on: date) -> tuple[dict[Part, int], int]:
     for other in facts.absorbed:
         if other.merged_on <= on:
             # What was paid before the merger stays paid: only what is open moves.
-            later = _sum(span for span in money if span.first >= other.merged_on)
+            later = _sum(span for span in money if (span.first, span.entry) >= (other.merged_on, other.moved_by))
             earlier = max(0, left - max(0, later))
-            left += _take(unpaid, [part for part in unpaid if part.issued_on < other.merged_on], earlier) - earlier
+            left += _take(unpaid, [part for part in unpaid if part.issued_on <= other.merged_on], earlier) - earlier
             theirs, credit = _pay(other, on)
             unpaid, left = dict(sorted((unpaid | theirs).items())), left + credit
     return unpaid, _take(unpaid, unpaid, left)

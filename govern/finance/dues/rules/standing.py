@@ -130,15 +130,19 @@ def standing(dues: Sequence[Due], credit_minor: int, policy: Policy, on: date) -
     due_on, limit = oldest.item.due_on, on - timedelta(days=policy.suspend_after_days)
     overdue = sum(item.to_pay_minor for item in items if item.due_on < on)
     held = oldest.item.held and due_on < limit
+    next_minor = overdue or sum(item.to_pay_minor for item in items if item.due_on == due_on)
+    reason = _reason(oldest, policy, on)
+    if not overdue and next_minor != oldest.amount_minor:
+        reason = _("%(amount)s is due on %(day)s.", amount=Money(next_minor, policy.currency), day=due_on)
     return replace(
         found,
         good=held or due_on >= limit,
         days_overdue=max(0, (on - due_on).days),
         overdue_minor=overdue,
         suspending_minor=0 if held else sum(item.to_pay_minor for item in items if item.due_on < limit),
-        reason=HELD if held else _reason(oldest, policy, on),
+        reason=HELD if held else reason,
         way_out="" if held else _way_out(due_on, overdue, policy, on),
-        next_minor=overdue or sum(item.to_pay_minor for item in items if item.due_on == due_on),
+        next_minor=next_minor,
         next_on=due_on,
         next_invoice_id=oldest.item.invoice_id,
     )

@@ -47,6 +47,11 @@ class InvoiceDocument:
     offers: Sequence[tuple[date, int]] = ()
 
     @property
+    def subject(self) -> Invoice:
+        """The invoice itself, or the one that a note is about."""
+        return self.invoice.corrects or self.original or self.invoice
+
+    @property
     def early(self) -> list[tuple[date, int]]:
         """(last day, minor units that settle the whole invoice until then)."""
         return [(day, self.invoice.amount_minor - minor) for day, minor in self.offers]
@@ -58,7 +63,7 @@ class InvoiceDocument:
     @property
     def reference(self) -> str:
         """The payment reference; a credit note names that of the invoice it answers."""
-        return reference_of((self.original or self.invoice).number)
+        return reference_of(self.subject.number)
 
     @property
     def items(self) -> list[Item]:
@@ -67,7 +72,7 @@ class InvoiceDocument:
         items = [Item(line.text, line.minor) for line in self.lines if line.minor]
         if sum(item.minor for item in items) == total:
             return items
-        return [Item(title_of((self.original or self.invoice).text), total)]
+        return [Item(title_of(self.subject.text), total)]
 
     @property
     def e_invoice(self) -> EInvoice:

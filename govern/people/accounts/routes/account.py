@@ -405,9 +405,9 @@ def refuse_rescue(rescue: Rescue) -> Response:
     return _decide(rescue, auth_methods.stop_rescue, _("The second step was not removed."))
 
 
-def _decide(rescue: Rescue, deed: Callable[[Actor, Rescue], None], done: str) -> Response:
+def _decide(rescue: Rescue, action: Callable[[Actor, Rescue], None], done: str) -> Response:
     plain, key, user_id = PlainForm(), rescue.id, rescue.user_id
-    if plain.validate_on_submit() and accepted(plain, lambda: deed(actor(), get_rescue(key))):
+    if plain.validate_on_submit() and accepted(plain, lambda: action(actor(), get_rescue(key))):
         flash_message(done)
         return redirect(url_for("people.second_step", user_id=user_id), code=303)
     form = RescueForm(formdata=None)

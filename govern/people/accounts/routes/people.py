@@ -456,8 +456,8 @@ def refuse_erasure(erasure: Erasure) -> Response:
 
 def _decide(erasure: Erasure, *, erase: bool) -> Response:
     plain, key, user_id = PlainForm(), erasure.id, erasure.user_id
-    deed = closing.confirm_erasure if erase else closing.refuse_erasure
-    if plain.validate_on_submit() and accepted(plain, lambda: deed(actor(), get_erasure(key))):
+    action = closing.confirm_erasure if erase else closing.refuse_erasure
+    if plain.validate_on_submit() and accepted(plain, lambda: action(actor(), get_erasure(key))):
         flash_message(_("The person's data is erased.") if erase else _("Nothing was erased."))
         return redirect(url_for("people.privacy", user_id=user_id), code=303)
     form = ErasureForm(formdata=None)

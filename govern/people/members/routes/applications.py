@@ -158,9 +158,9 @@ def examine(application: Application) -> Response:
     return _page(load(key), form)
 
 
-def _step(application: Application, deed: Any, said: str) -> Response:
+def _step(application: Application, action: Any, said: str) -> Response:
     form, key = PlainForm(), application.id
-    if form.validate_on_submit() and accepted(form, lambda: deed(actor(), load(key))):
+    if form.validate_on_submit() and accepted(form, lambda: action(actor(), load(key))):
         flash_message(said)
         return _at(key)
     return _page(load(key), form)
