@@ -331,7 +331,9 @@ def new() -> Response:
 @allow(rules.may_manage_members, member=get_card)
 def edit(member: Card) -> Response:
     """Change the member's fields."""
-    form = editing(MemberForm, obj=member.member, category=member.category.code)
+    # Not ``obj=``: the member's relationship ``category`` would go before the code that the form needs.
+    stored = MemberForm(formdata=None, obj=member.member).data
+    form = editing(MemberForm, data=stored | {"category": member.category.code})
     form.offer(list_categories(), member.member.country)
 
     def act() -> None:
