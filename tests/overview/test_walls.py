@@ -8,7 +8,7 @@ from sqlalchemy.exc import DatabaseError
 from structlog.testing import capture_logs
 
 from govern import database
-from govern.extensions import db, login_manager
+from govern.extensions import db
 from govern.services.cluster.actions import draw_number
 from govern.services.cluster.models import NumberSeries
 from govern.web import access
@@ -158,10 +158,10 @@ def test_a_refused_row_is_not_written_to_the_log(app):
 
 
 def test_a_database_that_fails_still_gets_an_answer_with_its_headers(app, monkeypatch):
-    def fail(_token):
+    def fail(_token, _role):
         raise TimeoutError("the database was busy for 30 seconds")
 
-    monkeypatch.setattr(login_manager, "_user_callback", fail)
+    monkeypatch.setattr("govern.people.accounts.routes.login.load_signed_in", fail)
     client = app.test_client()
     with client.session_transaction() as session:
         session["_user_id"] = "somebody"

@@ -104,9 +104,9 @@ def test_the_words_on_a_rule_cannot_be_edited_nor_its_majority_lowered(house, cl
     other = {"title": "By-laws", "text": "The assembly decides by three quarters.", "mover": "Board"}
     assert clerk.post(f"/votes/{key}/edit", data=other | {"profile": "ordinary"}).status_code == 422
     assert clerk.post(f"/votes/{key}/edit", data=other | {"profile": "statutes"}).status_code == 303
+    reread(house)
     sheet = get_vote_detail(key)
     assert (sheet.motion.text, sheet.motion.mover, sheet.profile.code) == (words, "Board", "statutes")
-    reread(house)
     with pytest.raises(RuleBrokenError, match="cannot be changed"):
         revise_motion(house.staff, sheet.motion, **other, subjects=[])
     announce_vote(house.staff, sheet.vote)
