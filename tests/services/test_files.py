@@ -17,7 +17,7 @@ from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.files import actions, signals
-from govern.services.files.models import ExportJob, FileContent, ExportPart, StoredFile
+from govern.services.files.models import ExportJob, ExportPart, FileContent, StoredFile
 from govern.services.files.queries import check_contents, content_of, get_export, list_makings
 from govern.services.files.rules import PDF, PNG, TEXT, XLSX, ZIP, ExportState, check_upload, clean_name, type_of
 from govern.services.jobs.actions import run_chains, run_due

@@ -19,7 +19,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 from govern.services.files import signals
-from govern.services.files.models import ExportJob, FileContent, ExportPart, StoredFile
+from govern.services.files.models import ExportJob, ExportPart, FileContent, StoredFile
 from govern.services.files.rules import KEPT_MADE, PDF, ZIP, Checked, clean_name
 from govern.services.jobs.actions import enqueue
 
