@@ -6,7 +6,7 @@ from datetime import date
 from itertools import groupby
 from operator import itemgetter
 
-from sqlalchemy import and_, or_, select
+from sqlalchemy import and_, func, or_, select
 
 from govern.extensions import db
 from govern.finance.banking.models import BankImport, BankLine, BankMovement
@@ -68,7 +68,6 @@ def list_misread() -> list[Misread]:
 
 def check_misread() -> Finding:
     """Name them. The record is whole, so they are no faults."""
-    found = list_misread()
-    return Finding(
-        "bank: transactions that an earlier version misread", len(found), notes=[str(one.warning) for one in found]
-    )
+    count = db.session.scalars(select(func.count(BankMovement.id))).one()
+    notes = [str(one.warning) for one in list_misread()]
+    return Finding("bank: transactions searched for what earlier versions misread", count, notes=notes)
