@@ -187,7 +187,7 @@ def test_a_returned_debit_reopens_the_invoice_and_books_the_charges(app, at_d):
     assert [booking.LineBooking.kind for booking in list_bookings(charge.line)] == ["charge"]
     assert account.ledger_account == BANK
     assert not check_books().faults
-    assert [check().faults for check in CHECKS] == [(), (), ()]
+    assert [check().faults for check in CHECKS] == [(), ()]
     db.session.execute(db.update(LineBooking).values(amount_minor=LineBooking.amount_minor + 1))
     assert all(check().faults for check in CHECKS)
 
@@ -262,7 +262,7 @@ def test_the_credit_of_our_own_direct_debits_settles_every_invoice_at_once(app, 
     take_back(SYSTEM, row.line, on=date(2026, 12, 11))
     assert (batch.booked_on, standing_of(members[0].id, date(2026, 12, 11)).owed_minor) == (None, 1560_00)
     assert proposals([row])[row.line.id].certain, "it waits for its money again"
-    assert [check().faults for check in CHECKS] == [(), (), ()]
+    assert [check().faults for check in CHECKS] == [(), ()]
 
 
 def test_a_batch_booked_by_hand_is_only_tied_to_its_line(app, at_d, go_to):

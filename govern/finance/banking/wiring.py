@@ -11,6 +11,7 @@ from govern.finance.banking.actions.booking import (
 )
 from govern.finance.banking.queries.agreement import closing_points
 from govern.finance.banking.queries.invariants import CHECKS
+from govern.finance.banking.queries.misread import check_misread
 from govern.finance.banking.routes import bp
 from govern.finance.dues.signals import entry_withdrawn, payment_returned, payment_withdrawn
 from govern.finance.ledger.signals import before_closing
@@ -22,7 +23,7 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     jobs.fill(app, {JOB: book_in_worker})
     before_closing.connect(app, closing_points)
-    checks.connect(app, *CHECKS)
+    checks.connect(app, *CHECKS, check_misread)
     payment_withdrawn.connect(app, follow_withdrawn)
     payment_returned.connect(app, follow_returned)
     entry_withdrawn.connect(app, follow_movement)

@@ -4,7 +4,6 @@ from sqlalchemy import func, select
 
 from govern.extensions import db
 from govern.finance.banking.models import BankLine, BankMovement, LineBooking
-from govern.finance.banking.queries.misread import check_misread
 from govern.finance.banking.rules import BookingKind
 from govern.finance.dues.models import Payment
 from govern.kernel.findings import Finding
@@ -52,5 +51,5 @@ def check_payments() -> Finding:
     return Finding("bank: payments booked from one line each", len(rows), tuple(faults))
 
 
-CHECKS = (check_lines, check_payments, check_misread)
+CHECKS = (check_lines, check_payments)
 """What ``govern check`` verifies of the bank."""
