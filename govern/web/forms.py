@@ -144,7 +144,16 @@ def prefilled(form_class: type[F], **values: Any) -> F:
 
     WTForms alone would also put them in the place of fields that a POST leaves out.
     """
-    form: F = form_class() if request.method == "POST" else form_class(**values)
+    form: F = form_class() if request.method == "POST" else _filled(form_class, values)
+    return form
+
+
+def _filled(form_class: type[F], values: Mapping[str, Any]) -> F:
+    """Return the form with ``values``; one given by field wins over an attribute of ``obj`` of the same name."""
+    form: F = form_class(formdata=None, **values)
+    for name in values:
+        if "obj" in values and name in form:
+            form[name].process(None, values[name])
     return form
 
 
@@ -155,7 +164,7 @@ def sent_or(data: Mapping[str, Any] | None) -> dict[str, Any]:
 
 def editing(form_class: type[E], **stored: Any) -> E:
     """Return the form ``prefilled`` with what is ``stored``, and guarded against a second writer."""
-    return prefilled(form_class, **stored).guard(form_class(formdata=None, **stored))
+    return prefilled(form_class, **stored).guard(_filled(form_class, stored))
 
 
 def attempt(form: FlaskForm, act: Callable[[], T]) -> T | None:

@@ -29,6 +29,7 @@ from govern.finance.dues.queries.invoices import list_invoices
 from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.actions import set_billing
+from govern.finance.invoices.queries import get_invoice
 from govern.finance.invoices.rules import reference_of
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules import BANK, BANK_CHARGES, DUES_INCOME, PREPAYMENTS, RECEIVABLES, WRITTEN_OFF
@@ -165,6 +166,35 @@ def test_a_refund_is_owed_when_the_payment_behind_it_bounces(four):
     refund(SYSTEM, member, on=TODAY, amount_minor=440_00, reason="Too much")
     reverse_payment(SYSTEM, payment, on=TODAY, reason="No funds")
     assert now(member)[0] == balance_of(RECEIVABLES, member_id=member.id) == 2000_00
+    asking = get_invoice(max(row.id for row in list_invoices(STAFF)))
+    with pytest.raises(RuleBrokenError):  # with the refund taken back too, that would be credit out of nothing
+        cancel_invoice(SYSTEM, asking, reason="Wrong", on=TODAY)
+
+
+def test_credit_is_not_paid_back_twice_under_an_earlier_day(four):
+    member = four[0][0]
+    pay(member, DUES + 100_00, date(2026, 2, 1))
+    refund(SYSTEM, member, on=date(2026, 3, 1), amount_minor=100_00, reason="Too much")
+    pay(member, 100_00, date(2026, 4, 1))
+    with pytest.raises(RuleBrokenError):
+        refund(SYSTEM, member, on=date(2026, 2, 15), amount_minor=100_00, reason="Too much")
+
+
+def test_a_deferral_that_follows_another_defers_the_same_share(four):
+    member, april = four[0][0], date(2027, 4, 1)
+    grant(member, ReliefKind.WAIVER, percent=50)
+    grant(member, ReliefKind.WAIVER, percent=50, valid_from=april, valid_to=date(2027, 6, 30))
+    assert [standing_of(member.id, day).deferred_minor for day in (TODAY, april)] == [780_00, 780_00]
+
+
+def test_a_merger_does_not_revive_a_deferral_that_was_paid(four):
+    (gone, heir), later = four[0][:2], TODAY + timedelta(days=9)
+    grant(gone, ReliefKind.WAIVER, percent=100)
+    pay(gone, DUES)
+    merge_member(SYSTEM, gone, heir, on=later, reason="One owner", document="Deed 7")
+    assert standing_of(heir.id, later).next_minor == DUES
+    with pytest.raises(RuleBrokenError):  # nor do two merge into each other
+        merge_member(SYSTEM, heir, gone, on=TODAY, reason="One owner", document="Deed 8")
 
 
 @pytest.mark.parametrize("minor", [600_00, DUES])

@@ -13,7 +13,7 @@ from govern.finance.dues.actions.accounts import book_alone, settle
 from govern.finance.dues.actions.payments import begin_free, begin_members, review_discounts
 from govern.finance.dues.actions.tariffs import assess, reassess
 from govern.finance.dues.models import Assessment, Tariff
-from govern.finance.dues.queries.invoices import sum_written_off
+from govern.finance.dues.queries.invoices import asks_refund_back, sum_written_off
 from govern.finance.dues.queries.tariffs import (
     engine_of,
     find_assessment,
@@ -125,6 +125,8 @@ def cancel_invoice(  # noqa: PLR0913 - the fields of a credit note
     book_alone()
     if (made := find_made(key)) is not None:
         return get_invoice(made)
+    if asks_refund_back(invoice):
+        raise RuleBrokenError(_("This invoice asks for a refund back. Take the refund back, or write the debt off."))
     remainder, written_off = remainder_of(invoice).amount_minor, sum_written_off(invoice)
     if written_off and (amount_minor or remainder) > remainder - written_off:
         amount = Money(written_off, invoice.currency)

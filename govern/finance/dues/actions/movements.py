@@ -8,8 +8,8 @@ from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import add_movement, book_alone, defer, settle
 from govern.finance.dues.actions.payments import begin_members, review_discounts
 from govern.finance.dues.models import AccountMovement, Relief
-from govern.finance.dues.queries.accounts import list_open_items, standing_of
-from govern.finance.dues.rules.account import MovementKind
+from govern.finance.dues.queries.accounts import list_open_items, load_facts, standing_of
+from govern.finance.dues.rules.account import MovementKind, history, reckon
 from govern.finance.dues.rules.declarations import sum_to_defer
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.queries.balances import get_entry, legs_of
@@ -30,7 +30,9 @@ def refund(  # noqa: PLR0913 - the fields of a movement
     book_alone()
     if (made := find_made(key)) is not None:
         return db.session.get_one(AccountMovement, made)
-    credit = min(standing_of(member.id, day).credit_minor for day in (on, today_here()))
+    facts = load_facts([member.id])[member.id]
+    since = [reckon(facts, on), *(account for day, account in history(facts) if on < day <= today_here())]
+    credit = max(0, min(account.credit_minor for account in since))
     if not 0 < amount_minor <= credit:
         raise RuleBrokenError(
             _("%(name)s has a credit of %(amount)s. No more can be paid back.", name=member.name, amount=_money(credit))
@@ -95,16 +97,17 @@ def write_off(actor: Actor, relief: Relief) -> None:
         )
         movement.invoice_id, movement.relief_id, movement.text = invoice.id, relief.id, invoice.number
         _record(actor, movement, WRITTEN_OFF)
+    begin_members(actor, {relief.member_id: today})
 
 
 def start_deferral(actor: Actor, relief: Relief) -> None:
-    """Fix the sum of an approved deferral by what is asked today; RuleBrokenError when there is nothing to defer."""
-    today = today_here()
-    found = standing_of(relief.member_id, today)
+    """Fix the sum of an approved deferral by what is asked on its first day; RuleBrokenError when there is nothing to defer."""
+    first = max(today_here(), relief.valid_from)
+    found = standing_of(relief.member_id, first)
     minor = sum_to_defer(found.owed_minor - found.deferred_minor, relief.percent, relief.amount_minor)
-    if not minor or relief.valid_to < today:
+    if not minor or relief.valid_to < first:
         raise RuleBrokenError(_("Nothing is left to defer, or the last day has passed. Refuse this relief."))
-    defer(actor, relief, max(today, relief.valid_from), minor)
+    defer(actor, relief, first, minor)
 
 
 def reverse_movement(actor: Actor, movement: AccountMovement, *, on: date, reason: str) -> None:

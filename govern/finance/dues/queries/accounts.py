@@ -105,7 +105,7 @@ def list_granted() -> Sequence[AccountMovement]:
 
 
 def list_mergers() -> Sequence[Succession]:
-    """Return every merger, the first first."""
+    """Return every merger, by day."""
     return db.session.scalars(select(Succession).order_by(Succession.on, Succession.id)).all()
 
 
@@ -134,7 +134,7 @@ def load_facts(members: Collection[int] | None) -> dict[int, Facts]:
         facts[key].money.append(Span(minor, first, until or NEVER, entry=entry_id))
     holds = select(Relief).where(Relief.kind == ReliefKind.HOLD, Relief.approved_at.is_not(None))
     for hold in db.session.scalars(holds.where(Relief.member_id.in_(keys))):
-        facts[hold.member_id].holds.append(Span(0, hold.valid_from, hold.valid_to + DAY))
+        facts[hold.member_id].holds.append(Span(0, hold.valid_from, min(hold.valid_to, NEVER - DAY) + DAY))
     if list_debits := signals.running_debits.find():
         for key, debit in list_debits(keys):
             facts[key].debits.append(debit)
@@ -166,7 +166,9 @@ def _add_movements(facts: dict[int, Facts]) -> None:
     for one, undone_on in db.session.execute(statement):
         span, own = Span(-one.amount_minor, one.on, undone_on or NEVER, entry=one.entry_id or 0), facts[one.member_id]
         if one.last_on is not None:
-            own.deferrals.append(span._replace(until=min(span.until, one.last_on + DAY), day=one.last_on))
+            own.deferrals.append(
+                span._replace(until=min(span.until, min(one.last_on, NEVER - DAY) + DAY), day=one.last_on)
+            )
         elif one.invoice_id is not None:
             own.forgiven.setdefault(one.invoice_id, []).append(span)
         elif one.kind is not MovementKind.MOVE:  # moves follow the merger into statement and books

@@ -13,6 +13,7 @@ from govern.extensions import db
 from govern.finance.dues.models import AccountMovement, EarlyDiscount, OpenItem, Payment
 from govern.finance.dues.queries.accounts import open_on, suspension_on
 from govern.finance.dues.rules import may_read_ledger, may_read_own_dues
+from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.standing import InvoiceState, state_of
 from govern.finance.invoices.models import Instalment, Invoice, InvoiceSending
 from govern.finance.invoices.queries import agreed_on, live_on
@@ -118,6 +119,11 @@ def written_off_on(day: date) -> ColumnElement[int]:
 
 def sum_written_off(invoice: Invoice) -> int:
     return int(db.session.scalars(select(written_off_on(date.max)).where(Invoice.id == invoice.id)).one())
+
+
+def asks_refund_back(invoice: Invoice) -> bool:
+    found = select(AccountMovement.id).filter_by(kind=MovementKind.RECLAIMED, text=invoice.number)
+    return db.session.scalar(found.limit(1)) is not None
 
 
 def has_open(day: date, *where: ColumnElement[bool]) -> ColumnElement[bool]:

@@ -57,9 +57,9 @@ class Part(NamedTuple):
 class Facts:
     """All that ever moved one account.
 
-    ``forgiven``: by invoice. ``money``: what came in, below 0 what was paid back. ``holds``: when lateness keeps the
-    vote. ``absorbed``: members that merged into this one, the first first. ``merged_on``: when it merged itself,
-    ``moved_by``: the entry that moved its balance on that day.
+    ``forgiven``: by invoice. ``money``: what came in, below 0 what was paid back. ``holds``: periods in which
+    late dues cost no vote. ``absorbed``: members that merged into this one, by day. ``merged_on``: when it merged
+    itself, ``moved_by``: the entry that moved its balance on that day.
     """
 
     parts: list[Part] = field(default_factory=list)
@@ -110,7 +110,7 @@ def reckon(facts: Facts, on: date) -> Account:
     deferrals = _on((span for one in family for span in one.deferrals), on)
     debits = _on((span for one in family for span in one.debits), on)
     asked = dict(unpaid)
-    _take(asked, asked, _deferred(family, deferrals, on))
+    _take(asked, asked, _deferred(*_changes(facts, on), on) if deferrals else 0)
     to_pay = dict(asked)
     _take(to_pay, to_pay, _sum(debits))
     until, collect_on, held = _first_day(deferrals), _first_day(debits), bool(_on(facts.holds, on))
@@ -133,7 +133,7 @@ def reckon(facts: Facts, on: date) -> Account:
 
 
 def history(facts: Facts) -> Iterator[tuple[date, Account]]:
-    """Yield the account on each day on which it can change, the first first; it is the same on the days between."""
+    """Yield the account on each day on which it can change, in order; it is the same on the days between."""
     days: set[date] = set()
     for one in facts.family(NEVER):
         spans = [*(part.span for part in one.parts), *one.money, *one.deferrals, *one.debits, *one.holds]
@@ -180,20 +180,30 @@ def _take(amounts: dict[Part, int], order: Iterable[Part], minor: int) -> int:
     return minor
 
 
-def _deferred(family: list[Facts], deferrals: list[Span], on: date) -> int:
+def _changes(facts: Facts, on: date) -> tuple[Counter[date], Counter[date]]:
+    """Return by day how the balance changed, and which sums were deferred; of what still counts on ``on``."""
+    changes, starts = Counter[date](), Counter[date]()
+    for part, minor in claims_on(facts, on).items():
+        changes[part.issued_on] += minor
+    for span in _on(facts.money, on):
+        changes[span.first] -= span.minor
+    for span in _on(facts.deferrals, on):
+        starts[span.first] += span.minor
+    for other in (one for one in facts.absorbed if one.merged_on <= on):
+        theirs, begun = _changes(other, on)
+        starts[other.merged_on] += _deferred(theirs, begun, other.merged_on)
+        starts.update({day: minor for day, minor in begun.items() if day > other.merged_on})
+        for day, minor in theirs.items():
+            changes[max(day, other.merged_on)] += minor
+    return changes, starts
+
+
+def _deferred(changes: Counter[date], starts: Counter[date], until: date) -> int:
     """Return the deferred sum. It shrinks only by what the member paid of it, and no later invoice fills it again."""
-    if not deferrals:
-        return 0
-    changes = Counter[date]()
-    for one in family:
-        for part, minor in claims_on(one, on).items():
-            changes[part.issued_on] += minor
-        for span in _on(one.money, on):
-            changes[span.first] -= span.minor
     balance = deferred = 0
-    for day in sorted({*changes, *(span.first for span in deferrals)}):
+    for day in sorted(day for day in {*changes, *starts} if day <= until):
         balance += changes[day]
-        deferred = max(0, min(balance, deferred + _sum(span for span in deferrals if span.first == day)))
+        deferred = max(0, min(balance, deferred + starts[day]))
     return deferred
 
 

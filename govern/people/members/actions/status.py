@@ -261,7 +261,11 @@ def merge_member(  # noqa: PLR0913 - the facts of a merger
     The history of both stays; a vote that has opened keeps the roll it froze. RuleBrokenError when it cannot be.
     """
     check_document(document)
-    check_succession(member.id, into.id, gone=into.status in GONE or into.id in list_heirs(on))
+    check_succession(
+        member.id,
+        into.id,
+        gone=into.status in GONE or into.id in list_heirs(on) or list_heirs(date.max).get(into.id) == member.id,
+    )
     why = in_cluster_language(_("Merged into %(name)s: %(reason)s", name=into.name, reason=reason))
     move_member(actor, member, MemberStatus.RESIGNED, on=on, reason=why, document=document, merged=True)
     made = Succession(from_id=member.id, to_id=into.id, on=on, reason=reason.strip(), document=document.strip())
