@@ -58,8 +58,19 @@ def trees(app):
 
 
 def test_a_page_keeps_nothing_outside_its_blocks(trees):
-    """A fragment is one block rendered alone: it would not see a top-level import or set of its file."""
-    extending = {name: tree for name, tree in trees.items() if tree.find(nodes.Extends)}
+    """A fragment is one block rendered alone: it would not see a top-level import or set of its file.
+
+    A plain form sets its words there, and has no fragment: no block but those of its layouts.
+    """
+
+    def blocks(tree):
+        return {block.name for block in tree.find_all(nodes.Block)}
+
+    def is_plain_form(tree):
+        shared = blocks(trees["layouts/form.html"]) | blocks(trees["layouts/page.html"])
+        return getattr(tree.find(nodes.Extends).template, "value", "") == "layouts/form.html" and blocks(tree) <= shared
+
+    extending = {name: tree for name, tree in trees.items() if tree.find(nodes.Extends) and not is_plain_form(tree)}
     assert extending
     outside = nodes.Import | nodes.FromImport | nodes.Assign | nodes.Macro
     assert [name for name, tree in extending.items() if any(isinstance(node, outside) for node in tree.body)] == []

@@ -244,6 +244,7 @@ def test_past_payments_are_uploaded_mapped_checked_recorded_and_undone(app, keys
     assert (refused.status_code, "1 row has an error." in refused.text) == (422, True)
     assert client.post(f"{at}/record", data={"skip_refused": "y"}).status_code == 303
     assert [p.amount_minor for p in db.session.scalars(select(Payment))] == [100_00]
+    assert "no member has the code" in client.get(at).text, "what was left out can still be read"
     assert client.post(f"{at}/record").status_code == 422
     second = upload("Tag,Wer,Wert\n2026-03-01,M001,100.00\n")
     assert "Every payment of this table is recorded already" in client.get(second).text, "the saved map serves it"

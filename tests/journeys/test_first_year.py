@@ -172,7 +172,7 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
     assert "40 invoices, EUR 55,500.00" in ada.page.get_by_role("main").inner_text().replace("\u00a0", " ")
     ada.fill("Address", "Quay 1")
     ada.page.get_by_label("Registration number").fill("AC-2019-77")
-    ada.page.get_by_label("IBAN").fill(ACCOUNT)
+    ada.page.get_by_label("Account", exact=True).fill(ACCOUNT)
     ada.press("Issue and send")
     house.work()
     ada.wait_for("/dues/?year=2027")

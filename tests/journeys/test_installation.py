@@ -148,8 +148,9 @@ def bill(ada):
     ada.page.get_by_label("Adopted by", exact=True).first.fill("General assembly")
     ada.press("Adopt the tariff")
     ada.press("Send invoices", role="link")
-    for label, text in (("Address", "Quay 1"), ("Registration number", "CH-77"), ("IBAN", "CH9300762011623852957")):
+    for label, text in (("Address", "Quay 1"), ("Registration number", "CH-77")):
         ada.page.get_by_label(label).first.fill(text)
+    ada.page.get_by_label("Account", exact=True).fill("CH9300762011623852957")
     ada.press("Issue and send")
 
 

@@ -40,7 +40,7 @@ def call(petra, day):
     page.get_by_label("Starts at").fill("10:00")
     page.get_by_label("Ends at").fill("12:00")
     page.get_by_label("How people take part").select_option(label="In person and online")
-    page.get_by_label("Place or link").fill("City hall of Port Aurel, and online")
+    page.locator("#place").fill("City hall of Port Aurel, and online")
     page.get_by_label("Agenda").fill(AGENDA)
     petra.press("Plan the meeting")
     petra.press("Call the meeting", role="link")

@@ -1,5 +1,6 @@
 """The register of members: who sees what, who writes, representatives, page sizes."""
 
+import re
 from datetime import date, timedelta
 
 import pytest
@@ -182,8 +183,9 @@ def test_categories_and_colleges_are_kept(app, cluster):
     assert client.post("/members/categories/new", data=typed).status_code == 303
     assert "No vote" in client.get("/members/categories").text
     category = db.session.scalar(select(Category.id).where(Category.code == "TOU"))
-    assert client.get(f"/members/categories/{category}/edit").status_code == 200
     client.post(f"/members/categories/{category}/edit", data=typed | {"college": "II"})
+    shown = client.get(f"/members/categories/{category}/edit").text
+    assert re.findall(r'<option selected value="(\w+)"', shown) == ["II"]
     assert "No vote" not in client.get("/members/categories").text
     college = db.session.scalar(select(College.id).where(College.code == "II"))
     assert client.get(f"/members/colleges/{college}/edit").status_code == 200

@@ -137,7 +137,7 @@ class AccountMemory(Model):
     learned_at: Mapped[datetime] = mapped_column(Instant)
 
 
-@certified()
+@certified(without=("refused_rows",))
 class PastImport(Model):
     """One import of past payments from a table: ``content`` waits to be checked and is dropped when it is recorded."""
 
@@ -152,6 +152,7 @@ class PastImport(Model):
     user_id: Mapped[int]
     recorded_at: Mapped[datetime | None] = mapped_column(Instant)
     payments: Mapped[int] = mapped_column(default=0)
+    refused_rows: Mapped[str] = mapped_column(default="[]", server_default="[]")
     undone_at: Mapped[datetime | None] = mapped_column(Instant)
 
 

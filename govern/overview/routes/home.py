@@ -500,7 +500,7 @@ def undelivered() -> Response | Redirect:
     if request.method != "POST":
         return page("overview/undelivered.html", lines=list_undelivered(), pause=find_pause())
     to = request.form.get("to", "")
-    if request.form.get("action") == "settle":
+    if request.form.get("deed") == "settle":
         settle(to)
         flash_message(_("Removed from the list. The mails to %(address)s are not sent.", address=to))
     else:

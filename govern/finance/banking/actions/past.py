@@ -19,6 +19,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.stored_messages import packed
 from govern.people.members.actions.importing import keep_mapping
 from govern.people.members.queries.imports import fitting_mapping, list_mappings
 from govern.services.audit.actions import record
@@ -116,6 +117,7 @@ def record_past(actor: Actor, run: PastImport, *, today: date, skip_refused: boo
     if rows:
         db.session.execute(insert(PastPayment), rows)
     run.content, run.recorded_at, run.payments = None, clock.now(), len(plan.created)
+    run.refused_rows = canonical_text(packed([(one["row"], one["field"], one["why"]) for one in plan.refused]))
     db.session.flush()
     after = plan.report() | {"file": run.file_name, "sha256": run.file_hash, "refused": len(plan.refused)}
     record(actor, "past_payments.imported", "past_import", run.id, after=after)

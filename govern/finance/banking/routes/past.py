@@ -17,6 +17,7 @@ from govern.finance.banking.queries import past as queries
 from govern.finance.banking.routes import bp
 from govern.finance.banking.rules.past import HEADINGS, PastPlan, understood
 from govern.kernel.errors import InputError
+from govern.kernel.stored_messages import unpacked
 from govern.services.cluster.queries import get_cluster, today_here, written_here
 from govern.tables.headings import columns_by
 from govern.tables.sheet import read_sheet
@@ -71,7 +72,10 @@ def _past_page(run: PastImport, form: RecordForm) -> Response:
         except InputError as unclear:  # the columns cannot be told: somebody has to say which is which
             return _columns_page(run, unclear.faults)
     currency = get_cluster().currency
-    return page("banking/past_import.html", form=form, run=run, plan=plan, currency=currency, most=ROWS_SHOWN)
+    refused = [{"row": row, "field": field, "why": why} for row, field, why in unpacked(json.loads(run.refused_rows))]
+    return page(
+        "banking/past_import.html", form=form, run=run, plan=plan, refused=refused, currency=currency, most=ROWS_SHOWN
+    )
 
 
 @bp.get("/past-payments/<int:run_id>/columns")

@@ -101,7 +101,7 @@ def write_off(actor: Actor, relief: Relief) -> None:
 
 
 def start_deferral(actor: Actor, relief: Relief) -> None:
-    """Fix the sum of an approved deferral by what is asked on its first day; RuleBrokenError when there is nothing to defer."""
+    """Fix the sum of an approved deferral by what is asked on its first day; RuleBrokenError where that is nothing."""
     first = max(today_here(), relief.valid_from)
     found = standing_of(relief.member_id, first)
     minor = sum_to_defer(found.owed_minor - found.deferred_minor, relief.percent, relief.amount_minor)
