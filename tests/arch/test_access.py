@@ -93,11 +93,12 @@ WHY_OBJECTLESS = {
     "an appeal stays the budget; test_how_we_stand opens this": {"insights.assign"},
     "a worker makes files; test_files opens these": {"files.show", "files.download", "files.cancel"},
     "the story restricts nobody; test_membership opens these": {"members.lift"},
+    "the story pays nothing back and writes nothing off; test_accounts opens it": {"dues.reverse_movement"},
     "the story collects no debits; test_debits opens these": {
         f"direct_debits.{name}"
         for name in (
             *("end_mandate", "return_debit"),
-            *("batch", "batch_file", "book_batch", "send_batch", "withdraw_batch"),
+            *("batch", "batch_file", "book_batch", "remake_batch", "send_batch", "withdraw_batch"),
         )
     },
     "the form names a person or a text on it, and the table sends none; test_room sends them": {
