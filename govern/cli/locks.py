@@ -20,7 +20,7 @@ from govern.kernel.errors import RuleBrokenError
 
 RUNNING, WORKING = "running.lock", "worker.round"
 # Any number will do; it only has to be the same in every process.
-_RUNNING_KEY = 622_006_963
+_RUNNING_KEY = 622_006_965  # no other lock may have this number: a server holds it as long as it runs
 _STOP_FIRST = (
     "A server or a worker of this installation is running, so nothing was changed. "
     "Stop them first, on every machine: systemctl stop govern govern-worker"

@@ -184,3 +184,10 @@ def test_the_manual_names_every_role_that_a_rule_lets_in():
         if (roles := {one for one in let_in if not re.search(f"{CALLED[one]}|body|whoever|person", who, re.I)})
     }
     assert unnamed == {}
+
+
+def test_no_two_locks_of_postgresql_have_the_same_number():
+    """Whoever books dues would wait for ever for a server that runs."""
+    sources = [path.read_text() for path in (ROOT / "govern").rglob("*.py")]
+    numbers = [number for source in sources for number in re.findall(r"^\w+ = (622_006_\d+)", source, re.MULTILINE)]
+    assert len(numbers) == len(set(numbers)) >= 4
