@@ -3,12 +3,13 @@
 Words: a *tariff* is a document (govern-tariff/1, docs/reference/tariff.md) that holds from a fiscal year on; a
 *draft* is one being written. A *declaration* is a figure a member states for a year, a *relief* less to pay or more
 time for one member, proposed by one person and approved by another. Opening a year makes one *assessment* per member,
-which its invoice asks for. *Payments* settle what is due oldest first; that allocation, the balance, the days overdue
-and *standing* are derived from the facts on any day, never stored.
+which its invoice asks for. A member's *account* is its invoices, notes, payments and *movements* (deferral, write-off,
+refund, tax withheld, merger). ``rules/account.py`` alone says what is open, asked and under way on a day; that is kept
+as *open items*, and *standing* is read from them.
 
-States of an invoice, derived: open -> part paid -> paid, or overdue; cancelled. Standing: good, or the vote is
-suspended after more days overdue than the tariff allows (90 unless it says otherwise).
+States of an invoice, derived: open -> part paid -> paid, or overdue; cancelled; written off. Standing: good, or the
+vote is suspended after more days overdue than the tariff allows (90 unless it says otherwise).
 
-The secretariat writes; treasurer and auditors read everything; a member's own people read its own dues and nobody
-else's.
+The secretariat writes; treasurer and auditors read everything; a member's own people read its own dues, and the
+invoices of members that merged into it.
 """

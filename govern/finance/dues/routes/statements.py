@@ -77,7 +77,7 @@ def print_receipt(payment: Payment) -> Response:
 
 
 def proof_href(entry_id: int) -> str | None:
-    """The invoice or the receipt an entry of the books was posted for."""
+    """The invoice, receipt or statement that an entry of the books was posted for."""
     found = find_proof(entry_id)
     if found is None:
         return None
