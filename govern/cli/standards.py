@@ -11,7 +11,7 @@ from govern.cli.comparing import read_text
 from govern.cli.importing import import_group
 
 if TYPE_CHECKING:
-    from govern.standards.rules import Reading
+    from govern.standards.rules.reading import Reading
 
 
 @import_group.command()
@@ -22,7 +22,7 @@ def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
     """Draft an edition of a standard from FILE (Markdown or plain text), all of it or nothing."""
     from dataclasses import replace
 
-    from govern.standards.rules import read_standard
+    from govern.standards.rules.reading import read_standard
 
     read = read_standard(read_text(file))
     read = replace(read, title=read.title or file.stem)

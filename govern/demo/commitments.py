@@ -9,8 +9,9 @@ from govern.services.attachments.actions import Upload
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.commitments import answer_clause
 from govern.standards.actions.evidence import add_evidence, confirm, follow_commitments
-from govern.standards.queries import Line, get_by_code, open_book
-from govern.standards.rules import Choice, State
+from govern.standards.queries.commitments import Line, open_book
+from govern.standards.queries.editions import get_by_code
+from govern.standards.rules.commitments import Choice, State
 
 SILENT = {"MARKETING": {"M19"}, "AFTERCARE": {"M19"}, "CARE": {"M06", "M08", "M11", "M12"}}
 """Who has not answered to which standard."""

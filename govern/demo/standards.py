@@ -9,8 +9,8 @@ from govern.demo.people import HEALTH_LIAISON, RECORDS
 from govern.kernel.actor import SYSTEM
 from govern.standards.actions.editions import add_instrument, draft_edition, found_standard, move_edition, record_change
 from govern.standards.models import Standard
-from govern.standards.queries import list_instruments
-from govern.standards.rules import Reach
+from govern.standards.queries.editions import list_instruments
+from govern.standards.rules.clauses import Reach
 from govern.voting.votes.models import Motion
 
 INSTRUMENTS = {

@@ -64,7 +64,7 @@ from govern.people.members.queries.composition import is_inside, list_asked, lis
 from govern.people.members.queries.register import on_the_roll
 from govern.reviews.models import Review
 from govern.services.cluster.queries import get_cluster, list_departments, today_here
-from govern.standards.queries import in_force as standards_in_force
+from govern.standards.queries.editions import in_force as standards_in_force
 from govern.tasks.models import Goal, Task
 from govern.tasks.rules import TO_DO, TaskState
 from govern.voting.votes.models import Decision, Elector, Subject, Vote

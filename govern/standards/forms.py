@@ -24,17 +24,9 @@ from govern.kernel.errors import InputError
 from govern.services.attachments.forms import uploads
 from govern.services.attachments.rules import LONGEST_TITLE
 from govern.services.cluster.forms import DayToCome
-from govern.standards.rules import (
-    REASONED,
-    Basis,
-    Choice,
-    Clause,
-    Level,
-    Relation,
-    read_bases,
-    read_standard,
-    write_bases,
-)
+from govern.standards.rules.clauses import REASONED, Basis, Clause, Level, Relation, read_bases, write_bases
+from govern.standards.rules.commitments import Choice
+from govern.standards.rules.reading import read_standard
 from govern.texts.files import decode
 from govern.voting.votes.forms import LONGEST_TEXT
 from govern.web.forms import CheckboxList, EditForm, text_value

@@ -9,7 +9,7 @@ from govern.database import Instant, choice_type
 from govern.extensions import Model
 from govern.people.members.models import Member
 from govern.services.audit.models import certified
-from govern.standards.rules import Choice
+from govern.standards.rules.commitments import Choice
 
 # --- What members answer to clauses, and what proves it.
 

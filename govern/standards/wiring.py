@@ -9,10 +9,11 @@ from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs
 from govern.standards.actions.editions import enter_adopted
 from govern.standards.actions.evidence import follow_commitments
-from govern.standards.queries import CHANGED, check_editions, inspect, pending_items
+from govern.standards.queries.commitments import pending_items
+from govern.standards.queries.editions import CHANGED, check_editions, inspect
 from govern.standards.routes import bp
 from govern.standards.routes.commitments import PAPERS
-from govern.standards.rules import may_read
+from govern.standards.rules.clauses import may_read
 from govern.tasks.signals import source_links
 from govern.voting.votes.signals import before_notice, declared
 from govern.web.shell import NavEntry

@@ -38,8 +38,8 @@ from govern.services.attachments.queries import papers_of
 from govern.services.audit.models import AuditEntry
 from govern.standards.actions.commitments import answer_clause
 from govern.standards.actions.evidence import add_evidence
-from govern.standards.queries import open_book
-from govern.standards.rules import Choice as Commitment
+from govern.standards.queries.commitments import open_book
+from govern.standards.rules.commitments import Choice as Commitment
 from govern.tasks.actions import assign_task, decline, reassign
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.discussion.actions.comments import write_comment

@@ -24,7 +24,7 @@ from govern.kernel.actor import Role
 from govern.overview.rules.verification import verify
 from govern.people.accounts.models import Appointment, User
 from govern.reviews.queries import list_asked
-from govern.standards.queries import in_force
+from govern.standards.queries.editions import in_force
 from govern.voting.votes.actions.declaring import compare_counts
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.decisions import get_decision_by_number, list_decisions

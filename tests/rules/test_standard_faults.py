@@ -2,7 +2,7 @@
 
 import pytest
 
-from govern.standards.rules import faults_in, read_clauses
+from govern.standards.rules.clauses import faults_in, read_clauses
 
 KNOWN = {"instruments": {"FLR"}, "categories": {"HOS", "CLI"}}
 

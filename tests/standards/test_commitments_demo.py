@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import today_here
-from govern.standards.queries import open_book
+from govern.standards.queries.commitments import open_book
 
 
 def test_the_demo_has_members_that_prove_all_and_one_of_each_gap(demo_app):

@@ -12,7 +12,7 @@ from govern.people.members.queries.register import get_member
 from govern.people.members.rules import MemberStatus
 from govern.services.notifications.models import Mail
 from govern.standards.models import Evidence
-from govern.standards.queries import open_book
+from govern.standards.queries.commitments import open_book
 from tests import factories as make
 from tests.support.commitments import TODAY, add, client_of, file, say
 

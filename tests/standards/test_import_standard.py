@@ -14,8 +14,9 @@ from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Edition, Standard
-from govern.standards.queries import in_force
-from govern.standards.rules import read_clauses, read_standard
+from govern.standards.queries.editions import in_force
+from govern.standards.rules.clauses import read_clauses
+from govern.standards.rules.reading import read_standard
 from govern.voting.votes.models import Motion, Vote
 
 KEYS = """**HOUSE KEYS STANDARD**

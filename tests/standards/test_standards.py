@@ -16,8 +16,8 @@ from govern.reviews.rules import Answer, Ground
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.editions import draft_edition, move_edition
 from govern.standards.models import Standard, StandardReviewer
-from govern.standards.queries import CHANGED, get_by_code, in_force, list_courses
-from govern.standards.rules import read_clauses
+from govern.standards.queries.editions import CHANGED, get_by_code, in_force, list_courses
+from govern.standards.rules.clauses import read_clauses
 from govern.tasks.actions import complete
 from govern.tasks.queries import tasks_of
 from govern.voting.bylaws.queries import find_newest_profile

@@ -15,8 +15,8 @@ from govern.people.members.queries.register import member_card
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Answer, Waiting
-from govern.standards.queries import Book, Line
-from govern.standards.rules import Choice, check_answer
+from govern.standards.queries.commitments import Book, Line
+from govern.standards.rules.commitments import Choice, check_answer
 
 
 def answer_clause(  # noqa: PLR0913 - the parts of an answer

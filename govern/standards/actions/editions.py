@@ -19,11 +19,10 @@ from govern.services.audit.actions import record
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_department_by_id, in_cluster_language, today_here
 from govern.standards.models import Edition, Instrument, SourceChange, Standard, StandardReviewer
-from govern.standards.queries import CHANGED, in_force, list_courses, list_instruments
-from govern.standards.rules import (
+from govern.standards.queries.editions import CHANGED, in_force, list_courses, list_instruments
+from govern.standards.rules.clauses import (
     Clause,
     Reach,
-    Reading,
     check_code,
     comes_from,
     parts_of,
@@ -31,6 +30,7 @@ from govern.standards.rules import (
     spell_out,
     write_clause,
 )
+from govern.standards.rules.reading import Reading
 from govern.tasks.actions import assign_task
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_for, find_profile_in_force

@@ -23,8 +23,8 @@ from govern.services.cluster.queries import find_cluster, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
 from govern.standards.actions.commitments import count_waiting
 from govern.standards.models import Evidence, EvidenceClause, Waiting
-from govern.standards.queries import Line, lock_evidence, open_book
-from govern.standards.rules import NAMED, WARNED, State
+from govern.standards.queries.commitments import Line, lock_evidence, open_book
+from govern.standards.rules.commitments import NAMED, WARNED, State
 from govern.tasks.mails import owners
 from govern.tasks.rules import Owner
 

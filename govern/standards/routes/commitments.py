@@ -16,22 +16,22 @@ from govern.standards.actions import evidence as actions
 from govern.standards.actions.commitments import answer_clause, count_waiting
 from govern.standards.forms import AnswerForm, EvidenceForm
 from govern.standards.models import Evidence
-from govern.standards.queries import (
+from govern.standards.queries.commitments import (
     Book,
     Line,
     Party,
     binding,
     find_party,
     get_proof,
-    in_force,
     lock_evidence,
     open_book,
 )
+from govern.standards.queries.editions import in_force
 from govern.standards.routes import bp
-from govern.standards.rules import (
+from govern.standards.rules.clauses import Clause
+from govern.standards.rules.commitments import (
     WARNED,
     Choice,
-    Clause,
     Proof,
     State,
     may_answer,

@@ -4,8 +4,8 @@ from flask import url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 
-from govern.standards.queries import Course, Held
-from govern.standards.rules import Clause, Level, Reach, Relation
+from govern.standards.queries.editions import Course, Held
+from govern.standards.rules.clauses import Clause, Level, Reach, Relation
 from govern.voting.votes.routes.words import tag_of
 
 LEVELS = {

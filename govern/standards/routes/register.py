@@ -18,15 +18,14 @@ from govern.kernel.errors import NotAllowedError, NotFoundError
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.people.members.queries.register import list_categories
 from govern.services.cluster.queries import list_departments, today_here
-from govern.standards import rules
 from govern.standards.actions import editions
 from govern.standards.actions import editions as actions
 from govern.standards.forms import ChangeForm, ClauseForm, EditionForm, LawForm, SourceForm, StandardForm
 from govern.standards.models import Instrument, Standard
-from govern.standards.queries import (
+from govern.standards.queries.commitments import find_party
+from govern.standards.queries.editions import (
     Draft,
     faults_of,
-    find_party,
     get_by_code,
     get_draft,
     history_of,
@@ -38,6 +37,8 @@ from govern.standards.queries import (
 )
 from govern.standards.routes import bp, labels
 from govern.standards.routes.commitments import links
+from govern.standards.rules import clauses as rules
+from govern.standards.rules.reading import write_standard
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, flash_message
 from govern.web.markdown import as_file
@@ -119,7 +120,7 @@ def text_file(standard: Standard) -> Response:
     held = next((each for each in in_force(today_here()) if each.standard.id == standard.id), None)
     if held is None:
         raise NotFoundError
-    written = rules.write_standard(standard.title, standard.code, held.edition.label, held.text)
+    written = write_standard(standard.title, standard.code, held.edition.label, held.text)
     return as_file(written, f"{standard.code}-{held.edition.label}")
 
 

@@ -1,0 +1,1 @@
+"""What standards say and whom they bind. Pure."""
