@@ -38,9 +38,8 @@ from govern.reviews.queries import readable_reviews
 from govern.services.attachments.models import Attachment
 from govern.services.cluster.queries import get_cluster
 from govern.services.search.queries import DOCUMENT, hits
-from govern.services.search.rules import excerpt, words_of
+from govern.services.search.rules import words_of
 from govern.tasks.queries import Sources, found_tasks, readable_tasks
-from govern.texts import plain
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.access import Barred, barred_for
 from govern.voting.votes.queries.decisions import readable_votes
@@ -107,7 +106,7 @@ class Found:
     key: str
     title: str
     place: str
-    detail: str
+    text: str
     on: date | None
     total: int
 
@@ -139,12 +138,11 @@ def search_everything(actor: Actor, asked: Search) -> Sequence[Found]:
         _tasks(actor, asked.words, barred),
     ]
     rows = db.session.execute(_newest(union_all(*parts).subquery("found"), asked)).all()
-    return [_found(row, words) for row in rows]
+    return [_found(row) for row in rows]
 
 
-def _found(row: Any, words: list[str]) -> Found:
-    detail = excerpt(plain(row.body), words) if row.body else ""
-    return Found(row.kind, row.key, row.title, row.place or "", detail, row.at or row.day, row.total)
+def _found(row: Any) -> Found:
+    return Found(row.kind, row.key, row.title, row.place or "", row.body or "", row.at or row.day, row.total)
 
 
 def _newest(found: Any, asked: Search) -> Select[*tuple[Any, ...]]:

@@ -12,6 +12,9 @@ from flask_babel import lazy_gettext as lazy
 from govern.overview import rules
 from govern.overview.queries.search import MOST, Found, Search, search_everything
 from govern.overview.routes import bp
+from govern.services.search.rules import excerpt, words_of
+from govern.texts import plain
+from govern.voting.votes.routes.wording import readable
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.pages import page
@@ -75,15 +78,15 @@ def search() -> Response:
 def _group(asked: Search, kind: str, found: Sequence[Found]) -> Group:
     total, place = found[0].total, PLACES[kind]
     more = url_for(".search", q=asked.words, year=asked.year, kind=kind)
-    hits = [_hit(one, place) for one in found]
+    hits = [_hit(one, place, words_of(asked.words)) for one in found]
     return Group(kind, str(place.name), hits, total, more if len(found) < min(total, MOST) else "")
 
 
-def _hit(found: Found, place: Place) -> Hit:
+def _hit(found: Found, place: Place, words: list[str]) -> Hit:
     title = f"{found.key} · {found.title}" if found.kind == "decision" else found.title
     day = formats.current().day(found.on) if found.on else ""
     if found.kind == "task":
         day = _("due %(day)s", day=day)
-    told = (day, found.place if found.place != found.title else "", found.detail)
+    told = (day, found.place if found.place != found.title else "", excerpt(plain(readable(found.text)), words))
     key: dict[str, Any] = {place.argument: found.key}
     return Hit(title, url_for(place.endpoint, **key), " · ".join(filter(None, told)), place.icon)

@@ -280,3 +280,13 @@ class RulingForm(FlaskForm):
     reason = TextAreaField(
         lazy("Reason for the ruling"), validators=[InputRequired(lazy("Give the reason.")), Length(max=2000)]
     )
+
+
+class PassageForm(FlaskForm):
+    """One passage of a text in fields of its own, which ``template`` draws from ``passage_form``."""
+
+    template = ""
+
+    def written(self) -> str:
+        """Return the passage as it is stored, "" where it is deleted; InputError for what cannot be."""
+        raise NotImplementedError

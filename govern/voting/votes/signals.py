@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from govern.voting.votes.queries.room import Carrier
     from govern.voting.votes.queries.votes import Kind, SubjectLine, VoteDetail
     from govern.voting.votes.routes.ballots import Others, Pages, Part, Secret
+    from govern.voting.votes.routes.wording import Notation
 
 before_settling: Signal[[Motion, Sequence[SubjectDraft], Sequence[SubjectDraft]], None] = Signal()
 """What a motion touches is put to the vote, revised or amended: the subjects, and those until now.
@@ -60,3 +61,5 @@ opening_parts: KeyedSlot[str, Part] = KeyedSlot()
 """What stands above the form that opens a vote, by the feature's name."""
 subject_notes: Signal[[VoteDetail, Sequence[SubjectLine]], str] = Signal()
 """Asks for a sentence under the table of what a motion touches, "" for none."""
+notations: KeyedSlot[str, Notation] = KeyedSlot()
+"""How passages that a feature stores in its own way are shown and edited, by the feature's name."""

@@ -15,10 +15,12 @@ from govern.voting.votes.queries import checks as checks_queries
 from govern.voting.votes.queries.checks import check_present
 from govern.voting.votes.queries.lists import closed_votes
 from govern.voting.votes.routes import bp
+from govern.voting.votes.routes.wording import add_filters
 
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
+    add_filters(app)
     jobs.fill(app, {CAST_FOR: tell_delegate})
     daily_jobs.fill(app, {"votes.compare_counts": compare_counts})
     readable_votes.fill(app, closed_votes)

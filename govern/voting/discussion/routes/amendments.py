@@ -15,6 +15,8 @@ from govern.voting.discussion.routes import bp
 from govern.voting.discussion.routes import words as say_it
 from govern.voting.discussion.routes.comments import clause_of, frame
 from govern.voting.discussion.rules import AmendmentState
+from govern.voting.votes.forms import PassageForm
+from govern.voting.votes.routes import wording
 from govern.voting.votes.rules import figures
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, editing, flash_message
@@ -29,6 +31,8 @@ def new_amendment(vote: Forum) -> Response | Redirect:
     if not form.is_submitted():
         first = clause_of(vote, request.args.get("clause", "")) or texts.split(vote.sheet.text)[0]
         form.words.data, form.clause.data, form.seen.data = first.text, first.key, first.hash
+    clause = texts.find_clause(texts.split(vote.sheet.text), form.clause.data or "", form.seen.data or "")
+    own = wording.find_form(clause.text) if clause else None
 
     def act() -> Amendment:
         return actions.propose_amendment(
@@ -36,13 +40,14 @@ def new_amendment(vote: Forum) -> Response | Redirect:
             vote,
             clause_key=form.clause.data or "",
             seen=form.seen.data or "",
-            new_text=form.words.data or "",
+            new_text=form.words.data or "" if own is None else own.written(),
             reason=form.reason.data or "",
         )
 
-    made = attempt(form, act) if form.validate_on_submit() else None
+    is_valid = [each.validate_on_submit() for each in (form, own) if each is not None]
+    made = attempt(form, act) if all(is_valid) else None
     if made is None:
-        return _form_page(form, vote)
+        return _form_page(form, own, clause, vote)
     flash_message(
         _("Your amendment is proposed. If the proposer does not accept it, there is a vote on it before the motion.")
     )
@@ -106,12 +111,16 @@ def _to(vote: Forum, found: Amendment) -> Redirect:
     return redirect(url_for(".amendment", vote_id=vote.vote.id, number=found.id), code=303)
 
 
-def _form_page(form: AmendmentForm, vote: Forum) -> Response:
-    clause = texts.find_clause(texts.split(vote.sheet.text), form.clause.data or "", form.seen.data or "")
-    place = say_it.place_of(clause) if clause else say_it.GONE
-    is_figures = clause is not None and figures.is_line(clause.text)
+def _form_page(form: AmendmentForm, own: PassageForm | None, clause: texts.Clause | None, vote: Forum) -> Response:
     return page(
-        "discussion/new_amendment.html", form=form, clause=clause, place=place, is_figures=is_figures, **frame(vote)
+        "discussion/new_amendment.html",
+        form=own if own is not None and own.errors else form,
+        amendment=form,
+        passage_form=own,
+        clause=clause,
+        place=say_it.place_of(clause) if clause else say_it.GONE,
+        is_figures=clause is not None and figures.is_line(clause.text),
+        **frame(vote),
     )
 
 
@@ -123,7 +132,7 @@ def _page(vote: Forum, found: Amendment, form: DistanceForm) -> Response:
         "discussion/amendment.html",
         form=form,
         proposal=next(each for each in shown if each.amendment.id == found.id),
-        changes=texts.compare(found.old_text, found.new_text),
+        changes=wording.compare(found.old_text, found.new_text),
         may_accept=is_open and may.may_accept(me, vote),
         may_order=is_open and may.may_order(me, vote),
         may_vote=is_open and may.may_settle(me, vote),

@@ -30,7 +30,7 @@ from govern.voting.discussion.rules import Disposition
 from govern.voting.votes.queries.decisions import DossierContents
 from govern.voting.votes.queries.motions import count_versions, find_proposed, list_versions_of
 from govern.voting.votes.queries.votes import VoteDetail, votes_of
-from govern.voting.votes.routes import words
+from govern.voting.votes.routes import wording, words
 from govern.voting.votes.rules.access import may_see
 from govern.voting.votes.rules.lifecycle import VoteState
 from govern.web.access import actor, allow
@@ -223,7 +223,7 @@ def tell_discussion(papers: DossierContents) -> dict[str, Any]:
             replies.setdefault(comment.parent_id, []).append(comment)
     return {
         "remarks": [(each, replies.get(each.id, [])) for each in comments if each.parent_id is None],
-        "amendments": [(each, texts.diff_words(each.old_text, each.new_text)) for each in amendments],
+        "amendments": [(each, wording.diff_words(each.old_text, each.new_text)) for each in amendments],
         "answers": ANSWERS,
         "settled": STATES,
     }

@@ -16,6 +16,7 @@ from govern.voting.discussion.models import Amendment, Comment
 from govern.voting.discussion.queries import Forum
 from govern.voting.discussion.rules import AmendmentState, Disposition, Window
 from govern.voting.votes.models import TextVersion
+from govern.voting.votes.routes import wording
 from govern.voting.votes.rules import figures
 from govern.web import formats
 
@@ -138,7 +139,7 @@ def proposals_of(clauses: Sequence[Clause], amendments: Sequence[Amendment]) -> 
         Proposal(
             each,
             place_or_gone(clause_of(clauses, each)),
-            texts.diff_words(each.old_text, each.new_text),
+            wording.diff_words(each.old_text, each.new_text),
             _worded(STATES[each.state]),
             meeting[each.id],
         )
@@ -180,7 +181,7 @@ def compare(versions: Sequence[TextVersion], old: int | None, new: int | None) -
     by_number: Mapping[int, TextVersion] = {version.number: version for version in versions}
     later = by_number.get(new or 0, versions[-1])
     earlier = by_number.get(old or 0, by_number.get(later.number - 1, versions[0]))
-    changes = texts.compare(earlier.text, later.text)
+    changes = wording.compare(earlier.text, later.text)
     count = {
         op: sum(len(text.split()) for change in changes for kind, text in change.parts if kind == op)
         for op in ("added", "removed")

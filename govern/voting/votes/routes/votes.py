@@ -29,6 +29,7 @@ from govern.voting.votes.queries.lists import VIEWS, VOTE_KEY, VoteFilter, votes
 from govern.voting.votes.queries.motions import FIXED, find_proposed, has_brought_into_force, rule_for_bylaws
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_reviewers, subjects_of
 from govern.voting.votes.routes import bp, words
+from govern.voting.votes.routes.wording import find_editor
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.access import may_declare, may_manage, may_manage_prepared, may_read, may_withdraw
 from govern.voting.votes.rules.lifecycle import VoteState, state_of
@@ -215,7 +216,7 @@ def _form(source: VoteDetail | None, data: dict[str, object] | None = None) -> M
         needed = rule_for_bylaws(proposed.code, today_here()).code
         offered = [rule for rule in offered if rule[0] == needed]
     form = motion_form(list_departments(), offered, data, reviewers=list_reviewers("standard"))
-    if proposed is not None:
+    if proposed is not None or (source and _editor(source)):
         del form["title"], form["text"], form["subjects"]
     return form
 
@@ -255,4 +256,10 @@ def _draft(form: MotionForm, earlier: VoteDetail | None) -> Vote:
 
 def _form_page(form: MotionForm, vote: VoteDetail | None, source: VoteDetail | None) -> Response:
     fixed = source.motion if source and "text" not in form else None
-    return page("votes/edit.html", form=form, vote=vote, fixed=fixed, why=FIXED, currency=current_user.cluster.currency)
+    told: dict[str, Any] = {"fixed": fixed, "why": FIXED, "editor": source and _editor(source)}
+    return page("votes/edit.html", form=form, vote=vote, currency=current_user.cluster.currency, **told)
+
+
+def _editor(source: VoteDetail) -> str | None:
+    """Where a feature edits the text of a vote that is only prepared."""
+    return find_editor(source.motion) if source.state is VoteState.PREPARED else None
