@@ -1,0 +1,77 @@
+"""The one way in which pages, PDFs and mails show the words of a motion.
+
+Standards and budgets store some passages in a notation of their own, which nobody reads or types. Each hands in a
+``Notation``; all other passages are Markdown.
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from flask import Flask
+from markupsafe import Markup
+
+from govern import texts
+from govern.voting.votes import signals
+from govern.voting.votes.forms import PassageForm
+from govern.voting.votes.models import Motion
+from govern.web.markdown import markdown
+
+
+@dataclass(frozen=True, slots=True)
+class Notation:
+    """How a feature shows and edits its passages. But for ``readable``, each answers None for what is not its own.
+
+    ``readable``: the text with its own passages as Markdown in the reader's language, and all others untouched.
+    ``draw``: a whole text, given the key of its motion (if any) and the level of its highest heading.
+    ``form``: the form in which one passage is amended, filled from the request or else from the passage.
+    ``editor``: the address at which the text of a motion is changed, in the place of the general form.
+    """
+
+    readable: Callable[[str], str]
+    draw: Callable[[str, int | None, int], Markup | None] = lambda _text, _motion_id, _level: None
+    form: Callable[[str], PassageForm | None] = lambda _passage: None
+    editor: Callable[[Motion], str | None] = lambda _motion: None
+
+
+def readable(text: str) -> str:
+    """Return a text, or a passage of it, as Markdown without any notation."""
+    for notation in signals.notations.all().values():
+        text = notation.readable(text)
+    return text
+
+
+def motion_text(text: str, motion_id: int | None = None, level: int = 3) -> Markup:
+    """Draw the whole text; with its motion, what it changes comes first."""
+    drawn = (notation.draw(text, motion_id, level) for notation in signals.notations.all().values())
+    return next(filter(None, drawn), None) or passage_text(text, level)
+
+
+def passage_text(text: str, level: int = 3) -> Markup:
+    """Draw one passage, or several, without anything around them."""
+    return markdown(readable(text), level)
+
+
+def compare(old: str, new: str) -> list[texts.Change]:
+    """Return old beside new, passage by passage."""
+    return texts.compare(readable(old), readable(new))
+
+
+def diff_words(old: str, new: str) -> list[texts.Part]:
+    """Return what was removed from a passage and added to it, word by word."""
+    return texts.diff_words(texts.plain(readable(old)), texts.plain(readable(new)))
+
+
+def find_form(passage: str) -> PassageForm | None:
+    """Return the form of a passage that is not typed as text."""
+    forms = (notation.form(passage) for notation in signals.notations.all().values())
+    return next((form for form in forms if form is not None), None)
+
+
+def find_editor(motion: Motion) -> str | None:
+    """Return the address at which a feature edits the text of this motion."""
+    return next(filter(None, (notation.editor(motion) for notation in signals.notations.all().values())), None)
+
+
+def add_filters(app: Flask) -> None:
+    app.add_template_filter(motion_text)
+    app.add_template_filter(passage_text)
