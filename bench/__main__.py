@@ -14,12 +14,14 @@ from bench.facts import machine_facts
 from bench.figures import Row
 from bench.pages import ledger_rows, page_rows
 from bench.recounts import recount_rows, verify_rows
+from bench.standards import standard_rows
 from bench.starting import start_rows
 
 PARTS: dict[str, tuple[Callable[[int], Iterator[Row]], int, int]] = {
     "ballot": (ballot_rows, 1000, 100),
     "pages": (page_rows, 1000, 30),
     "ledger": (ledger_rows, 10_000, 100),
+    "standards": (standard_rows, 240, 40),
     "recount": (recount_rows, 1_000_000, 20_000),
     "verify": (verify_rows, 200_000, 10_000),
     "documents": (document_rows, 100, 10),

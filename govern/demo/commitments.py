@@ -4,14 +4,14 @@ from functools import partial
 from typing import NamedTuple
 
 from govern.demo.founding import World
-from govern.demo.people import ORGANISATIONS
 from govern.services.attachments.actions import Upload
 from govern.services.cluster.queries import today_here
-from govern.standards.actions.commitments import answer_clause
-from govern.standards.actions.evidence import add_evidence, confirm, follow_commitments
-from govern.standards.queries.commitments import Line, open_book
-from govern.standards.queries.editions import get_by_code
-from govern.standards.rules.commitments import Choice, State
+from govern.standards.actions.checks import check_evidence, check_request
+from govern.standards.actions.commitments import answer_clauses
+from govern.standards.actions.evidence import add_evidence, confirm
+from govern.standards.actions.reminders import remind_members, tell_board
+from govern.standards.queries.commitments import Line, list_parties, open_book
+from govern.standards.rules.commitments import Choice, State, Verdict
 
 SILENT = {"MARKETING": {"M19"}, "AFTERCARE": {"M19"}, "CARE": {"M06", "M08", "M11", "M12"}}
 """Who has not answered to which standard."""
@@ -25,7 +25,6 @@ class Otherwise(NamedTuple):
     until: int = 0
 
 
-KEPT = Otherwise(Choice.KEPT, "")
 OTHERWISE = {
     ("M09", "A-01"): Otherwise(
         Choice.EXCEPTION, "We are a young house. Two recovery places have seen how we work and answer soon.", 60
@@ -58,6 +57,8 @@ UNPROVEN = {
     "M17": ("M-05",),
 }
 """What these members keep without having shown it yet; the others have shown all."""
+UNCHECKED = ("M02", "M07", "M15")
+"""Whose self-check waits for the secretariat."""
 POLICY = ("M05", "C-07")
 """A liability policy that ends soon."""
 POLICY_LEFT = 12
@@ -71,35 +72,39 @@ def plan(world: World) -> None:
     line.add(line.at(line.on(-185), 10), lambda: _agree(world))
     line.add(line.at(line.on(-5), 11), lambda: _prove(world))
     for day in (-210, -196, -110, -96, 0):
-        line.add(line.at(line.on(day), 5), follow_commitments)
+        line.add(line.at(line.on(day), 5), lambda: _remind(world))
 
 
-def _lines(world: World) -> dict[str, list[Line]]:
+def _remind(world: World) -> None:
+    remind_members({"members": [member.id for member in world.members.values()]})
+    tell_board()
+
+
+def _lines() -> dict[str, list[Line]]:
     """Code of a member -> the clauses that bind it at that time."""
-    book = open_book(today_here())
-    return {each.code: book.lines_of(world.members[each.code].id, each.category) for each in ORGANISATIONS}
+    members = list_parties(today_here())
+    book = open_book(today_here(), *(member.id for member in members))
+    return {member.code: book.lines_of(member) for member in members}
 
 
 def _answer(world: World, standard: str) -> None:
-    for code, lines in _lines(world).items():
-        for line in lines:
-            if line.held.standard.code != standard or code in SILENT[standard]:
-                continue
-            said = OTHERWISE.get((code, line.clause.code), KEPT)
-            answer_clause(
-                world.delegate(code),
-                world.members[code].id,
-                line,
-                said.choice,
-                words_hash=line.clause.hash,
-                until=world.timeline.on(said.until) if said.until else None,
-                reason=said.reason,
-            )
+    for code, lines in _lines().items():
+        asked = [line.question for line in lines if line.question.held.standard.code == standard]
+        if not asked or code in SILENT[standard]:
+            continue
+        who, member_id = world.delegate(code), world.members[code].id
+        answer_clauses(who, member_id, [each for each in asked if (code, each.clause.code) not in OTHERWISE])
+        for each in asked:
+            if said := OTHERWISE.get((code, each.clause.code)):
+                until = world.timeline.on(said.until) if said.until else None
+                [answer] = answer_clauses(who, member_id, [each], said.choice, until=until, reason=said.reason)
+                if until:
+                    check_request(world.staff(), answer, Verdict.ACCEPTED)
 
 
 def _agree(world: World) -> None:
     """Each agreement is handed in by the house that treats, and confirmed by the one that takes over."""
-    aftercare = get_by_code("AFTERCARE")
+    lines = _lines()
     for (treats, takes_over), codes in AGREEMENTS.items():
         asked = add_evidence(
             world.delegate(treats),
@@ -107,15 +112,16 @@ def _agree(world: World) -> None:
             title="Aftercare agreement",
             covers_from=today_here(),
             partner_id=world.members[takes_over].id,
-            clauses=[(aftercare.id, code) for code in codes],
+            questions=[line.question for line in lines[treats] if line.clause.code in codes],
         )
         confirm(world.delegate(takes_over), asked.id)
+        check_evidence(world.staff(), asked.id, Verdict.ACCEPTED)
 
 
 def _prove(world: World) -> None:
     """One self-check proves clauses of several standards."""
-    for code, lines in _lines(world).items():
-        left = [line for line in lines if line.state is State.UNPROVEN and not line.clause.partner]
+    for code, lines in _lines().items():
+        left = [line for line in lines if line.state is State.UNPROVEN]
         shown = [line for line in left if line.clause.code not in UNPROVEN.get(code, ())]
         policy = [line for line in shown if (code, line.clause.code) == POLICY]
         checked = [line for line in shown if line not in policy]
@@ -128,12 +134,14 @@ def _prove(world: World) -> None:
 def _show(world: World, code: str, title: str, lines: list[Line], left: int) -> None:
     told = [f"{line.clause.code}: {line.clause.judged} Yes." for line in lines]
     text = "\n".join([world.members[code].name, title, "", *told, ""])
-    add_evidence(
+    piece = add_evidence(
         world.delegate(code),
         world.members[code].id,
         title=title,
         covers_from=world.timeline.on(left - 365),
         covers_to=world.timeline.on(left),
-        clauses=[line.key for line in lines],
+        questions=[line.question for line in lines],
         files=[Upload(f"{title}.txt", text.encode())],
     )
+    if code not in UNCHECKED:
+        check_evidence(world.staff(), piece.id, Verdict.ACCEPTED)

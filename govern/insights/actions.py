@@ -10,28 +10,42 @@ from govern.extensions import Model, db
 from govern.insights.models import Engagement, Figure, LineAction, Threshold
 from govern.insights.queries import BUDGET, YEAR, list_lines, list_sources, measure
 from govern.insights.rules import Action, Amount, TakingPart, add_up, is_falling, points_of
-from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, today_here
+from govern.services.jobs.actions import Finish, enqueue
 
 
-def count_figures(_arguments: object = None) -> None:
-    """Daily job, and on request: count every list of today, and how far each member takes part."""
-    cluster = find_cluster()
-    if cluster is None:  # not founded yet: the worker runs before that as well
-        return
-    today = clock.today(cluster.zone)
+def plan_count(_arguments: object = None) -> None:
+    """Daily job: queue the count, which reads for long."""
+    if find_cluster() is not None:  # the worker runs before the founding as well
+        enqueue(f"figures:{today_here()}", "insights.count", {})
+
+
+def count_figures() -> None:
+    """Count now, in the caller's transaction."""
+    read_figures()()
+
+
+def read_figures(_arguments: object = None) -> Finish:
+    """Slow job: count every list of today, and how far each member takes part."""
+    today = today_here()
     counted = {name: add_up(source.measure, source.items(today)) for name, source in list_sources().items()}
     counted[BUDGET] = Amount(list_lines(today)[0], 0)
-    _keep(Figure, [{"on": today, "name": name, "part": one.part, "whole": one.whole} for name, one in counted.items()])
+    figures = [{"on": today, "name": name, "part": one.part, "whole": one.whole} for name, one in counted.items()]
     now, before = measure(today), measure(today - YEAR)
-    gone = Engagement.member_id.not_in(select(Member.id).where(on_the_roll(today)))
-    db.session.execute(delete(Engagement).where(gone))
     years = ((member, year, points_of(before[member]) if member in before else None) for member, year in now.items())
-    _keep(Engagement, [{"member_id": member, "on": today, **_values(year, past)} for member, year, past in years])
+    members = [{"member_id": member, "on": today, **_values(year, past)} for member, year, past in years]
+
+    def keep() -> None:
+        _keep(Figure, figures)
+        gone = Engagement.member_id.not_in(select(Member.id).where(on_the_roll(today)))
+        db.session.execute(delete(Engagement).where(gone))
+        _keep(Engagement, members)
+
+    return keep
 
 
 def _keep(kept: type[Model], rows: Sequence[Mapping[str, Any]]) -> None:

@@ -25,7 +25,7 @@ from govern.services.attachments.forms import uploads
 from govern.services.attachments.rules import LONGEST_TITLE
 from govern.services.cluster.forms import DayToCome
 from govern.standards.rules.clauses import REASONED, Basis, Clause, Level, Relation, read_bases, write_bases
-from govern.standards.rules.commitments import Choice
+from govern.standards.rules.commitments import Choice, Verdict
 from govern.standards.rules.reading import read_standard
 from govern.texts.files import decode
 from govern.voting.votes.forms import LONGEST_TEXT
@@ -37,7 +37,7 @@ LONGEST = 2000
 
 
 class AnswerForm(EditForm):
-    """What the member does with the clause whose words were shown: ``words`` is their hash."""
+    """What the member does with the clause whose words were shown: ``words`` is the key of the question."""
 
     words = HiddenField()
     choice = RadioField(
@@ -45,12 +45,30 @@ class AnswerForm(EditForm):
         choices=[
             SelectChoice(Choice.KEPT.value, _l("We comply")),
             SelectChoice(Choice.EXCEPTION.value, _l("We need an exception")),
+            SelectChoice(Choice.EXEMPT.value, _l("It does not apply to us")),
             SelectChoice(Choice.DISSENT.value, _l("We do not agree")),
         ],
         validators=[InputRequired(_l("Choose an answer."))],
     )
     until = DayToCome(_l("Last day of the exception"), validators=[Optional()])
     reason = TextAreaField(_l("Reason"), validators=[Length(max=LONGEST)])
+
+
+class VerdictForm(FlaskForm):
+    """What a checker says; ``verdict`` is the button that was pressed."""
+
+    verdict = SelectField(choices=[SelectChoice(each.value, each.value) for each in Verdict], coerce=Verdict)
+    note = TextAreaField(_l("Note to the member"), validators=[Length(max=LONGEST)])
+
+
+class CheckerForm(EditForm):
+    """Who checks beside the secretariat; 0 for nobody."""
+
+    checker_id = SelectField(
+        _l("Checker"),
+        coerce=int,
+        description=_l("Somebody who holds a seat. Nobody checks members of their own category."),
+    )
 
 
 # --- Shape of standards and of what is drafted for them.
@@ -168,16 +186,14 @@ class EvidenceForm(FlaskForm):
 
     @property
     def given(self) -> dict[str, Any]:
-        """What ``actions.evidence.add_evidence`` is told."""
+        """What ``actions.evidence.add_evidence`` is told beside the clauses."""
         kind, _dash, key = str(self.source.data).partition("-")
-        clauses = (str(each).partition("-") for each in self.clauses.data or ())
         return {
             "title": text_value(self.title),
             "covers_from": self.covers_from.data,
             "covers_to": self.covers_to.data,
             "licence_id": int(key) if kind == "licence" else None,
             "partner_id": int(key) if kind == "member" else None,
-            "clauses": [(int(standard), code) for standard, _dash, code in clauses],
             "files": uploads(self.files.data or []),
         }
 

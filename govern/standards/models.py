@@ -2,24 +2,36 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import ForeignKey, Index, UniqueConstraint
+from sqlalchemy import ForeignKey, Index, UniqueConstraint, false
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant, choice_type
 from govern.extensions import Model
-from govern.people.members.models import Member
+from govern.people.members.models import Licence, Member
 from govern.services.audit.models import certified
-from govern.standards.rules.commitments import Choice
+from govern.standards.rules.commitments import Choice, Verdict
 
 # --- What members answer to clauses, and what proves it.
 
 
+class Checked:
+    """What a checker said last; ``check_note`` says why it was returned."""
+
+    verdict: Mapped[Verdict | None] = mapped_column(choice_type(Verdict))
+    checked_at: Mapped[datetime | None] = mapped_column(Instant)
+    checked_by: Mapped[str] = mapped_column(default="", server_default="")
+    check_note: Mapped[str] = mapped_column(default="", server_default="")
+
+
 @certified()
-class Answer(Model):
-    """A member's word on a clause, only added to. The newest counts among those given to the words that stand there."""
+class Answer(Checked, Model):
+    """A member's word on a clause, only added to. ``words_hash`` names the question; the newest to it counts."""
 
     __tablename__ = "standard_answer"
-    __table_args__ = (Index("ix_standard_answer_member", "member_id", "standard_id", "code"),)
+    __table_args__ = (
+        Index("ix_standard_answer_question", "choice", "standard_id", "member_id", "words_hash"),
+        Index("ix_standard_answer_member", "member_id", "standard_id", "words_hash"),
+    )
 
     id: Mapped[int] = mapped_column(primary_key=True)
     member_id: Mapped[int] = mapped_column(ForeignKey("member.id"))
@@ -32,13 +44,17 @@ class Answer(Model):
     given_at: Mapped[datetime] = mapped_column(Instant)
     given_by: Mapped[str]
 
+    member: Mapped[Member] = relationship(viewonly=True)
+    standard: Mapped["Standard"] = relationship(viewonly=True)
+
 
 @certified()
-class Evidence(Model):
+class Evidence(Checked, Model):
     """What proves that a member keeps clauses: papers that hang on it, a licence, or another member that confirms.
 
     It covers a time, and ends on its own day; a licence has its own. ``ended_at`` without ``confirmed_at``: the other
-    member said no, or was not asked any more.
+    member said no, or was not asked any more. ``lapse_told_to``: the side of an agreement that has heard that the
+    other one is out of the network.
     """
 
     __tablename__ = "evidence"
@@ -55,21 +71,26 @@ class Evidence(Model):
     ended_by: Mapped[str] = mapped_column(default="")
     added_at: Mapped[datetime] = mapped_column(Instant)
     added_by: Mapped[str]
+    lapse_told_to: Mapped[int | None] = mapped_column(ForeignKey("member.id"))
 
     member: Mapped[Member] = relationship(foreign_keys=member_id, viewonly=True)
+    licence: Mapped[Licence | None] = relationship(viewonly=True)
     partner: Mapped[Member | None] = relationship(foreign_keys=partner_id, viewonly=True)
-    clauses: Mapped[list["EvidenceClause"]] = relationship(viewonly=True)
 
 
 @certified()
 class EvidenceClause(Model):
-    """A clause that a piece of evidence serves; one may serve several, of several standards."""
+    """A clause that a piece of evidence serves; one may serve several, of several standards.
+
+    ``edition_id``: in which the clause had this code; None for the editions that have ``asks_by_words``.
+    """
 
     __tablename__ = "evidence_clause"
 
     evidence_id: Mapped[int] = mapped_column(ForeignKey("evidence.id"), primary_key=True)
     standard_id: Mapped[int] = mapped_column(ForeignKey("standard.id"), primary_key=True)
     code: Mapped[str] = mapped_column(primary_key=True)
+    edition_id: Mapped[int | None] = mapped_column(ForeignKey("standard_edition.id"))
 
 
 class Waiting(Model):
@@ -91,7 +112,10 @@ class Waiting(Model):
 
 @certified()
 class Standard(Model):
-    """What members keep to. ``body_id``: the committee that drafts it beside the secretariat."""
+    """What members keep to. ``body_id``: the committee that drafts it beside the secretariat.
+
+    ``checker_id``: whom the committee has named to check evidence and requests, beside the secretariat.
+    """
 
     __tablename__ = "standard"
 
@@ -99,6 +123,7 @@ class Standard(Model):
     code: Mapped[str] = mapped_column(unique=True)
     title: Mapped[str]
     body_id: Mapped[int | None] = mapped_column(ForeignKey("body.id"))
+    checker_id: Mapped[int | None] = mapped_column(ForeignKey("user.id"))
 
 
 @certified()
@@ -117,6 +142,8 @@ class Edition(Model):
 
     In force from ``from_on``, ``months`` after adoption, or at once where neither is given. ``adopted_on`` and
     ``adopted_by`` (the document): of one that was adopted on paper, without a motion here.
+
+    ``asks_by_words``: it is from the time when answers named the words of a clause, without its test and its proof.
     """
 
     __tablename__ = "standard_edition"
@@ -133,6 +160,7 @@ class Edition(Model):
     adopted_by: Mapped[str] = mapped_column(default="")
     made_at: Mapped[datetime] = mapped_column(Instant)
     made_by: Mapped[str]
+    asks_by_words: Mapped[bool] = mapped_column(default=False, server_default=false())
 
     standard: Mapped[Standard] = relationship(viewonly=True)
 

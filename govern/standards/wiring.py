@@ -3,16 +3,18 @@
 from flask import Flask, url_for
 from flask_babel import gettext as _
 
-from govern.overview.signals import pending
+from govern.overview.signals import member_leaving, pending
+from govern.people.members.signals import standing_changed
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
-from govern.services.jobs.signals import daily_jobs
+from govern.services.jobs.signals import daily_jobs, jobs
 from govern.standards.actions.editions import enter_adopted
-from govern.standards.actions.evidence import follow_commitments
-from govern.standards.queries.commitments import pending_items
+from govern.standards.actions.evidence import follow_agreements
+from govern.standards.actions.reminders import plan_reminders, remind_members, tell_board
 from govern.standards.queries.editions import CHANGED, check_editions, inspect
+from govern.standards.queries.pending import held_by, pending_items
 from govern.standards.routes import bp
-from govern.standards.routes.commitments import PAPERS
+from govern.standards.routes.evidence import PAPERS
 from govern.standards.rules.clauses import may_read
 from govern.tasks.signals import source_links
 from govern.voting.votes.signals import before_notice, declared
@@ -30,7 +32,10 @@ def register(app: Flask) -> None:
         count_key="standards",
     )
     nav_entries.fill(app, {"standards": entry})
-    daily_jobs.fill(app, {"standards.follow_commitments": follow_commitments})
+    daily_jobs.fill(app, {"standards.follow_commitments": plan_reminders})
+    jobs.fill(app, {"standards.remind_members": remind_members, "standards.tell_board": tell_board})
+    standing_changed.connect(app, follow_agreements)
+    member_leaving.connect(app, held_by)
     before_notice.connect(app, inspect)
     declared.connect(app, enter_adopted)
     holders.fill(app, {"evidence": PAPERS})

@@ -36,9 +36,9 @@ from govern.people.members.rules.admission import Finding
 from govern.services.attachments.actions import Upload
 from govern.services.attachments.queries import papers_of
 from govern.services.audit.models import AuditEntry
-from govern.standards.actions.commitments import answer_clause
+from govern.standards.actions.commitments import answer_clauses
 from govern.standards.actions.evidence import add_evidence
-from govern.standards.queries.commitments import open_book
+from govern.standards.queries.questions import get_catalogue
 from govern.standards.rules.commitments import Choice as Commitment
 from govern.tasks.actions import assign_task, decline, reassign
 from govern.voting.bylaws.models import RuleProfile
@@ -124,12 +124,11 @@ def _task(staff, member, own_id, day):
 
 def _commitment(member):
     """It dissents from the clause that binds everybody, and keeps a file that proves something."""
-    who, book = _owner(member.id), open_book(clock.now().date(), member.id)
-    line = next(each for each in book.lines_of(member.id, "") if each.held.standard.code == "DOOR")
-    said = {"words_hash": line.clause.hash, "until": None, "reason": "Elderreason"}
-    answer_clause(who, member.id, line, Commitment.DISSENT, **said)
+    who, asked = _owner(member.id), get_catalogue(clock.now().date()).current
+    door = next(each for each in asked if each.held.standard.code == "DOOR").questions
+    answer_clauses(who, member.id, door, Commitment.DISSENT, reason="Elderreason")
     files = [Upload("door.txt", b"Hazelproof: the hinges were oiled.")]
-    shown = {"title": "Hazelproof", "covers_from": clock.now().date(), "clauses": [line.key], "files": files}
+    shown = {"title": "Hazelproof", "covers_from": clock.now().date(), "questions": door, "files": files}
     evidence = add_evidence(who, member.id, **shown)
     return {"evidence_id": evidence.id, "paper_id": papers_of("evidence", evidence.id)[0].id}
 

@@ -6,12 +6,13 @@ minutes, papers, a secret election, an approved relief and a merger. Its keys we
 
 import re
 import shutil
-from datetime import date
+from collections import Counter
+from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
-from sqlalchemy import select
+from sqlalchemy import func, select
 
 from govern import __version__, database
 from govern.cli import govern
@@ -20,6 +21,9 @@ from govern.finance.dues.queries.invoices import list_unsent
 from govern.people.members.models import Member
 from govern.people.members.queries.membership import list_heirs
 from govern.services.jobs.actions import run_chains
+from govern.standards.models import Answer
+from govern.standards.queries.commitments import list_parties, open_book
+from tests.conftest import running_app
 from tests.support.dues import billed
 
 SAMPLES = Path(__file__).parents[1] / "samples"
@@ -53,6 +57,21 @@ def test_its_database_is_upgraded_checked_and_exported(folder, tmp_path):
     assert re.search(r"holds +6  decisions: stored result", run("check"))
     run("export", "--decision", "2026-001", tmp_path / "bundle.zip")
     assert "The bundle holds." in run("verify", tmp_path / "bundle.zip")
+
+
+def test_its_answers_still_count_and_its_evidence_waits_to_be_accepted(folder):
+    shutil.copytree(SAMPLE / "instance", folder)
+    for key in folder.glob("*.key"):
+        key.chmod(0o600)
+    run("upgrade")
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}"):
+        day = db.session.scalar(select(func.max(Answer.given_at))).date() + timedelta(days=1)
+        members = list_parties(day)
+        book = open_book(day, *(member.id for member in members))
+        found = Counter(line.state for member in members for line in book.lines_of(member) if not line.waits)
+        assert found.total() == db.session.scalar(select(func.count(Answer.id))) == 307
+        assert (found["shown"], found["requested"], found["dissent"]) == (0, 2, 1)
+        assert found["submitted"] > found["unproven"] > 0
 
 
 @pytest.mark.usefixtures("folder")

@@ -7,7 +7,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.standards.models import Answer, Standard
 from tests.support import edits
-from tests.support.commitments import CARE, TODAY, adopt, client_of, say
+from tests.support.commitments import CARE, TODAY, adopt, client_of, say, state
 
 
 def waiting(page):
@@ -62,6 +62,17 @@ def test_a_new_edition_asks_again_for_changed_words_only(world):
     page = client.get(f"/standards/commitments/{world['lumen']}").text
     assert waiting(page) == ["C-05"]
     assert "1 of 4 clauses changed. 3 answers are still valid." in page
+
+
+def test_all_clauses_that_the_page_showed_are_kept_by_one_press(world):
+    client, own = client_of(world, "lumen"), f"/standards/commitments/{world['lumen']}"
+    stale = re.search(r'name="shown" value="(\w+)"', client.get(own).text)[1]
+    say(client, world, "lumen", "C-01", "dissent", reason="Our entrance is a listed building.")
+    page = client.post(own, data={"shown": stale}, follow_redirects=True).text
+    assert waiting(page) == ["C-05", "C-09", "A-01"]
+    client.post(own, data={"shown": re.search(r'name="shown" value="(\w+)"', page)[1]})
+    found = [state(world, "lumen", code) for code in ("C-01", "C-05", "C-09", "A-01")]
+    assert found == ["dissent", "unproven", "kept", "no_partner"]
 
 
 def test_words_that_changed_while_somebody_read_them_are_not_answered(world):

@@ -4,25 +4,23 @@ import re
 from datetime import timedelta
 
 import pytest
-from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
 from govern.people.bodies.rules import BodyKind
-from govern.services.notifications.models import Mail
-from govern.standards.actions.evidence import follow_commitments
+from govern.services.jobs.actions import run_due
+from govern.standards.actions.reminders import plan_reminders
 from govern.standards.models import Standard
 from tests import factories as make
-from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, say
+from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, mails, say, staff_of, state
 
 
-def row(client, name):
-    """What the matrix says of a member, by clause."""
+def row(client, key):
+    """What the matrix says in the row with this id, by clause in its order."""
     text = client.get("/standards/matrix").text
-    codes = re.findall(r"<th[^>]*><a[^>]*>([\w-]+)</a>", text)
-    line = next(each for each in text.split("<tr>") if name in each and "<td" in each)
-    cells = [re.sub(r"<[^>]+>", "", each).strip() for each in re.findall(r"<td.*?</td>", line, re.DOTALL)]
-    return dict(zip(codes, cells, strict=True)) if "colspan" not in line else cells
+    codes = re.findall(r"<th[^>]*><a[^>]*>([\w-]+)</a><small dir", text)
+    cells = re.findall(r"<td.*?</td>", text.partition(f'<tr id="{key}">')[2].partition("</tr>")[0], re.DOTALL)
+    return dict(zip(codes, (" ".join(re.sub(r"<[^>]+>", " ", each).split()) for each in cells), strict=True))
 
 
 @pytest.fixture
@@ -31,37 +29,46 @@ def answered(world):
     say(client, world, "lumen", "C-01", "dissent", reason="Our entrance is a listed building.")
     say(client, world, "lumen", "C-05", "exception", until=until, reason="The device comes later.")
     say(client, world, "lumen", "C-09")
+    staff_of(world).post("/standards/requests/2", data={"verdict": "accepted"})
     return world
 
 
-def test_others_are_told_the_status_and_no_reason(answered):
+def test_others_tell_shown_from_says_so_and_not_yet_and_read_no_reason(answered):
+    lumen, general = (f"member-{answered[name]}" for name in ("lumen", "general"))
     liaison = answered["app"].test_client().as_user(make.liaison(make.department()), "liaison:1")
-    told = {"C-01": "Not yet", "C-05": "Not yet", "C-09": "✓", "A-01": "No answer"}
+    say(client_of(answered, "lumen"), answered, "lumen", "A-01")  # no agreement before the other side says so
+    say(client_of(answered, "general"), answered, "general", "C-09")
+    piece = add(client_of(answered, "general"), answered, "general", "C-09", files=file()).location
+    assert row(liaison, general)["C-09"] == "Says so"
+    staff_of(answered).post(f"{piece}/verdict", data={"verdict": "accepted"})
+    told = {"C-01": "Not yet", "C-05": "Not yet", "C-09": "Says so", "A-01": "Not yet"}
     for client in (client_of(answered, "sorriso"), liaison):
-        assert row(client, "Lumen Eye Clinic") == told
+        assert row(client, lumen) == told
+        assert row(client, general) == {"C-01": "Not yet", "C-05": "", "C-09": "Shown", "A-01": ""}
     auditor = answered["app"].test_client().as_user(answered["auditor"], "office")
-    assert row(auditor, "Lumen Eye Clinic") == told | {"C-01": "Dissent", "C-05": "Exception"}
-    assert row(auditor, "General Hospital") == ["No answer"]
-    say(client_of(answered, "general"), answered, "general", "C-01")
-    assert row(auditor, "General Hospital") == {"C-01": "✓", "C-05": "", "C-09": "No answer", "A-01": ""}
+    more = {"C-01": "Not yet Dissent", "C-05": "Not yet Exception", "A-01": "Not yet No agreement"}
+    assert row(auditor, lumen) == told | more
     assert liaison.get("/standards/network").status_code == 403
 
 
-def test_whoever_says_that_it_has_an_agreement_has_none_before_the_other_side_says_so(answered):
-    say(client_of(answered, "lumen"), answered, "lumen", "A-01")
-    assert row(client_of(answered, "sorriso"), "Lumen Eye Clinic")["A-01"] == "Not yet"
-
-
-def mails(to=None):
-    found = db.session.scalars(select(Mail).order_by(Mail.id)).all()
-    return [mail.subject for mail in found if to is None or mail.user_id == to]
+def test_the_largest_gaps_stand_first_with_their_totals(answered):
+    client = client_of(answered, "sorriso")
+    totals = {code: re.findall(r"\d+", cell) for code, cell in row(client, "totals").items()}
+    assert list(totals.items()) == [
+        ("C-01", ["3", "0", "0"]),
+        ("C-09", ["2", "1", "0"]),
+        ("C-05", ["2", "0", "0"]),
+        ("A-01", ["2", "0", "0"]),
+    ]
+    order = re.findall(r'<tr id="member-(\d+)"', client.get("/standards/matrix").text)
+    assert order == [str(answered[name]) for name in ("sorriso", "lumen", "general")]
 
 
 def follow(days):
     with clock.frozen_at(clock.now() + timedelta(days=days)):
-        follow_commitments()
-        follow_commitments()
+        plan_reminders()
         db.session.commit()
+        run_due()
 
 
 def test_a_month_before_an_exception_or_a_proof_ends_its_member_is_warned_once(answered):
@@ -69,12 +76,12 @@ def test_a_month_before_an_exception_or_a_proof_ends_its_member_is_warned_once(a
     last = TODAY + timedelta(days=40)
     add(client, answered, "lumen", "C-09", files=file(), title="Call sheet", covers_to=last.isoformat())
     follow(0)
-    assert mails(lumen) == ["Your exception from C-05 ends on Thu 10 Dec 2026"]
+    assert mails(lumen)[1:] == ["Your exception from C-05 ends on Thu 10 Dec 2026"]
     follow(9)
-    assert len(mails(lumen)) == 1
+    assert len(mails(lumen)) == 2
     follow(10)
     follow(11)
-    assert mails(lumen)[1:] == ["Call sheet ends on Wed 30 Dec 2026"]
+    assert mails(lumen)[2:] == ["Call sheet ends on Wed 30 Dec 2026"]
 
 
 def test_what_is_followed_by_another_proof_warns_nobody(answered):
@@ -83,7 +90,7 @@ def test_what_is_followed_by_another_proof_warns_nobody(answered):
     add(client, answered, "lumen", "C-09", files=file(), covers_to=last.isoformat())
     add(client, answered, "lumen", "C-09", files=file(), covers_from=last.isoformat())
     follow(0)
-    assert mails(lumen) == ["Your exception from C-05 ends on Thu 10 Dec 2026"]
+    assert mails(lumen)[1:] == ["Your exception from C-05 ends on Thu 10 Dec 2026"]
 
 
 def test_after_ninety_days_a_member_is_reminded_and_two_weeks_later_the_board_hears_of_it_once(answered):
@@ -108,6 +115,41 @@ def test_a_new_edition_gives_no_more_time_for_words_that_stood_there_before(answ
     assert mails(answered["people"]["general"]) == ["2 clauses wait for your answer"]
     address = f"/standards/commitments/{answered['general']}/{answered['care']}/C-01"
     assert client_of(answered, "general").get(address).status_code == 200
+
+
+def new_edition(world, text, days=0):
+    adopt(db.session.get_one(Standard, world["care"]), "1.1", text, TODAY + timedelta(days=days))
+    db.session.commit()
+
+
+@pytest.fixture
+def shown(world):
+    """Lumen keeps C-05, and its log is accepted."""
+    say(client_of(world, "lumen"), world, "lumen", "C-05")
+    piece = add(client_of(world, "lumen"), world, "lumen", "C-05", files=file()).location
+    staff_of(world).post(f"{piece}/verdict", data={"verdict": "accepted"})
+    assert state(world, "lumen", "C-05") == "shown"
+    return world
+
+
+def test_answer_and_evidence_follow_a_clause_that_gets_another_number(shown):
+    new_edition(shown, CARE.replace("C-05", "C-14"))
+    assert state(shown, "lumen", "C-14") == "shown"
+
+
+@pytest.mark.parametrize("proof", ["Proof: a sworn report", "Judged by: no gap\nProof: the log"])
+def test_a_changed_test_or_proof_asks_again_with_its_own_days_and_the_old_file_shows_nothing(shown, proof):
+    client = client_of(shown, "lumen")
+    for code in ("C-01", "C-09", "A-01"):
+        say(client, shown, "lumen", code)
+    new_edition(shown, CARE.replace("Proof: the log", proof))
+    assert state(shown, "lumen", "C-05") == "open"
+    follow(89)
+    assert mails(shown["people"]["lumen"]) == []
+    follow(90)
+    assert mails(shown["people"]["lumen"]) == ["1 clause waits for your answer"]
+    say(client, shown, "lumen", "C-05")
+    assert state(shown, "lumen", "C-05") == "unproven"
 
 
 def test_home_asks_for_answers_until_all_are_given(answered):

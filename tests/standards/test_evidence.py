@@ -3,23 +3,19 @@
 import re
 from datetime import timedelta
 
+import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.people.members.actions.register import add_licence
+from govern.people.members.actions.register import add_licence, end_licence
 from govern.people.members.actions.status import move_member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules import MemberStatus
 from govern.services.notifications.models import Mail
+from govern.standards.actions.reminders import remind_members
 from govern.standards.models import Evidence
-from govern.standards.queries.commitments import open_book
 from tests import factories as make
-from tests.support.commitments import TODAY, add, client_of, file, say
-
-
-def state(world, name, code, days=0):
-    lines = open_book(TODAY + timedelta(days=days), world[name]).lines_of(world[name], "CLI")
-    return next(line for line in lines if line.clause.code == code).state
+from tests.support.commitments import TODAY, add, client_of, file, mails, say, staff_of, state
 
 
 def test_papers_count_for_the_time_they_cover_and_not_from_the_upload(world):
@@ -32,8 +28,13 @@ def test_papers_count_for_the_time_they_cover_and_not_from_the_upload(world):
     both = {"clauses": [f"{world['care']}-C-05", f"{world['care']}-C-09"]}
     assert add(client, world, "lumen", "C-05", files=file(), **days, **both).status_code == 303
     say(client, world, "lumen", "C-09")
-    assert [state(world, "lumen", "C-05", at) for at in (0, 5, 35, 36)] == ["unproven", "proven", "proven", "unproven"]
-    assert state(world, "lumen", "C-09", 5) == "proven"
+    assert [state(world, "lumen", "C-05", at) for at in (0, 5, 35, 36)] == [
+        "unproven",
+        "submitted",
+        "submitted",
+        "unproven",
+    ]
+    assert state(world, "lumen", "C-09", 5) == "submitted"
 
 
 def test_a_licence_counts_as_long_as_it_is_valid_and_its_renewal_goes_on(world):
@@ -48,10 +49,10 @@ def test_a_licence_counts_as_long_as_it_is_valid_and_its_renewal_goes_on(world):
     key = licence.id
     assert add(client, world, "lumen", "C-05", source=f"licence-{key}").status_code == 303
     say(client, world, "lumen", "C-05")
-    assert [state(world, "lumen", "C-05", at) for at in (0, 10, 11)] == ["proven", "proven", "unproven"]
+    assert [state(world, "lumen", "C-05", at) for at in (0, 10, 11)] == ["submitted", "submitted", "unproven"]
     licence, lumen = db.session.merge(licence), get_member(world["lumen"])
     add_licence(staff, lumen, number="CL-2", valid_from=ends, valid_to=ends + timedelta(days=365), renews=licence)
-    assert state(world, "lumen", "C-05", 11) == "proven"
+    assert state(world, "lumen", "C-05", 11) == "submitted"
 
 
 def test_the_other_member_says_yes_by_one_press_and_can_end_it(world):
@@ -59,22 +60,22 @@ def test_the_other_member_says_yes_by_one_press_and_can_end_it(world):
     say(lumen, world, "lumen", "A-01")
     asked = add(lumen, world, "lumen", "A-01", source=f"member-{world['sorriso']}", title="Nights after surgery")
     address = asked.headers["Location"]
-    assert state(world, "lumen", "A-01") == "unproven"
+    assert state(world, "lumen", "A-01") == "no_partner"
     assert "Confirm an agreement with Lumen Eye Clinic" in sorriso.get("/").text
     assert client_of(world, "general").get(address).status_code == 403
     assert lumen.post(f"{address}/confirmation").status_code == 403
     assert sorriso.post(f"{address}/confirmation").status_code == 303
-    assert state(world, "lumen", "A-01") == "proven"
+    assert state(world, "lumen", "A-01") == "submitted"
     assert "Confirm an agreement" not in sorriso.get("/").text
     assert sorriso.post(f"{address}/end").status_code == 303
-    assert state(world, "lumen", "A-01") == "unproven"
-    mails = db.session.scalars(select(Mail).order_by(Mail.id)).all()
-    assert [(mail.user_id, mail.subject) for mail in mails] == [
+    assert state(world, "lumen", "A-01") == "no_partner"
+    sent = db.session.scalars(select(Mail).order_by(Mail.id)).all()
+    assert [(mail.user_id, mail.subject) for mail in sent] == [
         (world["people"]["sorriso"], "Lumen Eye Clinic asks you to confirm an agreement"),
         (world["people"]["lumen"], "Your agreement is confirmed: Nights after surgery"),
         (world["people"]["lumen"], "Agreement ended: Nights after surgery"),
     ]
-    assert [mail.button.partition(":")[0] for mail in mails] == [
+    assert [mail.button.partition(":")[0] for mail in sent] == [
         "Confirm or refuse",
         "See the agreement",
         "See the agreement",
@@ -96,7 +97,7 @@ def test_papers_alone_prove_no_agreement(world):
     client = client_of(world, "lumen")
     say(client, world, "lumen", "A-01")
     assert add(client, world, "lumen", "A-01", files=file()).status_code == 303
-    assert state(world, "lumen", "A-01") == "unproven"
+    assert state(world, "lumen", "A-01") == "no_partner"
 
 
 def test_files_are_read_by_the_member_the_secretariat_and_the_auditor_alone(world):
@@ -122,18 +123,49 @@ def test_an_agreement_proves_the_same_for_both_sides_and_shows_where_nobody_take
     assert lumen.get("/standards/network").text.count("Nobody") == 2
     sorriso.post(f"{address}/confirmation")
     say(sorriso, world, "sorriso", "A-01")
-    assert state(world, "sorriso", "A-01") == "proven"
+    assert state(world, "sorriso", "A-01") == "submitted"
     assert "Nobody" not in lumen.get("/standards/network").text
 
 
-def test_an_agreement_ends_when_the_other_member_leaves_the_cluster(world):
-    lumen, sorriso = client_of(world, "lumen"), client_of(world, "sorriso")
-    say(lumen, world, "lumen", "A-01")
-    address = add(lumen, world, "lumen", "A-01", source=f"member-{world['sorriso']}").headers["Location"]
-    sorriso.post(f"{address}/confirmation")
-    assert "Others have an agreement with us" in sorriso.get(f"/standards/commitments/{world['sorriso']}").text
-    staff = make.actor_of(make.staff("Samir Okoye"))
-    move_member(staff, get_member(world["sorriso"]), MemberStatus.EXCLUDED, on=TODAY, reason="Debts", document="7")
+def leave(staff, partner):
+    move_member(staff, partner, MemberStatus.EXCLUDED, on=TODAY, reason="Debts", document="7")
+
+
+def suspend(staff, partner):
+    move_member(staff, partner, MemberStatus.SUSPENDED, on=TODAY, reason="Licence withdrawn")
+
+
+def lose_licence(staff, partner):
+    end_licence(staff, add_licence(staff, partner, number="CL-9"), valid_to=TODAY - timedelta(days=1))
+
+
+@pytest.fixture
+def agreed(world):
+    """The address of an agreement in which Lumen relies on Sorriso."""
+    say(client_of(world, "lumen"), world, "lumen", "A-01")
+    asked = add(client_of(world, "lumen"), world, "lumen", "A-01", source=f"member-{world['sorriso']}")
+    client_of(world, "sorriso").post(f"{asked.location}/confirmation")
+    return asked.location
+
+
+@pytest.mark.parametrize("drop_out", [leave, suspend, lose_licence])
+def test_a_partner_that_drops_out_counts_no_more_and_whoever_relied_on_it_is_told_once(world, agreed, drop_out):
+    lumen, link = client_of(world, "lumen"), f'href="{agreed}'
+    assert link in staff_of(world).get(f"/members/{world['sorriso']}/leaving").text
+    assert (lumen.get("/standards/network").text.count("Sorriso"), link in lumen.get("/").text) == (2, False)
+    drop_out(make.actor_of(make.staff("Samir Okoye")), get_member(world["sorriso"]))
+    remind_members({"members": [world["lumen"]]})
     db.session.commit()
-    assert state(world, "lumen", "A-01") == "unproven"
-    assert "Sorriso" not in lumen.get("/standards/network").text
+    assert state(world, "lumen", "A-01") == "no_partner"
+    assert lumen.get("/standards/network").text.count("Sorriso") == (0 if drop_out is leave else 1)
+    assert mails(world["people"]["lumen"])[1:] == ["Your agreement with Sorriso Dental does not count now"]
+    assert link in lumen.get("/").text
+
+
+def test_an_agreement_counts_again_when_the_partner_has_a_new_licence(world, agreed):
+    staff, partner = make.actor_of(make.staff("Samir Okoye")), get_member(world["sorriso"])
+    lose_licence(staff, partner)
+    add_licence(staff, partner, number="CL-10", valid_from=TODAY)
+    db.session.commit()
+    assert state(world, "lumen", "A-01") == "submitted"
+    assert f'href="{agreed}' not in client_of(world, "lumen").get("/").text

@@ -5,11 +5,14 @@ from datetime import date, timedelta
 from io import BytesIO
 
 import pytest
+from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
+from govern.services.notifications.models import Mail
 from govern.standards.models import Edition, Standard
+from govern.standards.queries.commitments import find_party, open_book
 from tests import factories as make
 
 TODAY = date(2026, 11, 20)
@@ -30,10 +33,10 @@ Proof by another member: the agreement
 """A clinic has to answer four clauses, a hospital two."""
 
 
-def adopt(standard, label, text, since):
+def adopt(standard, label, text, since, **more):
     """An edition that was adopted on paper and is in force from a day on."""
     values = {"adopted_on": since, "adopted_by": "2019-001", "made_at": clock.now(), "made_by": "Petra Lund"}
-    return make.add(Edition(standard_id=standard.id, label=label, text=text, from_on=since, **values))
+    return make.add(Edition(standard_id=standard.id, label=label, text=text, from_on=since, **values, **more))
 
 
 @pytest.fixture
@@ -59,6 +62,21 @@ def world(app, at_d):
 def client_of(world, name):
     """The delegate of a member, at the keyboard."""
     return world["app"].test_client().as_user(world["people"][name], f"member:{world[name]}")
+
+
+def staff_of(world):
+    return world["app"].test_client().as_user(world["staff"], "staff")
+
+
+def state(world, name, code, days=0):
+    """Where a member stands with a clause, so many days from today."""
+    lines = open_book(TODAY + timedelta(days=days), world[name]).lines_of(find_party(world[name]))
+    return next(line for line in lines if line.clause.code == code).state
+
+
+def mails(to):
+    """The subjects of all mails to a person."""
+    return db.session.scalars(select(Mail.subject).where(Mail.user_id == to).order_by(Mail.id)).all()
 
 
 def delegate_of(world, name):

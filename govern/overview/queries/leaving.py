@@ -15,7 +15,7 @@ from govern.tasks.queries import held_by as tasks_held_by
 from govern.voting.elections.queries import held_by as elections_held_by
 from govern.voting.votes.queries.lists import held_by as votes_held_by
 
-KINDS = ("vote", "proxy", "candidate", "seat", "task", "meeting", "person")
+KINDS = ("vote", "proxy", "candidate", "seat", "task", "meeting", "agreement", "person")
 
 
 def list_held(member_id: int, day: date) -> dict[str, Sequence[Any]]:

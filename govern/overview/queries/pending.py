@@ -230,6 +230,8 @@ BADGES = {
     "mail_paused": "people",
     "alarm": "settings",
     "commitments": "standards",
+    "checks": "standards",
+    "no_partner": "standards",
     "agreement": "standards",
     "law": "standards",
     "engagement": "insights",

@@ -310,6 +310,24 @@ KINDS = {
     "agreement": Kind(
         lazy("Confirm an agreement with %(name)s"), "standards.evidence", "evidence_id", "handshake", lazy("Answer")
     ),
+    "no_partner": Kind(
+        lazy("Your agreement with %(name)s does not count now"),
+        "standards.evidence",
+        "evidence_id",
+        "handshake",
+        lazy("See why"),
+    ),
+    "checks": Kind(
+        lambda number: ngettext(
+            "%(num)s answer of a member to check",
+            "%(num)s answers of members to check",
+            int(number),
+        ),
+        "standards.checks",
+        "",
+        "badge-check",
+        lazy("See them"),
+    ),
     "engagement": Kind(
         lambda number: ngettext(
             "%(num)s member takes part less than before", "%(num)s members take part less than before", int(number)

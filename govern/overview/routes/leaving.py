@@ -70,6 +70,12 @@ GROUPS = {
         "meetings.show",
         "meeting_id",
     ),
+    "agreement": Group(
+        lazy("Agreements"),
+        lazy("They no longer count from that day. The other members are told."),
+        "standards.evidence",
+        "evidence_id",
+    ),
     "person": Group(
         lazy("People"),
         lazy("After that day they can see only its dues. Each of them gets an e-mail."),

@@ -18,6 +18,8 @@ admission_proposer: Slot[Callable[[Actor, Proposal], int]] = Slot()
 """Makes motion and vote out of a proposal, and returns the key of the vote."""
 shortfall: Signal[[Actor, Alert], object] = Signal()
 """The composition has fallen below a minimum."""
+standing_changed: Signal[[int], None] = Signal()
+"""The status or a licence of a member (by key) has changed."""
 merger_changed: Signal[[Actor, int, int, date], None] = Signal()
 """A merger of a member into its successor on a day was recorded, or taken back."""
 dues_reader: Slot[DuesReader] = Slot()

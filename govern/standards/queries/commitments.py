@@ -1,135 +1,61 @@
-"""What members said and showed."""
+"""Where members stand with the clauses that bind them."""
 
-from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections import Counter, defaultdict
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any, NamedTuple
 
-from sqlalchemy import (
-    ColumnElement,
-    Date,
-    Row,
-    Select,
-    String,
-    cast,
-    func,
-    literal,
-    null,
-    or_,
-    select,
-    true,
-    union_all,
-)
-from sqlalchemy.orm import joinedload, selectinload
+from sqlalchemy import ColumnElement, Row, func, select
 
-from govern.database import Instant
 from govern.extensions import db
-from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
-from govern.people.accounts.queries.signed_in import has_left
 from govern.people.members.models import Member
-from govern.people.members.queries.register import LICENCES, member_card
-from govern.services.cluster.queries import today_here
-from govern.standards.models import (
-    Answer,
-    Evidence,
-    Instrument,
-    SourceChange,
-    Waiting,
+from govern.people.members.queries.register import member_card, on_the_roll
+from govern.standards.models import Answer, Evidence
+from govern.standards.queries.evidence import concerns, in_effect, is_newest, list_proofs, serves
+from govern.standards.queries.questions import Catalogue, Question, Questionnaire, get_catalogue
+from govern.standards.rules.clauses import Clause
+from govern.standards.rules.commitments import (
+    ANSWERED_IN,
+    TOLD,
+    WAITING,
+    Choice,
+    Proof,
+    State,
+    Told,
+    last_proof,
+    sort_by_state,
 )
-from govern.standards.queries.editions import NAME, UNSETTLED, Held, binds, in_force, list_courses, list_held
-from govern.standards.rules.clauses import Clause, Level
-from govern.standards.rules.commitments import ANSWERED_IN, WAITING, Proof, State, Told, last_proof, state_of, told_of
-from govern.tasks.rules import answers_for
 
-# --- What members showed to prove that they keep clauses.
-
-
-def get_proof(evidence_id: int) -> Proof:
-    """The piece of evidence, or NotFoundError."""
-    found = list_proofs(Evidence.id == evidence_id)
-    if not found:
-        raise NotFoundError
-    return found[0]
-
-
-def lock_evidence(evidence_id: int) -> Evidence:
-    """The row, kept from others until we are done, or NotFoundError."""
-    found = db.session.scalar(select(Evidence).where(Evidence.id == evidence_id).with_for_update())
-    if found is None:
-        raise NotFoundError
-    return found
-
-
-def list_proofs(wanted: ColumnElement[bool]) -> list[Proof]:
-    """Proofs of all members that fulfil this condition, the oldest first; they end when a side leaves the cluster."""
-    today = today_here()
-    gone = or_(has_left(Evidence.member_id, today), has_left(Evidence.partner_id, today))
-    statement = (
-        select(Evidence, LICENCES, gone.label("gone"))
-        .outerjoin(LICENCES, LICENCES.c.id == Evidence.licence_id)
-        .options(joinedload(Evidence.member), joinedload(Evidence.partner), selectinload(Evidence.clauses))
-        .where(wanted)
-    )
-    return [_proof(row) for row in db.session.execute(statement.order_by(Evidence.id))]
-
-
-def _proof(row: Row[*tuple[Any, ...]]) -> Proof:
-    """A licence has days of its own."""
-    piece = row.Evidence
-    licensed = piece.licence_id is not None
-    return Proof(
-        id=piece.id,
-        member_id=piece.member_id,
-        owner=piece.member.name,
-        title=piece.title,
-        first=(row.valid_from if licensed else None) or piece.covers_from,
-        last=row.valid_to if licensed else piece.covers_to,
-        licensed=licensed,
-        partner_id=piece.partner_id,
-        partner=piece.partner.name if piece.partner else "",
-        confirmed=piece.partner_id is None or piece.confirmed_at is not None,
-        ended=piece.ended_at is not None or bool(row.gone),
-        serves=frozenset((each.standard_id, each.code) for each in piece.clauses),
-    )
-
-
-# --- Where members stand with the clauses that bind them.
-
-Key = tuple[int, int, str]
-"""Member, standard, code of a clause."""
+Pair = tuple[int, int]
+"""Member and standard."""
 Party = Row[*tuple[Any, ...]]
 """A member as lists show it, with the code of its category."""
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One clause for one member. ``answer``: the one that counts; ``earlier``: all it gave to it, oldest first.
+    """One question for one member. ``objection``: its last answer, unless that is "we comply".
 
-    ``since``: the first day on which an edition asked this of the same members.
+    ``changed``: it answered what was asked before. ``last_proof``: after it nothing proves the clause.
     """
 
-    held: Held
-    clause: Clause
-    since: date
+    question: Question
     state: State
-    answer: Answer | None
-    earlier: Sequence[Answer]
+    objection: Answer | None
+    changed: bool
     proofs: Sequence[Proof]
-    last_proof: Proof | None = None
+    last_proof: Proof | None
 
     @property
-    def ends_on(self) -> date | None:
-        """The last day of its exception, or of all that proves it; None where there is none."""
-        if self.state is State.EXCEPTION and self.answer is not None:
-            return self.answer.until
-        return self.last_proof.last if self.state is State.PROVEN and self.last_proof is not None else None
+    def clause(self) -> Clause:
+        return self.question.clause
 
     @property
-    def key(self) -> tuple[int, str]:
+    def address(self) -> tuple[int, str]:
         """Standard and code."""
-        return self.held.standard.id, self.clause.code
+        return self.question.held.standard.id, self.clause.code
 
     @property
     def waits(self) -> bool:
@@ -137,47 +63,55 @@ class Line:
         return self.state in WAITING
 
     @property
-    def told(self) -> Told:
-        """What others are told."""
-        return told_of(self.clause, self.state)
+    def ends_on(self) -> date | None:
+        """The last day of its exception, or of all that proves it; None where there is none."""
+        if self.state is State.EXCEPTION and self.objection is not None:
+            return self.objection.until
+        return self.last_proof.last if self.state in {State.SHOWN, State.SUBMITTED} and self.last_proof else None
 
     def due_on(self, joined: date | None) -> date:
-        """By when the member answers: counted from when the words came into force, it joined, or an exception ended."""
-        ended = self.answer.until if self.answer is not None else None
-        return max(self.since, joined or self.since, ended or self.since) + ANSWERED_IN
+        """By when the member answers: counted from the question's first day, its joining, or its request's end."""
+        days = [self.question.since, joined]
+        if (said := self.objection) is not None:
+            days.append(said.checked_at.date() if self.state is State.REFUSED and said.checked_at else said.until)
+        return max(filter(None, days)) + ANSWERED_IN
 
 
 class Book(NamedTuple):
-    """What is in force on ``day``, and all that members said and showed."""
+    """What is asked on a day, and what members said and handed in."""
 
-    day: date
-    held: Sequence[Held]
-    since: Mapping[Any, date]
-    answers: Mapping[Key, Sequence[Answer]]
-    proofs: Mapping[Key, Sequence[Proof]]
+    catalogue: Catalogue
+    kept: Mapping[Pair, frozenset[str]]
+    objections: Mapping[Pair, Mapping[str, Answer]]
+    proofs: Mapping[Pair, Sequence[Proof]]
 
-    def lines_of(self, member_id: int, category: str) -> list[Line]:
-        """The clauses that bind a member of this category, in their order."""
-        return [
-            self._line(held, clause, (member_id, held.standard.id, clause.code))
-            for held, clause in binding(self.held, category)
-        ]
+    def states_of(self, member: Party, asking: Questionnaire) -> dict[State, set[str]]:
+        """The keys of what one standard asks of the member, by where it stands."""
+        pair = member.id, asking.held.standard.id
+        said = self.kept.get(pair, frozenset()), self.objections.get(pair, {})
+        return sort_by_state(
+            asking.asked_of(member.category_code), *said, self.proofs.get(pair, ()), self.catalogue.day
+        )
+
+    def lines_of(self, member: Party) -> list[Line]:
+        """The questions of all standards for the member, in their order."""
+        found = []
+        for asking in self.catalogue.current:
+            pair = member.id, asking.held.standard.id
+            states = {key: state for state, keys in self.states_of(member, asking).items() for key in keys}
+            objections = self.objections.get(pair, {})
+            answered = self.kept.get(pair, frozenset()).union(objections)
+            for each in asking.of(member.category_code):
+                proofs = [proof for proof in self.proofs.get(pair, ()) if each.key in proof.serves[pair[1]]]
+                last = last_proof([one for one in proofs if one.partner or not each.clause.partner], self.catalogue.day)
+                changed = states[each.key] is State.OPEN and not answered.isdisjoint(each.earlier)
+                found.append(Line(each, states[each.key], objections.get(each.key), changed, proofs, last))
+        return found
 
     def with_us(self, member_id: int) -> list[Proof]:
         """What others have agreed on with this member, the oldest first."""
         found = {each.id: each for proofs in self.proofs.values() for each in proofs if each.partner_id == member_id}
         return [found[key] for key in sorted(found) if not found[key].ended]
-
-    def _line(self, held: Held, clause: Clause, key: Key) -> Line:
-        answers, proofs = self.answers.get(key, ()), self.proofs.get(key, ())
-        # The newest that was given to these words, also when others stood there since.
-        words = clause.hash if answers else ""
-        said = next((each for each in reversed(answers) if each.words_hash == words), None)
-        state = State.CHANGED if answers else State.OPEN
-        if said is not None:
-            state = state_of(clause, said.choice, said.until, proofs, self.day)
-        since = self.since[_asked(held, clause)]
-        return Line(held, clause, since, state, said, answers, proofs, last_proof(clause, proofs, self.day))
 
 
 def find_party(member_id: int) -> Party:
@@ -188,63 +122,104 @@ def find_party(member_id: int) -> Party:
     return found
 
 
-def binding(held: Iterable[Held], category: str) -> Iterator[tuple[Held, Clause]]:
-    """The clauses that members of this category answer to, in their order; what is merely allowed binds nobody."""
-    for each in held:
-        for clause in each.clauses:
-            if clause.level is not Level.MAY and clause.binds_category(category):
-                yield each, clause
+def list_parties(day: date, *wanted: ColumnElement[bool]) -> Sequence[Party]:
+    """The members of that day, by code."""
+    statement = select(member_card).join(Member, Member.id == member_card.c.id).where(on_the_roll(day), *wanted)
+    return db.session.execute(statement.order_by(Member.code)).all()
 
 
-def open_book(day: date, member_id: int | None = None) -> Book:
-    """Read the answers and proofs of one member, or of all."""
-    answers, sides = select(Answer).order_by(Answer.id), (Evidence.member_id, Evidence.partner_id)
-    if member_id is not None:
-        answers = answers.where(Answer.member_id == member_id)
-    proofs = list_proofs(or_(*(side == member_id for side in sides)) if member_id is not None else true())
-    said: defaultdict[Key, list[Answer]] = defaultdict(list)
-    for each in db.session.scalars(answers):
-        said[each.member_id, each.standard_id, each.code].append(each)
-    shown: defaultdict[Key, list[Proof]] = defaultdict(list)
-    for proof in proofs:
-        for standard_id, code in proof.serves:
-            shown[proof.member_id, standard_id, code].append(proof)
+def open_book(day: date, *member_ids: int) -> Book:
+    """Read what these members said and handed in."""
+    return _read(get_catalogue(day), Answer.member_id.in_(member_ids), concerns(*member_ids))
+
+
+def _read(catalogue: Catalogue, answers: ColumnElement[bool], *evidence: ColumnElement[bool]) -> Book:
+    """Nearly all answers are "we comply", so those come as one row for each member and standard."""
+    pair = Answer.standard_id, Answer.member_id
+    joined = select(*pair, func.aggregate_strings(Answer.words_hash, " ")).where(answers, Answer.choice == Choice.KEPT)
+    kept = {
+        (member_id, standard_id): frozenset(keys.split(" "))
+        for standard_id, member_id, keys in db.session.execute(joined.group_by(*pair))
+    }
+    objections: defaultdict[Pair, dict[str, Answer]] = defaultdict(dict)
+    others = Answer.choice.in_([choice for choice in Choice if choice is not Choice.KEPT])
+    for each in db.session.scalars(select(Answer).where(answers, others, is_newest())):
+        objections[each.member_id, each.standard_id][each.words_hash] = each
+    proofs: defaultdict[Pair, list[Proof]] = defaultdict(list)
+    for proof in list_proofs(catalogue, *evidence):
+        for standard_id in proof.serves:
+            proofs[proof.member_id, standard_id].append(proof)
             if proof.partner_id is not None and proof.confirmed:  # an agreement proves the same for both sides
-                shown[proof.partner_id, standard_id, code].append(proof)
-    courses = list_courses(day)
-    since = {_asked(held, clause): held.since for held in reversed(list_held(courses)) for clause in held.clauses}
-    return Book(day, in_force(day, courses), since, said, shown)
+                proofs[proof.partner_id, standard_id].append(proof)
+    return Book(catalogue, kept, objections, proofs)
 
 
-def _asked(held: Held, clause: Clause) -> tuple[int, str, tuple[str, ...]]:
-    """What is asked of whom, whichever edition says it."""
-    return held.standard.id, clause.hash, clause.binds
+def list_answers(member_id: int, question: Question) -> Sequence[Answer]:
+    """All that the member answered to this question and to those before it, the newest first."""
+    own = select(Answer).where(Answer.member_id == member_id, Answer.standard_id == question.held.standard.id)
+    found = own.where(Answer.words_hash.in_({question.key, *question.earlier}))
+    return db.session.scalars(found.order_by(Answer.id.desc())).all()
 
 
-# --- What standards ask of people.
+# --- All members side by side.
 
 
-def pending_items(actor: Actor) -> Select[Any] | None:
-    """ "commitments": clauses wait for the member's answer; "agreement": another one claims one; "law": one changes."""
-    own = answers_for(actor).member_id
-    if own is None:
-        return None
-    due_on, open_clauses = func.min(Waiting.due_on, type_=Date), cast(func.sum(Waiting.clauses), String)
-    waiting = _need("commitments", Waiting.member_id, open_clauses, literal(""), due_on).group_by(Waiting.member_id)
-    asked = _need("agreement", Evidence.id, Member.name, Evidence.title, cast(null(), Date))
-    unanswered = (Evidence.partner_id == own, Evidence.confirmed_at.is_(None), Evidence.ended_at.is_(None))
-    asked = asked.join(Evidence.member).where(*unanswered)
-    law = _need("law", SourceChange.id, NAME, SourceChange.note, SourceChange.from_on).join(Instrument)
-    law = law.where(UNSETTLED, binds(own))
-    return select(union_all(waiting.where(Waiting.member_id == own), asked, law).subquery("standard_needs"))
+class Standing(NamedTuple):
+    """A member's row in the matrix."""
+
+    member: Party
+    states: Mapping[State, set[str]]
+    totals: Counter[Told]
+
+    def state_of(self, question: Question) -> State | None:
+        """None where the clause does not bind the member."""
+        return next((state for state, keys in self.states.items() if question.key in keys), None)
 
 
-def _need(kind: str, key: Any, title: Any, detail: Any, due_on: Any) -> Select[Any]:
-    return select(
-        cast(literal(kind), String).label("kind"),
-        key.label("object_id"),
-        title.label("title"),
-        cast(detail, String).label("detail"),
-        cast(null(), Instant).label("due_at"),
-        due_on.label("due_on"),
-    )
+class Matrix(NamedTuple):
+    """Members and questions of one standard, those with the most gaps first; ``totals``: members by key."""
+
+    rows: Sequence[Standing]
+    questions: Sequence[Question]
+    totals: Mapping[Told, Counter[str]]
+
+
+def get_matrix(catalogue: Catalogue, asking: Questionnaire) -> Matrix:
+    """Compare all members of the day."""
+    standard_id, day = asking.held.standard.id, catalogue.day
+    book = _read(catalogue, Answer.standard_id == standard_id, in_effect(day), serves(standard_id))
+    totals: dict[Told, Counter[str]] = {told: Counter() for told in Told}
+    rows = []
+    for member in list_parties(day):
+        row = Standing(member, book.states_of(member, asking), Counter())
+        for state, keys in row.states.items():
+            if keys:
+                row.totals[TOLD[state]] += len(keys)
+                totals[TOLD[state]].update(keys)
+        if row.totals:
+            rows.append(row)
+    rows.sort(key=lambda row: (-row.totals[Told.NOT_YET], -row.totals[Told.SAYS_SO]))
+    asked = [each for each in asking.questions if any(each.key in counted for counted in totals.values())]
+    asked.sort(key=lambda each: (-totals[Told.NOT_YET][each.key], -totals[Told.SAYS_SO][each.key]))
+    return Matrix(rows, asked, totals)
+
+
+def list_network(day: date) -> list[tuple[Clause, list[tuple[str, list[str]]]]]:
+    """Each clause that asks for an agreement, with the members it binds and their partners; who has none first."""
+    catalogue, members = get_catalogue(day), list_parties(day)
+    book = _read(catalogue, Answer.choice == Choice.EXEMPT, Evidence.partner_id.is_not(None), in_effect(day))
+    found = []
+    for asking in catalogue.current:
+        standard_id = asking.held.standard.id
+        asked_not_to = (member for member in members if (member.id, standard_id) in book.objections)
+        exempt = {(one.id, key) for one in asked_not_to for key in book.states_of(one, asking)[State.EXEMPT]}
+        for question in (each for each in asking.questions if each.clause.partner):
+            rows = []
+            for member in members:
+                if question.clause.binds_category(member.category_code) and (member.id, question.key) not in exempt:
+                    own = book.proofs.get((member.id, standard_id), ())
+                    agreed = [each for each in own if question.key in each.serves[standard_id] and each.counts_on(day)]
+                    others = {each.partner if each.member_id == member.id else each.owner for each in agreed}
+                    rows.append((member.name, sorted(others)))
+            found.append((question.clause, sorted(rows, key=lambda row: bool(row[1]))))
+    return found

@@ -30,8 +30,11 @@ from govern.reviews.rules import ReviewState, state_of
 from govern.services.attachments.models import Attachment
 from govern.services.audit.actions import seal
 from govern.services.files.rules import check_upload
+from govern.standards.actions.commitments import answer_clauses
 from govern.standards.actions.evidence import add_evidence
 from govern.standards.models import Edition, Standard
+from govern.standards.queries.questions import get_catalogue
+from govern.standards.rules.commitments import Choice
 from govern.tasks.actions import assign_task, complete, set_goal
 from govern.tasks.rules import Owner
 from govern.voting.bylaws.actions import enter_tariff
@@ -159,10 +162,12 @@ def _agreement(delegate, day):
     edition = Edition(standard_id=standard.id, label="2", **told | {"adopted_on": None})
     db.session.add(edition)
     db.session.flush()
+    door = next(each for each in get_catalogue(day).current if each.held.standard is standard).questions
     return {
+        "request": answer_clauses(_staff(), other, door, Choice.EXEMPT, reason="We have no door.")[0],
         "draft": edition,
         "standard": standard,
-        "agreement": add_evidence(_staff(), other, clauses=[(standard.id, "D-01")], **proof),
+        "agreement": add_evidence(_staff(), other, questions=door, **proof),
     }
 
 

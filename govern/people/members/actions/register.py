@@ -239,6 +239,7 @@ def add_licence(  # noqa: PLR0913 - the fields of a licence
     after = {"member": member.code, **values, "renews": renews.number if renews else None}
     record(actor, "licence.added", "licence", licence.id, after=after)
     review_composition(actor)
+    signals.standing_changed.send(member.id)
     return licence
 
 
@@ -256,6 +257,7 @@ def end_licence(actor: Actor, licence: Licence, *, valid_to: date, not_renewed: 
     check_period(licence.valid_from, valid_to)
     _change(actor, "licence.ended", licence, {"valid_to": valid_to, "not_renewed": not_renewed.strip()})
     review_composition(actor, cause=_("The licence %(number)s ends on %(day)s.", number=licence.number, day=valid_to))
+    signals.standing_changed.send(licence.member_id)
 
 
 def add_site(  # noqa: PLR0913 - the fields of a site

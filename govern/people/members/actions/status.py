@@ -91,6 +91,7 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
     elif now in GONE:
         end_before_return(actor, lost, on)
     review_composition(actor, cause=_("%(name)s has another status from %(day)s on.", name=member.name, day=on))
+    signals.standing_changed.send(member.id)
     return change
 
 

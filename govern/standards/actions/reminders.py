@@ -1,0 +1,118 @@
+"""What a day brings to commitments: clauses that wait, proofs and exceptions that end. Each is told once."""
+
+from collections import defaultdict
+from collections.abc import Callable, Mapping, Sequence
+from datetime import date
+from functools import partial
+from typing import Any
+
+from flask_babel import gettext as _
+from flask_babel import ngettext
+from sqlalchemy import delete, func, select
+
+from govern.extensions import db
+from govern.people.bodies.queries import list_bodies
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.models import Member
+from govern.services.cluster.queries import find_cluster, today_here, translated_for
+from govern.services.jobs.actions import enqueue
+from govern.services.notifications.actions.queue import day_text, link, queue_mail
+from govern.standards.actions.commitments import count_waiting
+from govern.standards.actions.evidence import follow_agreements
+from govern.standards.mails import Said, tell_member
+from govern.standards.models import Waiting
+from govern.standards.queries.commitments import Line, list_parties, open_book
+from govern.standards.rules.commitments import NAMED, WARNED, State
+from govern.tasks.mails import owners
+from govern.tasks.rules import Owner
+
+AT_ONCE = 3
+"""So many members are followed in one job, so that nobody waits long for the write lock."""
+
+
+def plan_reminders(_arguments: object = None) -> None:
+    """Daily job: queue the members in small groups, and then the board."""
+    if find_cluster() is None:  # not founded yet: the worker runs before that as well
+        return
+    today = today_here()
+    members = [member.id for member in list_parties(today)]
+    db.session.execute(delete(Waiting).where(Waiting.member_id.not_in(members)))
+    for at in range(0, len(members), AT_ONCE):
+        enqueue(f"commitments:{today}:{at}", "standards.remind_members", {"members": members[at : at + AT_ONCE]})
+    enqueue(f"commitments:{today}:board", "standards.tell_board", {})
+
+
+def remind_members(arguments: Mapping[str, Any]) -> None:
+    """Job: count what waits for the answers of some ``members``, remind the late ones, and warn of what ends."""
+    today, wanted = today_here(), arguments["members"]
+    book = open_book(today, *wanted)
+    follow_agreements(*wanted)
+    for member in list_parties(today, Member.id.in_(wanted)):
+        lines = book.lines_of(member)
+        count_waiting(member, lines)
+        _warn(member.id, lines, today)
+        late = [line.due_on(member.joined_on) for line in lines if line.waits]
+        if late and min(late) <= today:
+            key, page = f"commitments-late:{member.id}:{min(late)}", f"/standards/commitments/{member.id}"
+            tell_member(member.id, key, page, partial(_late, len(late), min(late)))
+
+
+def _warn(member_id: int, lines: Sequence[Line], today: date) -> None:
+    """A month before an exception ends, or the last proof of a clause; of licences the register warns."""
+    mails: dict[str, tuple[str, Callable[[], Said]]] = {}
+    for line in lines:
+        ends_on, proof, (standard_id, code) = line.ends_on, line.last_proof, line.address
+        if ends_on is None or ends_on > today + WARNED:
+            continue
+        page = f"/standards/commitments/{member_id}/{standard_id}/{code}"
+        if line.state is State.EXCEPTION and line.objection is not None:
+            mails[f"exception-ends:{line.objection.id}"] = page, partial(_exception_ends, code, ends_on)
+        elif proof is not None and not proof.licensed:
+            mails.setdefault(
+                f"proof-ends:{proof.id}:{ends_on}", (page, partial(_proof_ends, proof.title, code, ends_on))
+            )
+    for key, (page, words) in mails.items():
+        tell_member(member_id, key, page, words)
+
+
+def _exception_ends(code: str, day: date) -> Said:
+    text = _("Say whether you comply with %(code)s now or need more time.", code=code)
+    return _("Your exception from %(code)s ends on %(day)s", code=code, day=day_text(day)), text, _("Answer")
+
+
+def _proof_ends(title: str, code: str, day: date) -> Said:
+    text = _("After that day you have no evidence for %(code)s. Add new evidence.", code=code)
+    return _("%(title)s ends on %(day)s", title=title, day=day_text(day)), text, _("Add evidence")
+
+
+def _late(clauses: int, due_on: date) -> Said:
+    text = _("Your answer was due on %(day)s. In two weeks the board will be informed.", day=day_text(due_on))
+    subject = ngettext("%(num)s clause waits for your answer", "%(num)s clauses wait for your answer", clauses)
+    return subject, text, _("Answer")
+
+
+def tell_board(_arguments: object = None) -> None:
+    """Job: two weeks after the reminder the board hears of all members whose time ended on one day."""
+    due = func.min(Waiting.due_on)
+    late = select(Member.name, due).join(Waiting).group_by(Member.id).having(due <= today_here() - NAMED)
+    named: defaultdict[date, list[str]] = defaultdict(list)
+    for name, due_on in db.session.execute(late.order_by(Member.name)).all():
+        named[due_on].append(name)
+    for due_on, members in named.items():
+        _name_members(due_on, members)
+
+
+def _name_members(due_on: date, members: Sequence[str]) -> None:
+    boards = [Owner(body_id=body.id) for body in list_bodies() if body.kind is BodyKind.BOARD]
+    for reader, role in (each for board in boards for each in owners(board).values()):
+        with translated_for(reader):
+            subject = ngettext("%(num)s member has not answered", "%(num)s members have not answered", len(members))
+            text = _("The answers were due on %(day)s. These members have not answered:", day=day_text(due_on))
+            queue_mail(
+                key=f"commitments-named:{due_on}:{reader.id}",
+                to=reader.email,
+                subject=subject,
+                text="\n".join([text, "", *members]),
+                button=(_("See all answers"), link("/standards/matrix", role)),
+                user_id=reader.id,
+            )

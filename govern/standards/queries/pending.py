@@ -1,0 +1,61 @@
+"""What standards ask of people, for Home and for the page on which a member leaves."""
+
+from datetime import date
+from typing import Any
+
+from sqlalchemy import Date, Select, String, case, cast, func, literal, null, select, union_all
+
+from govern.database import Instant
+from govern.kernel.actor import Actor, Capacity
+from govern.people.members.models import Member
+from govern.services.cluster.queries import today_here
+from govern.standards.models import Answer, Evidence, Instrument, SourceChange, Waiting
+from govern.standards.queries.editions import NAME, UNSETTLED, binds
+from govern.standards.queries.evidence import concerns, in_effect, unchecked_evidence, unchecked_requests
+from govern.tasks.rules import answers_for
+
+
+def pending_items(actor: Actor) -> Select[Any] | None:
+    """Kinds "commitments", "agreement", "no_partner" and "law" for members, "checks" for those who check."""
+    own, today, parts = answers_for(actor).member_id, today_here(), []
+    if own is not None:
+        clauses, due_on = cast(func.sum(Waiting.clauses), String), func.min(Waiting.due_on, type_=Date)
+        waiting = _need("commitments", Waiting.member_id, clauses, "", due_on).group_by(Waiting.member_id)
+        law = _need("law", SourceChange.id, NAME, SourceChange.note, SourceChange.from_on).join(Instrument)
+        parts += [
+            waiting.where(Waiting.member_id == own),
+            _agreements("agreement", own, today).where(Evidence.partner_id == own, Evidence.confirmed_at.is_(None)),
+            _agreements("no_partner", own, today).where(Evidence.lapse_told_to == own),
+            law.where(UNSETTLED, binds(own)),
+        ]
+    if actor.is_staff or actor.capacity is Capacity.SEAT:
+        unchecked = union_all(
+            select(Evidence.id).where(unchecked_evidence(actor, today)),
+            select(Answer.id).where(unchecked_requests(actor, today)),
+        ).subquery()
+        number = select(func.count().label("number")).select_from(unchecked).subquery()
+        parts.append(_need("checks", literal(0), cast(number.c.number, String), "").where(number.c.number > 0))
+    return select(union_all(*parts).subquery("standard_needs")) if parts else None
+
+
+def held_by(member_id: int, day: date) -> Select[Any]:
+    """The agreements that rest on a member."""
+    return _agreements("agreement", member_id, day).where(Evidence.confirmed_at.is_not(None))
+
+
+def _agreements(kind: str, member_id: int, day: date) -> Select[Any]:
+    """With the name of the other side."""
+    other = case((Evidence.member_id == member_id, Evidence.partner_id), else_=Evidence.member_id)
+    found = _need(kind, Evidence.id, Member.name, Evidence.title).join(Member, Member.id == other)
+    return found.where(concerns(member_id), in_effect(day))
+
+
+def _need(kind: str, key: Any, title: Any, detail: Any, due_on: Any = None) -> Select[Any]:
+    return select(
+        cast(literal(kind), String).label("kind"),
+        key.label("object_id"),
+        title.label("title"),
+        cast(detail, String).label("detail"),
+        cast(null(), Instant).label("due_at"),
+        (cast(null(), Date) if due_on is None else due_on).label("due_on"),
+    )
