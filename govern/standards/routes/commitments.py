@@ -41,7 +41,7 @@ from govern.web.forms import accepted, editing, flash_message, run_and_flash, te
 from govern.web.pages import page, wants_fragment
 from govern.web.paging import PAGE_SIZE
 
-COLUMNS = 8
+COLUMNS = 5
 """So many clauses stand side by side in the matrix."""
 
 
