@@ -107,6 +107,7 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
 
     from govern import database
     from govern.extensions import db
+    from govern.finance.banking.queries.misread import check_misread
     from govern.finance.dues.actions.accounts import carry_over
     from govern.services.audit.actions import note_keys, replace_keys
     from govern.services.audit.handlers import enter_as_found
@@ -124,6 +125,8 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
         note_keys()
         enter_as_found()
         corrected = carry_over()
+        if there not in {None, needed}:
+            corrected = [*corrected, *check_misread().notes]
         db.session.commit()
     for line in corrected:
         click.echo(line)

@@ -30,13 +30,16 @@ from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.queries import get_invoice
+from govern.finance.invoices.queries.contacts import contacts_of
 from govern.finance.invoices.rules import reference_of
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules import BANK, BANK_CHARGES, DUES_INCOME, PREPAYMENTS, RECEIVABLES, WRITTEN_OFF
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
+from govern.people.accounts.rules import Awaits
 from govern.people.members.actions.status import merge_member
 from govern.people.members.models import Member
+from govern.people.members.rules import MemberStatus
 from tests import factories
 from tests.conftest import running_app
 from tests.support.banking import billed, bring_in, camt, transaction
@@ -148,6 +151,28 @@ def test_a_write_off_takes_two_people_is_a_loss_and_never_becomes_credit(app, fo
 
 
 @pytest.mark.parametrize("typed_before", [False, True])
+def test_a_joiner_whose_first_dues_are_written_off_is_a_member(four):
+    member = four[0][0]
+    member.status = MemberStatus.ADMITTED
+    grant(member, ReliefKind.WRITE_OFF, amount_minor=DUES)
+    assert member.status is MemberStatus.ACTIVE
+
+
+def test_a_hold_without_an_end_in_sight_keeps_the_vote(four):
+    member = four[0][0]
+    grant(member, ReliefKind.HOLD, valid_to=date.max)
+    assert now(member) == (DUES, DUES, True)
+
+
+def test_who_cannot_be_reached_is_named_before_the_year_is_billed_and_an_invited_delegate_can(app, four):
+    invited, nobody = four[0][:2]
+    address = factories.delegate(invited, awaits=Awaits.PERSON).email
+    assert [[one.email for one in found] for found in contacts_of([invited.id], TODAY).values()] == [[address]]
+    names, staff = (invited.name, nobody.name), browse(app, factories.staff().id)
+    warned = staff.get("/dues/years/2027").text.partition('id="by-post"')[2].partition("</form>")[0]
+    assert [name in warned for name in names] == [False, True]
+
+
 def test_what_was_paid_too_much_is_paid_back_once(four, typed_before):
     member = four[0][0]
     pay(member, 2000_00)

@@ -112,7 +112,7 @@ def valid(xml):
     return xml_check_xsd(xml, flavor="factur-x", level="en16931")
 
 
-@pytest.mark.parametrize("how", ["transfer", "exempt", "debit", "instalments", "capped", "credit note"])
+@pytest.mark.parametrize("how", ["transfer", "exempt", "debit", "instalments", "capped", "credit note", "taxed"])
 def test_every_e_invoice_passes_the_official_rules(keys, how, tmp_path):
     xml = write_xml(VARIANTS[how](keys))
     assert valid(xml)
@@ -129,6 +129,14 @@ def test_a_total_that_is_off_by_a_cent_is_refused(keys, tmp_path):
 def _exempt(keys):
     set_billing(SYSTEM, replace(SENDER, **EXEMPT), from_day=date(2026, 1, 1))
     return paper(keys).e_invoice
+
+
+def _taxed(keys):
+    taxed = replace(SENDER, tax_category="S", tax_name="VAT", tax_rate=23_00, vat_id="PT501964843")
+    set_billing(SYSTEM, taxed, from_day=date(2026, 1, 1))
+    cancelled = db.session.get(Invoice, keys["invoice"])
+    cancel_invoice(SYSTEM, cancelled, reason="Without tax", on=date(2026, 11, 20))
+    return get_paper(reissue_invoice(SYSTEM, cancelled, issued_on=date(2026, 11, 20))).e_invoice
 
 
 def _with(keys, **changes):
@@ -153,6 +161,7 @@ def _credit_note(keys):
 
 
 VARIANTS = {
+    "taxed": _taxed,
     "transfer": lambda keys: paper(keys).e_invoice,
     "exempt": _exempt,
     "debit": _debit,

@@ -1,6 +1,7 @@
 """A member's account as page and document, and receipts for payments."""
 
 from datetime import date
+from typing import Any
 
 from flask import make_response, url_for
 from werkzeug.wrappers import Response
@@ -83,4 +84,5 @@ def proof_href(entry_id: int) -> str | None:
         return None
     kind, key = found
     endpoint = {"invoice": "dues.invoice", "payment": "dues.print_receipt", "member": "dues.statement"}[kind]
-    return url_for(endpoint, **{f"{kind}_id": key})  # type: ignore[arg-type]  # the key names the argument
+    arguments: dict[str, Any] = {f"{kind}_id": key}
+    return url_for(endpoint, **arguments)

@@ -76,11 +76,19 @@ def _year_page(found: FiscalYear, form: FlaskForm, figures: FlaskForm | None = N
         issue=form if isinstance(form, IssueForm) or found.missing else _issue_form(formdata=None),
         figures=figures or _figures_form(found, formdata=None, data=proposed),
         found=found,
+        by_post=_list_by_post(found),
         sender=sender_on(today_here()),
         unprintable=list_unprintable([get_cluster().name, *names]),
         currency=get_cluster().currency,
         keeps=rules.may_manage_dues(actor()),
     )
+
+
+def _list_by_post(year: FiscalYear) -> list[str]:
+    """Name the members still to be billed whom no mail can reach."""
+    names = {one.member.member_id: one.member.name for one in year.projected}
+    contacts = contacts_of(names, today_here()) if names else {}
+    return [name for key, name in names.items() if not contacts.get(key)]
 
 
 def _issue_form(**given: Any) -> IssueForm:
@@ -123,10 +131,8 @@ def bill(year: FiscalYear) -> Response:
 
 
 def _bill(year: FiscalYear, form: IssueForm) -> ExportJob:
-    members = [one.member.member_id for one in year.projected]
-    by_post = not all(contacts_of(members, today_here()).get(key) for key in members)
     # The year's page names those that have no address: there is something left to do.
-    back = url_for("dues.year", year_id=year.year) if by_post else url_for("dues.index", year=year.year)
+    back = url_for("dues.year", year_id=year.year) if _list_by_post(year) else url_for("dues.index", year=year.year)
     making = _start(year, form, handlers.YEARS_BILLS, total=year.waiting, back=back)
     _open(year)
     return making

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date
 
-from sqlalchemy import and_, func, select
+from sqlalchemy import and_, select
 from sqlalchemy.orm import aliased
 
 from govern.extensions import db
@@ -30,9 +30,8 @@ class Contact:
 
 
 def contacts_of(members: Iterable[int], on: date) -> dict[int, list[Contact]]:
-    """For each member its dues contacts, or else its delegates, or else an address of the organisation.
+    """For each member its dues contacts, or else its delegates, or else its addresses for billing.
 
-    That is the one named for its invoices, though nobody there has accepted yet, before the one for everything.
     The people of a member that has left stay: what it owes stays owed.
     """
     person = aliased(User)
@@ -41,9 +40,8 @@ def contacts_of(members: Iterable[int], on: date) -> dict[int, list[Contact]]:
         agreed_on(on),
         Appointment.role.in_([Role.DUES_CONTACT, Role.DELEGATE]),
     )
-    written = func.coalesce(member_address.c.billing, member_address.c.email)
     statement = (
-        select(member_address.c.id, member_address.c.name, written, Appointment.role, person)
+        select(member_address.c.id, member_address.c.name, member_address.c.billing, Appointment.role, person)
         .outerjoin(Appointment, post)
         .outerjoin(person, person.id == Appointment.user_id)
         .where(member_address.c.id.in_(list(members)))

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from sqlalchemy import ColumnElement, Row, SQLColumnExpression, Subquery, and_, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, SQLColumnExpression, Subquery, and_, exists, func, or_, select
 from sqlalchemy.orm import aliased, contains_eager, joinedload, selectinload
 
 from govern.database import Folded, fetch, holds_text
@@ -421,13 +421,13 @@ def get_site(site_id: int) -> Site:
 
 # --- Where post and invoices to a member go.
 
-_invited = (
-    select(func.aggregate_strings(User.email, ", "))
-    .select_from(Appointment)
-    .join(Appointment.user)
-    .where(Appointment.member_id == Member.id, Appointment.role == Role.DUES_CONTACT)
-    .where(Appointment.awaits == Awaits.PERSON, Appointment.ended_at.is_(None))
-)
+
+def _invited(role: Role) -> Select[str]:
+    awaited = Appointment.awaits == Awaits.PERSON, Appointment.ended_at.is_(None)
+    people = select(func.aggregate_strings(User.email, ", ")).select_from(Appointment).join(Appointment.user)
+    return people.where(Appointment.member_id == Member.id, Appointment.role == role, *awaited)
+
+
 _named = select(func.aggregate_strings(Contact.email, ", ")).where(
     Contact.member_id == Member.id, Contact.role == Role.DUES_CONTACT, Contact.email != ""
 )
@@ -439,12 +439,18 @@ member_address = select(
     Member.country,
     Member.buyer_reference,
     Member.email,
-    func.coalesce(*(each.correlate(Member).scalar_subquery() for each in (_invited, _named))).label("billing"),
+    func.coalesce(
+        _invited(Role.DUES_CONTACT).correlate(Member).scalar_subquery(),
+        _named.correlate(Member).scalar_subquery(),
+        func.nullif(Member.email, ""),
+        _invited(Role.DELEGATE).correlate(Member).scalar_subquery(),
+        "",
+    ).label("billing"),
 ).subquery("member_address")
 """For documents of other areas, to be joined on ``member_address.c.id``.
 
-``buyer_reference``: what the member wants to find on its invoices, "" for its code. ``billing``: addresses for its
-invoices whose people have not accepted yet, NULL without any.
+``buyer_reference``: what the member wants to find on its invoices, "" for its code. ``billing``: where its invoices
+go while none of its people has accepted: to those named for dues, else to the organisation, else to invited delegates.
 """
 
 
