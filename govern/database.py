@@ -304,7 +304,6 @@ PRAGMAS = (
 
 
 def set_up_sqlite(dbapi: Any, _record: Any) -> None:
-    """Settings of every connection to SQLite."""
     dbapi.isolation_level = None  # the driver never begins by itself; the begin listener does
     dbapi.create_function("folded", 1, lambda text: text and fold(text), deterministic=True)
     cursor = dbapi.cursor()

@@ -39,7 +39,6 @@ class Migrations:
 
     @property
     def migrate(self) -> Any:
-        """Flask-Migrate's own object."""
         from flask_migrate import Migrate  # noqa: PLC0415
 
         return Migrate(db=db, directory=self.directory)
@@ -49,7 +48,6 @@ class PoDomain(Domain):  # type: ignore[misc]  # Flask-Babel has no types
     """Translations from the ``.po`` files themselves, so that nothing has to be compiled."""
 
     def get_translations(self) -> NullTranslations:
-        """Return the reader's catalogue."""
         return catalogue(str(get_locale() or SOURCE))
 
 

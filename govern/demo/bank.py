@@ -25,7 +25,6 @@ LINES = (
 
 
 def plan(world: World) -> None:
-    """Add the bank's events to the timeline."""
     line = world.timeline
     line.add(line.at(line.on(-329), 9), lambda: _open(world))
     line.add(line.at(line.on(-1), 9), lambda: _import(world))

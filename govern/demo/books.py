@@ -21,7 +21,6 @@ GRANT, HEALTH_GRANT, CAMPAIGN = "g-tourism", "g-health", "autumn"
 
 
 def plan(world: World) -> None:
-    """Add the books' events to the timeline."""
     line = world.timeline
     line.add(line.at(line.on(-320), 9), lambda: _begin(world))
     line.add(line.at(line.on(-302), 9), lambda: _close(world))
@@ -31,7 +30,6 @@ def plan(world: World) -> None:
 
 
 def treasurer(world: World) -> Actor:
-    """The treasurer in the capacity of the office."""
     person = world.person(TREASURER)
     return Actor(person.id, person.name, Capacity.OFFICE, "office", "Treasurer", frozenset({Role.TREASURER}))
 
@@ -78,7 +76,6 @@ def _close(world: World) -> None:
 
 
 def _grant(world: World) -> None:
-    """The department pays the year's grant."""
     book_by_hand(
         treasurer(world),
         booked_on=world.timeline.on(-100),

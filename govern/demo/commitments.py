@@ -119,7 +119,6 @@ def _agree(world: World) -> None:
 
 
 def _prove(world: World) -> None:
-    """One self-check proves clauses of several standards."""
     for code, lines in _lines().items():
         left = [line for line in lines if line.state is State.UNPROVEN]
         shown = [line for line in left if line.clause.code not in UNPROVEN.get(code, ())]

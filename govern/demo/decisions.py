@@ -87,7 +87,6 @@ class Plan:
 
 
 def plan(world: World) -> Record:
-    """Add the decisions' events to the timeline."""
     line, record = world.timeline, Record(world)
     line.add(line.at(line.on(-320), 10), lambda: _adopt(record))
 

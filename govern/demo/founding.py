@@ -58,7 +58,6 @@ class World:
     people: dict[str, User] = field(default_factory=dict)
 
     def staff(self, name: str = SECRETARY) -> Actor:
-        """A member of the secretariat at work."""
         return Actor(
             user_id=self.people[name].id,
             name=name,
@@ -98,7 +97,6 @@ class World:
         )
 
     def liaison(self, department: str, name: str) -> Actor:
-        """A liaison of a department."""
         found = self.departments[department]
         return Actor(
             user_id=self.people[name].id,

@@ -73,7 +73,6 @@ class Gathering(NamedTuple):
 
 
 def plan(world: World, record: Record) -> None:
-    """Add the meetings' events to the timeline."""
     line = world.timeline
     year = line.day.year
     spring = Gathering(
@@ -201,7 +200,6 @@ class Story:
 
     @property
     def clerk(self) -> Actor:
-        """Who keeps the records."""
         return self.world.staff(RECORDS)
 
 
@@ -258,7 +256,6 @@ def _call(story: Story) -> None:
 
 
 def _hand_out(clerk: Actor, call: AgendaItem, plan: AgendaItem) -> None:
-    """Papers for two items; one had to be replaced."""
     add_papers(clerk, find_place("agenda_item", call.id), [_file("open-call", "Answers to the open call")])
     first = add_papers(clerk, find_place("agenda_item", plan.id), [_file("goals-1", "Goals that members name")])
     replace_paper(clerk, get_paper(first.papers[0].id), _file("goals-2", "Goals, second list"), title="")

@@ -10,7 +10,6 @@ from govern.tasks.rules import Owner
 
 
 def plan(world: World) -> None:
-    """Add the goals' events to the timeline."""
     line, tasks = world.timeline, dict[str, Task]()
     line.add(line.at(line.on(-200), 15), lambda: _set(world, tasks))
     line.add(line.at(line.on(-198), 10), lambda: _accept(world, tasks))

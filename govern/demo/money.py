@@ -30,7 +30,6 @@ SLOW = ("M11", "M12", "M19")
 
 
 def plan(world: World) -> None:
-    """Add the money's events to the timeline."""
     line = world.timeline
     line.add(line.at(line.on(-325), 9), lambda: _say_who_bills(world))
     line.add(line.at(line.on(-325), 10), lambda: _adopt(world))

@@ -16,7 +16,6 @@ class Paper(NamedTuple):
 
     @property
     def text(self) -> str:
-        """The minutes with one line for each paragraph."""
         return "\n\n".join(" ".join(part.split()) for part in self.minute.split("\n\n"))
 
 

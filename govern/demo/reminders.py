@@ -12,7 +12,6 @@ TOLERANCE = 5_00
 
 
 def plan(world: World) -> None:
-    """Add the reminders' events to the timeline."""
     line = world.timeline
     line.add(line.at(line.on(-140), 9), lambda: _terms(world, None))
     for offset in (-130, -100, -70, -45):

@@ -69,7 +69,6 @@ def _pay(world: World, use: str, amount: int, bill: tuple[str, str], proofs: tup
 
 
 def _promise(world: World) -> None:
-    """Half of the campaign, in two instalments."""
     record_promise(
         treasurer(world),
         department_id=world.departments["tourism"].id,
@@ -81,14 +80,12 @@ def _promise(world: World) -> None:
 
 
 def _claim(world: World) -> None:
-    """Tourism is told of the posters."""
     account, today = get_account(world.departments["tourism"].id), today_here()
     chosen = [claim.cost.id for claim in list_claims(account.department_id, today)]
     send_statement(treasurer(world), account, until=today, chosen=chosen)
 
 
 def _receive(world: World) -> None:
-    """It pays its half of them."""
     who, today, tourism = treasurer(world), today_here(), world.departments["tourism"].id
     legs = [LegDraft(BANK, 2_000 * MINOR, fund=GRANT), LegDraft("4200", -2_000 * MINOR, fund=GRANT)]
     entry = book_by_hand(who, booked_on=today, text="Grant for the posters", document="Statement of use 1", legs=legs)

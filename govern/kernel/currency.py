@@ -25,7 +25,6 @@ class Money:
     currency: str
 
     def __add__(self, other: "Money") -> "Money":
-        """Sum of two amounts of one currency."""
         if self.currency != other.currency:
             raise ValueError(f"cannot add {other.currency} to {self.currency}")
         return Money(self.minor + other.minor, self.currency)

@@ -40,11 +40,9 @@ class Message(str):
         return made
 
     def __str__(self) -> str:
-        """As the reader of this moment sees it."""
         return _show(self)
 
     def __format__(self, how: str) -> str:
-        """The same in an f-string."""
         return format(_show(self), how)
 
     def __html__(self) -> Markup:
@@ -52,7 +50,6 @@ class Message(str):
         return escape(_show(self))
 
     def __reduce__(self) -> tuple[type["Message"], tuple[str, str, dict[str, Any]]]:
-        """What copies are made of."""
         return Message, (self.one, self.many, self.values)
 
 
@@ -62,7 +59,6 @@ class _Source(Writer):
     __slots__ = ()
 
     def value(self, value: Any) -> str:
-        """Whatever stands in a sentence."""
         return str.__str__(value) if isinstance(value, Message) else super().value(value)
 
 

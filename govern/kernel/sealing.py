@@ -24,7 +24,6 @@ class SealBrokenError(ValueError):
 
 
 def new_key() -> bytes:
-    """A private key."""
     return token_bytes(KEY_BYTES)
 
 
@@ -42,7 +41,6 @@ def key_from(passphrase: str, salt: bytes) -> bytes:
 
 
 def public_of(private: bytes) -> bytes:
-    """The public half of a private key."""
     from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey  # noqa: PLC0415
 
     return X25519PrivateKey.from_private_bytes(private).public_key().public_bytes_raw()

@@ -45,7 +45,6 @@ class Writer:
         return f"{currency}\N{NO-BREAK SPACE}{self.amount(minor, currency)}"
 
     def number(self, value: int) -> str:
-        """A whole number with the language's grouping."""
         return _decimal_text(value, 0, self.locale)
 
     def percent(self, part: int, whole: int) -> str:
@@ -103,13 +102,11 @@ def city_of(zone: str, locale: Locale) -> str:
 
 
 def day_pattern(locale: Locale) -> str:
-    """How a calendar day with its weekday is written."""
     return DAYS.get(locale.language, DAY)
 
 
 @lru_cache(maxsize=REMEMBERED)
 def day_text(day: date, pattern: str, locale: Locale) -> str:
-    """A day by a pattern of CLDR."""
     return str(format_date(day, pattern, locale))
 
 

@@ -99,7 +99,6 @@ def asked(line: ReviewLine, pause: ReviewPause, *, again: bool = False) -> None:
 
 
 def replied(line: ReviewLine, pause: ReviewPause) -> None:
-    """To the department's liaisons: the reply, and the new end."""
     send(
         f"review-replied:{pause.id}",
         liaisons_of(line.review.department_id),

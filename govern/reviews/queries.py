@@ -133,12 +133,10 @@ class ReviewLine:
 
     @property
     def id(self) -> int:
-        """The review's key, for paging."""
         return self.review.id
 
     @property
     def state(self) -> ReviewState:
-        """Where the review stands at this instant."""
         return rules.state_when(self.review, paused=self.paused, now=clock.now())
 
     @property
@@ -291,7 +289,6 @@ def reviews_statement(
 
 
 def readable_reviews(actor: Actor, barred: Barred) -> Select[int]:
-    """Keys of the reviews the actor may read."""
     statement = reviews_statement(actor, barred=barred).with_only_columns(Review.id).order_by(None)
     return statement if rules.may_read(actor) else statement.where(false())
 

@@ -72,7 +72,6 @@ def answer(review: Review) -> Response | Redirect:
 @bp.post("/<int:review_id>/reply")
 @allow(rules.may_reply, review=queries.get_review)
 def reply(review: Review) -> Response | Redirect:
-    """Answer the question that waits; the clock goes on."""
     form, pauses = ReplyForm(), queries.pauses_of(review.id)
     if not pauses:
         raise NotFoundError

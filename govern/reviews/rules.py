@@ -157,7 +157,6 @@ class Effect:
 
     @property
     def in_force(self) -> int:
-        """How many subjects may be used."""
         return self.total - sum(part.state is not EffectState.EFFECTIVE for part in self.subjects.values())
 
     @property
@@ -243,7 +242,6 @@ def standing(review: Clocked, *, paused: bool, now: datetime) -> ReviewState:
 
 
 def effect_of(review: Clocked, state: ReviewState) -> SubjectEffect:
-    """What one review does to its subject."""
     if state is ReviewState.OBJECTED:
         return SubjectEffect(EffectState.OBJECTED, review.answered_at)
     if state is ReviewState.WITHDRAWN:
@@ -301,7 +299,6 @@ def may_read(actor: Actor, *_: object) -> bool:
 
 
 def acts_as_liaison(actor: Actor) -> bool:
-    """Whether this capacity answers for some department."""
     return actor.capacity is Capacity.LIAISON and actor.has(Role.LIAISON) and actor.department_id is not None
 
 

@@ -76,14 +76,12 @@ def assign_task(
 
 
 def relabel_tasks(source_kind: str, source_id: int, label: str) -> None:
-    """Give other words to where these tasks came from."""
     for task, _owner in tasks_of(source_kind, source_id):
         task.source_label = label
     db.session.flush()
 
 
 def accept(actor: Actor, task: Task) -> None:
-    """The owner takes the task on."""
     _move(actor, task, TaskAction.ACCEPT)
 
 
@@ -98,7 +96,6 @@ def complete(actor: Actor, task: Task, *, note: str = "") -> None:
 
 
 def reopen(actor: Actor, task: Task, *, reason: str) -> None:
-    """It was not done after all."""
     goal = find_goal(task.id)
     if goal is not None and goal.met is not None:
         raise RuleBrokenError(_("This goal has already been judged. Set a new one."))
@@ -229,7 +226,6 @@ def giver_of(actor: Actor) -> int | None:
 
 
 def add_history(actor: Actor, task: Task, what: str, note: str = "") -> TaskEvent:
-    """One line more in the task's history."""
     event = TaskEvent(
         task_id=task.id, at=clock.now(), by=actor.signature, what=what, note=in_cluster_language(note).strip()
     )
@@ -242,7 +238,6 @@ def add_history(actor: Actor, task: Task, what: str, note: str = "") -> TaskEven
 
 
 def ask_longer(actor: Actor, task: Task, *, until: date, reason: str) -> None:
-    """The owner needs more time; the secretariat answers."""
     db.session.refresh(task, with_for_update=True)
     if not may_answer(actor, task):
         raise NotAllowedError(_("Only the owner of a task can ask for more time."))
@@ -324,7 +319,6 @@ def judge_goal(actor: Actor, task: Task, *, met: bool, finding: str) -> None:
 
 
 def close_goal(actor: Actor, task: Task, *, reason: str) -> None:
-    """A goal that was missed is followed up no longer."""
     db.session.refresh(task, with_for_update=True)
     goal = get_goal(task.id)
     check_closing(actor, goal_state(task.state, task.due_on, goal, today_here()), reason)

@@ -51,18 +51,15 @@ class OwnerForm(FlaskForm):
 
     @property
     def chosen(self) -> Owner:
-        """The chosen owner."""
         return owner_named(self.owner.data)
 
 
 def owner_named(text: str) -> Owner:
-    """Whom a choice of the form stands for."""
     kind, _colon, key = text.rpartition(":")
     return Owner(**{f"{kind or 'member'}_id": int(key)}) if key != "0" else SECRETARIAT
 
 
 def key_of(owner: Owner) -> str:
-    """What stands for this owner in the form."""
     if owner.body_id is not None:
         return f"body:{owner.body_id}"
     return f"department:{owner.department_id}" if owner.department_id is not None else str(owner.member_id or 0)
@@ -91,7 +88,6 @@ class TaskForm(OwnerForm, EditForm):
 
     @property
     def draft(self) -> TaskDraft:
-        """What was typed: each field fills the column of its name."""
         typed = {name: self[name].data for name in TaskDraft.__annotations__ if name in self}
         return cast("TaskDraft", typed | self.chosen._asdict())
 

@@ -79,7 +79,6 @@ def tell_concerned(actor: Actor, task: Task, event: TaskEvent, subject: LazyStri
 
 
 def tell_judged(actor: Actor, task: Task, event: TaskEvent, subject: LazyString) -> None:
-    """What was found, to the owner and to whoever set the goal."""
     _tell(actor, task, event, subject, _giver(task) | readers_of(task))
 
 

@@ -144,7 +144,6 @@ def found_tasks(actor: Actor, words: str, sources: Sources) -> Select[*tuple[Any
 
 
 def count_tasks(actor: Actor) -> tuple[int, int]:
-    """How many tasks are to do: (mine, all)."""
     mine = func.coalesce(func.sum(case((own(actor), 1), else_=0)), 0)
     found = db.session.execute(select(mine, func.count(Task.id)).where(_readable(actor), Task.state.in_(TO_DO))).one()
     return int(found[0]), int(found[1])
@@ -272,7 +271,6 @@ def list_readable(actor: Actor, which: ColumnElement[bool]) -> Sequence[Row[*tup
 
 
 def is_readable(actor: Actor, task: Task) -> bool:
-    """Whether the actor may open the task."""
     return db.session.scalar(select(Task.id).where(Task.id == task.id, _readable(actor))) is not None
 
 
@@ -312,7 +310,6 @@ def _goals() -> Select[*tuple[Any, ...]]:
 
 
 def list_to_judge(today: date) -> Sequence[Row[Task, Goal]]:
-    """Goals that wait for their judge."""
     return db.session.execute(select(Task, Goal).join(Goal, Goal.task_id == Task.id).where(_to_judge(today))).all()
 
 

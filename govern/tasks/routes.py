@@ -76,7 +76,6 @@ def index() -> Response:
 @bp.get("/export")
 @allow(rules.may_read)
 def export() -> Response | Redirect:
-    """All pages of the list as it is filtered, for spreadsheets."""
     today, wanted = today_here(), replace(task_filter(request.args, actor()), after=None)
     head = [_("Task"), _("From"), _("Owner"), _("Due"), _("State")]
     rows: list[list[Cell]] = [
@@ -116,7 +115,6 @@ def goals() -> Response:
 @bp.route("/goals/new", methods=["GET", "POST"])
 @allow(rules.may_assign)
 def new_goal() -> Response | Redirect:
-    """Set a goal."""
     form = _with_owners(GoalForm())
 
     def act() -> Task:
@@ -132,7 +130,6 @@ def new_goal() -> Response | Redirect:
 @bp.post("/goals/<int:goal_id>/finding")
 @allow(rules.may_judge, goal=queries.get_goal)
 def judge(goal: Goal) -> Response | Redirect:
-    """Say whether the goal is reached."""
     task, met = queries.get_task(goal.task_id), "met" in request.form
     said = (
         _("The goal is reached.") if met else _("The goal was missed. It will be on the agenda of the next assembly.")
@@ -143,7 +140,6 @@ def judge(goal: Goal) -> Response | Redirect:
 @bp.post("/goals/<int:goal_id>/closure")
 @allow(rules.may_assign, goal=queries.get_goal)
 def close_goal(goal: Goal) -> Response | Redirect:
-    """Follow up a missed goal no longer."""
     task, said = queries.get_task(goal.task_id), _("The goal is closed.")
     return _do(task, "closure", lambda note: actions.close_goal(actor(), task, reason=note), said)
 
@@ -161,14 +157,12 @@ def show(task: Row[*tuple[Any, ...]]) -> Response:
 @bp.post("/<int:task_id>/accept")
 @allow(rules.may_answer, task=queries.get_task)
 def accept(task: Task) -> Response | Redirect:
-    """Take the task on."""
     return _do(task, TaskAction.ACCEPT, lambda _note: actions.accept(actor(), task), _("You accepted the task."))
 
 
 @bp.post("/<int:task_id>/decline")
 @allow(rules.may_answer, task=queries.get_task)
 def decline(task: Task) -> Response | Redirect:
-    """Refuse the task with a reason."""
     said = _("You declined the task. The secretariat will reassign or cancel it.")
     return _do(task, TaskAction.DECLINE, lambda note: actions.decline(actor(), task, reason=note), said)
 
@@ -176,7 +170,6 @@ def decline(task: Task) -> Response | Redirect:
 @bp.post("/<int:task_id>/complete")
 @allow(rules.may_report, task=queries.get_task)
 def complete(task: Task) -> Response | Redirect:
-    """Report the task as done."""
     return _do(
         task, TaskAction.COMPLETE, lambda note: actions.complete(actor(), task, note=note), _("The task is done.")
     )
@@ -185,7 +178,6 @@ def complete(task: Task) -> Response | Redirect:
 @bp.post("/<int:task_id>/reopen")
 @allow(rules.may_report, task=queries.get_task)
 def reopen(task: Task) -> Response | Redirect:
-    """Open an ended task again."""
     said = _("The task is open again.")
     return _do(task, TaskAction.REOPEN, lambda note: actions.reopen(actor(), task, reason=note), said)
 
@@ -193,7 +185,6 @@ def reopen(task: Task) -> Response | Redirect:
 @bp.post("/<int:task_id>/cancel")
 @allow(rules.may_assign, task=queries.get_task)
 def cancel(task: Task) -> Response | Redirect:
-    """Nobody has to do it any more."""
     form, said = CancelForm(prefix=TaskAction.CANCEL), _("The task is cancelled.")
     end = partial(actions.cancel, actor(), task, by_mistake=bool(form.mistake.data))
     return _do(task, TaskAction.CANCEL, lambda note: end(reason=note), said, form)
@@ -202,7 +193,6 @@ def cancel(task: Task) -> Response | Redirect:
 @bp.post("/<int:task_id>/reassign")
 @allow(rules.may_assign, task=queries.get_task)
 def reassign(task: Task) -> Response | Redirect:
-    """Give the task to another owner."""
     form, said = _reassign_form(task), _("The task has a new owner.")
     give = partial(actions.reassign, actor(), task, due_on=date_value(form.due_on))
     return _do(task, TaskAction.REASSIGN, lambda note: give(**form.chosen._asdict(), note=note), said, form)
@@ -211,7 +201,6 @@ def reassign(task: Task) -> Response | Redirect:
 @bp.post("/<int:task_id>/longer")
 @allow(rules.may_answer, task=queries.get_task)
 def ask_longer(task: Task) -> Response | Redirect:
-    """Ask for a later day, with the reason."""
     form = LongerForm(prefix="longer")
     said = _("Your request was sent to the secretariat. You will get an answer by e-mail.")
     ask = partial(actions.ask_longer, actor(), task, until=date_value(form.until))
@@ -229,7 +218,6 @@ def answer_longer(task: Task) -> Response | Redirect:
 @bp.post("/<int:task_id>/comments")
 @allow(rules.may_report, task=queries.get_task)
 def comment(task: Task) -> Response | Redirect:
-    """A word between the owner and the secretariat."""
     said = _("Your comment is saved and sent by e-mail.")
     return _do(task, "comment", lambda note: actions.comment(actor(), task, note), said)
 

@@ -86,7 +86,6 @@ SECRETARIAT = Owner()
 
 
 def owner_of(task: Owned) -> Owner:
-    """Who answers for the task."""
     return Owner(task.member_id, task.body_id, task.department_id)
 
 
@@ -157,7 +156,6 @@ def reads_everything(actor: Actor) -> bool:
 
 
 def reads_of_others(actor: Actor) -> bool:
-    """Whether the role reads tasks that it does not answer for."""
     return may_read(actor) and actor.capacity is not Capacity.LIAISON
 
 
@@ -284,7 +282,6 @@ def goal_state(task: TaskState, due_on: date, goal: Judged, today: date) -> Goal
 
 
 def judge_of(goal: Bench) -> Owner:
-    """Who judges it."""
     return Owner(goal.judge_member_id, goal.judge_body_id, goal.judge_department_id)
 
 
@@ -299,7 +296,6 @@ def check_goal(measure: str, owner: Owner, judge: Owner) -> None:
 
 
 def judges(actor: Actor, judge: Owner) -> bool:
-    """Whether the actor answers for whoever judges."""
     return actor.is_staff if judge == SECRETARIAT else answers_for(actor) == judge
 
 

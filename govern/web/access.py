@@ -31,7 +31,6 @@ LARGEST_KEY = 2**31 - 1
 
 
 def actor() -> Actor:
-    """The signed-in person in its capacity."""
     found: Actor = current_user.actor
     return found
 

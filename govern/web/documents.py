@@ -14,7 +14,6 @@ from govern.web.assets import asset
 
 
 def render_document(template: str, *, language: str, **context: Any) -> str:
-    """The HTML of a document for a PDF."""
     return _render(template, language, stylesheet="", **context)
 
 
@@ -29,5 +28,4 @@ def _render(template: str, language: str, **context: Any) -> str:
 
 
 def init_app(app: Flask) -> None:
-    """Give templates the filter."""
     app.jinja_env.filters["in_fours"] = in_fours

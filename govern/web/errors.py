@@ -201,7 +201,6 @@ def _broken(error: Exception) -> Response:
 
 
 def init_app(app: Flask) -> None:
-    """Install the handlers."""
     table: dict[type[Exception], Handler] = {
         NotFoundError: _not_found,
         NotAllowedError: _not_allowed,

@@ -118,7 +118,6 @@ class CheckboxList(SelectMultipleField):
     option_widget = CheckboxInput()
 
     def offer(self, names: Mapping[str, str]) -> None:
-        """What can be ticked: key to name."""
         self.choices = [SelectChoice(key, name) for key, name in names.items()]
 
 

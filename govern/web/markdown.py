@@ -103,12 +103,10 @@ def markdown(text: str, level: int = 3) -> Markup:
 
 
 def as_file(text: str, name: str) -> Response:
-    """The text to take away, as it was written."""
     response = Response(f"{text.strip()}\n", mimetype="text/markdown")
     response.headers["Content-Disposition"] = f"attachment; filename={name}.md"
     return response
 
 
 def init_app(app: Flask) -> None:
-    """Install the filter."""
     app.add_template_filter(markdown)

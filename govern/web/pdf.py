@@ -125,7 +125,6 @@ class Printers:
     """
 
     def __init__(self) -> None:
-        """Nothing runs yet."""
         self._count = os.cpu_count() or 1
         self._free: LifoQueue[Printer] = LifoQueue()  # the one that runs already is taken first
         for _nth in range(self._count):

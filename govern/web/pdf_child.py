@@ -58,7 +58,6 @@ class Printer:
         return made
 
     def attachment(self, given: dict[str, Any]) -> Any:
-        """A file inside the PDF."""
         return self.weasyprint.Attachment(
             string=given["content"],
             name=given["name"],

@@ -163,5 +163,4 @@ def _is_current(endpoint: str, shown: str) -> bool:
 
 
 def init_app(app: Flask) -> None:
-    """An empty frame until govern.areas fills it."""
     app.extensions["govern_frame"] = Frame()

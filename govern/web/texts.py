@@ -19,5 +19,4 @@ def _show(message: Message) -> str:
 
 
 def init_app(_app: Flask) -> None:
-    """Have messages written for whoever reads at that moment."""
     shown_by(_show)

@@ -26,13 +26,11 @@ class StatementForm(FlaskForm):
     account = SelectField(_l("Account"), coerce=int, default=0)
 
     def offer(self, accounts: Iterable[Any]) -> "StatementForm":
-        """Fill in the accounts to choose from."""
         self.account.choices = [SelectChoice(value=key, label=name) for key, name in account_names(accounts).items()]
         return self
 
 
 def account_names(accounts: Iterable[Any]) -> dict[int, str]:
-    """What is chosen where a file does not name its account."""
     return {0: _("As the file says")} | {one.id: f"{one.name}, {one.number}" for one in accounts}
 
 

@@ -277,7 +277,6 @@ def check_current(batch: DebitBatch) -> None:
 
 
 def send_batch(actor: Actor, batch: DebitBatch, *, on: date) -> None:
-    """The file went to the bank."""
     book_alone()
     check_state(state_of_batch(batch), BatchState.PREPARED)
     check_current(batch)

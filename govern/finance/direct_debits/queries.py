@@ -211,7 +211,6 @@ def list_collectable(scheme: Scheme, collect_on: date, today: date) -> list[Coll
 
 
 def find_debit_of(payment_id: int) -> Debit | None:
-    """Return the debit that booked this payment."""
     return db.session.scalar(select(Debit).where(Debit.payment_id == payment_id))
 
 

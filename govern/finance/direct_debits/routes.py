@@ -36,7 +36,6 @@ def link() -> dict[str, str] | None:
 @bp.get("/mandates")
 @allow(may_read_ledger)
 def mandates() -> Response:
-    """Everybody's mandates."""
     rows, keeps = queries.list_mandates(today_here()), may_manage_dues(actor())
     return page("direct_debits/mandates.html", rows=rows, keeps=keeps, taken=MANDATE.fullmatch)
 
@@ -44,7 +43,6 @@ def mandates() -> Response:
 @bp.route("/mandates/new", methods=["GET", "POST"])
 @allow(may_manage_dues)
 def new_mandate() -> Response:
-    """Record a signed mandate."""
     form = prefilled(MandateForm, member=request.args.get("member", ""))
 
     def act() -> Mandate:
@@ -69,7 +67,6 @@ def new_mandate() -> Response:
 @bp.route("/mandates/<int:mandate_id>/end", methods=["GET", "POST"])
 @allow(may_manage_dues, mandate=queries.get_mandate)
 def end_mandate(mandate: Mandate) -> Response:
-    """End a mandate."""
     form = prefilled(ReasonForm, on=today_here())
     if submitted(
         form,
@@ -83,7 +80,6 @@ def end_mandate(mandate: Mandate) -> Response:
 @bp.post("/mandates/<int:mandate_id>/reference")
 @allow(may_manage_dues, mandate=queries.get_mandate)
 def renew_reference(mandate: Mandate) -> Response:
-    """Another reference for a mandate whose own banks refuse."""
     form, key = PlainForm(), mandate.id
     if form.validate_on_submit() and accepted(form, lambda: actions.renew_reference(actor(), mandate)):
         flash_message(_("The new reference of the mandate is %(text)s.", text=queries.get_mandate(key).reference))
@@ -102,7 +98,6 @@ def debits() -> Response:
 @bp.get("/debits/new")
 @allow(may_manage_dues)
 def new_batch() -> Response:
-    """What would be collected by the chosen day."""
     form = BatchForm(formdata=request.args, meta={"csrf": False})
     form.scheme.data = form.scheme.data or Scheme.CORE.value
     form.collect_on.data = form.collect_on.data or today_here() + NOTICE + timedelta(days=1)
@@ -127,7 +122,6 @@ def _batch_page(form: BatchForm) -> Response:
 @bp.post("/debits/new")
 @allow(may_manage_dues)
 def create_batch() -> Response:
-    """Make the file and tell the members."""
     form = BatchForm()
     if form.validate_on_submit() and (batch := attempt(form, lambda: _prepare(form))):
         flash_message(_("Batch %(message)s is ready. Members get an e-mail.", message=batch.message))
@@ -143,7 +137,6 @@ def _prepare(form: BatchForm) -> DebitBatch:
 @bp.get("/debits/<int:batch_id>")
 @allow(may_read_ledger, batch=queries.get_batch)
 def batch(batch: DebitBatch) -> Response:
-    """What is in it and where it stands."""
     form = DayForm(formdata=None)
     form.on.data = today_here()
     return _show(batch, form)
@@ -166,7 +159,6 @@ def _show(batch: DebitBatch, form: DayForm) -> Response:
 @bp.get("/debits/<int:batch_id>/file")
 @allow(may_manage_dues, batch=queries.get_batch)
 def batch_file(batch: DebitBatch) -> Response:
-    """The file for the bank."""
     actions.check_current(batch)
     return send_file(get_file(batch.file_id))
 
@@ -189,7 +181,6 @@ def send_batch(batch: DebitBatch) -> Response:
 @bp.post("/debits/<int:batch_id>/withdraw")
 @allow(may_manage_dues, batch=queries.get_batch)
 def withdraw_batch(batch: DebitBatch) -> Response:
-    """It does not go to the bank."""
     return _moved(
         batch, actions.withdraw_batch, _("The batch is withdrawn. You can collect its instalments with another one.")
     )
@@ -198,7 +189,6 @@ def withdraw_batch(batch: DebitBatch) -> Response:
 @bp.post("/debits/<int:batch_id>/remake")
 @allow(may_manage_dues, batch=queries.get_batch)
 def remake_batch(batch: DebitBatch) -> Response:
-    """Replace a batch that is out of date."""
     form = PlainForm()
     made = attempt(form, lambda: actions.remake_batch(actor(), batch)) if form.validate_on_submit() else None
     if made is not None:
@@ -213,14 +203,12 @@ def remake_batch(batch: DebitBatch) -> Response:
 @bp.post("/debits/<int:batch_id>/book")
 @allow(may_manage_dues, batch=queries.get_batch)
 def book_batch(batch: DebitBatch) -> Response:
-    """The bank has credited it."""
     return _moved(batch, actions.book_batch, _("Every debit is booked as a payment."))
 
 
 @bp.route("/debits/returned/<int:debit_id>", methods=["GET", "POST"])
 @allow(may_manage_dues, debit=queries.get_debit)
 def return_debit(debit: Debit) -> Response:
-    """Take back a payment that the bank returned."""
     form = prefilled(ReturnForm, on=today_here())
 
     def act() -> None:

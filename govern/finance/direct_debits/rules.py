@@ -64,7 +64,6 @@ class Collection:
 
 
 def batch_state(sent_on: date | None, booked_on: date | None, withdrawn_on: date | None) -> BatchState:
-    """Where a batch stands."""
     if withdrawn_on is not None:
         return BatchState.WITHDRAWN
     if booked_on is not None:

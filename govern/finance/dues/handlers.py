@@ -68,13 +68,11 @@ def _statement_context(found: Statement) -> dict[str, Any]:
 
 
 def statement_print(found: Statement, notice: str = "") -> str:
-    """A member's account as a page to be printed."""
     language = get_cluster().locale
     return render_print("dues/documents/statement.html", language=language, notice=notice, **_statement_context(found))
 
 
 def statement_document(found: Statement) -> pdf.Document:
-    """A member's account to be made a PDF."""
     html = render_document("dues/documents/statement.html", language=get_cluster().locale, **_statement_context(found))
     return pdf.Document(html)
 
@@ -89,13 +87,11 @@ def _receipt_context(payment: Payment) -> dict[str, Any]:
 
 
 def receipt_print(payment: Payment, notice: str = "") -> str:
-    """A receipt as a page to be printed."""
     language = get_cluster().locale
     return render_print("dues/documents/receipt.html", language=language, notice=notice, **_receipt_context(payment))
 
 
 def receipt_document(payment: Payment) -> pdf.Document:
-    """A receipt to be made a PDF."""
     html = render_document("dues/documents/receipt.html", language=get_cluster().locale, **_receipt_context(payment))
     return pdf.Document(html)
 

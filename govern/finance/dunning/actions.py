@@ -97,7 +97,6 @@ def set_text(actor: Actor, *, level: int, language: str, subject: str, body: str
 
 
 def set_override(actor: Actor, member: Member, *, extra_days: int, language: str, no_fee: bool) -> None:
-    """More days, another language or no fee for one member."""
     if extra_days < 0:
         raise InputError(_("Extra days cannot be below 0."))
     language = check_language(language) if language else ""
@@ -124,7 +123,6 @@ def hold(actor: Actor, member: Member, *, until_on: date, reason: str, today: da
 
 
 def lift(actor: Actor, held: DunningHold) -> None:
-    """End a hold before its day."""
     if held.lifted_at is not None:
         raise RuleBrokenError(_("This pause has already ended."))
     held.lifted_at = clock.now()
@@ -222,7 +220,6 @@ def _send(actor: Actor, run: DunningRun, one: Answer, people: list[Contact], on:
 
 
 def note_posted(actor: Actor, notice: DunningNotice, *, on: date) -> DunningLetter:
-    """The notice went out as a letter."""
     if db.session.get(DunningLetter, notice.id) is not None:
         raise RuleBrokenError(_("This letter was already posted."))
     made = DunningLetter(notice_id=notice.id, posted_on=on, posted_by_id=actor.user_id or 0, posted_by=actor.name)
@@ -233,7 +230,6 @@ def note_posted(actor: Actor, notice: DunningNotice, *, on: date) -> DunningLett
 
 
 def _values(one: Answer, on: date) -> dict[str, str]:
-    """What the placeholders of a text stand for."""
     cluster, case = get_cluster(), one.case
     currency = cluster.currency
     tariff = find_tariff(on.year)

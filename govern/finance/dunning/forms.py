@@ -29,7 +29,6 @@ class TermsForm(EditForm):
     )
 
     def show(self, terms: Terms, currency: str) -> "TermsForm":
-        """Fill in the terms in force."""
         self.levels.data = "\n".join(
             f"{level.days} {major_text(level.fee_minor, currency)}" if level.fee_minor else str(level.days)
             for level in terms.levels

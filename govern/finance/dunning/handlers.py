@@ -25,5 +25,4 @@ def letter_document(notice: DunningNotice) -> pdf.Document:
 
 
 def letter_print(notice: DunningNotice, why: str = "") -> str:
-    """The same as a page to be printed."""
     return render_print(LETTER, language=notice.language, notice=why, **_context(notice))

@@ -23,7 +23,6 @@ bp = Blueprint("dunning", __name__, url_prefix="/reminders")
 @bp.get("/")
 @allow(rules.may_read_reminders)
 def index() -> Response:
-    """Who would be reminded of what today, who not and why."""
     cluster = current_user.cluster
     today = clock.today(cluster.zone)
     found = queries.preview(today, cluster.currency)
@@ -40,7 +39,6 @@ def index() -> Response:
 @bp.post("/send")
 @allow(rules.may_remind)
 def send() -> Response:
-    """Have the worker send what is due."""
     form = PlainForm()
     if form.validate_on_submit() and attempt(form, lambda: actions.ask_sending(actor())):
         flash_message(_("The reminders are being sent."))
@@ -62,7 +60,6 @@ def sent() -> Response:
 @bp.get("/notices/<int:notice_id>")
 @allow(rules.may_read_reminders, notice=queries.get_notice)
 def notice(notice: DunningNotice) -> Response:
-    """A notice with its text as it was sent."""
     posted, reminds = queries.find_letter(notice.id), rules.may_remind(actor())
     return page("dunning/notice.html", notice=notice, card=get_card(notice.member_id), posted=posted, reminds=reminds)
 
@@ -70,7 +67,6 @@ def notice(notice: DunningNotice) -> Response:
 @bp.get("/notices/<int:notice_id>/letter")
 @allow(rules.may_read_reminders, notice=queries.get_notice)
 def letter(notice: DunningNotice) -> Response:
-    """The notice as a letter, PDF."""
     instead = url_for("dunning.print_letter", notice_id=notice.id)
     return send_pdf(handlers.letter_document(notice), f"reminder-{notice.id}", instead)
 
@@ -78,14 +74,12 @@ def letter(notice: DunningNotice) -> Response:
 @bp.get("/notices/<int:notice_id>/print")
 @allow(rules.may_read_reminders, notice=queries.get_notice)
 def print_letter(notice: DunningNotice) -> Response:
-    """The same as a page to be printed."""
     return make_response(handlers.letter_print(notice, why_no_pdf()))
 
 
 @bp.post("/notices/<int:notice_id>/posted")
 @allow(rules.may_remind, notice=queries.get_notice)
 def post_letter(notice: DunningNotice) -> Response:
-    """The letter is in the post."""
     run_and_flash(lambda: actions.note_posted(actor(), notice, on=today_here()), _("The letter is marked as posted."))
     return redirect(url_for("dunning.sent"), code=303)
 
@@ -125,7 +119,6 @@ def terms() -> Response:
 @bp.post("/texts")
 @allow(rules.may_remind)
 def set_text() -> Response:
-    """The text of a level in a language."""
     form = TextForm()
     if form.validate_on_submit() and accepted(form, lambda: _set_text(form)):
         flash_message(_("The text is saved."))
@@ -173,7 +166,6 @@ def member(member: Card) -> Response:
 @bp.post("/members/<int:member_id>/override")
 @allow(rules.may_remind, member=get_card)
 def set_override(member: Card) -> Response:
-    """More days, another language, no fee."""
     form, key = OverrideForm().guard(_override_of(member.member.id)), member.member.id
     if form.validate_on_submit() and accepted(form, lambda: _set_override(member, form)):
         flash_message(_("The exception is saved."))
@@ -189,7 +181,6 @@ def _set_override(card: Card, form: OverrideForm) -> None:
 @bp.post("/members/<int:member_id>/hold")
 @allow(rules.may_remind, member=get_card)
 def hold(member: Card) -> Response:
-    """No reminders until a day."""
     form, key = HoldForm(), member.member.id
     if form.validate_on_submit() and attempt(form, lambda: _hold(member, form)):
         flash_message(_("Reminders are paused until then."))
@@ -206,7 +197,6 @@ def _hold(card: Card, form: HoldForm) -> DunningHold:
 @bp.post("/holds/<int:hold_id>/lift")
 @allow(rules.may_remind, hold=queries.get_hold)
 def lift(hold: DunningHold) -> Response:
-    """End a hold before its day."""
     key = hold.member_id
     run_and_flash(lambda: actions.lift(actor(), hold), _("Reminders are sent again."))
     return redirect(url_for("dunning.member", member_id=key), code=303)

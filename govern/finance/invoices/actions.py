@@ -356,7 +356,6 @@ def _mail(paper: InvoiceDocument, sending: InvoiceSending, person: Contact) -> N
 
 
 def _asked(paper: InvoiceDocument) -> Iterator[str]:
-    """What the invoice is for, and how and when it is paid."""
     invoice, currency = paper.invoice, paper.invoice.currency
     yield _("%(member)s: %(text)s", member=paper.party.name, text=title_of(invoice.text))
     if paper.original:

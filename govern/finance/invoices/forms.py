@@ -50,7 +50,6 @@ class SenderForm(FlaskForm):
     vat_id = StringField(_l("Tax number"), [Length(max=LONG)])
 
     def fill(self, sender: Sender) -> None:
-        """Begin with what is known."""
         rate = rate_text(sender.tax_rate) if sender.tax_rate else ""
         shown = asdict(sender) | {"iban": sender.iban or sender.account, "tax_rate": rate}
         for name, value in shown.items():

@@ -123,7 +123,6 @@ def _context(paper: InvoiceDocument, draw: Drawing) -> dict[str, Any]:
 
 
 def invoice_print(paper: InvoiceDocument, notice: str = "") -> str:
-    """The invoice as a page to be printed."""
     context = _context(paper, payment_code)
     return render_print("invoices/paper.html", language=get_cluster().locale, notice=notice, **context)
 
@@ -158,7 +157,6 @@ def invoices_zip(step: Step) -> list[Part]:
 
 
 def invoice_enclosure(invoice_id: int, _to: str) -> Enclosure:
-    """The PDF that goes with the mail of an invoice."""
     paper = get_paper(get_invoice(invoice_id))
     return Enclosure(f"{invoice_name(paper)}.pdf", "application/pdf", pdf.render(invoice_document(paper)))
 

@@ -34,7 +34,6 @@ def print_invoice(invoice: Invoice) -> Response:
 @bp.get("/invoices/<int:invoice_id>/pdf")
 @allow(queries.may_open_invoice, invoice=queries.get_invoice)
 def pdf(invoice: Invoice) -> Response:
-    """The same as PDF with the e-invoice inside."""
     paper = get_paper(invoice)
     instead = url_for("invoices.print_invoice", invoice_id=invoice.id)
     return send_pdf(invoice_document(paper), invoice_name(paper), instead)
@@ -43,7 +42,6 @@ def pdf(invoice: Invoice) -> Response:
 @bp.get("/invoices/<int:invoice_id>/e-invoice")
 @allow(queries.may_open_invoice, invoice=queries.get_invoice)
 def e_invoice(invoice: Invoice) -> Response:
-    """The e-invoice alone."""
     paper = get_paper(invoice)
     return send(f"{invoice_name(paper)}.xml", XML, e_invoice_file(paper))
 

@@ -82,7 +82,6 @@ class Sender:
 
     @property
     def pay_to(self) -> str:
-        """The account as it is printed, IBAN or not."""
         return in_fours(self.iban) or self.account
 
 

@@ -98,7 +98,6 @@ def _not_empty(minor: int) -> RuleBrokenError:
 
 
 def add_fund(actor: Actor, *, code: str, name: str, kind: FundKind, department_id: int | None = None) -> Fund:
-    """A fund for a grant of a department or a joint campaign."""
     plain, named = check_code(code).lower(), check_name(name)
     if db.session.get(Fund, plain) is not None:
         raise RuleBrokenError(_("Fund %(plain)s exists already.", plain=plain))
@@ -211,7 +210,6 @@ AT_ONCE = 500
 
 
 def seed_chart(actor: Actor) -> None:
-    """Add the accounts of the chart that are missing."""
     there = set(db.session.scalars(select(Account.code)))
     missing: list[dict[str, str | bool]] = [
         {"code": code, "name": in_cluster_language(name), "kind": kind, "cash": code in CASH}
@@ -500,7 +498,6 @@ def note_delivery(actor: Actor, promise: Promise, *, on: date, proof: str, today
 
 
 def undo_delivery(actor: Actor, promise: Promise) -> None:
-    """It has not come after all."""
     if promise.delivered_on is None:
         raise RuleBrokenError(_("This is not marked as received."))
     if get_fund(promise.fund_code).closed_on is not None:

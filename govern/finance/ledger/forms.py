@@ -87,7 +87,6 @@ class EntryForm(OnceForm):
         return self
 
     def more(self) -> None:
-        """Room for some more legs."""
         for _nth in range(min(MORE, MOST - len(self.lines))):
             self.lines.append_entry()
 
@@ -141,7 +140,6 @@ class AccountForm(FlaskForm):
     cash = BooleanField(_l("It is a bank account or cash"))
 
     def offer(self, kinds: dict[AccountKind, Any]) -> "AccountForm":
-        """Fill in the kinds to choose from."""
         self.kind.choices = [SelectChoice(value=kind.value, label=str(label)) for kind, label in kinds.items()]
         return self
 
@@ -161,7 +159,6 @@ class FundForm(FlaskForm):
     department = SelectField(_l("Department"), coerce=int, default=0)
 
     def offer(self, kinds: dict[FundKind, Any], departments: Iterable[Any]) -> "FundForm":
-        """Fill in kinds and departments to choose from."""
         self.kind.choices = [SelectChoice(value=kind.value, label=str(label)) for kind, label in kinds.items()]
         self.department.choices = [SelectChoice(value=0, label=_("None"))]
         self.department.choices += [SelectChoice(value=d.id, label=d.name) for d in departments]
@@ -178,7 +175,6 @@ class PromiseForm(FlaskForm):
     parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment a line."))])
 
     def offer(self, departments: Iterable[Any], funds: Iterable[Any]) -> "PromiseForm":
-        """Fill in departments and funds to choose from."""
         self.department.choices = [SelectChoice(value=str(d.id), label=d.name) for d in departments]
         self.fund.choices = [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
         return self

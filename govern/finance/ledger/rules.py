@@ -160,7 +160,6 @@ def opposite(legs: Sequence[LegDraft]) -> list[LegDraft]:
 
 
 def source_of(entry_id: int | str) -> str:
-    """The source of an entry that follows from another one."""
     return f"entry {entry_id}"
 
 

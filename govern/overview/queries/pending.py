@@ -240,14 +240,12 @@ BADGES = {
 
 
 def badge_counts(actor: Actor) -> dict[str, int]:
-    """What the navigation's badges show."""
     if actor.body_id is not None:  # some tasks of its body may be kept from it
         return badges_of(list_pending(actor))
     return _by_badge(count_pending(actor).items())
 
 
 def badges_of(needs: Iterable[PendingItem]) -> dict[str, int]:
-    """The same out of needs that were read already."""
     return _by_badge((need.kind, 1) for need in needs)
 
 

@@ -86,7 +86,6 @@ def _in_state(state: DecisionState, day: date) -> ColumnElement[bool]:
 
 
 def list_register(statement: Select[Any]) -> Sequence[Row[Any]]:
-    """The rows of one page of the register."""
     return db.session.execute(statement).all()
 
 

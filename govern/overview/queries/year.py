@@ -269,5 +269,4 @@ def get_contribution(member: Member, year: int) -> Contribution:
 
 
 def holds_amounts() -> bool:
-    """Tell whether a tariff or the books hold amounts."""
     return any(db.session.scalar(select(model.id).limit(1)) is not None for model in (Entry, Tariff))

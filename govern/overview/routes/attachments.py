@@ -158,7 +158,6 @@ def make_pack(meeting: Meeting) -> Response:
 @bp.get("/meetings/<int:meeting_id>/papers.pdf")
 @allow(may_read, meeting=get_meeting)
 def pack_pdf(meeting: Meeting) -> Response:
-    """The PDF of what this reader may read now."""
     making = find_export(PACK, ask_pack(actor(), meeting))
     if making is None or making.file_id is None:
         return redirect(url_for("overview.pack", meeting_id=meeting.id), code=302)

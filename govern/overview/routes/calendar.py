@@ -115,7 +115,6 @@ def _closings(lines: Sequence[tuple[Any, ...]]) -> "list[Event]":
 
 
 def _task(task: Any) -> "Event":
-    """The whole day on which it is due."""
     said = _("Task due: %(title)s", title=task.title)
     event = _event(f"task-{task.id}", url_for("tasks.show", task_id=task.id), said, task.source_label)
     event.add("dtstart", task.due_on)
@@ -167,7 +166,6 @@ def reminders() -> Response | Redirect:
 @bp.post("/reminders/calendar")
 @allow(is_signed_in)
 def feed_update() -> Redirect:
-    """A new calendar address, or none."""
     if request.form.get("feed") == "off":
         queue.end_feed(actor().user_id)
         flash_message(_("The calendar address does not work any more."))
@@ -180,7 +178,6 @@ def feed_update() -> Redirect:
 @bp.get("/unsubscribe/<token>")
 @public("Whoever holds the link from a mail may do what it offers")
 def unsubscribe(token: str) -> Response:
-    """One button."""
     user_id, kinds = queue.unsubscriber(token)
     return page("overview/unsubscribe.html", token=token, kinds=_names(kinds - queue.list_unwanted(user_id)))
 

@@ -104,14 +104,12 @@ def decision(decision: Declared) -> Response:
 @bp.get("/decisions/<string:decision_id>/dossier")
 @allow(rules.may_read_dossier, decision=get_declared)
 def dossier(decision: Declared) -> Response:
-    """The same to be printed from the browser."""
     return make_response(render_print(PAPER, notice=why_no_pdf(), **_on_paper(decision, actor())))
 
 
 @bp.get("/decisions/<string:decision_id>/dossier.pdf")
 @allow(rules.may_read_dossier, decision=get_declared)
 def dossier_pdf(decision: Declared) -> Answer:
-    """The same as PDF."""
     number = decision_of(decision.sheet).number
     paper = Document(render_document(PAPER, **_on_paper(decision, actor())))
     return send_pdf(paper, f"decision-{number}", url_for("overview.dossier", decision_id=number))
@@ -124,11 +122,9 @@ class Press:
     """
 
     def __init__(self) -> None:
-        """Nothing is printed yet."""
         self.missing = ""
 
     def dossier(self, sheet: VoteDetail) -> bytes | None:
-        """The dossier as whoever holds the export may read it."""
         if self.missing:
             return None
         with formats.in_zone(get_cluster().zone):
@@ -272,7 +268,6 @@ def _context(sheet: VoteDetail) -> dict[str, Any]:
 @bp.get("/decisions/<string:decision_id>/certificate")
 @allow(rules.may_read_dossier, decision=get_declared)
 def certificate(decision: Declared) -> Response:
-    """The certificate as a page to be printed."""
     return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **_context(decision.sheet)))
 
 

@@ -73,7 +73,6 @@ class Share(NamedTuple):
 
 
 def daily_work(actor: Actor) -> list[Daily]:
-    """The buttons of this role."""
     return [each for each in DAILY if each.rule(actor)]
 
 
@@ -145,7 +144,6 @@ class Kind(NamedTuple):
     go: Any
 
     def told(self, title: str) -> str:
-        """The headline of one need."""
         said = self.headline
         return str(said(title) if callable(said) else said % {"title": title, "name": title, "year": title})
 
@@ -444,7 +442,6 @@ def _tone(need: PendingItem) -> str:
 
 
 def lines_of(needs: Sequence[PendingItem], role: Any) -> list[Line]:
-    """What waits for one role, as home shows it."""
     return [_line(need, [role]) for need in needs]
 
 
@@ -486,7 +483,6 @@ def _promises(post: Appointment) -> list[tuple[str, str]]:
 
 
 def _acting(post: Appointment, name: str, label: str) -> Actor:
-    """Whoever has the office, as its pages see it."""
     seat = get_seat(post.seat_id) if post.seat_id else None
     like = Actor(user_id=post.user_id, name=name, capacity=post.kind, label=label, roles=frozenset({post.role}))
     return replace(

@@ -132,7 +132,6 @@ def _offered(form: LeavingForm, member_id: int) -> LeavingForm:
 @bp.post("/members/<int:member_id>/leaving")
 @allow(may_manage_members, member=get_card)
 def leave(member: Card) -> Response | Redirect:
-    """Record it, with everything that follows."""
     return _record(member, LeavingForm())
 
 

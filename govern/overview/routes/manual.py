@@ -33,7 +33,6 @@ TASKS = {
 @bp.get("/help", endpoint="help")
 @public(WHY)
 def help_page() -> Response:
-    """How things work for this reader, and whom to ask."""
     me = find_actor()
     return page("overview/help.html", me=me, manual=[(name, _(_titles()[name])) for name in _names(me)])
 
@@ -41,7 +40,6 @@ def help_page() -> Response:
 @bp.get("/help/manual/<path:name>")
 @public(WHY)
 def manual(name: str) -> Response:
-    """A page of the manual, in English."""
     if name not in _pages():
         raise NotFoundError
     title, text = _read(name)
@@ -51,7 +49,6 @@ def manual(name: str) -> Response:
 @bp.get("/accessibility")
 @public(WHY)
 def accessibility() -> Response:
-    """What is promised and how to complain."""
     return page("overview/accessibility.html")
 
 

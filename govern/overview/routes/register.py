@@ -88,7 +88,6 @@ def decision_rows(rows: Sequence[Any], states: Mapping[int, tuple[DecisionState,
 
 
 def _closed_row(decision: Any, body: str) -> DecisionRow:
-    """What others know of a decision that stays with its body."""
     return DecisionRow(
         number=decision.number,
         title=_("Closed to others"),
@@ -105,7 +104,6 @@ def _closed_row(decision: Any, body: str) -> DecisionRow:
 
 
 def decision_row(decision: Any, body: str, state: DecisionState, effect: Effect) -> DecisionRow:
-    """One decision as lists and its own page show it."""
     tone, word = OUTCOMES[decision.outcome][0], str(OUTCOMES[decision.outcome][1])
     effect_tone, effect_word = effect_tag(state, effect)
     decided = formats.current().day(decision.decided_at)
@@ -186,7 +184,6 @@ def _key(text: str) -> int:
 
 
 def _choices() -> dict[str, list[tuple[Any, str]]]:
-    """What the filters offer: (value, text)."""
     return {
         "outcome": [("", _("All results")), *((key, str(word)) for key, (_tone, word) in OUTCOMES.items())],
         "state": [("", _("All states")), *((str(key), str(word)) for key, (_tone, word) in EFFECTS.items())],
@@ -209,7 +206,6 @@ ACTS = {
 @bp.route("/decisions/<string:decision_id>/acts/new", methods=["GET", "POST"])
 @allow(may_manage_register, decision=get_declared_sheet)
 def new_act(decision: VoteDetail) -> Response | Redirect:
-    """Make an entry about a decision in the register."""
     form = prefilled(ActForm, effective_on=today_here())
     if submitted(form, lambda: _enter(form, decision_of(decision)), _("The entry is saved.")):
         return redirect(url_for(".decision", decision_id=decision_of(decision).number), code=303)
@@ -219,7 +215,6 @@ def new_act(decision: VoteDetail) -> Response | Redirect:
 @bp.route("/register-acts/<int:act_id>/end", methods=["GET", "POST"])
 @allow(may_manage_register, act=get_act)
 def end_entry(act: RegisterAct) -> Response | Redirect:
-    """Lift a stay or take an entry back."""
     form = prefilled(EndForm, effective_on=today_here())
     if submitted(form, lambda: _end(form, act), _("The entry has ended. It stays in the register with its reason.")):
         return redirect(url_for(".decision", decision_id=get_decision(act.decision_id).number), code=303)

@@ -134,7 +134,6 @@ def _left(state: StepState) -> str:
 @bp.post("/set-up/<string:step>/skip", endpoint="skip_step")
 @allow(may_administer)
 def leave_out(step: str) -> Response:
-    """Say that this cluster does not need a step."""
     if step not in SKIPPABLE:
         raise NotFoundError
     skip_step(actor(), step)

@@ -176,7 +176,6 @@ def _context(year: int) -> dict[str, Any]:
 @bp.get("/ledger/years/<int:year_id>")
 @allow(may_read_books, year=_year)
 def accounts(year: int) -> Response:
-    """The accounts of the year as a page to be printed."""
     return make_response(render_print(ACCOUNTS_TEMPLATE, notice=why_no_pdf(), **_context(year)))
 
 
@@ -194,7 +193,6 @@ def accounts_pdf(year: int) -> Answer:
 @bp.post("/ledger/years/<int:year_id>/pdf")
 @allow(may_read_books, year=_year)
 def make_accounts(year: int) -> Answer:
-    """Make the PDF in the background."""
     form = PlainForm()
     making = attempt(form, lambda: _start(year)) if form.validate_on_submit() else None
     if making is None:
@@ -227,7 +225,6 @@ CONTRIBUTION_TEMPLATE = "overview/contribution.html"
 @bp.get("/members/<int:member_id>/contribution")
 @allow(may_read_dues_of, member=get_card)
 def contribution(member: Card) -> Response:
-    """The statement as a page to be printed."""
     found, language = get_contribution(member.member, asked_year() or today_here().year), get_cluster().locale
     sender = found.statement.sender
     return make_response(
@@ -238,7 +235,6 @@ def contribution(member: Card) -> Response:
 @bp.get("/members/<int:member_id>/contribution/pdf")
 @allow(may_read_dues_of, member=get_card)
 def contribution_pdf(member: Card) -> Answer:
-    """The same as PDF."""
     found, language = get_contribution(member.member, asked_year() or today_here().year), get_cluster().locale
     html = render_document(CONTRIBUTION_TEMPLATE, language=language, found=found, sender=found.statement.sender)
     instead = url_for("overview.contribution", member_id=member.member.id, year=found.year)

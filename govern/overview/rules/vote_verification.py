@@ -199,7 +199,6 @@ def _comments(told: Any, _files: Files, _folder: str, decision: Mapping[str, Any
 
 
 def _written(logged: Logged, action: str, vote: object) -> set[str]:
-    """Keys of what was entered in the discussion of this vote."""
     return {
         entry["object"][1] for entry in logged if entry["action"] == action and entry["with"]["after"]["vote"] == vote
     }
@@ -244,7 +243,6 @@ def _act(entry: Entered) -> int:
 
 
 def _entered(act: Mapping[str, Any]) -> Entered:
-    """An entry of the register as the log has it."""
     said = {"act": act["id"], "reason": act["reason"], "effective_on": act["effective_on"]}
     if act["kind"] == "ended":
         return "decision.act_ended", said | {"ends": act["ends"]}

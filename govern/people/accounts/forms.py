@@ -35,7 +35,6 @@ def filled(message: str) -> list[object]:
 
 
 def an_email(_form: FlaskForm, field: Field) -> None:
-    """Refuse what cannot be an e-mail address."""
     if not rules.looks_like_email(field.data or ""):
         raise ValidationError(_l("Type an e-mail address like name@example.org."))
 
@@ -67,7 +66,6 @@ class ProofForm(OwnForm):
     person = RadioField(_l("Who are you?"), [InputRequired(_l("Choose your name."))], coerce=int)
 
     def offer(self, people: Sequence[User]) -> "ProofForm":
-        """Offer these people."""
         self.person.choices = [(user.id, user.name) for user in people]
         return self
 

@@ -50,7 +50,6 @@ class SeatLine:
 
     @property
     def holders(self) -> tuple[str, ...]:
-        """The names of the people."""
         return tuple(user.name for user in self.people)
 
 

@@ -25,7 +25,6 @@ bp = Blueprint("bodies", __name__, url_prefix="/bodies")
 @bp.get("/")
 @allow(rules.may_read)
 def index() -> Response:
-    """All bodies with their seats counted."""
     may_change = rules.may_change(actor())
     bodies, seats = queries.list_bodies(), queries.count_seats()
     return page("bodies/index.html", bodies=bodies, seats=seats, kinds=KINDS, may_change=may_change)
@@ -34,7 +33,6 @@ def index() -> Response:
 @bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_change)
 def new() -> Response | Redirect:
-    """Add a body."""
     form = BodyForm()
 
     def act() -> Body:
@@ -70,7 +68,6 @@ def limit(body: Body) -> Response | Redirect:
 @bp.post("/<int:body_id>/terms")
 @allow(rules.may_change, body=queries.get_body_by_id)
 def renew(body: Body) -> Response | Redirect:
-    """Give another term to everybody whose term ends."""
     form, key = RenewalForm(), body.id
     renewed = form.validate_on_submit() and attempt(
         form, lambda: actions.renew_terms(actor(), body, document=form.document.data or "")
@@ -113,7 +110,6 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
 @bp.route("/<int:body_id>/seats/new", methods=["GET", "POST"])
 @allow(rules.may_change, body=queries.get_body_by_id)
 def new_seat(body: Body) -> Response | Redirect:
-    """Add a seat."""
     taken = {seat.position for seat in queries.list_seats(body.id)}
     form = prefilled(NewSeatForm, position=rules.free_number(taken), votes=True)
     _offered(form)
@@ -137,7 +133,6 @@ def new_seat(body: Body) -> Response | Redirect:
 @bp.route("/seats/<int:seat_id>", methods=["GET", "POST"])
 @allow(rules.may_change, seat=queries.get_seat)
 def edit_seat(seat: Seat) -> Response | Redirect:
-    """Change the name of a seat and whom it belongs to."""
     form = _offered(editing(SeatForm, label=seat.label, member=seat.member_id or 0, college=seat.college_id or 0), seat)
     if submitted(
         form,

@@ -24,7 +24,6 @@ from govern.services.notifications.rules import Server
 
 
 def note_round() -> None:
-    """The worker has done a round."""
     last = find_instant(Event.ROUND)
     if last is None or abs(clock.now() - last) > ROUND_NOTED:
         _note(Event.ROUND)
@@ -55,7 +54,6 @@ def raise_alarm(event: Event, reason: str = "") -> None:
 
 
 def end_alarms(*events: Event) -> None:
-    """These are mended."""
     db.session.execute(delete(ServerEvent).where(ServerEvent.event.in_(events)))
 
 

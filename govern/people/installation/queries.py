@@ -28,7 +28,6 @@ _MEGABYTE = 1_000_000
 
 
 def list_signs(settings: Settings) -> list[Sign]:
-    """What anybody who looks after the cluster can act on."""
     return [
         rules.address_sign(settings.origin, https=settings.https, proxies=settings.proxies),
         *list_watched_signs(settings),

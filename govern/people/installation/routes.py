@@ -51,7 +51,6 @@ def _answer(faults: list[str]) -> Response:
 @bp.get("/settings/alarms")
 @allow(rules.may_answer_alarms)
 def alarms() -> Response:
-    """What failed on the server, and what to do."""
     return _alarms(PlainForm(formdata=None))
 
 
@@ -62,7 +61,6 @@ def _alarms(form: PlainForm) -> Response:
 @bp.post("/settings/alarms/restore")
 @allow(rules.may_answer_alarms)
 def confirm_restore() -> Response | Redirect:
-    """The restored copy replaces the original."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: actions.confirm_restore(actor())):
         flash_message(_("Confirmed. Mails go out again."))
@@ -71,7 +69,6 @@ def confirm_restore() -> Response | Redirect:
 
 
 def _email() -> str:
-    """The address of whoever asks."""
     return get_user(actor().user_id).email
 
 
@@ -159,7 +156,6 @@ def _sent() -> Redirect:
 @bp.post("/settings/mail/test")
 @allow(rules.may_set_mail)
 def try_mail() -> Response | Redirect:
-    """Send a mail to oneself through the server that is set."""
     form = MailForm(formdata=None, data=_stored())
     if accepted(form, lambda: _try(config.current())):
         return _sent()

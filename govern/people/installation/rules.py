@@ -66,7 +66,6 @@ ALARMS = {
 
 
 def alarm_sign(event: Event, reason: str) -> Sign:
-    """An alarm among the signs."""
     happened, todo = ALARMS[event]
     text = _("%(happened)s. %(todo)s", happened=happened, todo=todo)
     return Sign(BAD, event.value, _("%(advice)s It says: %(answer)s", advice=text, answer=reason) if reason else text)
@@ -128,7 +127,6 @@ def zone_sign(here: str, packaged: str, today: date) -> Sign:
 
 
 def paper_sign(*, able: bool) -> Sign:
-    """Whether the libraries that PDF files need are installed."""
     if not able:
         text = _(
             "PDF files cannot be made. On Debian, run: apt install libpango-1.0-0 libpangoft2-1.0-0 libharfbuzz-subset0"
@@ -138,7 +136,6 @@ def paper_sign(*, able: bool) -> Sign:
 
 
 def backup_sign(last: datetime | None, now: datetime) -> Sign:
-    """How old the last backup is."""
     if last is None:
         return Sign(WARN, "backup", _("There is no backup. On the server, run: govern backup FOLDER"))
     if now - last > BACKUP_AGE:
@@ -165,13 +162,11 @@ def mail_sign(server: str, *, demo: bool) -> Sign:
 
 
 def waiting_sign(since: datetime, reason: str) -> Sign:
-    """The server takes no mail for some addresses at present."""
     text = _("Mails have been waiting since %(time)s. The mail server says: %(reason)s", time=since, reason=reason)
     return Sign(BAD, "mail", text)
 
 
 def paused_sign(since: datetime, remedy: str, reason: str) -> Sign:
-    """Server or account take no mail at all."""
     text = _(
         "No mail has gone out since %(time)s. %(remedy)s The reason given: %(reason)s",
         time=since,
@@ -182,7 +177,6 @@ def paused_sign(since: datetime, remedy: str, reason: str) -> Sign:
 
 
 def refused_sign(addresses: list[str]) -> Sign:
-    """Addresses that no mail reaches."""
     named, more = addresses[:MOST_NAMED], len(addresses) - MOST_NAMED
     if more > 0:
         named.append(_("%(number)s more", number=more))

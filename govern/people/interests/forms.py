@@ -104,5 +104,4 @@ class RegisterFilter:
 
 
 def register_filter(given: Mapping[str, str]) -> RegisterFilter:
-    """Out of the address."""
     return RegisterFilter(given.get("q", "").strip()[:LONGEST_NAME], given.get("kind", ""), given.get("past") == "yes")

@@ -50,7 +50,6 @@ class Interest(Model):
 
     @property
     def holder(self) -> str:
-        """The name of the member or the person that declared it."""
         holder = self.member or self.user
         return holder.name if holder else ""
 

@@ -57,7 +57,6 @@ def confirmation() -> Response | Redirect:
 @bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_open)
 def new() -> Response | Redirect:
-    """Declare an interest."""
     form = _offered(prefilled(InterestForm, since=today_here()))
 
     def act() -> None:
@@ -72,7 +71,6 @@ def new() -> Response | Redirect:
 @bp.post("/<int:interest_id>/end")
 @allow(rules.may_end, interest=queries.get_interest)
 def end(interest: Interest) -> Redirect:
-    """Say that it is over."""
     actions.end(actor(), interest)
     flash_message(_("The interest has ended."))
     return redirect(url_for(".index"), code=303)
@@ -81,7 +79,6 @@ def end(interest: Interest) -> Redirect:
 @bp.route("/yearly", methods=["GET", "POST"])
 @allow(rules.may_manage)
 def yearly() -> Response | Redirect:
-    """Ask for confirmations from a day on, or stop asking."""
     asked_at, _confirmed, _until = queries.find_confirmation(actor().user_id)
     form = editing(DutyForm, since=clock.local_day(asked_at, current_user.cluster.zone) if asked_at else None)
     on, off = _("Everybody confirms their interests once a year."), _("Yearly confirmation is turned off.")
@@ -93,12 +90,10 @@ def yearly() -> Response | Redirect:
 @bp.get("/offices")
 @public("Anybody may read who holds which office elsewhere")
 def offices() -> Response:
-    """The offices in the register that are held today."""
     return page("interests/offices.html", lines=queries.list_offices(today_here()))
 
 
 def _standing() -> dict[str, Any]:
-    """Where the reader's own confirmation stands."""
     asked_at, confirmed_at, valid_until = queries.find_confirmation(actor().user_id)
     due = rules.has_to_confirm(actor()) and rules.is_due(asked_at, valid_until, clock.now())
     return {"due": due, "asked_at": asked_at, "confirmed_at": confirmed_at, "valid_until": valid_until}

@@ -150,7 +150,6 @@ class RepresentativeForm(WhoseForm):
     document = StringField(_l("Document"), [InputRequired(_l("Name the document that appoints this person."))])
 
     def offer(self) -> "RepresentativeForm":
-        """Offer the four roles, in the reader's language."""
         self.role.choices = {role.value: str(ROLE_NAMES[role]) for role in MEMBER_ROLES}
         return self
 
@@ -176,12 +175,10 @@ class DeputyForm(WhoseForm):
         return self
 
     def validate_email(self, field: Field) -> None:
-        """Needed for somebody else only."""
         if self.deputy.data == 0:
             an_email(self, field)
 
     def validate_name(self, field: Field) -> None:
-        """Needed for somebody else only."""
         if self.deputy.data == 0 and not text_value(field):
             raise ValidationError(_l("Type the person's full name."))
 
@@ -224,7 +221,6 @@ class LicenceForm(FlaskForm):
     valid_to = DateField(_l("Last day"), [Optional()])
 
     def offer(self) -> "LicenceForm":
-        """Offer the kinds, in the reader's language."""
         self.kind.choices = {kind: str(name) for kind, name in LICENCE_KINDS.items()}
         return self
 
@@ -267,7 +263,6 @@ class CategoryForm(EditForm):
     college = SelectField(_l("College"))
 
     def offer(self, colleges: Iterable[Any]) -> "CategoryForm":
-        """Offer these colleges."""
         self.college.choices = {"": _("None: its members have no vote")} | {c.code: c.name for c in colleges}
         return self
 
@@ -323,12 +318,10 @@ class ApplicationForm(FlaskForm):
         return found | {"units": self.units.data, "inside_territory": bool(self.inside_territory.data)}
 
     def answers(self, criteria: Iterable[Any]) -> dict[int, str]:
-        """What was said to each criterion."""
         return {criterion.id: text_value(self[f"answer_{criterion.id}"]) for criterion in criteria}
 
 
 def ask(criteria: Iterable[Any]) -> ApplicationForm:
-    """The form with one required text for each criterion."""
     needed = InputRequired(_l("Answer this question."))
     fields = {f"answer_{c.id}": TextAreaField(c.question, [needed, Length(max=MOST_TEXT)]) for c in criteria}
     made: type[ApplicationForm] = type("AskedForm", (ApplicationForm,), fields)
@@ -382,7 +375,6 @@ class CriterionForm(FlaskForm):
     category = SelectField(_l("Asked of"))
 
     def offer(self, categories: Iterable[Any]) -> "CriterionForm":
-        """Offer every category, or all of them together."""
         self.category.choices = {"": _("Every category")} | {c.code: c.name for c in categories}
         return self
 
@@ -423,7 +415,6 @@ class AssignForm(FlaskForm):
     document = StringField(_l("Document"), [Length(max=LONG)])
 
     def offer(self, classes: Iterable[Any]) -> "AssignForm":
-        """Offer these classes."""
         self.chosen.choices = {"": _("Choose a class")} | {str(c.id): c.name for c in classes}
         return self
 
@@ -470,7 +461,6 @@ class ByLawsForm(EditForm):
     open_to_public = BooleanField(_l("Anybody can apply on the public page"))
 
     def figures(self) -> ByLaws:
-        """What was typed."""
         return ByLaws(
             decision_months=int(self.decision_months.data or 0),
             appeal_days=int(self.appeal_days.data or 0),

@@ -97,7 +97,6 @@ def lines_of(papers: Iterable[Attachment | None]) -> dict[int, list[Line]]:
 
 
 def get_papers(keys: Collection[int]) -> dict[int, Attachment]:
-    """Versions of papers by their keys."""
     return {paper.id: paper for paper in db.session.scalars(select(Attachment).where(Attachment.id.in_(keys)))}
 
 

@@ -77,7 +77,6 @@ def edit(paper: Place) -> Response:
 @allow(rules.may_add, paper=queries.get_paper)
 @reads_first
 def update(paper: Place) -> Response:
-    """Put the newer version in front."""
     form = VersionForm()
     if form.validate_on_submit():
         file = next(iter(uploads([form.file.data])), None)
@@ -133,7 +132,6 @@ def _limits() -> dict[str, Any]:
 
 
 def papers_on(kind: str, key: int) -> list[Line]:
-    """The papers of a place that the page may show."""
     return queries.list_papers(kind, [key]).get(key, [])
 
 

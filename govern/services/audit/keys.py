@@ -22,7 +22,6 @@ SEED_BYTES = 32
 
 
 def mac_key() -> bytes:
-    """The HMAC key."""
     return _secret(AUDIT)
 
 
@@ -35,7 +34,6 @@ def signing_key() -> "Ed25519PrivateKey":
 
 
 def key_file(name: str) -> Path:
-    """Where a key lies, unless the environment gives it."""
     folder: Path = current_app.config["GOVERN"].instance
     return folder / f"{name}.key"
 

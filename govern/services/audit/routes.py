@@ -86,7 +86,6 @@ def show(entry: Row[AuditEntry, int | None, bytes | None]) -> Response:
 @bp.get("/verification")
 @allow(rules.may_see_hashes)
 def verify() -> Response:
-    """Recompute everything now and say what was found."""
     report = verify_log()
     return page("audit/verify.html", report=report, faults=list(fault_texts(report)))
 
@@ -94,7 +93,6 @@ def verify() -> Response:
 @bp.get("/head.json")
 @allow(rules.may_see_hashes)
 def head() -> Response:
-    """The newest signed head as a file to keep elsewhere."""
     found = queries.find_latest_head()
     if found is None:
         raise NotFoundError

@@ -28,7 +28,6 @@ class DayToCome(DateField):
     """
 
     def __init__(self, *args: Any, may_pass: bool = False, **kwargs: Any) -> None:
-        """As of a DateField."""
         super().__init__(*args, **kwargs)
         self.may_pass, self.meant = may_pass, False
         self.choices: list[date] = []
@@ -42,7 +41,6 @@ class DayToCome(DateField):
             self.meant = True
 
     def pre_validate(self, _form: Any) -> None:
-        """Ask about a day that has passed."""
         today = today_here()
         if self.data is None or self.data >= today or (self.meant and self.may_pass):
             return

@@ -76,7 +76,6 @@ def get_cluster() -> Cluster:
 
 
 def today_here() -> date:
-    """The day it is in the cluster's time zone."""
     return clock.today(get_cluster().zone)
 
 
@@ -96,7 +95,6 @@ def find_cluster() -> Cluster | None:
 
 
 def find_logo() -> bytes | None:
-    """The cluster's logo, a PNG file."""
     return db.session.scalar(select(Logo.png))
 
 

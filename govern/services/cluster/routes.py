@@ -50,7 +50,6 @@ def _to(endpoint: str) -> Redirect:
 @bp.get("/")
 @allow(rules.may_administer)
 def index() -> Response:
-    """What can be set, and where."""
     return page(
         "cluster/index.html",
         cluster=queries.get_cluster(),
@@ -69,7 +68,6 @@ def index() -> Response:
 @bp.route("/profile", methods=["GET", "POST"])
 @allow(rules.may_administer)
 def edit() -> Response | Redirect:
-    """Change the cluster's profile."""
     form = editing(ProfileForm, obj=queries.get_cluster()).offer(languages())
     if form.validate_on_submit() and accepted(form, lambda: _change(form)):
         flash_message(_("The profile is saved."))
@@ -99,7 +97,6 @@ def _change(form: ProfileForm) -> None:
 @bp.get("/logo")
 @allow(rules.may_administer)
 def logo() -> Response:
-    """The cluster's logo."""
     return _logo(LogoForm(formdata=None))
 
 
@@ -111,7 +108,6 @@ def _logo(form: LogoForm) -> Response:
 @allow(rules.may_administer)
 @reads_first
 def set_logo() -> Response | Redirect:
-    """A new one, or none."""
     form, removed = LogoForm(), "remove" in request.form
     chosen = None if removed else form.file.data.read() if form.file.data else b""
     if form.validate_on_submit() and accepted(form, lambda: actions.set_logo(actor(), chosen)):
@@ -123,7 +119,6 @@ def set_logo() -> Response | Redirect:
 @bp.get("/logo.png")
 @public("Anybody may see the cluster's logo")
 def logo_file() -> Response:
-    """The picture."""
     found = queries.find_logo()
     if found is None:
         raise NotFoundError
@@ -149,7 +144,6 @@ def _offer_logo(state: BlueprintSetupState) -> None:
 
 
 def words() -> dict[str, str]:
-    """What each stage is called."""
     return {
         rules.Stage.EXPLORING: _("Exploring"),
         rules.Stage.FORMING: _("Forming"),
@@ -190,7 +184,6 @@ def _draft(form: StageForm) -> rules.StageDraft:
 @bp.route("/holidays", methods=["GET", "POST"])
 @allow(rules.may_administer)
 def holidays() -> Response | Redirect:
-    """List the holidays, and add one day."""
     form = HolidayForm(prefix="one")
 
     def act() -> None:
@@ -213,7 +206,6 @@ def _holidays(one: HolidayForm, many: HolidayListForm) -> Response:
 @bp.post("/holidays/import")
 @allow(rules.may_administer)
 def import_holidays() -> Response | Redirect:
-    """Add every day of a pasted list."""
     form = HolidayListForm()
     if form.validate_on_submit() and (
         found := attempt(form, lambda: actions.import_holidays(actor(), text_value(form.days)))
@@ -231,7 +223,6 @@ def import_holidays() -> Response | Redirect:
 @bp.post("/holidays/<int:holiday_id>/remove")
 @allow(rules.may_administer, holiday=queries.get_holiday)
 def remove_holiday(holiday: Holiday) -> Redirect:
-    """Take a day off the list."""
     actions.remove_holiday(actor(), holiday)
     flash_message(_("The day is removed. Existing deadlines do not change."))
     return _to("cluster.holidays")
@@ -259,7 +250,6 @@ def departments() -> Response:
 @bp.route("/departments/new", methods=["GET", "POST"])
 @allow(rules.may_administer)
 def new_department() -> Response | Redirect:
-    """Add a department."""
     form = DepartmentForm()
     if submitted(
         form,
@@ -273,7 +263,6 @@ def new_department() -> Response | Redirect:
 @bp.route("/departments/<int:department_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_administer, department=queries.get_department_by_id)
 def edit_department(department: Department) -> Response | Redirect:
-    """Rename a department; its code stays."""
     form = editing(RenameForm, obj=department)
     if form.validate_on_submit():
         actions.rename_department(actor(), department, name=text_value(form.name))
@@ -285,7 +274,6 @@ def edit_department(department: Department) -> Response | Redirect:
 @bp.route("/departments/<int:department_id>/end", methods=["GET", "POST"])
 @allow(rules.may_administer, department=queries.get_department_by_id)
 def end_department(department: Department) -> Response | Redirect:
-    """End a department: no new decision is put before it."""
     form, today = EndForm(), clock.today(current_user.cluster.zone)
     if submitted(
         form,

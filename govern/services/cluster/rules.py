@@ -119,7 +119,6 @@ class HolidayDraft:
 
     @property
     def told(self) -> dict[str, int | str | None]:
-        """What the log keeps of it."""
         return {"month": self.month, "day": self.day, "year": self.year, "name": self.name}
 
 

@@ -68,7 +68,6 @@ def put_file(actor: Actor, checked: Checked) -> StoredFile:
 
 
 def keep_made(name: str, media_type: str, content: bytes) -> StoredFile:
-    """Keep a file that Govern itself made."""
     return _store(0, clean_name(name, media_type), media_type, content)
 
 

@@ -63,7 +63,6 @@ class ExportJob(Model):
 
     @property
     def state(self) -> ExportState:
-        """Derived from what is recorded."""
         if self.ended_at is None:
             return ExportState.RUNNING if self.done else ExportState.WAITING
         if self.cancelled:

@@ -85,7 +85,6 @@ def show(making: ExportJob) -> Response:
 @bp.post("/<int:making_id>/cancel")
 @allow(rules.may_read_export, making=queries.get_export)
 def cancel(making: ExportJob) -> Response:
-    """Stop after the present step."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: actions.cancel_export(actor(), making)):
         flash_message(_("Stopped. What is done already stays."), kind="info")
@@ -96,7 +95,6 @@ def cancel(making: ExportJob) -> Response:
 @bp.get("/<int:making_id>/file")
 @allow(rules.may_read_export, making=queries.get_export)
 def download(making: ExportJob) -> Response:
-    """The finished file."""
     if making.file_id is None:
         raise NotFoundError
     return send_file(queries.get_file(making.file_id))

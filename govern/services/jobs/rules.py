@@ -20,7 +20,6 @@ def wait_before_next(tries: int) -> timedelta:
 
 
 def told(error: BaseException) -> str:
-    """One line about a failure, short enough to store."""
     return f"{type(error).__name__}: {error}".replace("\n", " ")[:LONGEST_ERROR]
 
 

@@ -279,7 +279,6 @@ def confirm(actor: Actor, vote: PaperVote, *, seen: str = "") -> None:
 
 
 def refuse(actor: Actor, vote: PaperVote) -> None:
-    """Drop what was entered; whoever entered it may do so too."""
     vote = _settle(actor, vote)
     if vote.profile_id is not None:
         db.session.get_one(RuleProfile, vote.profile_id).status = ProfileStatus.DROPPED

@@ -61,7 +61,6 @@ class ShareField(StringField):
 
     @property
     def typed(self) -> str:
-        """What was entered, without blanks around it."""
         return (self.data or "").strip()
 
     @property
@@ -161,7 +160,6 @@ def _places(kind: Place, colleges: Places) -> list[tuple[str, Any]]:
 
 
 def written(of: Declared, before: str = "") -> dict[str, Any]:
-    """What the fields begin with, for these values."""
     found: dict[str, Any] = {}
     for each in parameters(type(of)):
         name, value = before + each.name, getattr(of, each.name)
@@ -262,13 +260,11 @@ class BylawForm(FlaskForm):
 
     @property
     def rows(self) -> list[tuple[Any, int, Any]]:
-        """Each row of a list with its number: (list, number, form)."""
         lists = [field for field in self if isinstance(field, FieldList)]
         return [(each, at, row.form) for each in lists for at, row in enumerate(each, 1)]
 
     @property
     def shares(self) -> list[ShareField]:
-        """Every field for a share, those of the rows too."""
         forms = [self, *(row for _list, _at, row in self.rows)]
         return [field for form in forms for field in form if isinstance(field, ShareField)]
 
@@ -317,7 +313,6 @@ class BylawForm(FlaskForm):
         return set_apart or any(at > 1 and is_filled(row) for _list, at, row in self.rows) or bool(self.errors)
 
     def rule(self) -> Rule:
-        """What decides a vote."""
         found = Rule(**taken(Rule, self) | {"quorum": self._asked("quorum")})
         named = [
             each if each.name else replace(each, name=MAJORITY.name if at == 1 else _condition(at))
@@ -327,7 +322,6 @@ class BylawForm(FlaskForm):
         return found if found.can_tie else replace(found, tie="rejected")
 
     def terms(self) -> Terms:
-        """Everything beside the count."""
         found = Terms(**taken(Terms, self))
         if found.electorate == CLASS:
             found = replace(found, electorate=CLASS + (self.electorate_class.data or "").strip())
@@ -366,7 +360,6 @@ def _quorums(row: Any) -> list[Quorum]:
 
 
 def start_data(rule: Rule, terms: Terms, today: date) -> dict[str, Any]:
-    """What the form begins with: the values of a version."""
     kind, _sep, name = terms.electorate.partition(":")
     again = terms.second_call.quorum if terms.second_call else ()
     return (

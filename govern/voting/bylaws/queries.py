@@ -94,7 +94,6 @@ def find_newest_profile(code: str) -> RuleProfile | None:
 
 
 def rule_data(profile: RuleProfile) -> dict[str, Any]:
-    """The rule as the object of a motion file."""
     found: dict[str, Any] = loads(profile.rule)
     return found
 
@@ -118,12 +117,10 @@ def terms_of(stored: HasTerms) -> Terms:
 
 
 def noun_of(kind: BodyKind) -> str:
-    """What the electors of a body are called."""
     return "members" if kind == BodyKind.ASSEMBLY else "seats"
 
 
 def bylaw_of(profile: RuleProfile) -> Bylaw:
-    """A rule profile as the sentences read it."""
     return Bylaw(
         rule=parse_rule(loads(profile.rule)),
         terms=terms_of(profile),
@@ -160,7 +157,6 @@ def list_versions(code: str) -> Sequence[RuleProfile]:
 
 
 def list_adopted_by(decision_number: str) -> Sequence[RuleProfile]:
-    """Versions of rules that a decision brought into force."""
     statement = (
         select(RuleProfile)
         .join(RuleDraft, RuleDraft.profile_id == RuleProfile.id)

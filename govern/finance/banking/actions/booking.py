@@ -253,7 +253,6 @@ def book_in_worker(arguments: dict[str, Any]) -> None:
 
 
 def book_proposal(actor: Actor, line: BankLine, proposal: Proposal) -> None:
-    """Book a line as what it seems to be."""
     reason = "; ".join(map(in_cluster_language, proposal.reasons))
     if proposal.debits:
         book_collection(actor, line, proposal.debits, reason=reason)
@@ -302,7 +301,6 @@ def _book_charges_beside(actor: Actor, line: BankLine) -> None:
 
 
 def book_charge(actor: Actor, line: BankLine) -> None:
-    """What the bank took for its service, as an expense."""
     row = _open_row(line)
     if line.amount_minor >= 0 and not line.charge:
         raise RuleBrokenError(_("Only money out can be a bank charge."))
@@ -423,12 +421,10 @@ def follow_withdrawn(actor: Actor, payment: Payment, on: date, reason: str) -> N
 
 
 def follow_returned(actor: Actor, payment: Payment, on: date, reason: str) -> None:
-    """End the debit of a payment that the bank sent back."""
     collector().give_back(actor, payment, on=on, reason=reason, charges_minor=0)
 
 
 def follow_movement(actor: Actor, entry_id: int) -> None:
-    """Open the line of a refund again that was taken back."""
     live = (LineBooking.entry_id == entry_id, LineBooking.undone_at.is_(None), LineBooking.amount_minor < 0)
     if line := db.session.scalar(select(BankLine).join(LineBooking).where(*live)):
         take_back(actor, line, on=today_here())

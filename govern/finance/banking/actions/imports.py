@@ -181,7 +181,6 @@ def _lines(movement: BankMovement, entry: Entry) -> list[dict[str, Any]]:
 
 
 def discard_import(actor: Actor, run: BankImport) -> None:
-    """Throw an uploaded file away without importing it."""
     if run.imported_at is not None:
         raise RuleBrokenError(_("This file was already imported. Undo the import instead."))
     run.content = None

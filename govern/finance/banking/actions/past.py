@@ -70,7 +70,6 @@ def _waiting(run: PastImport) -> bytes:
 
 
 def discard_past(actor: Actor, run: PastImport) -> None:
-    """Throw an uploaded table away."""
     _waiting(run)
     run.content = None
     db.session.flush()

@@ -39,7 +39,6 @@ def find_among(accounts: Iterable[BankAccount], stated: str) -> BankAccount | No
 
 
 def list_account_rows() -> list[AccountRow]:
-    """Accounts in use with how far their statements reach."""
     return rows_up_to(read_statements(), None)
 
 

@@ -56,7 +56,6 @@ class Collector:
 
 
 def collector() -> Collector:
-    """Who answers."""
     return signals.debit_collector.find() or Collector()
 
 
@@ -135,7 +134,6 @@ def get_line(line_id: int) -> BankLine:
 
 
 def get_row(line: BankLine) -> LineRow:
-    """The line with its movement and account."""
     return LineRow(*db.session.execute(_rows().where(BankLine.id == line.id)).one())
 
 
@@ -160,7 +158,6 @@ def open_among(line_ids: Collection[int]) -> list[LineRow]:
 
 
 def count_open() -> int:
-    """How many lines nobody has booked."""
     return db.session.scalars(select(func.count()).select_from(BankLine).where(is_open())).one()
 
 
@@ -183,7 +180,6 @@ def list_bookings(line: BankLine) -> Sequence[Row[Any]]:
 
 
 def received_of(row: LineRow) -> Received:
-    """A line as the rules of matching read it."""
     line = row.line
     text = f"{line.reference} {line.end_to_end_id}"
     return Received(line.id, line.amount_minor, text, line.counterparty, line.counter_account)
@@ -285,7 +281,6 @@ def returnable(row: LineRow) -> Sequence[Row[Any]]:
 
 
 def count_received() -> int:
-    """How many lines of money received nobody has booked."""
     statement = select(func.count()).select_from(BankLine).where(is_open(), BankLine.amount_minor > 0)
     return db.session.scalars(statement).one()
 

@@ -30,7 +30,6 @@ class Misread:
 
     @property
     def warning(self) -> str:
-        """What is wrong, and the way out."""
         return _(
             "%(meant)s of %(day)s was imported from %(file)s as %(stored)s of %(stored_day)s. "
             "Undo its booking and that import, then import the file again.",

@@ -26,7 +26,6 @@ def plan_of(content: bytes, given: Mapping[str, str], *, today: date) -> PastPla
 
 
 def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> PastPlan:
-    """The same for a table that is read already."""
     members = list_names()
     numbers = db.session.execute(select(Invoice.number, Invoice.member_id))
     recorded = select(PastPayment.identity).where(PastPayment.undone_at.is_(None))

@@ -278,7 +278,6 @@ def _is_covered(account: BankAccount, statement: Statement, known: Sequence[Told
 
 
 def _known(entries: Sequence[Entry]) -> dict[int, list[Told]]:
-    """What is here of the days of these entries, by account."""
     found: dict[int, list[Told]] = defaultdict(list)
     if not entries:
         return found

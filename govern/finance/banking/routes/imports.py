@@ -52,7 +52,6 @@ def _at(run: BankImport) -> Response:
 @bp.get("/")
 @allow(rules.may_read_bank)
 def index() -> Response:
-    """Accounts, files so far, and a form for the next one."""
     return _index_page(StatementForm(formdata=None))
 
 
@@ -76,7 +75,6 @@ def _index_page(form: StatementForm) -> Response:
 @allow(rules.may_manage_bank)
 @reads_first
 def upload() -> Response:
-    """Keep the file and go to its preview."""
     form = StatementForm().offer(list_accounts())
     if form.validate_on_submit() and (run := attempt(form, lambda: _upload(form))):
         return _at(run)
@@ -118,7 +116,6 @@ def _import_page(run: BankImport, form: ImportForm) -> Response:
 @bp.get("/imports/<int:run_id>/columns")
 @allow(rules.may_manage_bank, run=get_import)
 def columns(run: BankImport) -> Response:
-    """Which column of a table holds which field."""
     return _columns_page(run, [])
 
 
@@ -150,7 +147,6 @@ def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | Non
 @allow(rules.may_manage_bank, run=get_import)
 @reads_first
 def map_import(run: BankImport) -> Response:
-    """Keep what was said, and go on to the preview."""
     form, key = PlainForm(), run.id
     account = request.form.get("account", 0, type=int)
     chosen = {"account_id": account} if account else {}
@@ -167,7 +163,6 @@ def map_import(run: BankImport) -> Response:
 @allow(rules.may_manage_bank, run=get_import)
 @reads_first
 def confirm(run: BankImport) -> Response:
-    """Add what is new."""
     form = ImportForm()
     added = attempt(form, lambda: _confirm(run, form)) if form.validate_on_submit() else None
     if added is None:
@@ -183,7 +178,6 @@ def _confirm(run: BankImport, form: ImportForm) -> int:
 @bp.post("/imports/<int:run_id>/discard")
 @allow(rules.may_manage_bank, run=get_import)
 def discard(run: BankImport) -> Response:
-    """Throw an uploaded file away."""
     form = ImportForm()
     if form.validate_on_submit() and accepted(form, lambda: discard_import(actor(), run)):
         flash_message(_("The import is cancelled. Nothing was added."))
@@ -194,7 +188,6 @@ def discard(run: BankImport) -> Response:
 @bp.route("/imports/<int:run_id>/undo", methods=["GET", "POST"])
 @allow(rules.may_manage_bank, run=get_import)
 def undo(run: BankImport) -> Response:
-    """Take the import back as a whole."""
     form = PlainForm()
     if submitted(form, lambda: undo_import(actor(), run), _("The import is undone.")):
         return _at(run)
@@ -204,7 +197,6 @@ def undo(run: BankImport) -> Response:
 @bp.route("/accounts/new", methods=["GET", "POST"])
 @allow(rules.may_manage_bank)
 def new_account() -> Response:
-    """Add one of the cluster's accounts, in its currency."""
     form = AccountForm()
 
     def act() -> None:
@@ -220,7 +212,6 @@ def new_account() -> Response:
 @bp.route("/accounts/<int:account_id>/close", methods=["GET", "POST"])
 @allow(rules.may_manage_bank, account=get_account)
 def close_account(account: BankAccount) -> Response:
-    """Close an account as of today."""
     form = PlainForm()
     if submitted(
         form,

@@ -37,7 +37,6 @@ def _at(run: PastImport) -> Response:
 @bp.get("/past-payments")
 @allow(rules.may_manage_bank)
 def past_imports() -> Response:
-    """What was recorded so, and a form for the next table."""
     return page("banking/past_imports.html", form=PastForm(formdata=None), runs=queries.list_past_imports())
 
 
@@ -45,7 +44,6 @@ def past_imports() -> Response:
 @allow(rules.may_manage_bank)
 @reads_first
 def upload_past() -> Response:
-    """Keep the table and go to its check."""
     form = PastForm()
     if form.validate_on_submit() and (run := attempt(form, lambda: _upload(form))):
         return _at(run)
@@ -81,7 +79,6 @@ def _past_page(run: PastImport, form: RecordForm) -> Response:
 @bp.get("/past-payments/<int:run_id>/columns")
 @allow(rules.may_manage_bank, run=queries.get_past_import)
 def past_columns(run: PastImport) -> Response:
-    """Which column holds which field."""
     return _columns_page(run, [])
 
 
@@ -109,7 +106,6 @@ def _columns_page(run: PastImport, unclear: Sequence[str], form: PlainForm | Non
 @allow(rules.may_manage_bank, run=queries.get_past_import)
 @reads_first
 def map_past(run: PastImport) -> Response:
-    """Keep what was said, and go on to the check."""
     form, key = PlainForm(), run.id
 
     def headers(written: Mapping[str, str]) -> Sequence[str]:
@@ -126,7 +122,6 @@ def map_past(run: PastImport) -> Response:
 @allow(rules.may_manage_bank, run=queries.get_past_import)
 @reads_first
 def record_past(run: PastImport) -> Response:
-    """Record all of it, or nothing and say why."""
     form, key = RecordForm(), run.id
     plan = attempt(form, lambda: _record(run, form)) if form.validate_on_submit() else None
     if plan is None:
@@ -151,7 +146,6 @@ def _record(run: PastImport, form: RecordForm) -> PastPlan:
 @bp.post("/past-payments/<int:run_id>/discard")
 @allow(rules.may_manage_bank, run=queries.get_past_import)
 def discard_past(run: PastImport) -> Response:
-    """Throw an uploaded table away."""
     form, key = RecordForm(), run.id
     if form.validate_on_submit() and accepted(form, lambda: actions.discard_past(actor(), run)):
         flash_message(_("The import is cancelled. Nothing was recorded."))
@@ -162,7 +156,6 @@ def discard_past(run: PastImport) -> Response:
 @bp.route("/past-payments/<int:run_id>/undo", methods=["GET", "POST"])
 @allow(rules.may_manage_bank, run=queries.get_past_import)
 def undo_past(run: PastImport) -> Response:
-    """Take the payments of an import back."""
     form = PlainForm()
     if submitted(form, lambda: actions.undo_past(actor(), run), _("The import is undone.")):
         return _at(run)

@@ -50,7 +50,6 @@ from govern.web.pages import page
 @bp.get("/queue")
 @allow(rules.may_manage_bank)
 def queue() -> Response:
-    """Open lines with whose money they seem to be."""
     after = request.args.get("after", 0, type=int)
     rows = list_open(after=max(after, 0))
     shown = rows[:PER_PAGE]
@@ -183,7 +182,6 @@ def _book(line: LineRow, form: LineForm) -> None:
 @bp.post("/lines/<int:line_id>/aside")
 @allow(rules.may_manage_bank, line=load_row)
 def aside(line: LineRow) -> Response:
-    """It is no member's money."""
     form = AsideForm()
     if form.validate_on_submit() and accepted(
         form, lambda: set_aside(actor(), line.line, reason=text_value(form.reason))
@@ -196,7 +194,6 @@ def aside(line: LineRow) -> Response:
 @bp.route("/lines/<int:line_id>/other", methods=["GET", "POST"])
 @allow(rules.may_manage_bank, line=load_row)
 def other(line: LineRow) -> Response:
-    """Book a grant, a sale or a bill on an account."""
     form = OtherForm()
 
     def act() -> None:
@@ -217,7 +214,6 @@ def other(line: LineRow) -> Response:
 @bp.post("/lines/<int:line_id>/charge")
 @allow(rules.may_manage_bank, line=load_row)
 def charge(line: LineRow) -> Response:
-    """It is what the bank takes for its service."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: book_charge(actor(), line.line)):
         flash_message(_("The charge is booked."))
@@ -228,7 +224,6 @@ def charge(line: LineRow) -> Response:
 @bp.post("/lines/<int:line_id>/return")
 @allow(rules.may_manage_bank, line=load_row)
 def return_payment(line: LineRow) -> Response:
-    """The bank took a payment back."""
     form = ReturnForm()
     if form.validate_on_submit() and accepted(
         form,
@@ -244,7 +239,6 @@ def return_payment(line: LineRow) -> Response:
 @bp.post("/lines/<int:line_id>/take-back")
 @allow(rules.may_manage_bank, line=load_row)
 def take_back(line: LineRow) -> Response:
-    """What was booked of it was wrong: it is open again."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: booking.take_back(actor(), line.line, on=today_here())):
         flash_message(_("The transaction is open again."))

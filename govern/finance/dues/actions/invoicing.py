@@ -78,7 +78,6 @@ def issue_invoices(
 
 
 def _issue_dues(actor: Actor, made: engine.Tariff, assessment: Assessment, issued_on: date, parts: Parts) -> Invoice:
-    """The invoice, with what the tariff offers for paying early."""
     year, lines = assessment.year, lines_of(assessment.computation)
     draft = InvoiceDraft(
         assessment.member_id, DUES, year, f"Dues {year}", made.currency, assessment.amount_minor, lines

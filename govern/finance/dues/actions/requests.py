@@ -93,7 +93,6 @@ def withdraw_request(actor: Actor, request: DuesRequest) -> None:
 
 
 def decline_request(actor: Actor, request: DuesRequest, *, remark: str) -> None:
-    """Say no, and why; the member reads it."""
     if not remark.strip():
         raise RuleBrokenError(_("Say why not; the member reads it."))
     _close(actor, request, remark.strip())
@@ -126,7 +125,6 @@ def answer_asked(relief: Relief, *, granted: bool) -> None:
 
 
 def tell(request: DuesRequest, text: str, *, granted: bool = False) -> None:
-    """A mail to the person who asked, in their language."""
     person = get_user(request.asked_by_id)
     with translated_for(person):
         subject = ANSWERS[request.kind, granted]

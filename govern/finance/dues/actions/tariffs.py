@@ -194,7 +194,6 @@ def fix_draft(actor: Actor, draft: TariffDraft) -> None:
 
 
 def discard_draft(actor: Actor, draft: TariffDraft) -> None:
-    """Put a draft away; it stays readable."""
     if draft.tariff_id is not None:
         raise RuleBrokenError(_("This tariff is in force. Only a later one replaces it."))
     draft.discarded_at = draft.discarded_at or clock.now()

@@ -41,7 +41,6 @@ class Group:
 
     @property
     def flat(self) -> bool:
-        """Whether it is one line of fields."""
         return not self.lists and len(self.fields) <= FLAT
 
 
@@ -65,15 +64,12 @@ class EditorForm(EditForm):
 
     @property
     def rules(self) -> Listing:
-        """Who pays what, for the table."""
         return self.sections[0].lists[0]
 
     def document(self) -> str:
-        """The tariff as typed, as JSON."""
         return editing.document_text(self.node)
 
     def refuse(self, faults: Sequence[str]) -> None:
-        """Put each fault at the field nearest to its place."""
         names = [str(found.name) for found in self]
         for name, message in editing.sorted_faults(faults, self.node, names):
             if name:
@@ -150,7 +146,6 @@ class _Walk:
         return editing.at(self.node, name)
 
     def take(self, name: str, spot: Spot) -> None:
-        """What was typed into the field goes to its place."""
         parent, _dash, key = name.rpartition("-")
         holder = editing.at(self.node, parent)
         if not isinstance(holder, dict):
@@ -206,14 +201,12 @@ class _Walk:
         return made
 
     def whom(self, row: editing.Node) -> str:
-        """Who pays by a rule, as its row begins."""
         names = {code: text.partition(" ")[2] for code, text in self.categories}
         said = [names.get(code, code) for code in row["category"]]
         said += [f"{one['name']}: {one['values']}" for one in row["others"] if one.get("name")]
         return ", ".join([*said, *([row["when"]] if row.get("when") else [])]) or row.get("name") or _("Everybody else")
 
     def unit(self, name: str) -> str:
-        """How the tariff calls a unit."""
         known = next((one.get("label") for one in self.node["units"] if one["name"] == name), "")
         return known or (unit_called(name).label if name.isidentifier() else name)
 

@@ -27,7 +27,6 @@ class PlanRequestForm(FlaskForm):
     why = TextAreaField(_l("Why"), [InputRequired(_l("Say why; those who decide read it.")), Length(max=LONG)])
 
     def show(self, late_minor: int, currency: str, today: date) -> "PlanRequestForm":
-        """Name the monthly amounts, and begin in two weeks."""
         shown = formats.current()
         self.parts.choices = [
             SelectChoice(

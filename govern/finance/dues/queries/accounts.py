@@ -206,7 +206,6 @@ def _stretches(days: list[tuple[date, set[Any]]]) -> Iterator[tuple[date, date, 
 
 
 def stored_rows(members: Collection[int]) -> Rows:
-    """Return what is stored for these members."""
     statements = (select(table.__table__).where(table.member_id.in_(members)) for table in (OpenItem, Credit))
     return Rows(*({tuple(row) for row in db.session.execute(statement)} for statement in statements))
 

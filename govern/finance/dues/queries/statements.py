@@ -145,7 +145,6 @@ def list_receivables(on: date) -> list[Aged]:
 
 
 def by_band(rows: Sequence[Aged]) -> list[int]:
-    """Return the sums of all members, band by band."""
     return [sum(row.bands[place] for row in rows) for place in range(len(AGES) + 1)]
 
 

@@ -149,7 +149,6 @@ def list_reliefs_for(year: int) -> Sequence[Relief]:
 
 
 def granted_of(reliefs: Iterable[Relief]) -> dict[int, list[Granted]]:
-    """The approved ones by member, as an assessment reads them."""
     found: dict[int, list[Granted]] = defaultdict(list)
     for one in reliefs:
         if one.approved_at is not None:

@@ -42,12 +42,10 @@ class YearFigures:
 
     @property
     def paid(self) -> int:
-        """Invoices of which nothing is open."""
         return self.invoices - self.open
 
     @property
     def paid_minor(self) -> int:
-        """What came in."""
         return self.invoiced_minor - self.open_minor - self.discounted_minor - self.written_off_minor
 
 
@@ -70,7 +68,6 @@ class OpenFigures:
 
     @property
     def open_minor(self) -> int:
-        """What is still to come in."""
         return sum(self.ages)
 
 

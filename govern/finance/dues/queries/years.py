@@ -38,7 +38,6 @@ class Missing:
 
     @property
     def field(self) -> str:
-        """Its name in a form."""
         return f"figure-{self.gap.payer.member_id}-{self.gap.key}"
 
 
@@ -110,7 +109,6 @@ class FiscalYear:
 
     @property
     def waiting(self) -> int:
-        """How many invoices are still to be issued or to be sent."""
         owing = [one for one in self.projected if one.computation.amount_minor]
         return len(owing) + len(self.unbilled) + len(self.unsent)
 
@@ -133,7 +131,6 @@ class FiscalYear:
 
     @property
     def projected_minor(self) -> int:
-        """Sum of what would be assessed."""
         return sum(found.computation.amount_minor for found in self.projected)
 
     @property
@@ -155,7 +152,6 @@ class FiscalYear:
 
     @property
     def done_minor(self) -> int:
-        """Sum of what is assessed."""
         return sum(row.Assessment.amount_minor for row in self.done)
 
 

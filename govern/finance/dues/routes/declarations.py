@@ -111,7 +111,6 @@ def _declare(form: UnitsForm, member: Member) -> UnitDeclaration:
 @bp.post("/units/<int:declaration_id>/approve")
 @allow(rules.may_manage_dues, declaration=queries.get_declaration)
 def approve_units(declaration: UnitDeclaration) -> Response:
-    """The figure bills from now on."""
     form = PlainForm()
     if form.validate_on_submit() and attempt(
         form, lambda: actions.approve_units(actor(), declaration, on=today_here())
@@ -125,7 +124,6 @@ def approve_units(declaration: UnitDeclaration) -> Response:
 @bp.post("/units/<int:declaration_id>/query")
 @allow(rules.may_manage_dues, declaration=queries.get_declaration)
 def query_units(declaration: UnitDeclaration) -> Response:
-    """Ask the member about it."""
     form = QueryForm()
     if form.validate_on_submit() and accepted(
         form, lambda: actions.query_units(actor(), declaration, remark=text_value(form.remark), on=today_here())
@@ -195,7 +193,6 @@ def _propose(form: ReliefForm) -> Relief:
 @bp.post("/reliefs/<int:relief_id>/approve")
 @allow(may_approve_relief, relief=queries.get_relief)
 def approve_relief(relief: Relief) -> Response:
-    """The second person's word."""
     form = PlainForm()
     if form.validate_on_submit() and attempt(form, lambda: actions.approve_relief(actor(), relief)):
         late = queries.find_invoice_before(relief)
@@ -217,7 +214,6 @@ def approve_relief(relief: Relief) -> Response:
 @bp.post("/reliefs/<int:relief_id>/refuse")
 @allow(may_approve_relief, relief=queries.get_relief)
 def refuse_relief(relief: Relief) -> Response:
-    """The relief does not hold."""
     if PlainForm().validate_on_submit():
         actions.refuse_relief(actor(), relief)
         flash_message(_("The relief is refused."))

@@ -117,7 +117,6 @@ def _editor_page(form: EditorForm, draft: TariffDraft | None, focus: str = "") -
 @bp.route("/tariffs/drafts/new/text", methods=["GET", "POST"])
 @allow(rules.may_manage_dues)
 def new_draft_text() -> Response:
-    """Write or paste a new version as a document."""
     form = DraftForm()
     if not form.is_submitted():
         text, form.from_year.data = _beginning()
@@ -165,7 +164,6 @@ def _draft_page(found: TariffDraft, form: DecisionForm) -> Response:
 @bp.get("/tariffs/drafts/<int:draft_id>/edit")
 @allow(rules.may_manage_dues, draft=queries.get_draft)
 def edit_draft(draft: TariffDraft) -> Response:
-    """The draft, part by part."""
     return _editor_page(_blank_editor(draft.document, draft.from_year).guard(texts=_stored(draft)), draft)
 
 
@@ -183,7 +181,6 @@ def update_draft(draft: TariffDraft) -> Response:
 @bp.route("/tariffs/drafts/<int:draft_id>/text", methods=["GET", "POST"])
 @allow(rules.may_manage_dues, draft=queries.get_draft)
 def edit_draft_text(draft: TariffDraft) -> Response:
-    """Change the draft as a document."""
     return _written(editing(DraftForm, from_year=draft.from_year, document=draft.document), draft)
 
 

@@ -43,7 +43,6 @@ def _to(invoice_id: int) -> Response:
 @bp.get("/invoices/<int:invoice_id>")
 @allow(may_open_invoice, invoice=get_invoice)
 def invoice(invoice: Invoice) -> Response:
-    """The invoice with its computation and what is open of it."""
     return _invoice_page(invoice, PlainForm(formdata=None))
 
 
@@ -78,7 +77,6 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
 @bp.post("/invoices/<int:invoice_id>/send")
 @allow(rules.may_manage_dues, invoice=get_invoice)
 def send_invoice(invoice: Invoice) -> Response:
-    """Mail the invoice to whom the member's bills go."""
     form = PlainForm()
     sent = attempt(form, lambda: send_one(actor(), invoice, on=today_here())) if form.validate_on_submit() else None
     if sent is None:
@@ -90,7 +88,6 @@ def send_invoice(invoice: Invoice) -> Response:
 @bp.post("/invoices/send")
 @allow(rules.may_manage_dues)
 def send_chosen() -> Response:
-    """Mail the invoices that were selected in the ledger."""
     chosen = set(request.form.getlist("invoice", type=int))
     if PlainForm().validate_on_submit() and chosen:
         sent = send_invoices(actor(), list_live(chosen), on=today_here())

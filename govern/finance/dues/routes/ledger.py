@@ -184,14 +184,12 @@ def _xlsx(name: str, head: Sequence[str], rows: list[list[Cell]]) -> Response:
 @bp.get("/export.csv")
 @allow(rules.may_read_ledger)
 def export() -> Response:
-    """The ledger's list as CSV."""
     return _csv(*_invoices())
 
 
 @bp.get("/export.xlsx")
 @allow(rules.may_read_ledger)
 def export_xlsx() -> Response:
-    """The same as a workbook."""
     return _xlsx(*_invoices())
 
 
@@ -205,7 +203,6 @@ def open_items() -> Response:
 @bp.get("/open-items.xlsx")
 @allow(rules.may_read_ledger)
 def open_items_xlsx() -> Response:
-    """The same as a workbook."""
     return _xlsx(*_items())
 
 
@@ -215,7 +212,6 @@ HEAD = ("member", "name", "not due", "1-30 days", "31-60 days", "61-90 days", "o
 @bp.get("/receivables")
 @allow(rules.may_read_ledger)
 def receivables() -> Response:
-    """Who owed what on a day, by how late it was."""
     on = day_of("on", today_here())
     rows = list_receivables(on)
     return page("dues/receivables.html", rows=rows, bands=by_band(rows), on=on, currency=get_cluster().currency)
@@ -241,7 +237,6 @@ def receivables_file() -> Response:
 @bp.get("/totals")
 @allow(rules.may_read_totals)
 def totals() -> Response:
-    """What was asked for, came in and is late, by fiscal year."""
     on, fewest = as_read_by(actor(), today_here())
     return page(
         "dues/totals.html",

@@ -36,7 +36,6 @@ TITLE = _l("Opening balances")
 @bp.get("/opening")
 @allow(rules.may_manage_dues)
 def opening() -> Response:
-    """A form for the file of open items."""
     form = OpeningForm(formdata=None)
     form.on.data = today_here()
     return _page(form, None)
@@ -76,7 +75,6 @@ def opening_create() -> Response:
 
 
 def _sheet(form: OpeningForm) -> Sheet:
-    """The table of the file: as it was shown, or as it comes."""
     if sent := form.file.data:
         form.text.data = text_of(sent.read(), understood, written_here({}))
     return read_sheet(str(form.text.data or "").encode(), understood)
@@ -89,7 +87,6 @@ def _map(form: OpeningForm) -> None:
 
 
 def _given(form: OpeningForm) -> dict[str, str]:
-    """The map that was chosen before."""
     try:
         found = json.loads(form.mapping.data or "{}")
     except ValueError:

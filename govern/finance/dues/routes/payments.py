@@ -70,7 +70,6 @@ def _row_of(number: str) -> list[InvoiceRow]:
 @bp.route("/payments/<int:payment_id>/reverse", methods=["GET", "POST"])
 @allow(rules.may_manage_dues, payment=get_payment)
 def reverse_payment(payment: Payment) -> Response:
-    """Take a payment back by a reversing entry."""
     form = prefilled(ReversalForm, on=today_here())
 
     def act() -> None:
@@ -100,7 +99,6 @@ def _movement_page(form: WriteOffForm | UndoForm, member: Member, **words: Any) 
 @bp.route("/statements/<int:member_id>/refund", methods=["GET", "POST"])
 @allow(rules.may_manage_dues, member=get_member)
 def refund(member: Member) -> Response:
-    """Record credit that was paid back."""
     today, currency = today_here(), get_cluster().currency
     form = prefilled(MovementForm, on=today, amount=major_text(standing_of(member.id, today).credit_minor, currency))
     if submitted(form, lambda: _record(movements.refund, member, form), _("The refund is recorded.")):
@@ -112,7 +110,6 @@ def refund(member: Member) -> Response:
 @bp.route("/statements/<int:member_id>/withheld", methods=["GET", "POST"])
 @allow(rules.may_manage_dues, member=get_member)
 def withheld(member: Member) -> Response:
-    """Record tax that the payer kept back."""
     form = prefilled(MovementForm, on=today_here())
     if submitted(form, lambda: _record(movements.record_withheld, member, form), _("The tax is recorded.")):
         return _to_statement(member.id)
@@ -148,7 +145,6 @@ def write_off(member: Member) -> Response:
 @bp.route("/movements/<int:movement_id>/reverse", methods=["GET", "POST"])
 @allow(rules.may_manage_dues, movement=get_movement)
 def reverse_movement(movement: AccountMovement) -> Response:
-    """Undo a movement by its opposite."""
     form, member = prefilled(UndoForm, on=today_here()), get_member(movement.member_id)
 
     def act() -> None:

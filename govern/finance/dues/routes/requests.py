@@ -36,7 +36,6 @@ from govern.web.pages import page
 @bp.get("/restore")
 @allow(rules.may_restore_vote)
 def restore() -> Response:
-    """What is late and the three ways to settle it."""
     plan = PlanRequestForm(formdata=None)
     return _restore_page(plan, ReliefRequestForm(formdata=None), plan)
 
@@ -70,7 +69,6 @@ def _asked(made: DuesRequest | None) -> Response | None:
 @bp.post("/restore/plan")
 @allow(may_ask_relief)
 def ask_plan() -> Response:
-    """Ask to pay what is late in monthly parts."""
     form = PlanRequestForm().show(0, get_cluster().currency, today_here())
     made = attempt(form, lambda: _ask_plan(form)) if form.validate_on_submit() else None
     return _asked(made) or _restore_page(form, ReliefRequestForm(formdata=None), form)
@@ -91,7 +89,6 @@ def _ask_plan(form: PlanRequestForm) -> DuesRequest:
 @bp.post("/restore/relief")
 @allow(may_ask_relief)
 def ask_relief() -> Response:
-    """Ask to pay a share of it later."""
     today = today_here()
     form = ReliefRequestForm().show(standing_of(actor().member_id or 0, today), get_cluster().currency, today)
     made = attempt(form, lambda: _ask_relief(form)) if form.validate_on_submit() else None
@@ -114,7 +111,6 @@ def _ask_relief(form: ReliefRequestForm) -> DuesRequest:
 @bp.post("/restore/withdraw")
 @allow(may_ask_relief)
 def withdraw_request() -> Response:
-    """Take back what waits."""
     waiting = find_waiting(actor().member_id or 0)
     if PlainForm().validate_on_submit() and waiting is not None:
         requests.withdraw_request(actor(), waiting)
@@ -134,7 +130,6 @@ def take_up(asked: DuesRequest) -> Response:
 @bp.route("/requests/<int:asked_id>/decline", methods=["GET", "POST"])
 @allow(rules.may_manage_dues, asked=get_request)
 def decline(asked: DuesRequest) -> Response:
-    """Decline a request; the member reads why."""
     form = DeclineForm()
     if submitted(
         form,

@@ -22,7 +22,6 @@ LARGEST = 3
 
 
 def _asked(now: Sequence[Assessed]) -> Shock:
-    """What the address asks for."""
     gone, hard = (named_in(request.args.get(name, ""), now) for name in ("gone", "hard"))
     percent = request.args.get("percent", type=int) or HALF
     return Shock(gone, hard, min(max(percent, 1), ALL))

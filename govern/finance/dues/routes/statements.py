@@ -47,14 +47,12 @@ def statement(member: Card) -> Response:
 @bp.get("/statements/<int:member_id>/print")
 @allow(rules.may_read_dues_of, member=get_card)
 def print_statement(member: Card) -> Response:
-    """The same on paper."""
     return make_response(handlers.statement_print(_statement(member), why_no_pdf()))
 
 
 @bp.get("/statements/<int:member_id>/pdf")
 @allow(rules.may_read_dues_of, member=get_card)
 def statement_pdf(member: Card) -> Response:
-    """The same as PDF."""
     found = _statement(member)
     first, last = found.first.isoformat(), found.last.isoformat()
     instead = url_for("dues.print_statement", member_id=member.member.id, first=first, last=last)
@@ -65,7 +63,6 @@ def statement_pdf(member: Card) -> Response:
 @bp.get("/payments/<int:payment_id>/receipt")
 @allow(may_read_invoice, payment=get_payment)
 def receipt(payment: Payment) -> Response:
-    """A receipt as PDF."""
     instead = url_for("dues.print_receipt", payment_id=payment.id)
     return send_pdf(handlers.receipt_document(payment), f"receipt-{payment.id}", instead)
 
@@ -73,7 +70,6 @@ def receipt(payment: Payment) -> Response:
 @bp.get("/payments/<int:payment_id>/receipt/print")
 @allow(may_read_invoice, payment=get_payment)
 def print_receipt(payment: Payment) -> Response:
-    """The same on paper."""
     return make_response(handlers.receipt_print(payment, why_no_pdf()))
 
 

@@ -204,7 +204,6 @@ def _assessed(tariff: Tariff, fee: Fee, year: int, granted: Sequence[Granted]) -
 
 
 def lines_of_steps(steps: Iterable[Step]) -> tuple[Line, ...]:
-    """Steps of the engine as the lines an assessment keeps."""
     return tuple(Line(step.text, step.minor) for step in steps)
 
 

@@ -98,7 +98,6 @@ def find_order(invoice: Invoice) -> str:
 
 
 def find_sending(invoice: Invoice) -> InvoiceSending | None:
-    """Return the last time the invoice was mailed."""
     sendings = select(InvoiceSending).where(InvoiceSending.invoice_id == invoice.id)
     return db.session.scalar(sendings.order_by(InvoiceSending.id.desc()).limit(1))
 
@@ -124,5 +123,4 @@ def list_issued(fiscal_year: int, *, after: int = 0, limit: int | None = None) -
 
 
 def count_issued(fiscal_year: int) -> int:
-    """How many there are."""
     return db.session.scalars(select(func.count()).where(Invoice.fiscal_year == fiscal_year)).one()

@@ -98,7 +98,6 @@ class InvoiceDocument:
 
 
 def get_paper(invoice: Invoice) -> InvoiceDocument:
-    """One invoice as a document."""
     return papers_of([invoice])[0]
 
 
@@ -183,6 +182,5 @@ def _party(row: Any) -> Party:
 
 
 def party_of(member_id: int) -> Party:
-    """Name and address of a member as they are now."""
     row = db.session.execute(select(member_address).where(member_address.c.id == member_id)).one()
     return Party(row.code, row.name, row.address, row.country)

@@ -213,12 +213,10 @@ def get_fund(code: str) -> Fund:
 
 
 def used_accounts() -> set[str]:
-    """Codes of the accounts somebody booked on."""
     return set(db.session.scalars(select(Leg.account_code).distinct()))
 
 
 def used_funds() -> set[str]:
-    """Codes of the funds somebody booked in."""
     return set(db.session.scalars(select(Leg.fund_code).distinct()))
 
 

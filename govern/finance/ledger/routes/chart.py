@@ -31,14 +31,12 @@ def _chart(form: AccountForm) -> Response:
 @bp.get("/accounts")
 @allow(rules.may_read_books)
 def chart() -> Response:
-    """Every account, and an own one to be added."""
     return _chart(AccountForm(formdata=None))
 
 
 @bp.post("/accounts")
 @allow(rules.may_manage_books)
 def create_account() -> Response:
-    """Add an account."""
     form = AccountForm().offer(KINDS)
     if form.validate_on_submit() and (made := attempt(form, lambda: _add_account(form))):
         flash_message(_("Account %(code)s is added.", code=made.code))
@@ -56,7 +54,6 @@ def _add_account(form: AccountForm) -> Account:
 @bp.route("/accounts/<string:account_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_manage_books, account=get_account)
 def edit_account(account: Account) -> Response:
-    """Rename an account."""
     form, code = editing(NameForm, name=account.name), account.code
     if form.validate_on_submit() and accepted(
         form, lambda: actions.rename_account(actor(), account, name=text_value(form.name))
@@ -69,7 +66,6 @@ def edit_account(account: Account) -> Response:
 @bp.post("/accounts/<string:account_id>/close")
 @allow(rules.may_manage_books, account=get_account)
 def close_account(account: Account) -> Response:
-    """Take no more entries on it."""
     code = account.code
     run_and_flash(
         lambda: actions.close_account(actor(), account, on=today_here()), _("Account %(code)s is closed.", code=code)
@@ -91,14 +87,12 @@ def _funds(form: FundForm) -> Response:
 @bp.get("/funds")
 @allow(rules.may_read_books)
 def funds() -> Response:
-    """Every fund, and one to be added."""
     return _funds(FundForm(formdata=None).offer(FUND_KINDS, list_departments()))
 
 
 @bp.post("/funds")
 @allow(rules.may_manage_books)
 def create_fund() -> Response:
-    """Add a fund."""
     form = FundForm().offer(FUND_KINDS, list_departments())
     if form.validate_on_submit() and (made := attempt(form, lambda: _add_fund(form))):
         flash_message(_("Fund %(code)s is added.", code=made.code))
@@ -116,7 +110,6 @@ def _add_fund(form: FundForm) -> Fund:
 @bp.post("/funds/<string:fund_id>/close")
 @allow(rules.may_manage_books, fund=get_fund)
 def close_fund(fund: Fund) -> Response:
-    """Take no more entries in it."""
     run_and_flash(
         lambda: actions.close_fund(actor(), fund, on=today_here()), _("Fund %(code)s is closed.", code=fund.code)
     )

@@ -78,7 +78,6 @@ def _close(form: CloseForm) -> Closing:
 @bp.get("/closings/<int:closing_id>/reopen")
 @allow(rules.may_manage_books, closing=get_closing)
 def ask_reopen(closing: Closing) -> Response:
-    """Why a period has to be reopened."""
     return page("ledger/reopen.html", form=AskForm(formdata=None), closing=closing)
 
 
@@ -98,7 +97,6 @@ def ask_reopen_create(closing: Closing) -> Response:
 @bp.post("/closings/<int:closing_id>/reopen")
 @allow(rules.may_manage_books, closing=get_closing)
 def reopen(closing: Closing) -> Response:
-    """Reopen what somebody else asked for."""
     run_and_flash(
         lambda: actions.reopen_period(actor(), closing), _("%(name)s is open again.", name=closing.name), kind="warn"
     )

@@ -40,7 +40,6 @@ def _page(form: EntryForm) -> Response:
 @bp.get("/entries/new")
 @allow(rules.may_manage_books)
 def new_entry() -> Response:
-    """An empty entry."""
     form = EntryForm(formdata=None)
     form.booked_on.data = today_here()
     return _page(form)
@@ -83,7 +82,6 @@ def _file(form: EntryForm) -> Checked | None:
 @bp.get("/entries/<int:entry_id>/document")
 @allow(rules.may_read_books, entry=get_entry)
 def document(entry: Entry) -> Response:
-    """The file behind an entry written by hand."""
     voucher = find_voucher(entry)
     if voucher is None or voucher.file_id is None:
         raise NotFoundError
@@ -93,7 +91,6 @@ def document(entry: Entry) -> Response:
 @bp.route("/entries/<int:entry_id>/reverse", methods=["GET", "POST"])
 @allow(rules.may_manage_books, entry=get_entry)
 def reverse(entry: Entry) -> Response:
-    """Answer the entry with its opposite."""
     form = prefilled(ReasonForm, on=today_here())
 
     def act() -> Entry:

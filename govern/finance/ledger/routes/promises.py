@@ -35,14 +35,12 @@ def _page(form: PromiseForm) -> Response:
 @bp.get("/promises")
 @allow(rules.may_read_promises)
 def promises() -> Response:
-    """Promised and delivered, by department."""
     return _page(PromiseForm(formdata=None))
 
 
 @bp.post("/promises")
 @allow(rules.may_manage_books)
 def create_promise() -> Response:
-    """Record what a department promised."""
     form = PromiseForm()
     if form.validate_on_submit() and attempt(form, lambda: _record(form)):
         flash_message(_("The promise is recorded. The board and the department see it."))
@@ -64,7 +62,6 @@ def _record(form: PromiseForm) -> list[Promise]:
 @bp.route("/promises/<int:promise_id>/deliver", methods=["GET", "POST"])
 @allow(rules.may_manage_books, promise=get_promise)
 def deliver(promise: Promise) -> Response:
-    """Note on which day the promised thing came."""
     form = prefilled(ReasonForm, on=today_here())
     if submitted(
         form,

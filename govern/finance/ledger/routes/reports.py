@@ -79,7 +79,6 @@ def span_of() -> Span:
 @bp.get("/")
 @allow(rules.may_read_books)
 def index() -> Response:
-    """The trial balance on a day, of all funds or one."""
     on, fund = day_of("on", today_here()), request.args.get("fund", "")
     balances = year_balance(on, fund)
     ended = on == today_here() and any(row.brought for row in balances)  # most wanted is the last year that is over
@@ -158,7 +157,6 @@ def account(account: Account) -> Response:
 @bp.get("/income")
 @allow(rules.may_read_books)
 def income() -> Response:
-    """Income and expense of a time, by fund."""
     span = span_of()
     return page(
         "ledger/income.html",
@@ -173,13 +171,11 @@ def income() -> Response:
 @bp.get("/cash")
 @allow(rules.may_read_books)
 def cash() -> Response:
-    """Money in bank and cash on a day, by fund."""
     on = day_of("on", today_here())
     return page("ledger/cash.html", rows=reports.cash_by_fund(on), on=on)
 
 
 def _behind(entry: Entry) -> str | None:
-    """The entry that this one follows from."""
     number = entry.source.removeprefix(source_of(""))
     return url_for("ledger.show", entry_id=int(number)) if number.isdecimal() and entry.source != number else None
 

@@ -69,7 +69,6 @@ def awaited_then(actor: Actor, user: User, member_id: int) -> Awaits | None:
 
 
 def ask_secretariat(actor: Actor, appointment: Appointment) -> None:
-    """Ask the secretariat whether it has seen the document."""
     person, label = get_user(appointment.user_id), get_appointment_label(appointment)
     for reader in list_holders({Role.SECRETARIAT}, today_here()):
         with written_for(reader):

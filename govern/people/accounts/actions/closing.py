@@ -91,7 +91,6 @@ def request_erasure(actor: Actor, user: User, *, reason: str) -> Erasure:
 
 
 def refuse_erasure(actor: Actor, request: Erasure) -> None:
-    """Do not erase; the request stays on record."""
     _check_open(request)
     request.refused_at = clock.now()
     db.session.flush()

@@ -65,7 +65,6 @@ def _last_capacity(user_id: int) -> str:
 
 
 def end_session(actor: Actor, session: SignInSession) -> None:
-    """From now on the browser is signed out."""
     session.revoked_at = clock.now()
     db.session.flush()
     record(actor, "session.ended", "session", session.id)
@@ -198,7 +197,6 @@ def use_link(token: str, purpose: str) -> tuple[User, str, str] | None:
 
 
 def end_links(user_id: int) -> None:
-    """Links not yet used stop working."""
     statement = update(SignInLink).where(SignInLink.user_id == user_id, SignInLink.used_at.is_(None))
     db.session.execute(statement.values(used_at=clock.now()))
 

@@ -53,7 +53,6 @@ def list_ballots(user: User, appointment: Appointment) -> str:
 
 @contextmanager
 def written_for(user: User) -> Iterator[Cluster]:
-    """Write in the language of this reader."""
     cluster = get_cluster()
     with translated_for(user):
         yield cluster

@@ -141,7 +141,6 @@ def get_appointment(appointment_id: int) -> Appointment:
 
 
 def _label() -> ColumnElement[str]:
-    """What an appointment is for, in words."""
     return func.coalesce(Member.name, Seat.label, Department.name, Appointment.title)
 
 
@@ -314,7 +313,6 @@ def find_link(token: str, purpose: str) -> SignInLink | None:
 
 
 def count_recovery_codes(user_id: int) -> int:
-    """How many recovery codes are left."""
     statement = select(func.count()).where(RecoveryCode.user_id == user_id, RecoveryCode.used_at.is_(None))
     return db.session.scalar(statement) or 0
 
@@ -375,18 +373,15 @@ def _need(kind: str, key: Any) -> Select[*tuple[Any, ...]]:
 
 
 def list_asked(user_id: int) -> list[tuple[Appointment, str]]:
-    """What the person is asked to act as, and for whom or what."""
     held = list_held(user_id, today_here())
     return [(appointment, label) for appointment, label in held if appointment.awaits is Awaits.PERSON]
 
 
 def acts_for(user_id: int, member_id: int) -> bool:
-    """Whether the person acts for this member today."""
     return any(user.id == user_id for _post, user in list_representatives(member_id, today_here()))
 
 
 def list_staff() -> set[int]:
-    """Keys of everybody of the secretariat today."""
     return {user.id for user in list_holders(STAFF_ROLES, today_here())}
 
 

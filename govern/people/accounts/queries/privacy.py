@@ -89,7 +89,6 @@ def went_to(column: Column[Any], address: str) -> ColumnElement[bool]:
 
 
 def exchanged(column: Column[Any], address: str, other: str) -> ColumnElement[str]:
-    """What the column holds with one address replaced."""
     listed = func.replace(_listed(column), f", {address}, ", f", {other}, ")
     return func.substr(listed, 3, func.length(listed) - 4)
 

@@ -100,7 +100,6 @@ class HeldCapacity:
 
     @property
     def id(self) -> str:
-        """What the form that switches capacities sends back."""
         return self.key
 
 
@@ -127,7 +126,6 @@ class SignedIn:
     is_anonymous: ClassVar[bool] = False
 
     def actor_as(self, capacity: HeldCapacity) -> Actor:
-        """The person under another of its capacities."""
         return replace(self.actor, **_actor_fields(capacity))
 
     def get_id(self) -> str:
@@ -344,7 +342,6 @@ def _capacity(key: str, group: Sequence[Row[*tuple[Any, ...]]], *, current: bool
 
 
 def _actor_fields(capacity: HeldCapacity) -> dict[str, Any]:
-    """What an actor takes from its capacity."""
     same = ("label", "roles", "member_id", "seat_id", "body_id", "department_id", "rank", "left_id")
     return {"capacity": capacity.kind, "capacity_key": capacity.key} | {name: getattr(capacity, name) for name in same}
 

@@ -302,12 +302,10 @@ class Person:
 
     @property
     def id(self) -> int:
-        """Of the person."""
         return self.user.id
 
     @property
     def posts(self) -> list[Appointment]:
-        """The appointments alone."""
         return [post for post, _label in self.held]
 
     def ended_by(self, actor: Actor) -> list[tuple[Appointment, str]]:
@@ -328,7 +326,6 @@ def get_person(user_id: int) -> Person:
 
 
 def count_devices(user_id: int) -> int:
-    """On how many devices somebody is signed in."""
     open_now = (SignInSession.revoked_at.is_(None), SignInSession.expires_at > clock.now())
     return db.session.scalar(select(func.count()).where(SignInSession.user_id == user_id, *open_now)) or 0
 

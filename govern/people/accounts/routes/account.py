@@ -96,7 +96,6 @@ def account() -> Response:
 @bp.post("/switch-hat")
 @allow(rules.is_signed_in)
 def switch_capacity() -> Response:
-    """Act for somebody else from the next page on."""
     own = frozenset(capacity.key for capacity in current_user.capacities)
     login.switch_capacity(actor(), current_user.session_id, request.form.get("hat", ""), own)
     acting.forget()
@@ -124,7 +123,6 @@ def password() -> Response:
 
 
 def _came() -> tuple[str, datetime, datetime]:
-    """How and when the person signed in, and now."""
     return current_user.method, current_user.signed_in_at, clock.now()
 
 
@@ -152,7 +150,6 @@ def _new_hash(form: PasswordForm) -> str:
 @bp.post("/account/sessions/end")
 @allow(rules.is_signed_in)
 def session_end() -> Response:
-    """Sign one device out, or all others."""
     form, me = EndSessionForm(), actor()
     if not form.validate_on_submit():
         profile = _profile(sent=False)
@@ -174,7 +171,6 @@ def session_end() -> Response:
 @bp.route("/account/address", methods=["GET", "POST"])
 @allow(rules.is_signed_in)
 def address() -> Response:
-    """Ask for the new address, and write to it."""
     form, user = AddressForm(), get_user(actor().user_id)
     if form.validate_on_submit() and accepted(form, lambda: deeds.ask_address(user, text_value(form.email))):
         flash_message(
@@ -204,14 +200,12 @@ def confirm_address(token: str) -> Response:
 @people_bp.post("/people/<int:user_id>/name/confirm")
 @allow(rules.may_erase, user=get_user)
 def confirm_name(user: User) -> Response:
-    """The person is called what it asked for."""
     return _answer(user, accept=True)
 
 
 @people_bp.post("/people/<int:user_id>/name/refuse")
 @allow(rules.may_erase, user=get_user)
 def refuse_name(user: User) -> Response:
-    """The name stays."""
     return _answer(user, accept=False)
 
 
@@ -322,7 +316,6 @@ def _code_is_right(form: CodeForm) -> bool:
 @bp.post("/account/second-step/codes")
 @allow(rules.is_signed_in)
 def second_step_codes() -> Response:
-    """New recovery codes instead of the old ones."""
     form = CodeForm()
     if not _code_is_right(form):
         return _change_page(form)
@@ -333,7 +326,6 @@ def second_step_codes() -> Response:
 @bp.post("/account/second-step/stop")
 @allow(rules.is_signed_in)
 def second_step_stop() -> Response:
-    """Sign in without a code from now on."""
     form = CodeForm()
     if not _code_is_right(form):
         return _change_page(form)
@@ -392,7 +384,6 @@ def _rescue_page(user: User, form: RescueForm) -> Response:
 @people_bp.post("/people/second-step/<int:rescue_id>/confirm")
 @allow(rules.may_erase, rescue=get_rescue)
 def confirm_rescue(rescue: Rescue) -> Response:
-    """Agree, as the second person."""
     return _decide(
         rescue, auth_methods.confirm_rescue, _("Confirmed. A day from now the person signs in without a code.")
     )
@@ -401,7 +392,6 @@ def confirm_rescue(rescue: Rescue) -> Response:
 @people_bp.post("/people/second-step/<int:rescue_id>/stop")
 @allow(rules.may_erase, rescue=get_rescue)
 def refuse_rescue(rescue: Rescue) -> Response:
-    """The second step stays."""
     return _decide(rescue, auth_methods.stop_rescue, _("The second step was not removed."))
 
 

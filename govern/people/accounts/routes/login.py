@@ -106,7 +106,6 @@ HALF_WAY, ONLY = "half_way", "only"
 
 
 def home() -> str:
-    """The page to start from."""
     return url_for("overview.home") if "overview.home" in current_app.view_functions else "/"
 
 
@@ -116,7 +115,6 @@ def onward(next_url: str | None) -> Response:
 
 
 def remote_address() -> str:
-    """Where the request comes from."""
     return request.remote_addr or ""
 
 
@@ -218,7 +216,6 @@ def _sign_in_page(form: SignInForm, *, status: int = 200) -> Response:
 @bp.route("/sign-in", methods=["GET", "POST"])
 @public("Anybody may sign in")
 def sign_in() -> Response:
-    """Ask for address and password, and check them."""
     next_url = rules.local_path(request.args.get("next"))
     form = prefilled(SignInForm, next=next_url)
     if not form.is_submitted() and current_user.is_authenticated:
@@ -261,14 +258,12 @@ def link_create() -> Response:
 @bp.get("/sign-in/link-sent")
 @public("Anybody may sign in")
 def link_sent() -> Response:
-    """What to do now."""
     return page("accounts/link_sent.html", minutes=int(rules.LINK_LIFETIME.total_seconds() // 60))
 
 
 @bp.route("/sign-in/second-step", methods=["GET", "POST"])
 @public("Anybody may sign in")
 def second_step() -> Response:
-    """Ask for the code, and check it."""
     form, state = CodeForm(), half_way()
     if state is None:
         if form.is_submitted():
@@ -288,7 +283,6 @@ def second_step() -> Response:
 @bp.post("/sign-out")
 @public("Anybody may sign out")
 def sign_out() -> Response:
-    """End this session."""
     if PlainForm().validate_on_submit() and current_user.is_authenticated:
         me = current_user.actor
         end_session(me, get_session(me, current_user.session_id))
@@ -310,14 +304,12 @@ def _demo_let_in(appointment_id: int) -> Response:
 @bp.post("/demo-sign-in/<int:appointment_id>")
 @public("Anybody may try the demonstration, on its own machine alone")
 def demo_sign_in(appointment_id: int) -> Response:
-    """Sign in as somebody of the story."""
     return _demo_let_in(appointment_id)
 
 
 @bp.post("/demo-sign-in")
 @public("Anybody may try the demonstration, on its own machine alone")
 def demo_sign_in_other() -> Response:
-    """Sign in as the person chosen in the list."""
     return _demo_let_in(request.form.get("appointment", 0, type=int))
 
 
@@ -417,7 +409,6 @@ def ballot_link(token: str) -> Response:
 
 
 def load_person(token: str) -> SignedIn | None:
-    """Whose session this is, in the role that the page is for."""
     if g.get("database_failed") or not reaches(request.path):
         return None
     found = load_signed_in(token, acting.asked())

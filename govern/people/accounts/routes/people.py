@@ -77,7 +77,6 @@ from govern.web.transaction import release
 @people_bp.get("/people")
 @allow(rules.may_invite)
 def index() -> Response:
-    """Who acts as what today."""
     words = request.args.get("q", "").strip()
     statement = people_statement(actor(), today_here(), words=words, awaited=True)
     ordered, backwards = keyset(statement, Appointment.id)
@@ -268,7 +267,6 @@ def _agreed(answered: Question) -> str:
 @people_bp.get("/people/export")
 @allow(rules.may_invite)
 def export() -> Response:
-    """All pages of the list as it is filtered, with its columns."""
     words = request.args.get("q", "").strip()
     found = people_statement(actor(), today_here(), words=words, awaited=True)
     head = [_("Name"), _("E-mail"), _("Role"), _("Acts for"), _("Since"), _("Until"), _("Document")]
@@ -308,7 +306,6 @@ def terms_shown(found: Sequence[Term]) -> dict[str, Any]:
 @people_bp.get("/people/<int:user_id>")
 @allow(rules.may_read_person, user=get_user)
 def show(user: User) -> Response:
-    """What somebody holds and held."""
     keeps, terms = actor().is_staff, list_terms(user_id=user.id)
     roles = [actor()] if keeps else [current_user.actor_as(role) for role in current_user.capacities]
     opened = {
@@ -337,7 +334,6 @@ def _closing_page(person: Person, form: EndForm) -> Response:
 
 
 def _answer(post: Appointment) -> Any:
-    """What becomes of what somebody did in this role."""
     if post.kind is Capacity.SEAT:
         return _("The seat is vacant until somebody else is invited to it.")
     if post.role is not Role.DELEGATE:
@@ -356,7 +352,6 @@ def _answer(post: Appointment) -> Any:
 @people_bp.route("/people/<int:user_id>/leaving", methods=["GET", "POST"])
 @allow(rules.may_see_off, user=get_person)
 def leaving(user: Person) -> Response:
-    """Show what the person holds, and end all of it."""
     form, key, own = EndForm(), user.id, user.id == actor().user_id
     act = partial(deeds.see_off, actor(), user, document=text_value(form.document))
     closed = attempt(form, act) if form.validate_on_submit() else None
@@ -443,14 +438,12 @@ def _erasure_page(user: User, form: ErasureForm) -> Response:
 @people_bp.post("/people/erasures/<int:erasure_id>/confirm")
 @allow(rules.may_erase, erasure=get_erasure)
 def confirm_erasure(erasure: Erasure) -> Response:
-    """Erase, as the second person."""
     return _decide(erasure, erase=True)
 
 
 @people_bp.post("/people/erasures/<int:erasure_id>/refuse")
 @allow(rules.may_erase, erasure=get_erasure)
 def refuse_erasure(erasure: Erasure) -> Response:
-    """Do not erase."""
     return _decide(erasure, erase=False)
 
 

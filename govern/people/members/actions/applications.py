@@ -165,7 +165,6 @@ def examine(actor: Actor, application: Application, findings: Mapping[int, tuple
 
 
 def complete(actor: Actor, application: Application) -> None:
-    """Everything asked for is there; the board can decide."""
     check_state(state_of(application), ApplicationState.RECEIVED)
     application.completed_on = today_here()
     db.session.flush()

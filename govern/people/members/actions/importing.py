@@ -239,7 +239,6 @@ def _create(run: ImportRun, created: Sequence[Change], categories: Mapping[str, 
 
 
 def _name_people(run: ImportRun, people: Mapping[int, Sequence[Person]]) -> None:
-    """Keep whom the list names until somebody invites them."""
     rows = [{"member_id": key, "run_id": run.id} | asdict(one) for key, persons in people.items() for one in persons]
     if rows:
         db.session.execute(insert(Contact), rows)
@@ -304,7 +303,6 @@ def _report(run: ImportRun, member_id: int, change: Change, today: date) -> None
 
 
 def discard_import(actor: Actor, run: ImportRun) -> None:
-    """Throw an uploaded file away without applying it."""
     db.session.refresh(run, with_for_update=True)
     if run.applied_at is not None:
         raise RuleBrokenError(_("This import was done. Undo it instead."))

@@ -97,7 +97,6 @@ def settle_contact(member_id: int, user: User) -> None:
 
 
 def remove_contact(actor: Actor, contact: Contact) -> None:
-    """Forget somebody whom a list named."""
     key = contact.member_id
     db.session.delete(contact)
     db.session.flush()

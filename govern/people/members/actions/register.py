@@ -116,7 +116,6 @@ def add_college(actor: Actor, *, code: str, name: str) -> College:
 
 
 def change_college(actor: Actor, college: College, *, name: str) -> None:
-    """Another name for the college."""
     _change(actor, "college.changed", college, {"name": name})
 
 

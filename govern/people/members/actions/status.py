@@ -331,7 +331,6 @@ def _keep_renewals(copied: Mapping[int, int]) -> None:
 
 
 def set_by_laws(actor: Actor, figures: ByLaws) -> None:
-    """The by-laws' figures about membership, from now on."""
     if (
         min(figures.decision_months, figures.appeal_days, figures.change_days, figures.contact_months) < 1
         or figures.notice_months < 0

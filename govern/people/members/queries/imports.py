@@ -39,7 +39,6 @@ def plan_of(content: bytes, given: Mapping[str, str], *, today: date) -> Plan:
 
 
 def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> Plan:
-    """The same for a file that is read already."""
     units: dict[int, dict[int, int]] = {}
     for member_id, of, count in db.session.execute(select(UnitReport.member_id, UnitReport.year, UnitReport.units)):
         units.setdefault(member_id, {})[of] = count

@@ -199,7 +199,6 @@ def get_category(code: str) -> Category:
 
 
 def has_colleges() -> ColumnElement[bool]:
-    """Whether the cluster votes in colleges at all."""
     return select(College.id).exists()
 
 

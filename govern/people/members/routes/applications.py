@@ -72,7 +72,6 @@ def application_behind(token: str) -> Application:
 @bp.get("/applications")
 @allow(rules.may_manage_members)
 def applications() -> Response:
-    """What waits for a step, or everything that ever came in."""
     everything = request.args.get("show") == "all"
     return page(
         "members/applications.html",
@@ -148,7 +147,6 @@ def _at(application_id: int) -> Response:
 @bp.post("/applications/<int:application_id>/examine")
 @allow(rules.may_manage_members, application=load)
 def examine(application: Application) -> Response:
-    """Keep what was found."""
     answers = list_answers(application.id)
     form = examination(answers, blank=False)
     key = application.id
@@ -169,35 +167,30 @@ def _step(application: Application, action: Any, said: str) -> Response:
 @bp.post("/applications/<int:application_id>/complete")
 @allow(rules.may_manage_members, application=load)
 def complete_application(application: Application) -> Response:
-    """Everything asked for is there."""
     return _step(application, deeds.complete, _("The application is complete."))
 
 
 @bp.post("/applications/<int:application_id>/propose")
 @allow(rules.may_manage_members, application=load)
 def propose_application(application: Application) -> Response:
-    """Make motion and vote."""
     return _step(application, deeds.propose, _("The motion is drafted and its vote prepared."))
 
 
 @bp.post("/applications/<int:application_id>/propose-appeal")
 @allow(rules.may_manage_members, application=load)
 def propose_appeal(application: Application) -> Response:
-    """Put the appeal to the assembly."""
     return _step(application, deeds.propose_appeal, _("The appeal is put to the assembly."))
 
 
 @bp.post("/applications/<int:application_id>/withdraw")
 @allow(rules.may_manage_members, application=load)
 def withdraw_application(application: Application) -> Response:
-    """The applicant took it back."""
     return _step(application, deeds.withdraw, _("The application is withdrawn."))
 
 
 @bp.route("/applications/<int:application_id>/answer", methods=["GET", "POST"])
 @allow(rules.may_manage_members, application=load)
 def answer_application(application: Application) -> Response:
-    """Write the answer that the applicant gets, and send it."""
     form = AnswerForm()
     if not form.is_submitted():
         form.reasons.data = "\n".join(
@@ -219,7 +212,6 @@ def answer_application(application: Application) -> Response:
 @bp.route("/applications/<int:application_id>/appeal", methods=["GET", "POST"])
 @allow(rules.may_manage_members, application=load)
 def appeal_application(application: Application) -> Response:
-    """Enter an appeal that came on paper."""
     form = AppealForm()
     if submitted(
         form, lambda: deeds.appeal(actor(), application, grounds=text_value(form.grounds)), _("The appeal is received.")
@@ -231,7 +223,6 @@ def appeal_application(application: Application) -> Response:
 @bp.route("/criteria", methods=["GET", "POST"])
 @allow(rules.may_manage_members)
 def criteria() -> Response:
-    """List the published questions, and add one."""
     categories = list_categories()
     form = CriterionForm().offer(categories)
     names = {category.id: category.name for category in categories}
@@ -250,7 +241,6 @@ def criteria() -> Response:
 @bp.post("/criteria/<int:criterion_id>/retire")
 @allow(rules.may_manage_members, criterion=get_criterion)
 def retire_criterion(criterion: Criterion) -> Response:
-    """Ask it no longer."""
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: deeds.retire_criterion(actor(), criterion)):
         flash_message(_("The criterion is removed."))
@@ -270,7 +260,6 @@ def _applicant(name: str) -> Actor:
 @bp.get("/apply")
 @public("Anybody may apply for membership")
 def apply_form() -> Response:
-    """Choose the category, then answer its questions."""
     code, closed = request.args.get("category", ""), not get_by_laws().open_to_public
     if not code or closed:
         categories = [] if closed else list_categories()
@@ -283,7 +272,6 @@ def apply_form() -> Response:
 @bp.post("/apply")
 @public("Anybody may apply for membership")
 def apply_create() -> Response:
-    """Receive the application and go to its own page."""
     count_attempt((BY_ADDRESS, request.remote_addr or ""))
     if not get_by_laws().open_to_public:
         raise NotFoundError
@@ -334,7 +322,6 @@ def _status(token: str, form: AppealForm) -> Response:
 @bp.post("/apply/status/<token>/appeal")
 @public("Whoever holds the link of an application may follow it, and appeal")
 def appeal_by_link(token: str) -> Response:
-    """Appeal against a refusal."""
     form, found = AppealForm(), application_behind(token)
     who = _applicant(found.contact)
     if form.validate_on_submit() and accepted(form, lambda: deeds.appeal(who, found, grounds=text_value(form.grounds))):

@@ -46,7 +46,6 @@ def _at(run: ImportRun) -> Response:
 @bp.get("/imports")
 @allow(rules.may_manage_members)
 def imports() -> Response:
-    """What was imported, and a form for the next file."""
     return page("members/imports.html", form=UploadForm(formdata=None), runs=list_runs())
 
 
@@ -54,7 +53,6 @@ def imports() -> Response:
 @allow(rules.may_manage_members)
 @reads_first
 def upload() -> Response:
-    """Keep the file and go to its check."""
     form = UploadForm()
     if form.validate_on_submit() and (run := attempt(form, lambda: _upload(form))):
         return _at(run)
@@ -98,7 +96,6 @@ def _import_page(run: ImportRun, form: ApplyForm) -> Response:
 @bp.get("/imports/<int:run_id>/columns")
 @allow(rules.may_manage_members, run=get_run)
 def columns(run: ImportRun) -> Response:
-    """Which column holds which field."""
     return _columns_page(run, [])
 
 
@@ -126,7 +123,6 @@ def _columns_page(run: ImportRun, unclear: Sequence[str], form: PlainForm | None
 @allow(rules.may_manage_members, run=get_run)
 @reads_first
 def map_import(run: ImportRun) -> Response:
-    """Keep what was said, and go on to the check."""
     form, key = PlainForm(), run.id
 
     def headers(written: Mapping[str, str]) -> Sequence[str]:
@@ -181,7 +177,6 @@ def _apply(run: ImportRun, form: ApplyForm) -> Plan:
 @bp.post("/imports/<int:run_id>/discard")
 @allow(rules.may_manage_members, run=get_run)
 def discard(run: ImportRun) -> Response:
-    """Throw an uploaded file away."""
     if PlainForm().validate_on_submit():
         discard_import(actor(), run)
         flash_message(_("The import is cancelled. Nothing was changed."))
@@ -191,7 +186,6 @@ def discard(run: ImportRun) -> Response:
 @bp.route("/imports/<int:run_id>/undo", methods=["GET", "POST"])
 @allow(rules.may_manage_members, run=get_run)
 def undo(run: ImportRun) -> Response:
-    """Take the import back as a whole."""
     form = PlainForm()
     if submitted(form, lambda: undo_import(actor(), run), _("The import is undone.")):
         return _at(run)

@@ -59,7 +59,6 @@ def _back(member_id: int) -> Response:
 @bp.route("/<int:member_id>/class", methods=["GET", "POST"])
 @allow(rules.may_manage_members, member=get_member)
 def assign_class(member: Member) -> Response:
-    """Give the member another class."""
     form = prefilled(AssignForm, valid_from=today_here()).offer(row[0] for row in membership.list_classes())
 
     def act() -> None:
@@ -87,7 +86,6 @@ def assign_class(member: Member) -> Response:
 @bp.route("/<int:member_id>/restrict", methods=["GET", "POST"])
 @allow(rules.may_manage_members, member=get_member)
 def restrict(member: Member) -> Response:
-    """Take the vote for a while, by a decision."""
     form = prefilled(RestrictForm, valid_from=today_here())
 
     def act() -> None:
@@ -109,7 +107,6 @@ def restrict(member: Member) -> Response:
 @bp.route("/restrictions/<int:restriction_id>/lift", methods=["GET", "POST"])
 @allow(rules.may_manage_members, restriction=membership.get_restriction)
 def lift(restriction: Restriction) -> Response:
-    """Give the vote back early."""
     form, member = prefilled(LiftForm, on=today_here()), get_member(restriction.member_id)
     if submitted(
         form,
@@ -124,14 +121,12 @@ def lift(restriction: Restriction) -> Response:
 @bp.get("/<int:member_id>/merge")
 @allow(rules.may_manage_members, member=get_member)
 def merge(member: Member) -> Response:
-    """Joining another member is one of the ways to leave."""
     return redirect(url_for("overview.leaving", member_id=member.id, how="merged"), code=303)
 
 
 @bp.get("/classes")
 @allow(rules.may_manage_members)
 def classes() -> Response:
-    """Every class with its rights."""
     return page("members/classes.html", rows=membership.list_classes())
 
 
@@ -150,7 +145,6 @@ def _class_form_page(form: ClassForm, found: MembershipClass | None) -> Response
 @bp.route("/classes/new", methods=["GET", "POST"])
 @allow(rules.may_manage_members)
 def new_class() -> Response:
-    """Add a class."""
     form = prefilled(ClassForm, guest_months=0)
     if submitted(form, lambda: save_class(actor(), None, **form.values()), _("The class is recorded.")):
         return redirect(url_for("members.classes"), code=303)
@@ -160,7 +154,6 @@ def new_class() -> Response:
 @bp.route("/classes/<int:found_id>", methods=["GET", "POST"])
 @allow(rules.may_manage_members, found=membership.get_class)
 def edit_class(found: MembershipClass) -> Response:
-    """Change a class."""
     form = editing(ClassForm, obj=found)
     if submitted(form, lambda: save_class(actor(), found, **form.values()), _("The class is changed.")):
         return redirect(url_for("members.classes"), code=303)
@@ -170,7 +163,6 @@ def edit_class(found: MembershipClass) -> Response:
 @bp.route("/rules", methods=["GET", "POST"])
 @allow(rules.may_manage_members)
 def by_laws() -> Response:
-    """Set the by-laws' figures about membership from now on."""
     form = editing(ByLawsForm, obj=membership.get_by_laws())
     if submitted(form, lambda: set_by_laws(actor(), form.figures()), _("The figures are recorded.")):
         return redirect(url_for("members.by_laws"), code=303)
@@ -237,7 +229,6 @@ def _acted(card: Card) -> list[Appointment]:
 @bp.route("/<int:member_id>/status", methods=["GET", "POST"])
 @allow(rules.may_manage_members, member=get_card)
 def status(member: Card) -> Response:
-    """Move the member to another status."""
     form, key = StatusForm(), member.member.id
     if form.is_submitted():
         _offer(form, member, _coming(member))

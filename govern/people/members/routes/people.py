@@ -55,7 +55,6 @@ from govern.web.pages import page
 
 
 def person_of(email: str, name: str) -> User:
-    """The person with this address and name, added when new."""
     found = find_person(email, name)
     if found is None and not name:
         raise InputError(_("This address is new. Type the person's full name as well."))
@@ -131,7 +130,6 @@ def replace_representative(member: Member, appointment: Appointment) -> Response
 
 
 def _others(replaced: Appointment) -> dict[Appointment, str]:
-    """What else the person holds, and for whom or what."""
     held = list_held(replaced.user_id, today_here())
     return {other: label for other, label in held if other.id != replaced.id}
 
@@ -148,7 +146,6 @@ def _warn_when_late(changed_on: date) -> None:
 @bp.route("/<int:member_id>/representatives/<int:appointment_id>/end", methods=["GET", "POST"])
 @allow(rules.may_manage_members, member=get_member, appointment=get_appointment)
 def end_representative(member: Member, appointment: Appointment) -> Response:
-    """End an appointment now, by a document."""
     form = EndForm()
     if submitted(
         form,
@@ -215,7 +212,6 @@ def end_deputy(member: Member, appointment: Appointment) -> Response:
 @bp.get("/invitations")
 @allow(rules.may_manage_members)
 def invitations() -> Response:
-    """Whom member lists name and nobody has invited yet."""
     people = list_invitees(today_here())
     if not people:
         return redirect(url_for("people.new"))
@@ -263,7 +259,6 @@ def invite_all() -> Response:
 @bp.post("/contacts/<int:contact_id>/remove")
 @allow(rules.may_manage_members, contact=get_contact)
 def remove_person(contact: Contact) -> Response:
-    """Forget somebody whom a list named."""
     key = contact.member_id
     if PlainForm().validate_on_submit():
         remove_contact(actor(), contact)

@@ -69,14 +69,12 @@ from govern.web.sheets import Cell
 
 
 def to_member(member_id: int, place: str | None = None) -> Response:
-    """Go on with the member's page, at this place of it."""
     return redirect(url_for("members.show", member_id=member_id, _anchor=place), code=303)
 
 
 @bp.route("/<int:member_id>/units/new", methods=["GET", "POST"])
 @allow(rules.may_manage_members, member=get_card)
 def new_units(member: Card) -> Response:
-    """Record or correct the figure of a year."""
     today = today_here()
     form = prefilled(UnitsForm, year=today.year)
 
@@ -92,7 +90,6 @@ def new_units(member: Card) -> Response:
 @bp.route("/<int:member_id>/licences/new", methods=["GET", "POST"])
 @allow(rules.may_manage_members, member=get_member)
 def new_licence(member: Member) -> Response:
-    """Add a licence."""
     form = LicenceForm().offer()
     if submitted(form, lambda: add_licence(actor(), member, **form.values()), _("The licence is recorded.")):
         return to_member(member.id, "licences")
@@ -119,7 +116,6 @@ def renew_licence(licence: Licence) -> Response:
 @bp.route("/licences/<int:licence_id>/end", methods=["GET", "POST"])
 @allow(rules.may_manage_members, licence=get_licence)
 def end_licence(licence: Licence) -> Response:
-    """Set the last day of a licence."""
     form = editing(LicenceEndForm, obj=licence)
     if submitted(
         form,
@@ -135,7 +131,6 @@ def end_licence(licence: Licence) -> Response:
 @bp.route("/<int:member_id>/sites/new", methods=["GET", "POST"])
 @allow(rules.may_manage_members, member=get_member)
 def new_site(member: Member) -> Response:
-    """Add a site."""
     form = SiteForm()
 
     def act() -> None:
@@ -248,7 +243,6 @@ def history(member: Card) -> Response:
 @bp.get("/<int:member_id>")
 @allow(rules.may_read, member=get_card)
 def show(member: Card) -> Response:
-    """Everything about one member that this capacity may see."""
     today, who, key = today_here(), actor(), member.member.id
     own = who.member_id == key
     dues = signals.dues_reader.get() if rules.may_see_state(who) or own else None
@@ -286,7 +280,6 @@ def _is_new(member: Member, today: date) -> bool:
 
 
 def _on_roll(card: Card) -> rules.RollMember:
-    """The member as today's roll would see it."""
     member, college = card.member, card.college
     return rules.RollMember(
         member.id,
@@ -311,7 +304,6 @@ def _place(row: Any) -> tuple[int, int]:
 @bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_manage_members)
 def new() -> Response:
-    """Add a member."""
     form = NewMemberForm()
     form.offer(list_categories())
     begins = (MemberStatus.ACTIVE, MemberStatus.APPLICANT, MemberStatus.ADMITTED)
@@ -330,7 +322,6 @@ def new() -> Response:
 @bp.route("/<int:member_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_manage_members, member=get_card)
 def edit(member: Card) -> Response:
-    """Change the member's fields."""
     # Not ``obj=``: the member's relationship ``category`` would go before the code that the form needs.
     stored = MemberForm(formdata=None, obj=member.member).data
     form = editing(MemberForm, data=stored | {"category": member.category.code})
@@ -351,7 +342,6 @@ def edit(member: Card) -> Response:
 @bp.get("/export")
 @allow(rules.may_read)
 def export() -> Response:
-    """All pages of the list as it is filtered, with its columns."""
     late = find_late()
     _view, chosen = chosen_members(late or {})
     rows = list_members(chosen, sort=request.args.get("sort", "name"))
@@ -376,7 +366,6 @@ def export() -> Response:
 
 
 def _vote(late: Any) -> str:
-    """What the page says of the member's vote."""
     if late and not late.good:
         return str(_("Suspended"))
     if late and rules.may_see_money(actor(), 0):

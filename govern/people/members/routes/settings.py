@@ -57,7 +57,6 @@ def categories() -> Response:
 @bp.route("/categories/new", methods=["GET", "POST"])
 @allow(rules.may_manage_members)
 def new_category() -> Response:
-    """Add a category."""
     form = CategoryForm().offer(list_colleges())
 
     def act() -> None:
@@ -74,7 +73,6 @@ def new_category() -> Response:
 @bp.route("/categories/<int:category_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_manage_members, category=get_category_by_id)
 def edit_category(category: Category) -> Response:
-    """Change the category; its code stays."""
     colleges = list_colleges()
     code = next((college.code for college in colleges if college.id == category.college_id), "")
     form = editing(CategoryForm, obj=category, college=code).offer(colleges)
@@ -91,7 +89,6 @@ def edit_category(category: Category) -> Response:
 @bp.route("/colleges/new", methods=["GET", "POST"])
 @allow(rules.may_manage_members)
 def new_college() -> Response:
-    """Add a college."""
     form = CollegeForm()
     if submitted(
         form,
@@ -105,7 +102,6 @@ def new_college() -> Response:
 @bp.route("/colleges/<int:college_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_manage_members, college=get_college_by_id)
 def edit_college(college: College) -> Response:
-    """Change the name of a college; its code stays."""
     form = editing(CollegeForm, obj=college)
     if form.validate_on_submit():
         change_college(actor(), college, name=text_value(form.name))
@@ -135,7 +131,6 @@ def composition() -> Response:
 @bp.route("/composition/new", methods=["GET", "POST"])
 @allow(rules.may_manage_members)
 def new_minimum() -> Response:
-    """Add a minimum that holds from now on."""
     form = MinimumForm().offer(list_categories())
 
     def act() -> None:
@@ -159,7 +154,6 @@ def new_minimum() -> Response:
 @bp.post("/composition/<int:minimum_id>/remove")
 @allow(rules.may_manage_members, minimum=get_minimum)
 def remove_minimum(minimum: CompositionMinimum) -> Response:
-    """No longer ask for it."""
     if PlainForm().validate_on_submit():
         register.remove_minimum(actor(), minimum)
         flash_message(_("The minimum is removed."))

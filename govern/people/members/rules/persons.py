@@ -67,7 +67,6 @@ def _name(text: str) -> str:
 
 
 def _names(text: str) -> list[str]:
-    """Several full names in a row, or the one that the text is."""
     parts = [" ".join(part.split()) for part in re.split(r"[/&]", text)]
     several = len(parts) > 1 and all(" " in part for part in parts)
     return parts if several else [name for name in [_name(text)] if name]
@@ -83,7 +82,6 @@ def everybody(rows: Iterable[Said]) -> list[Person]:
 
 
 def people_in(cells: Said) -> list[Person]:
-    """Everybody whom one row names."""
     said = {name: [mailboxes(text) for field, text in cells if field == name] for name in PERSON_FIELDS}
     phones = [text for field, text in cells if field == PHONE and text]
     addresses = list(chain(*said[EMAIL]))

@@ -54,17 +54,14 @@ class Place:
 
     @property
     def id(self) -> str:
-        """How addresses name it."""
         return f"{self.kind}-{self.key}"
 
     @property
     def name(self) -> str:
-        """Its title."""
         return self.holder.name(self.thing)
 
     @property
     def href(self) -> str:
-        """Its page."""
         return self.holder.href(self.thing)
 
     @property

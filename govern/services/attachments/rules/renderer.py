@@ -33,7 +33,6 @@ class Renderer:
     """Prepares the papers of one pack, until ``close``."""
 
     def __init__(self) -> None:
-        """Nothing runs yet."""
         self._process: subprocess.Popen[bytes] | None = None
         self._ends_at = time.monotonic() + SECONDS_IN_ALL
 

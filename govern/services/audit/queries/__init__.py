@@ -88,7 +88,6 @@ def list_hashes() -> Select[*tuple[Any, ...]]:
 
 
 def run(statement: Select[*tuple[Any, ...]]) -> Sequence[Row[*tuple[Any, ...]]]:
-    """The rows of one of the statements above, cut to a page."""
     return db.session.execute(statement).all()
 
 
@@ -116,7 +115,6 @@ def find_latest_head_row() -> AuditHead | None:
 
 
 def head_of(row: AuditHead) -> Head:
-    """A head as the pure rules know it."""
     return Head(row.size, row.root, row.signed_at, row.key_id, row.public_key, row.signature)
 
 
@@ -159,7 +157,6 @@ def find_oldest_unsealed() -> datetime | None:
 
 
 def newest_instant() -> datetime | None:
-    """When the newest entry says it was written."""
     return db.session.scalar(select(AuditEntry.at).order_by(AuditEntry.id.desc()).limit(1))
 
 
@@ -312,7 +309,6 @@ def list_for(actor: Actor, filters: Filters) -> Select[*tuple[Any, ...]]:
 
 
 def is_open(actor: Actor, entry: Row[AuditEntry, int | None, bytes | None]) -> bool:
-    """Whether the actor may read who did what in this entry."""
     return bool(db.session.scalar(select(_open_to(actor)).where(AuditEntry.id == entry[0].id)))
 
 

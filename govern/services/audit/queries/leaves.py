@@ -22,7 +22,6 @@ Read = Callable[[str], Sequence[Any]]
 
 
 def main() -> None:
-    """Answer one question."""
     asked = json.loads(sys.stdin.buffer.readline())
     read = _sqlite(asked["sqlite"]) if "sqlite" in asked else _postgresql(asked["postgresql"])
     for start in range(0, asked["places"], asked["step"]):

@@ -145,12 +145,10 @@ class LogReport:
 
     @property
     def entries(self) -> int:
-        """Entries looked at."""
         return self.sealed + self.waiting
 
     @property
     def holds(self) -> bool:
-        """True when nothing was found."""
         return not self.faults
 
 
@@ -469,7 +467,6 @@ def _address(url: URL) -> str:
 
 
 def fault_texts(report: LogReport) -> Iterable[str]:
-    """One sentence per fault, and one for those not listed."""
     yield from (fault.text for fault in report.faults)
     if report.hidden:
         yield ngettext("And %(num)s more error.", "And %(num)s more errors.", report.hidden)
@@ -500,7 +497,6 @@ def check_log(witness: Head | None = None) -> Finding:
 
 
 def finding_of(report: LogReport) -> Finding:
-    """A verification's report as a finding."""
     return Finding("audit log: entries, seals and signed heads", report.entries, tuple(fault_texts(report)))
 
 

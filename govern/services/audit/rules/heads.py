@@ -76,7 +76,6 @@ def is_signed(head: Head) -> bool:
 
 
 def head_document(head: Head) -> dict[str, Any]:
-    """The head as a witness keeps it, ready for JSON."""
     return {
         "format": FORMAT,
         "size": head.size,
@@ -89,7 +88,6 @@ def head_document(head: Head) -> dict[str, Any]:
 
 
 def head_text(head: Head) -> str:
-    """The text of a witness file."""
     return json.dumps(head_document(head), indent=2, sort_keys=True) + "\n"
 
 

@@ -47,7 +47,6 @@ class Frontier:
             at += block
 
     def root(self) -> bytes:
-        """Root of all leaves so far."""
         if not self.peaks:
             return EMPTY_ROOT
         found = self.peaks[-1]
@@ -73,7 +72,6 @@ def complete_root(leaves: Sequence[bytes]) -> bytes:
 
 
 def root_of(leaves: Sequence[bytes]) -> bytes:
-    """Root over leaf hashes."""
     frontier = Frontier()
     frontier.extend(leaves)
     return frontier.root()

@@ -37,7 +37,6 @@ def _signer(what: str) -> URLSafeSerializer:
 
 
 def list_unwanted(user_id: int) -> set[MailKind]:
-    """The kinds of mails that this person does without."""
     return {MailKind(kind) for kind in db.session.scalars(select(MailOptOut.kind).where(MailOptOut.user_id == user_id))}
 
 
@@ -78,7 +77,6 @@ def renew_feed(user_id: int) -> None:
 
 
 def end_feed(user_id: int) -> None:
-    """The calendar address stops."""
     _set_feed(user_id, active=False)
 
 
@@ -235,7 +233,6 @@ def _due(now: datetime) -> Any:
 
 
 def mark_sent(mail: Due) -> None:
-    """The server has taken it."""
     text = {"text": WIPED, "button": ""} if mail.secret else {}
     _change(mail, sent_at=clock.now(), leased_until=None, last_error="", **text)
 

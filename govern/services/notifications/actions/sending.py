@@ -56,13 +56,11 @@ class _Whole(EmailPolicy):
     """Keeps every space of a long subject: Python 3.11 loses those between two encoded words."""
 
     def fold(self, name: str, value: str) -> str:
-        """The header as lines."""
         if name != "Subject" or value.isascii():
             return str(super().fold(name, value))
         return f"{name}: {Header(str(value), 'utf-8', header_name=name).encode(linesep=self.linesep)}{self.linesep}"
 
     def fold_binary(self, name: str, value: str) -> bytes:
-        """The same as bytes."""
         return self.fold(name, value).encode("ascii")
 
 
@@ -364,7 +362,6 @@ def _sent(mail: Due, settings: Settings, deliver: Deliver) -> bool:
 
 
 def _codes(error: BaseException) -> list[int]:
-    """What the server answered, as numbers."""
     if isinstance(error, smtplib.SMTPRecipientsRefused):
         return [code for code, _words in error.recipients.values()]
     return [error.smtp_code] if isinstance(error, smtplib.SMTPResponseException) else []

@@ -150,7 +150,6 @@ def _form(bodies: Sequence[Body], data: dict[str, Any] | None = None) -> BylawFo
 
 
 def _copied(newest: RuleProfile) -> dict[str, Any]:
-    """A version to change."""
     kept = ("code", "name", "counting", "opening_days", "review_days", "mandate_days")
     start = start_data(parse_rule(rule_data(newest)), terms_of(newest), today_here())
     return start | {key: getattr(newest, key) for key in kept} | {"body": newest.body_id}

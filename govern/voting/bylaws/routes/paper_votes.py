@@ -36,7 +36,6 @@ MINUTES = Holder(
 @bp.post("/tariffs/<int:draft_id>")
 @allow(may_write, draft=get_draft)
 def enter_tariff(draft: TariffDraft) -> Response:
-    """Enter that a vote on paper adopted a drafted tariff."""
     form = DecisionForm()
     if not form.validate_on_submit():
         raise InputError([str(fault) for fault in form.adopted_by.errors])
@@ -47,7 +46,6 @@ def enter_tariff(draft: TariffDraft) -> Response:
 @bp.get("/<int:paper_vote_id>")
 @allow(may_read, paper_vote=get_paper_vote)
 def show(paper_vote: PaperVote) -> Response:
-    """What was entered, by whom, and what it waits for."""
     waits = paper_vote.settled_at is None
     return page(
         "bylaws/paper_vote.html",
@@ -64,7 +62,6 @@ def show(paper_vote: PaperVote) -> Response:
 @bp.post("/<int:paper_vote_id>/confirm")
 @allow(may_confirm, paper_vote=get_paper_vote)
 def confirm(paper_vote: PaperVote) -> Response:
-    """Bring it into force."""
     back = url_for(".show", paper_vote_id=paper_vote.id)
     run_and_flash(
         lambda: actions.confirm(actor(), paper_vote, seen=request.form.get("seen", "")),
@@ -76,7 +73,6 @@ def confirm(paper_vote: PaperVote) -> Response:
 @bp.post("/<int:paper_vote_id>/refuse")
 @allow(may_confirm, paper_vote=get_paper_vote)
 def refuse(paper_vote: PaperVote) -> Response:
-    """Drop it."""
     back = url_for(".show", paper_vote_id=paper_vote.id)
     run_and_flash(lambda: actions.refuse(actor(), paper_vote), _("It is not adopted. Nothing has changed."))
     return redirect(back, code=303)

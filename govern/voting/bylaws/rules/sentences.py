@@ -105,7 +105,6 @@ class Change:
 
 
 def compare(before: Sequence[str], after: Sequence[str]) -> list[Change]:
-    """What a new version says differently, sentence by sentence."""
     from difflib import SequenceMatcher  # noqa: PLC0415 - only the comparison needs it
 
     changes: list[Change] = []

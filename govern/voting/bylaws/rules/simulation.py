@@ -43,7 +43,6 @@ class Bound:
     least: int
 
     def size(self, voice: Voice) -> int:
-        """What a voice adds to this bound."""
         if self.within is not None and voice.college != self.within:
             return 0
         return 1 if self.count == "heads" else voice.counts or voice.weight
@@ -60,7 +59,6 @@ class Share:
 
     @property
     def over(self) -> bool:
-        """Whether it is above its limit."""
         return self.limit is not None and self.weight > self.limit * self.entitled
 
     @property
@@ -87,7 +85,6 @@ class Simulation:
 
 
 def voices_of(groups: Iterable[Group]) -> list[Voice]:
-    """Everybody on the roll who has a vote and is not recused."""
     return [
         Voice(group.college, group.category, int(group.weight), group.casting)
         for group in groups
@@ -233,7 +230,6 @@ def _smallest(bounds: Sequence[Bound], voices: Sequence[Voice], forced: Sequence
 
 
 def _losers(rule: Rule, voices: Sequence[Voice]) -> Iterator[list[Voice]]:
-    """For each way to fail, the largest yes side that fails so."""
     casting = [voice for voice in voices if voice.casting]
     for criterion in rule.criteria:
         bounds = [_bound(criterion, voices)]
@@ -319,5 +315,4 @@ def _abstaining(rule: Rule, voices: Sequence[Voice]) -> list[str]:
 
 
 def noun_of(groups: Iterable[Group]) -> str:
-    """What the electors are called: members or seats."""
     return noun_for(Roll(groups).kinds)

@@ -253,7 +253,6 @@ class Reserved(Kind):
         return tuple((inner.name("college"), inner.whole("seats")) for inner in node.nodes(key, []))
 
     def write(self, value: Sequence[tuple[str, int]]) -> object:
-        """An object each."""
         return [{"college": college, "seats": seats} for college, seats in value]
 
 
