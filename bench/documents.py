@@ -59,9 +59,9 @@ def _job(invoices: int) -> float:
     while run_chains():
         pass
     seconds = time.monotonic() - began
-    making = get_export(1)
-    if making.done != invoices or making.file_id is None:
-        raise RuntimeError(f"{making.done} of {invoices} invoices were made: {making.fault}")
+    export = get_export(1)
+    if export.done != invoices or export.file_id is None:
+        raise RuntimeError(f"{export.done} of {invoices} invoices were made: {export.fault}")
     return seconds
 
 

@@ -39,9 +39,9 @@ clock.now = lambda: clock._frozen.get() or D + (true_now() - BEGAN)
 
 
 ON_POSTGRESQL = re.compile(
-    r"faults/|arch/|at_once|_twice|_checks|audit_|allocation|banking\.py|books\.py|casting|checking|contests\.py|counts"
+    r"faults/|arch/|at_once|_twice|_checks|audit_|allocation|banking\.py|books\.py|casting|checking|contests\.py|_counts"
     r"|engines|group_commit|import|init|jobs|ledger|record_safe|refused|search|secrecy\.py|settings|uploads|who_reads"
-    r"|test_names"
+    r"|test_names|test_accounts\.py|lockout|sessions"
 )
 """Files whose tests lock, count or migrate, or ask what the two engines answer in different ways."""
 

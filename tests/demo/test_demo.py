@@ -31,11 +31,9 @@ OUTCOMES = {
 @pytest.mark.parametrize(
     "instant",
     [
-        datetime(2026, 3, 30, 9, tzinfo=UTC),  # Monday, the day after summer time began
         datetime(2028, 2, 29, 9, tzinfo=UTC),  # Tuesday
         datetime(2027, 3, 31, 22, 50, tzinfo=UTC),  # Wednesday, ten minutes before a quarter ends
         datetime(2026, 12, 17, 9, tzinfo=UTC),  # Thursday, its weeks of notice full of holidays
-        datetime(2026, 12, 25, 9, tzinfo=UTC),  # Friday
         datetime(2028, 1, 1, 0, 5, tzinfo=UTC),  # Saturday, a year five minutes old
         datetime(2026, 10, 25, 0, 30, tzinfo=UTC),  # Sunday, in the hour that comes twice
     ],

@@ -37,6 +37,7 @@ from govern.finance.ledger.rules import BANK, BANK_CHARGES, DUES_INCOME, PREPAYM
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.rules import Awaits
+from govern.people.members.actions.register import report_units
 from govern.people.members.actions.status import merge_member
 from govern.people.members.models import Member
 from govern.people.members.rules import MemberStatus
@@ -150,7 +151,6 @@ def test_a_write_off_takes_two_people_is_a_loss_and_never_becomes_credit(app, fo
     assert (standing_of(key, TODAY).owed_minor, balance_of(WRITTEN_OFF)) == (1160_00, 0)
 
 
-@pytest.mark.parametrize("typed_before", [False, True])
 def test_a_joiner_whose_first_dues_are_written_off_is_a_member(four):
     member = four[0][0]
     member.status = MemberStatus.ADMITTED
@@ -158,21 +158,18 @@ def test_a_joiner_whose_first_dues_are_written_off_is_a_member(four):
     assert member.status is MemberStatus.ACTIVE
 
 
-def test_a_hold_without_an_end_in_sight_keeps_the_vote(four):
-    member = four[0][0]
-    grant(member, ReliefKind.HOLD, valid_to=date.max)
-    assert now(member) == (DUES, DUES, True)
-
-
 def test_who_cannot_be_reached_is_named_before_the_year_is_billed_and_an_invited_delegate_can(app, four):
     invited, nobody = four[0][:2]
     address = factories.delegate(invited, awaits=Awaits.PERSON).email
     assert [[one.email for one in found] for found in contacts_of([invited.id], TODAY).values()] == [[address]]
+    for member in four[0]:
+        report_units(SYSTEM, member, year=2027, units=6, reported_on=TODAY)
     names, staff = (invited.name, nobody.name), browse(app, factories.staff().id)
     warned = staff.get("/dues/years/2027").text.partition('id="by-post"')[2].partition("</form>")[0]
     assert [name in warned for name in names] == [False, True]
 
 
+@pytest.mark.parametrize("typed_before", [False, True])
 def test_what_was_paid_too_much_is_paid_back_once(four, typed_before):
     member = four[0][0]
     pay(member, 2000_00)

@@ -18,7 +18,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.files import actions, signals
 from govern.services.files.models import ExportJob, ExportPart, FileContent, StoredFile
-from govern.services.files.queries import check_contents, content_of, get_export, list_makings
+from govern.services.files.queries import check_contents, content_of, get_export, list_exports
 from govern.services.files.rules import PDF, PNG, TEXT, XLSX, ZIP, ExportState, check_upload, clean_name, type_of
 from govern.services.jobs.actions import run_chains, run_due
 from govern.services.jobs.models import Job
@@ -92,7 +92,7 @@ LETTERS = "abcdefg"
 
 @pytest.fixture
 def makers():
-    """Two kinds of makings: one of files, two at a time, and one that writes."""
+    """Two kinds of exports: one of files, two at a time, and one that writes."""
     written = []
 
     def make(step):
@@ -112,9 +112,9 @@ def makers():
 
 
 def started(kind, total=7, **more):
-    making = actions.start_export(CLERK, kind, "Letters", arguments=more, total=total, back="/dues/")
+    export = actions.start_export(CLERK, kind, "Letters", arguments=more, total=total, back="/dues/")
     db.session.commit()
-    return making.id
+    return export.id
 
 
 def after(key):
@@ -126,9 +126,9 @@ def test_parts_become_one_zip(app, at_d, makers):
     key = started("files")
     db.session.remove()
     assert run_chains() == 4
-    making = after(key)
-    assert (making.state, making.done) == (ExportState.FINISHED, 7)
-    file = db.session.get(StoredFile, making.file_id)
+    export = after(key)
+    assert (export.state, export.done) == (ExportState.FINISHED, 7)
+    file = db.session.get(StoredFile, export.file_id)
     assert (file.name, file.media_type) == ("Letters.zip", ZIP)
     with zipfile.ZipFile(io.BytesIO(content_of(file))) as archive:
         assert archive.namelist() == [f"{letter}.txt" for letter in LETTERS]
@@ -162,16 +162,16 @@ def test_cancelled_between_two_steps(app, at_d, makers):
     key = started("writes", total=6)
     db.session.remove()
     run_due(1)
-    making = after(key)
-    actions.cancel_export(CLERK, making)
+    export = after(key)
+    actions.cancel_export(CLERK, export)
     db.session.commit()
     db.session.remove()
     run_chains()
     assert makers == [0]
-    making = after(key)
-    assert (making.state, making.done) == (ExportState.CANCELLED, 2)
+    export = after(key)
+    assert (export.state, export.done) == (ExportState.CANCELLED, 2)
     with pytest.raises(RuleBrokenError, match="ended"):
-        actions.cancel_export(CLERK, making)
+        actions.cancel_export(CLERK, export)
 
 
 def test_a_refusal_ends_it_with_a_sentence_in_the_language_of_the_cluster(app, at_d, makers):
@@ -179,8 +179,8 @@ def test_a_refusal_ends_it_with_a_sentence_in_the_language_of_the_cluster(app, a
     key = started("writes", total=10, refuse=True)
     db.session.remove()
     run_chains()
-    making = after(key)
-    assert (making.state, making.fault, making.done) == (ExportState.FAILED, "Não há nada para fazer.", 4)
+    export = after(key)
+    assert (export.state, export.fault, export.done) == (ExportState.FAILED, "Não há nada para fazer.", 4)
 
 
 def test_a_step_runs_once_however_often_its_job_is_queued(app, at_d, makers):
@@ -209,12 +209,12 @@ def test_progress_is_seen_by_who_asked_for_it(lite_app, at_d, makers):
     factories.cluster()
     petra, other = factories.staff(), factories.staff("Other")
     clerk = Actor(petra.id, "Petra", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
-    making = actions.start_export(clerk, "files", "Letters", arguments={}, total=7, back="/dues/").id
-    assert [one.id for one in list_makings(clerk, "files")] == [making]
-    assert not list_makings(OTHER, "files")
+    export = actions.start_export(clerk, "files", "Letters", arguments={}, total=7, back="/dues/").id
+    assert [one.id for one in list_exports(clerk, "files")] == [export]
+    assert not list_exports(OTHER, "files")
     mine = lite_app.test_client().as_user(petra.id, "staff")
     strange = lite_app.test_client().as_user(other.id, "staff")
-    page, path = mine.get(f"/makings/{making}"), f"/makings/{making}"
+    page, path = mine.get(f"/makings/{export}"), f"/makings/{export}"
     assert "0 of 7 done" in page.text
     assert "hx-get" in page.text
     assert strange.get(path).status_code == strange.post(f"{path}/cancel").status_code == 403

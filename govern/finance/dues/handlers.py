@@ -97,19 +97,19 @@ def receipt_document(payment: Payment) -> pdf.Document:
 
 
 def next_invoices(step: Step) -> int:
-    """Issue some invoices of the year's run, for a making of kind ``YEARS_RUN``; a second run finds nothing to do."""
+    """Issue some invoices of the year's run, for an export of kind ``YEARS_RUN``; a second run finds nothing to do."""
     issued_on = date.fromisoformat(step.arguments["issued_on"])
     return len(issue_invoices(step.actor, step.arguments["year"], issued_on=issued_on, most=INVOICES_A_STEP))
 
 
 def next_mails(step: Step) -> int:
-    """Send some invoices of the year that nobody has sent, for a making of kind ``YEARS_MAIL``."""
+    """Send some invoices of the year that nobody has sent, for an export of kind ``YEARS_MAIL``."""
     on = today_here()
     return len(send_invoices(step.actor, list_unsent(step.arguments["year"], on, limit=INVOICES_A_STEP), on=on))
 
 
 def next_bills(step: Step) -> int:
-    """Issue some invoices of the year and send them, for a making of kind ``YEARS_BILLS``."""
+    """Issue some invoices of the year and send them, for an export of kind ``YEARS_BILLS``."""
     return max(next_invoices(step), next_mails(step))
 
 

@@ -150,7 +150,7 @@ def invoice_name(paper: InvoiceDocument) -> str:
 
 
 def invoices_zip(step: Step) -> list[Part]:
-    """The next invoices of a year as PDF, for a making of kind ``INVOICES_ZIP``."""
+    """The next invoices of a year as PDF, for an export of kind ``INVOICES_ZIP``."""
     papers = papers_of(list_issued(step.arguments["year"], after=step.done, limit=PAPERS_A_STEP))
     made = pdf.render_all(invoice_document(paper) for paper in papers)
     return [Part(f"{invoice_name(paper)}.pdf", content) for paper, content in zip(papers, made, strict=True)]

@@ -41,7 +41,7 @@ class Chapter(NamedTuple):
 
 
 def ask_pack(actor: Actor, meeting: Meeting) -> dict[str, Any]:
-    """What the pack of this reader holds, as arguments of its making: equal for all who may read the same.
+    """What the pack of this reader holds, as arguments of its export: equal for all who may read the same.
 
     Another paper, title or time makes other arguments, and so another pack.
     """

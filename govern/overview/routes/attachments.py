@@ -136,9 +136,9 @@ MOST_SECONDS = 300
 @bp.get("/meetings/<int:meeting_id>/pack")
 @allow(may_read, meeting=get_meeting)
 def pack(meeting: Meeting) -> Response:
-    """Where the making stands; the block asks for itself again until the PDF is there."""
-    making = find_export(PACK, ask_pack(actor(), meeting))
-    return page("overview/pack.html", fragment="progress", meeting=meeting, making=making)
+    """Where the export stands; the block asks for itself again until the PDF is there."""
+    export = find_export(PACK, ask_pack(actor(), meeting))
+    return page("overview/pack.html", fragment="progress", meeting=meeting, export=export)
 
 
 @bp.post("/meetings/<int:meeting_id>/pack")
@@ -146,10 +146,10 @@ def pack(meeting: Meeting) -> Response:
 def make_pack(meeting: Meeting) -> Response:
     """Open the PDF if somebody who may read the same had it made already; otherwise have it made."""
     asked = ask_pack(actor(), meeting)
-    making = find_export(PACK, asked)
-    if making is not None and making.file_id is not None:
+    export = find_export(PACK, asked)
+    if export is not None and export.file_id is not None:
         return redirect(url_for("overview.pack_pdf", meeting_id=meeting.id), code=303)
-    if making is None or making.state is ExportState.FAILED:
+    if export is None or export.state is ExportState.FAILED:
         # Nobody's own: who may read it is asked anew each time.
         start_export(SYSTEM, PACK, meeting.title, arguments=asked, total=1)
     return redirect(url_for("overview.pack", meeting_id=meeting.id), code=303)
@@ -158,14 +158,14 @@ def make_pack(meeting: Meeting) -> Response:
 @bp.get("/meetings/<int:meeting_id>/papers.pdf")
 @allow(may_read, meeting=get_meeting)
 def pack_pdf(meeting: Meeting) -> Response:
-    making = find_export(PACK, ask_pack(actor(), meeting))
-    if making is None or making.file_id is None:
+    export = find_export(PACK, ask_pack(actor(), meeting))
+    if export is None or export.file_id is None:
         return redirect(url_for("overview.pack", meeting_id=meeting.id), code=302)
-    return send_file(get_file(making.file_id), inline=True)
+    return send_file(get_file(export.file_id), inline=True)
 
 
 def make_document(step: Step) -> list[Part]:
-    """The PDF, for a making of kind ``PACK``: agenda and contents, then a page for each page of each paper."""
+    """The PDF, for an export of kind ``PACK``: agenda and contents, then a page for each page of each paper."""
     meeting, chapters = read_pack(step.arguments)
     cluster = get_cluster()
     sender = replace(sender_on(today_here()), iban="")  # nobody pays by an agenda

@@ -194,10 +194,10 @@ def accounts_pdf(year: int) -> Answer:
 @allow(may_read_books, year=_year)
 def make_accounts(year: int) -> Answer:
     form = PlainForm()
-    making = attempt(form, lambda: _start(year)) if form.validate_on_submit() else None
-    if making is None:
+    export = attempt(form, lambda: _start(year)) if form.validate_on_submit() else None
+    if export is None:
         return page("overview/long_accounts.html", year=year, lines=count_lines(year), form=form)
-    return redirect(url_for("files.show", making_id=making.id), code=303)
+    return redirect(url_for("files.show", export_id=export.id), code=303)
 
 
 def _start(year: int) -> ExportJob:
@@ -207,7 +207,7 @@ def _start(year: int) -> ExportJob:
 
 
 def make_document(step: Step) -> list[Part]:
-    """The PDF, for a making of kind ``MAKING``."""
+    """The PDF, for an export of kind ``MAKING``."""
     year = step.arguments["year"]
     document = Document(render_document(ACCOUNTS_TEMPLATE, **_context(year)), seconds=MOST_SECONDS)
     return [Part(f"accounts-{year}.pdf", render(document))]

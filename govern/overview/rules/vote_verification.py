@@ -120,7 +120,7 @@ def ballots_of(files: Files, folder: str) -> tuple[list[dict[str, Any]], list[di
 ROLL, COMMENTS, AMENDMENTS, REGISTER = "roll.json", "comments.json", "amendments.json", "register.json"
 ATTACHED = "papers.json"
 REGISTER_ACTIONS = tuple(f"decision.{what}" for what in ("annulled", "superseded", "rescinded", "stayed", "act_ended"))
-"""What the log calls the deeds that the register tells."""
+"""What the log calls the acts that the register tells."""
 Entered = tuple[str, Mapping[str, Any]]
 """An entry of the log: its action, and the values after it."""
 ALIKE = ("kind", "college", "category", "weight", "recused", "casting")

@@ -30,7 +30,7 @@ FIRST_TIME = (1980, 1, 1, 0, 0, 0)
 
 @dataclass(frozen=True, slots=True)
 class Part:
-    """One file of a making."""
+    """One file of an export."""
 
     name: str
     content: bytes
@@ -38,7 +38,7 @@ class Part:
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """Where a making stands: its arguments, how much is done, and who asked."""
+    """Where an export stands: its arguments, how much is done, and who asked."""
 
     arguments: Mapping[str, Any]
     done: int
@@ -48,10 +48,10 @@ class Step:
 
 @dataclass(frozen=True, slots=True)
 class Maker:
-    """How a kind of making is made, some units at a time.
+    """How a kind of export is made, some units at a time.
 
     ``make``: files of the next units, outside the write transaction. ``write``: what is written instead of files,
-    inside it; returns how many units that were (0 ends the making). ``alone``: it makes one PDF, kept without a zip.
+    inside it; returns how many units that were (0 ends the export). ``alone``: it makes one PDF, kept without a zip.
     """
 
     make: Callable[[Step], Sequence[Part]] | None = None
@@ -101,7 +101,7 @@ def drop_file(file: StoredFile) -> None:
         db.session.execute(delete(FileContent).where(FileContent.sha256 == digest))
 
 
-def start_export(  # noqa: PLR0913 - what a making is
+def start_export(  # noqa: PLR0913 - what an export is
     actor: Actor,
     kind: str,
     title: str,
@@ -118,7 +118,7 @@ def start_export(  # noqa: PLR0913 - what a making is
     if total <= 0:
         raise RuleBrokenError(_("There is nothing to do."))
     title = in_cluster_language(title)
-    making = ExportJob(
+    export = ExportJob(
         kind=kind,
         title=title,
         arguments=json.dumps(dict(arguments)),
@@ -131,34 +131,34 @@ def start_export(  # noqa: PLR0913 - what a making is
         asked_at=clock.now(),
         total=total,
     )
-    db.session.add(making)
+    db.session.add(export)
     db.session.flush()
-    record(actor, "making.started", "making", making.id, after={"kind": kind, "title": title, "total": total})
-    _queue(making.id, 0)
-    return making
+    record(actor, "making.started", "making", export.id, after={"kind": kind, "title": title, "total": total})
+    _queue(export.id, 0)
+    return export
 
 
-def cancel_export(actor: Actor, making: ExportJob) -> None:
+def cancel_export(actor: Actor, export: ExportJob) -> None:
     """Stop after the present step; what is done stays done. RuleBrokenError when it has ended."""
-    db.session.refresh(making, with_for_update=True)
-    if making.ended_at is not None:
+    db.session.refresh(export, with_for_update=True)
+    if export.ended_at is not None:
         raise RuleBrokenError(_("This has ended already."))
-    making.cancelled = True
-    _end(making)
-    record(actor, "making.cancelled", "making", making.id, after={"done": making.done, "total": making.total})
+    export.cancelled = True
+    _end(export)
+    record(actor, "making.cancelled", "making", export.id, after={"done": export.done, "total": export.total})
 
 
-def _queue(making_id: int, done: int) -> None:
-    enqueue(f"making:{making_id}:{done}", STEP_JOB, {"making": making_id, "done": done})
+def _queue(export_id: int, done: int) -> None:
+    enqueue(f"making:{export_id}:{done}", STEP_JOB, {"making": export_id, "done": done})
 
 
 def step(arguments: dict[str, Any]) -> Callable[[], None]:
-    """One step of a making, for ``jobs.slow_handler``: make files while reading, then write in one transaction."""
-    making = db.session.get(ExportJob, arguments["making"])
-    if making is None or making.ended_at is not None:
+    """One step of an export, for ``jobs.slow_handler``: make files while reading, then write in one transaction."""
+    export = db.session.get(ExportJob, arguments["making"])
+    if export is None or export.ended_at is not None:
         return lambda: None
-    made_by = signals.makers.get(making.kind)
-    key, now = making.id, _step_of(making)
+    made_by = signals.makers.get(export.kind)
+    key, now = export.id, _step_of(export)
     if made_by.make is None:
         return lambda: _advance(key, [])
     try:
@@ -169,56 +169,56 @@ def step(arguments: dict[str, Any]) -> Callable[[], None]:
     return lambda: _advance(key, parts)
 
 
-def _step_of(making: ExportJob) -> Step:
-    actor = Actor(user_id=making.user_id, name=making.name, capacity_key=making.hat_key, label=making.label)
-    return Step(json.loads(making.arguments), making.done, making.total, actor)
+def _step_of(export: ExportJob) -> Step:
+    actor = Actor(user_id=export.user_id, name=export.name, capacity_key=export.hat_key, label=export.label)
+    return Step(json.loads(export.arguments), export.done, export.total, actor)
 
 
-def _locked(making_id: int) -> ExportJob | None:
-    """The making while nobody else changes it; None once it has ended."""
-    making = db.session.get(ExportJob, making_id, with_for_update=True, populate_existing=True)
-    return making if making is not None and making.ended_at is None else None
+def _locked(export_id: int) -> ExportJob | None:
+    """The export while nobody else changes it; None once it has ended."""
+    export = db.session.get(ExportJob, export_id, with_for_update=True, populate_existing=True)
+    return export if export is not None and export.ended_at is None else None
 
 
-def _advance(making_id: int, parts: Sequence[Part]) -> None:
-    making = _locked(making_id)
-    if making is None:
+def _advance(export_id: int, parts: Sequence[Part]) -> None:
+    export = _locked(export_id)
+    if export is None:
         return
-    write = signals.makers.get(making.kind).write
+    write = signals.makers.get(export.kind).write
     try:
         with db.session.begin_nested():  # what a refused step wrote is taken back, what earlier ones wrote stays
-            count = write(_step_of(making)) if write is not None else len(parts)
+            count = write(_step_of(export)) if write is not None else len(parts)
     except GovernError as error:
-        _fail(making_id, in_cluster_language(error))
+        _fail(export_id, in_cluster_language(error))
         return
-    for position, part in enumerate(parts, making.done):
-        db.session.add(ExportPart(making_id=making_id, position=position, name=part.name, content=part.content))
-    making.done += count
+    for position, part in enumerate(parts, export.done):
+        db.session.add(ExportPart(making_id=export_id, position=position, name=part.name, content=part.content))
+    export.done += count
     db.session.flush()
-    if count and making.done < making.total:
-        _queue(making_id, making.done)
+    if count and export.done < export.total:
+        _queue(export_id, export.done)
     else:
-        _end(making)
+        _end(export)
 
 
-def _fail(making_id: int, fault: str) -> None:
-    making = _locked(making_id)
-    if making is not None:
-        making.fault = fault
-        _end(making)
+def _fail(export_id: int, fault: str) -> None:
+    export = _locked(export_id)
+    if export is not None:
+        export.fault = fault
+        _end(export)
 
 
-def _end(making: ExportJob) -> None:
-    parts = select(ExportPart).where(ExportPart.making_id == making.id).order_by(ExportPart.position)
-    if not making.cancelled and not making.fault and (found := db.session.scalars(parts).all()):
+def _end(export: ExportJob) -> None:
+    parts = select(ExportPart).where(ExportPart.making_id == export.id).order_by(ExportPart.position)
+    if not export.cancelled and not export.fault and (found := db.session.scalars(parts).all()):
         name, media_type, content = found[0].name, PDF, found[0].content
-        if not signals.makers.get(making.kind).alone:
-            name, media_type = f"{making.title}.zip", ZIP
+        if not signals.makers.get(export.kind).alone:
+            name, media_type = f"{export.title}.zip", ZIP
             content = zipped([Part(one.name, one.content) for one in found])
-        making.file_id = keep_made(name, media_type, content).id
-    making.ended_at = clock.now()
+        export.file_id = keep_made(name, media_type, content).id
+    export.ended_at = clock.now()
     db.session.flush()
-    db.session.execute(delete(ExportPart).where(ExportPart.making_id == making.id))
+    db.session.execute(delete(ExportPart).where(ExportPart.making_id == export.id))
 
 
 def zipped(parts: Sequence[Part]) -> bytes:
@@ -231,7 +231,7 @@ def zipped(parts: Sequence[Part]) -> bytes:
 
 
 def forget_made(_arguments: Mapping[str, Any]) -> None:
-    """Daily job: the files of makings that ended a month ago are dropped; they can be made again."""
+    """Daily job: the files of exports that ended a month ago are dropped; they can be made again."""
     _drop_made(ExportJob.ended_at < clock.now() - KEPT_MADE)
 
 
@@ -243,8 +243,8 @@ def forget_kind(kind: str) -> None:
 
 
 def _drop_made(which: ColumnElement[bool]) -> None:
-    for making in db.session.scalars(select(ExportJob).where(which, ExportJob.file_id.is_not(None))).all():
-        file = db.session.get(StoredFile, making.file_id)
-        db.session.execute(update(ExportJob).where(ExportJob.id == making.id).values(file_id=None))
+    for export in db.session.scalars(select(ExportJob).where(which, ExportJob.file_id.is_not(None))).all():
+        file = db.session.get(StoredFile, export.file_id)
+        db.session.execute(update(ExportJob).where(ExportJob.id == export.id).values(file_id=None))
         if file is not None:
             drop_file(file)

@@ -71,7 +71,7 @@ class ExportJob(Model):
 
 
 class ExportPart(Model):
-    """A file of a making that is not finished; all parts become one zip."""
+    """A file of an export that is not finished; all parts become one zip."""
 
     __tablename__ = "making_part"
     __table_args__ = (UniqueConstraint("making_id", "position"),)

@@ -40,20 +40,20 @@ def content_of(file: StoredFile) -> bytes:
     return content
 
 
-def get_export(making_id: int) -> ExportJob:
-    """The making, or NotFoundError."""
-    return fetch(ExportJob, making_id)
+def get_export(export_id: int) -> ExportJob:
+    """The export, or NotFoundError."""
+    return fetch(ExportJob, export_id)
 
 
 def find_export(kind: str, arguments: Mapping[str, Any]) -> ExportJob | None:
-    """The newest making of this kind with exactly these arguments that was not cancelled and can still be fetched."""
+    """The newest export of this kind with exactly these arguments that was not cancelled and can still be fetched."""
     asked = (ExportJob.kind == kind, ExportJob.arguments == json.dumps(dict(arguments)), ExportJob.cancelled.is_(False))
     runs = and_(ExportJob.ended_at.is_(None), ExportJob.asked_at > clock.now() - LONGEST)
     kept = or_(runs, ExportJob.file_id.is_not(None), ExportJob.fault != "")
     return db.session.scalar(select(ExportJob).where(*asked, kept).order_by(ExportJob.id.desc()).limit(1))
 
 
-def list_makings(actor: Actor, kind: str) -> Sequence[ExportJob]:
+def list_exports(actor: Actor, kind: str) -> Sequence[ExportJob]:
     """What ``actor`` asked for of this kind, and what concerns the secretariat, newest first."""
     mine = (ExportJob.user_id == actor.user_id) & (ExportJob.hat_key == actor.capacity_key)
     visible = mine | ExportJob.for_staff.is_(True) if actor.is_staff else mine

@@ -71,30 +71,30 @@ def send_file(file: StoredFile, *, inline: bool = False) -> Response:
     return send(file.name, file.media_type, queries.content_of(file), inline=inline)
 
 
-@bp.get("/<int:making_id>")
-@allow(rules.may_read_export, making=queries.get_export)
-def show(making: ExportJob) -> Response:
+@bp.get("/<int:export_id>")
+@allow(rules.may_read_export, export=queries.get_export)
+def show(export: ExportJob) -> Response:
     """How far it is; the block asks for itself again while it runs, and goes back where nothing is to be fetched."""
-    answer = page("files/show.html", fragment="progress", making=making, form=PlainForm(formdata=None))
-    if making.state is ExportState.FINISHED and making.file_id is None and wants_fragment():
-        flash_message(_("%(title)s: done.", title=making.title))
-        answer.headers["HX-Redirect"] = making.back
+    answer = page("files/show.html", fragment="progress", export=export, form=PlainForm(formdata=None))
+    if export.state is ExportState.FINISHED and export.file_id is None and wants_fragment():
+        flash_message(_("%(title)s: done.", title=export.title))
+        answer.headers["HX-Redirect"] = export.back
     return answer
 
 
-@bp.post("/<int:making_id>/cancel")
-@allow(rules.may_read_export, making=queries.get_export)
-def cancel(making: ExportJob) -> Response:
+@bp.post("/<int:export_id>/cancel")
+@allow(rules.may_read_export, export=queries.get_export)
+def cancel(export: ExportJob) -> Response:
     form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: actions.cancel_export(actor(), making)):
+    if form.validate_on_submit() and accepted(form, lambda: actions.cancel_export(actor(), export)):
         flash_message(_("Stopped. What is done already stays."), kind="info")
-        return redirect(url_for("files.show", making_id=making.id), code=303)
-    return page("files/show.html", making=queries.get_export(making.id), form=form)
+        return redirect(url_for("files.show", export_id=export.id), code=303)
+    return page("files/show.html", export=queries.get_export(export.id), form=form)
 
 
-@bp.get("/<int:making_id>/file")
-@allow(rules.may_read_export, making=queries.get_export)
-def download(making: ExportJob) -> Response:
-    if making.file_id is None:
+@bp.get("/<int:export_id>/file")
+@allow(rules.may_read_export, export=queries.get_export)
+def download(export: ExportJob) -> Response:
+    if export.file_id is None:
         raise NotFoundError
-    return send_file(queries.get_file(making.file_id))
+    return send_file(queries.get_file(export.file_id))

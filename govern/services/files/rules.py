@@ -54,7 +54,7 @@ _FORBIDDEN = re.compile(r'[\x00-\x1f\x7f<>:"/\\|?*\u200b-\u200f\u202a-\u202e\u20
 
 
 class ExportState(StrEnum):
-    """State of a making, derived."""
+    """State of an export, derived."""
 
     WAITING = "waiting"
     RUNNING = "running"
@@ -138,7 +138,7 @@ def check_upload(name: str, content: bytes, *, allowed: Collection[str] = DOCUME
     return Checked(clean_name(name, media_type), media_type, content)
 
 
-def may_read_export(actor: Actor, making: object) -> bool:
+def may_read_export(actor: Actor, export: object) -> bool:
     """Whoever asked for a file, and the secretariat for its own work, may follow, stop and fetch what is made."""
-    own = actor.user_id == getattr(making, "user_id", None) and actor.capacity_key == getattr(making, "hat_key", None)
-    return own or (bool(getattr(making, "for_staff", False)) and actor.is_staff)
+    own = actor.user_id == getattr(export, "user_id", None) and actor.capacity_key == getattr(export, "hat_key", None)
+    return own or (bool(getattr(export, "for_staff", False)) and actor.is_staff)

@@ -124,18 +124,18 @@ def record_figures(year: FiscalYear) -> Response:
 def bill(year: FiscalYear) -> Response:
     """Assess everybody, issue every invoice and send it: the action of the year, in the background."""
     form = _issue_form()
-    making = attempt(form, lambda: _bill(year, form)) if form.validate_on_submit() else None
-    if making is None:
+    export = attempt(form, lambda: _bill(year, form)) if form.validate_on_submit() else None
+    if export is None:
         return _year_page(get_year(year.year), form)
-    return redirect(url_for("files.show", making_id=making.id), code=303)
+    return redirect(url_for("files.show", export_id=export.id), code=303)
 
 
 def _bill(year: FiscalYear, form: IssueForm) -> ExportJob:
     # The year's page names those that have no address: there is something left to do.
     back = url_for("dues.year", year_id=year.year) if _list_by_post(year) else url_for("dues.index", year=year.year)
-    making = _start(year, form, handlers.YEARS_BILLS, total=year.waiting, back=back)
+    export = _start(year, form, handlers.YEARS_BILLS, total=year.waiting, back=back)
     _open(year)
-    return making
+    return export
 
 
 def _start(year: FiscalYear, form: IssueForm, kind: str, *, total: int, back: str) -> ExportJob:
@@ -183,10 +183,10 @@ def issue(year: FiscalYear) -> Response:
     """Issue an invoice for every assessment that has none, in the background, and send nothing."""
     form, back = _issue_form(), url_for("dues.year", year_id=year.year)
     start = partial(_start, year, form, handlers.YEARS_RUN, total=len(year.unbilled), back=back)
-    making = attempt(form, start) if form.validate_on_submit() else None
-    if making is None:
+    export = attempt(form, start) if form.validate_on_submit() else None
+    if export is None:
         return _year_page(get_year(year.year), form)
-    return redirect(url_for("files.show", making_id=making.id), code=303)
+    return redirect(url_for("files.show", export_id=export.id), code=303)
 
 
 @bp.post("/years/<int:year_id>/send")
@@ -194,10 +194,10 @@ def issue(year: FiscalYear) -> Response:
 def send_year(year: FiscalYear) -> Response:
     """Mail the open invoices that nobody has sent, in the background, and issue none."""
     form = PlainForm()
-    making = attempt(form, lambda: _mail(year)) if form.validate_on_submit() else None
-    if making is None:
+    export = attempt(form, lambda: _mail(year)) if form.validate_on_submit() else None
+    if export is None:
         return _year_page(get_year(year.year), form)
-    return redirect(url_for("files.show", making_id=making.id), code=303)
+    return redirect(url_for("files.show", export_id=export.id), code=303)
 
 
 def _mail(year: FiscalYear) -> ExportJob:
@@ -213,10 +213,10 @@ def _mail(year: FiscalYear) -> ExportJob:
 def zip_invoices(year: FiscalYear) -> Response:
     """Every invoice and credit note of the year as PDF, in the background."""
     form = PlainForm()
-    making = attempt(form, lambda: _zip(year)) if form.validate_on_submit() else None
-    if making is None:
+    export = attempt(form, lambda: _zip(year)) if form.validate_on_submit() else None
+    if export is None:
         return _year_page(get_year(year.year), form)
-    return redirect(url_for("files.show", making_id=making.id), code=303)
+    return redirect(url_for("files.show", export_id=export.id), code=303)
 
 
 def _zip(year: FiscalYear) -> ExportJob:

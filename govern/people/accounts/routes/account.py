@@ -13,8 +13,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.catalogues import languages
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.people.accounts import keys, rules
-from govern.people.accounts.actions import auth_methods, login
-from govern.people.accounts.actions import identity as deeds
+from govern.people.accounts.actions import auth_methods, identity, login
 from govern.people.accounts.actions.auth_methods import (
     change_password,
     renew_recovery_codes,
@@ -172,7 +171,7 @@ def session_end() -> Response:
 @allow(rules.is_signed_in)
 def address() -> Response:
     form, user = AddressForm(), get_user(actor().user_id)
-    if form.validate_on_submit() and accepted(form, lambda: deeds.ask_address(user, text_value(form.email))):
+    if form.validate_on_submit() and accepted(form, lambda: identity.ask_address(user, text_value(form.email))):
         flash_message(
             _(
                 "We have sent a link to %(email)s. Open it, then confirm from your old address.",
@@ -188,9 +187,9 @@ def address() -> Response:
 def confirm_address(token: str) -> Response:
     """Agree from this side; by a button, because mail programs open links by themselves."""
     if not PlainForm().validate_on_submit():
-        user, new, _to = deeds.find_change(token)
+        user, new, _to = identity.find_change(token)
         return page("accounts/address_confirm.html", token=token, user=user, new=new)
-    if deeds.confirm_address(token):
+    if identity.confirm_address(token):
         flash_message(_("Your address is changed. Mails go there from now on."))
     else:
         flash_message(_("Confirmed. Now open the link that we have sent to your old address."))
@@ -210,7 +209,7 @@ def refuse_name(user: User) -> Response:
 
 
 def _answer(user: User, *, accept: bool) -> Response:
-    deeds.answer_name(actor(), user, accept=accept)
+    identity.answer_name(actor(), user, accept=accept)
     flash_message(_("The name is now %(name)s. The person gets an e-mail.", name=user.name))
     return redirect(url_for("people.privacy", user_id=user.id), code=303)
 

@@ -17,7 +17,6 @@ from govern.kernel.actor import Capacity, Role, under
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts import keys, rules
 from govern.people.accounts.actions import closing
-from govern.people.accounts.actions import closing as deeds
 from govern.people.accounts.actions.answering import accept_invitation, agree, refuse
 from govern.people.accounts.actions.appointments import AWAITED, told_after
 from govern.people.accounts.actions.login import INVITATION, switch_capacity
@@ -353,7 +352,7 @@ def _answer(post: Appointment) -> Any:
 @allow(rules.may_see_off, user=get_person)
 def leaving(user: Person) -> Response:
     form, key, own = EndForm(), user.id, user.id == actor().user_id
-    act = partial(deeds.see_off, actor(), user, document=text_value(form.document))
+    act = partial(closing.see_off, actor(), user, document=text_value(form.document))
     closed = attempt(form, act) if form.validate_on_submit() else None
     if closed is None:
         return _closing_page(get_person(key) if form.errors else user, form)
@@ -371,7 +370,7 @@ def leaving(user: Person) -> Response:
 @allow(rules.may_sign_out, user=get_person)
 def sign_out_everywhere(user: Person) -> Response:
     """A device is lost: whoever has it is out on its next click."""
-    ended = deeds.sign_out_everywhere(actor(), user.user)
+    ended = closing.sign_out_everywhere(actor(), user.user)
     flash_message(_("Devices signed out: %(count)d. The person gets an e-mail.", count=ended))
     return redirect(url_for("people.leaving", user_id=user.id), code=303)
 

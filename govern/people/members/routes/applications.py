@@ -13,7 +13,7 @@ from govern.kernel.errors import NotFoundError
 from govern.people.accounts.actions.login import count_attempt
 from govern.people.accounts.rules import Limit
 from govern.people.members import rules
-from govern.people.members.actions import applications as deeds
+from govern.people.members.actions import applications as actions
 from govern.people.members.forms import (
     FINDING_NAMES,
     STATE_NAMES,
@@ -137,7 +137,7 @@ def new_application() -> Response:
 def receive(form: Any, category: Any, criteria: Any) -> Application:
     """The application that was typed, received by whoever is at the page."""
     values, answers = form.values(), form.answers(criteria)
-    return deeds.submit_application(actor(), category=category, answers=answers, link=status_address, **values)
+    return actions.submit_application(actor(), category=category, answers=answers, link=status_address, **values)
 
 
 def _at(application_id: int) -> Response:
@@ -150,7 +150,9 @@ def examine(application: Application) -> Response:
     answers = list_answers(application.id)
     form = examination(answers, blank=False)
     key = application.id
-    if form.validate_on_submit() and accepted(form, lambda: deeds.examine(actor(), load(key), form.findings(answers))):
+    if form.validate_on_submit() and accepted(
+        form, lambda: actions.examine(actor(), load(key), form.findings(answers))
+    ):
         flash_message(_("The findings are saved."))
         return _at(key)
     return _page(load(key), form)
@@ -167,25 +169,25 @@ def _step(application: Application, action: Any, said: str) -> Response:
 @bp.post("/applications/<int:application_id>/complete")
 @allow(rules.may_manage_members, application=load)
 def complete_application(application: Application) -> Response:
-    return _step(application, deeds.complete, _("The application is complete."))
+    return _step(application, actions.complete, _("The application is complete."))
 
 
 @bp.post("/applications/<int:application_id>/propose")
 @allow(rules.may_manage_members, application=load)
 def propose_application(application: Application) -> Response:
-    return _step(application, deeds.propose, _("The motion is drafted and its vote prepared."))
+    return _step(application, actions.propose, _("The motion is drafted and its vote prepared."))
 
 
 @bp.post("/applications/<int:application_id>/propose-appeal")
 @allow(rules.may_manage_members, application=load)
 def propose_appeal(application: Application) -> Response:
-    return _step(application, deeds.propose_appeal, _("The appeal is put to the assembly."))
+    return _step(application, actions.propose_appeal, _("The appeal is put to the assembly."))
 
 
 @bp.post("/applications/<int:application_id>/withdraw")
 @allow(rules.may_manage_members, application=load)
 def withdraw_application(application: Application) -> Response:
-    return _step(application, deeds.withdraw, _("The application is withdrawn."))
+    return _step(application, actions.withdraw, _("The application is withdrawn."))
 
 
 @bp.route("/applications/<int:application_id>/answer", methods=["GET", "POST"])
@@ -200,7 +202,7 @@ def answer_application(application: Application) -> Response:
         )
 
     def act() -> None:
-        deeds.tell_applicant(
+        actions.tell_applicant(
             actor(), application, reasons=text_value(form.reasons), link=status_address(application.number)
         )
 
@@ -214,7 +216,9 @@ def answer_application(application: Application) -> Response:
 def appeal_application(application: Application) -> Response:
     form = AppealForm()
     if submitted(
-        form, lambda: deeds.appeal(actor(), application, grounds=text_value(form.grounds)), _("The appeal is received.")
+        form,
+        lambda: actions.appeal(actor(), application, grounds=text_value(form.grounds)),
+        _("The appeal is received."),
     ):
         return _at(application.id)
     return page("members/appeal_application.html", form=form, application=application)
@@ -229,7 +233,7 @@ def criteria() -> Response:
 
     def act() -> None:
         category = get_category(text_value(form.category)) if text_value(form.category) else None
-        deeds.add_criterion(
+        actions.add_criterion(
             actor(), question=text_value(form.question), evidence=text_value(form.evidence), category=category
         )
 
@@ -242,7 +246,7 @@ def criteria() -> Response:
 @allow(rules.may_manage_members, criterion=get_criterion)
 def retire_criterion(criterion: Criterion) -> Response:
     form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: deeds.retire_criterion(actor(), criterion)):
+    if form.validate_on_submit() and accepted(form, lambda: actions.retire_criterion(actor(), criterion)):
         flash_message(_("The criterion is removed."))
     return redirect(url_for("members.criteria"), code=303)
 
@@ -289,7 +293,7 @@ def _receive(form: ApplicationForm, category: Category, criteria: list[Criterion
     # Who presses twice applies once: nothing that was typed differs.
     typed_in = {name: str(value) for name, value in values.items()} | {str(key): said for key, said in answers.items()}
     sent = submission_key(today.isoformat(), "application", 0, category.code, typed_in)
-    return deeds.submit_application(who, category=category, answers=answers, link=status_address, sent=sent, **values)
+    return actions.submit_application(who, category=category, answers=answers, link=status_address, sent=sent, **values)
 
 
 @bp.get("/apply/status/<token>")
@@ -324,7 +328,9 @@ def _status(token: str, form: AppealForm) -> Response:
 def appeal_by_link(token: str) -> Response:
     form, found = AppealForm(), application_behind(token)
     who = _applicant(found.contact)
-    if form.validate_on_submit() and accepted(form, lambda: deeds.appeal(who, found, grounds=text_value(form.grounds))):
+    if form.validate_on_submit() and accepted(
+        form, lambda: actions.appeal(who, found, grounds=text_value(form.grounds))
+    ):
         flash_message(_("Your appeal is received. The assembly decides on it."))
         return redirect(url_for("members.application_status", token=token), code=303)
     return _status(token, form)

@@ -17,7 +17,7 @@ MOST_AT_ONCE = 50 * MEGABYTE
 """Bytes of all files that one form may send."""
 LONGEST_TITLE = 200
 PACK = "papers.pack"
-"""The kind of makings that join the papers of a meeting."""
+"""The kind of exports that join the papers of a meeting."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -259,7 +259,7 @@ AT_ONCE = 1000
 
 
 def read_afterwards(actions: Collection[str]) -> Iterator[tuple[str, dict[str, Any]]]:
-    """(object's key, values after the deed) of all entries with one of ``actions``, oldest first, read as asked for."""
+    """(object's key, values after the action) of all entries with one of ``actions``, oldest first, lazily."""
     for said in read_payloads(actions):
         yield said["object"][1], said["with"]["after"]
 
