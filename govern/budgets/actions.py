@@ -8,25 +8,15 @@ from typing import Any
 from sqlalchemy import select, update
 
 from govern.budgets.models import Booking, Budget, Limit, Notice, Order, Statement, StatementBooking
-from govern.budgets.queries import (
-    BUDGET_LINE,
-    ORDER,
-    TREASURER,
-    Account,
-    Claim,
-    Line,
-    Place,
-    breaches_of,
-    get_place,
-    list_claims,
-    list_usage,
-    was_told,
-    year_of,
-)
-from govern.budgets.rules import read_share
+from govern.budgets.queries.limits import breaches_of, list_limits
+from govern.budgets.queries.plans import Line, list_lines, read_years, year_of
+from govern.budgets.queries.spending import ORDER, TREASURER, Place, get_place, list_usage
+from govern.budgets.queries.statements import Account, Claim, list_claims, was_told
+from govern.budgets.rules.limits import kind_of, list_kinds, read_share
+from govern.budgets.rules.spending import Usage
 from govern.extensions import db
 from govern.finance.ledger.models import Entry
-from govern.finance.ledger.queries.balances import COSTS, select_legs_of
+from govern.finance.ledger.queries.balances import COSTS, get_fund, select_legs_of
 from govern.finance.ledger.rules import LegDraft, Use
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
@@ -47,18 +37,24 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.actions.motions import REVISED, draft_motion, revise_motion
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.votes import subjects_of
+from govern.voting.votes.rules.decisions import TAKES_EFFECT
+from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 # --- Orders: money of a line that is promised to a supplier.
 
 
 def place_order(actor: Actor, place: Place, *, what: str, supplier: str, minor: int) -> Order:
-    """Promise money of a line; RuleBrokenError while a review holds it, and for more than is left."""
+    """Promise money of a line; RuleBrokenError in a year that is over, on a held line, for more than is left."""
     if not what.strip() or not supplier.strip() or minor <= 0:
         raise InputError(_("Say what is ordered, from whom, and for how much."))
+    if place.year < today_here().year:
+        raise RuleBrokenError(
+            _("The year %(year)s is over. Order on a line of this year's budget.", year=str(place.year))
+        )
     db.session.scalars(select(Budget).where(Budget.year == place.year).with_for_update()).all()  # one order at a time
     line = get_place(place.id).line
-    if line.effect.state is not EffectState.EFFECTIVE:
+    if not line.is_free and not line.agreed:
         raise RuleBrokenError(*why_held(line))
     _check_left(place.year, line, minor)
     values = {"year": place.year, "line": line.code, "what": what.strip(), "supplier": supplier.strip(), "minor": minor}
@@ -71,10 +67,15 @@ def place_order(actor: Actor, place: Place, *, what: str, supplier: str, minor: 
 
 def why_held(line: Line) -> tuple[str, str]:
     """(why the line may not be used now, when an order may be tried again); empty where it is free."""
-    state, at, code = line.effect.state, line.effect.at, line.code
+    state, at, code = line.effect.state, line.held_until or line.effect.at, line.code
     day = local_day(at, get_cluster().zone) if at else None
     if state is EffectState.EFFECTIVE:
         return "", ""
+    if line.agreed:
+        lower = Money(line.usable, get_cluster().currency)
+        return _("The change of %(code)s is not agreed yet.", code=code), _(
+            "Until the change is agreed, %(amount)s can be used.", amount=lower
+        )
     if state is EffectState.OBJECTED:
         again = _("You can order after a new decision on this budget line and its review.")
         return _("A department objected to %(code)s on %(day)s.", code=code, day=day), again
@@ -143,7 +144,14 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
             _("This cost is already in a statement to a department. Reverse the entry and book it again.")
         )
     place, order = _find_use(use.key)
-    state = place.line.effect.state
+    line, fund = place.line, get_fund(cost.fund_code)
+    if fund.department_id is not None and fund.department_id not in line.shares:
+        told = {"fund": fund.name, "code": line.code}
+        raise RuleBrokenError(
+            _("The payer of the fund %(fund)s has no share in %(code)s. Choose another fund or line.", **told)
+        )
+    before = list_usage(place.year, [line])[line.code]
+    is_held = not line.is_free and before.spent + cost.minor > line.usable
     booking = Booking(
         leg_id=leg_id,
         year=place.year,
@@ -151,11 +159,14 @@ def assign_cost(actor: Actor, leg_id: int, use: Use) -> Booking:
         order_id=order.id if order else None,
         supplier=order.supplier if order else use.supplier.strip(),
         invoice=use.invoice.strip(),
-        held="" if state is EffectState.EFFECTIVE else state.value,
+        held=line.effect.state.value if is_held else "",
     )
     _note(actor, booking)
     if booking.held and db.session.get(Notice, (leg_id, TREASURER)) is None:
         _tell_held(place.line, leg_id, Money(cost.minor, cost.currency))
+    after = list_usage(place.year, [line])[line.code]
+    if after.over and not before.over:
+        _tell_overspent(f"cost-{leg_id}", place.year, line, after)
     return booking
 
 
@@ -184,8 +195,6 @@ def _tell_held(line: Line, leg_id: int, amount: Money) -> None:
     """A mail to each, and a line on their home until they say that they know."""
     db.session.add_all(Notice(leg_id=leg_id, department_id=key) for key in (TREASURER, *line.shares))
     db.session.flush()
-    treasurers = [(user, Capacity.OFFICE) for user in list_holders({Role.TREASURER}, today_here())]
-    readers = [*(treasurers or secretariat()), *(one for key in line.shares for one in liaisons_of(key))]
 
     def letter(role: str) -> Words:
         told = {"line": f"{line.code} {line.title}", "amount": amount, "why": why_held(line)[0]}
@@ -195,7 +204,32 @@ def _tell_held(line: Line, leg_id: int, amount: Money) -> None:
             button=(_("See the payment"), link(f"/budgets/held/{leg_id}", role)),
         )
 
-    send(f"held-cost:{leg_id}", readers, letter)
+    send(f"held-cost:{leg_id}", _concerned(line.shares), letter)
+
+
+def _concerned(payers: Iterable[int]) -> list[tuple[Any, str]]:
+    """The treasurer, or else the secretariat, and the liaisons of these payers."""
+    treasurers = [(user, Capacity.OFFICE) for user in list_holders({Role.TREASURER}, today_here())]
+    return [*(treasurers or secretariat()), *(one for key in payers for one in liaisons_of(key))]
+
+
+def _tell_overspent(cause: str, year: int, line: Line, usage: Usage, payers: Iterable[int] = ()) -> None:
+    """``payers``: those that are told beside the ones that share the line now."""
+
+    def letter(role: str) -> Words:
+        sums = {"planned": usage.planned, "used": usage.spent + usage.ordered, "over": usage.over}
+        told = {name: Money(minor, get_cluster().currency) for name, minor in sums.items()}
+        return Words(
+            subject=_("Over budget: %(line)s", line=f"{line.code} {line.title}"),
+            text=_(
+                "This line has %(planned)s, and %(used)s are spent or ordered: %(over)s too much. "
+                "No payer is charged more than its share.",
+                **told,
+            ),
+            button=(_("See the budget"), link(f"/budgets/{year}", role)),
+        )
+
+    send(f"overspent:{cause}", _concerned({*line.shares, *payers}), letter)
 
 
 def note_held(actor: Actor, notice: Notice) -> None:
@@ -210,31 +244,50 @@ def note_held(actor: Actor, notice: Notice) -> None:
 
 
 def save_draft(  # noqa: PLR0913 - the fields of a motion
-    actor: Actor, year: int, draft: Motion | None, *, text: str, mover: str, subjects: Sequence[SubjectDraft]
+    actor: Actor,
+    year: int,
+    draft: Motion | None,
+    *,
+    text: str,
+    mover: str,
+    subjects: Sequence[SubjectDraft],
+    title: str = "",
 ) -> Motion:
     """Keep the draft of a year's budget as it is, also where it breaks a limit: then it is not put to the vote.
 
     Each version says why it took the place of the one before.
     """
     if draft is None:
-        title = in_cluster_language(_("Budget %(year)s", year=year))
+        title = title or in_cluster_language(_("Budget %(year)s", year=year))
         draft = draft_motion(actor, title=title, text=text, mover=mover, subjects=subjects)
         db.session.add(Budget(motion_id=draft.id, year=year))
         db.session.flush()
         return draft
+    db.session.merge(Budget(motion_id=draft.id, year=year))  # a new title must not move it to another year
     currency = get_cluster().currency
     refused = " ".join(
         in_cluster_language(breach.say(currency)) for breach in breaches_of(draft, subjects_of(draft.id))
     )
     reason = in_cluster_language(_("The version before was refused. %(why)s", why=refused)) if refused else REVISED
-    return revise_motion(actor, draft, title=draft.title, text=text, mover=mover, subjects=subjects, reason=reason)
+    return revise_motion(
+        actor, draft, title=title or draft.title, text=text, mover=mover, subjects=subjects, reason=reason
+    )
 
 
-def enter_lines(_decision: Decision, vote: Vote, _profile: RuleProfile, subjects: Sequence[SubjectDraft]) -> None:
-    """What was decided on budget lines belongs to the budget of a year."""
-    motion = db.session.get_one(Motion, vote.motion_id)
-    if any(subject.kind == BUDGET_LINE for subject in subjects):
-        db.session.merge(Budget(motion_id=motion.id, year=year_of(motion)))
+def enter_lines(decision: Decision, vote: Vote, _profile: RuleProfile, subjects: Sequence[SubjectDraft]) -> None:
+    """What was decided on budget lines belongs to the budget of a year; a line cut below what is used is told."""
+    codes = {subject.code for subject in subjects if subject.kind == BUDGET_LINE}
+    if not codes:
+        return
+    year = year_of(db.session.get_one(Motion, vote.motion_id))
+    db.session.merge(Budget(motion_id=vote.motion_id, year=year))
+    old = {line.code: line for line in read_years({year}, today_here(), reviewed=False, before=vote.motion_id)[year]}
+    if decision.outcome in TAKES_EFFECT and codes & old.keys():
+        lines = [line for line in list_lines(year, today_here()) if line.code in codes & old.keys()]
+        usage = list_usage(year, lines)
+        for line in lines:
+            if usage[line.code].over and line.minor < old[line.code].minor:
+                _tell_overspent(f"{decision.id}-{line.code}", year, line, usage[line.code], old[line.code].shares)
 
 
 # --- Limits of funds as their agreements have them.
@@ -259,7 +312,7 @@ def add_limit(  # noqa: PLR0913 - the fields of a limit
         raise InputError(_("An amount cannot be negative."))
     limit = Limit(
         department_id=department_id,
-        cost=" ".join(cost.split()),
+        cost=kind_of(" ".join(cost.replace(";", ",").split()), list_kinds(list_limits(from_year))),
         on_total=on_total,
         share=str(read_share(share)) if share.strip() else "",
         ceiling_minor=ceiling_minor,
@@ -294,13 +347,15 @@ def send_statement(actor: Actor, account: Account, *, until: date, chosen: Colle
     claims = list_claims(account.department_id, until, chosen)
     if not claims:
         raise InputError(_("Choose at least one cost."))
+    charged = {(claim.cost.Booking.year, claim.line.code) for claim in claims}  # their shares make up for a cut
     content = {
         "department": account.department.name,
         "from": min([last.to_on for last, _used in account.statements[-1:]] or [c.cost.booked_on for c in claims]),
         "to": until,
         "promised": account.promised,
         "paid": account.paid,
-        "before": account.used,
+        "before": account.told,
+        "cut": sum(minor for place, minor in account.cut.items() if place not in charged),
         "costs": [_statement_values(claim) for claim in claims],
     }
     given = {"department_id": account.department_id, "to_on": until, "content": canonical_text(content)}
@@ -328,6 +383,7 @@ def _statement_values(claim: Claim) -> dict[str, Any]:
         "minor": cost.minor,
         "share": claim.minor,
         "missing": claim.missing,
+        "held": booking.held,
         "papers": [{"name": paper.name, "sha256": paper.sha256} for paper in claim.papers],
         "files": [key for key in (cost.file_id, *(paper.file_id for paper in claim.papers)) if key],
     }

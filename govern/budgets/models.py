@@ -3,12 +3,11 @@
 from datetime import date, datetime
 
 from sqlalchemy import BigInteger, CheckConstraint, ForeignKey, Index
-from sqlalchemy.orm import Mapped, mapped_column, relationship
+from sqlalchemy.orm import Mapped, mapped_column
 
 from govern.database import Instant
 from govern.extensions import Model
 from govern.services.audit.models import certified
-from govern.services.cluster.models import Department
 
 # --- Which motions set the budget of a year, and what the funds allow.
 
@@ -44,8 +43,6 @@ class Limit(Model):
     document: Mapped[str]
     proofs: Mapped[str] = mapped_column(default="")
     from_year: Mapped[int]
-
-    department: Mapped[Department | None] = relationship(viewonly=True)
 
 
 # --- What was ordered and spent of a line, and what departments were told of it.

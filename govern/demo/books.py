@@ -9,7 +9,6 @@ from govern.finance.ledger.actions import (
     book_by_hand,
     book_opening,
     close_period,
-    note_delivery,
     record_promise,
 )
 from govern.finance.ledger.queries.closing import closing_points
@@ -52,7 +51,7 @@ def _begin(world: World) -> None:
 def _promise(world: World) -> None:
     """The Department of Health promises 28,000 in two parts; the first comes 20 days late."""
     line, staff = world.timeline, world.staff(FINANCE)
-    first, _second = record_promise(
+    record_promise(
         staff,
         department_id=world.departments["health"].id,
         fund=HEALTH_GRANT,
@@ -60,7 +59,13 @@ def _promise(world: World) -> None:
         document="Letter of the department",
         parts=[(line.on(-60), 16_800 * MINOR), (line.on(30), 11_200 * MINOR)],
     )
-    note_delivery(staff, first, on=line.on(-40), proof="Bank statement", today=line.on(-40))
+    book_by_hand(
+        treasurer(world),
+        booked_on=line.on(-40),
+        text="Grant of the Department of Health",
+        document="Letter of the department, first payment",
+        legs=[LegDraft(BANK, 16_800 * MINOR, fund=HEALTH_GRANT), LegDraft("4200", -16_800 * MINOR, fund=HEALTH_GRANT)],
+    )
 
 
 def _close(world: World) -> None:

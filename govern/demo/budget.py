@@ -3,8 +3,8 @@
 from typing import TYPE_CHECKING, NamedTuple
 
 from govern.budgets.actions import add_limit, save_draft
-from govern.budgets.queries import find_draft
-from govern.budgets.rules import PROOFS, USUAL
+from govern.budgets.queries.plans import find_draft
+from govern.budgets.rules.spending import PROOFS, USUAL
 from govern.demo.people import RECORDS
 from govern.demo.texts import flow
 from govern.kernel.errors import NotFoundError

@@ -4,13 +4,13 @@ from pathlib import Path
 
 from govern.budgets.actions import place_order, send_statement
 from govern.budgets.models import Booking
-from govern.budgets.queries import get_account, get_place, list_claims
-from govern.budgets.rules import PROOFS, proof_key
+from govern.budgets.queries.spending import get_place
+from govern.budgets.queries.statements import get_account, list_claims
+from govern.budgets.rules.spending import PROOFS, proof_key
 from govern.demo.books import GRANT, treasurer
 from govern.demo.founding import World
 from govern.extensions import db
-from govern.finance.ledger.actions import book_by_hand, note_delivery, record_promise
-from govern.finance.ledger.queries.reports import list_promises
+from govern.finance.ledger.actions import book_by_hand, record_promise
 from govern.finance.ledger.rules import BANK, LegDraft, Use
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
@@ -86,8 +86,7 @@ def _claim(world: World) -> None:
 
 
 def _receive(world: World) -> None:
-    who, today, tourism = treasurer(world), today_here(), world.departments["tourism"].id
     legs = [LegDraft(BANK, 2_000 * MINOR, fund=GRANT), LegDraft("4200", -2_000 * MINOR, fund=GRANT)]
-    entry = book_by_hand(who, booked_on=today, text="Grant for the posters", document="Statement of use 1", legs=legs)
-    due = next(one.promise for one in list_promises(who, today) if one.promise.department_id == tourism)
-    note_delivery(who, due, on=today, proof=f"Entry {entry.id}", today=today)
+    book_by_hand(
+        treasurer(world), booked_on=today_here(), text="Grant for the posters", document="Statement of use 1", legs=legs
+    )

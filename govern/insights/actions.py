@@ -8,9 +8,10 @@ from sqlalchemy import delete, select
 from govern.database import upsert_into
 from govern.extensions import Model, db
 from govern.insights.models import Engagement, Figure, LineAction, Threshold
-from govern.insights.queries import BUDGET, YEAR, list_lines, list_sources, measure
-from govern.insights.rules import Action, Amount, TakingPart, add_up, is_falling, points_of
+from govern.insights.queries import BUDGET, YEAR, OfBudget, chosen_actions, list_lines, list_sources, measure
+from govern.insights.rules import Amount, TakingPart, add_up, is_falling, points_of
 from govern.kernel.actor import Actor
+from govern.overview.rules.costs import Action
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
 from govern.services.audit.actions import record
@@ -32,8 +33,10 @@ def count_figures() -> None:
 def read_figures(_arguments: object = None) -> Finish:
     """Slow job: count every list of today, and how far each member takes part."""
     today = today_here()
-    counted = {name: add_up(source.measure, source.items(today)) for name, source in list_sources().items()}
-    counted[BUDGET] = Amount(list_lines(today)[0], 0)
+    (year, lines), chosen = list_lines(today), chosen_actions()
+    counted = {BUDGET: Amount(year, 0)}
+    for name, (_title, how, _period, items) in list_sources().items():
+        counted[name] = add_up(how, items.of(year, lines, chosen) if isinstance(items, OfBudget) else items(today))
     figures = [{"on": today, "name": name, "part": one.part, "whole": one.whole} for name, one in counted.items()]
     now, before = measure(today), measure(today - YEAR)
     years = ((member, year, points_of(before[member]) if member in before else None) for member, year in now.items())

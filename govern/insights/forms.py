@@ -7,7 +7,7 @@ from wtforms import SelectField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import Length
 
-from govern.insights.rules import NAMES, Action
+from govern.overview.rules.costs import NAMES, Action
 
 
 class ThresholdForm(FlaskForm):

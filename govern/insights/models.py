@@ -7,7 +7,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 
 from govern.database import choice_type
 from govern.extensions import Model
-from govern.insights.rules import Action
+from govern.overview.rules.costs import Action
 from govern.services.audit.models import certified
 
 

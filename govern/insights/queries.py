@@ -33,19 +33,7 @@ from govern.extensions import db
 from govern.finance.dues.queries.accounts import list_late
 from govern.finance.ledger.queries.closing import closed_through, first_booked_on
 from govern.insights.models import Engagement, Figure, LineAction, Threshold
-from govern.insights.rules import (
-    INDICATORS,
-    NAMES,
-    NEVER,
-    NOTHING,
-    Action,
-    Amount,
-    Item,
-    Measure,
-    Often,
-    TakingPart,
-    action_of,
-)
+from govern.insights.rules import INDICATORS, NEVER, NOTHING, Amount, Item, Measure, Often, TakingPart, action_of
 from govern.kernel import clock
 from govern.kernel.actor import STAFF_ROLES, Actor
 from govern.kernel.errors import NotFoundError
@@ -55,6 +43,7 @@ from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.rules.lifecycle import CAME, Presence
 from govern.overview.queries.search import open_with_tasks
 from govern.overview.queries.year import list_budget_lines
+from govern.overview.rules.costs import NAMES, Action
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import valid_on
 from govern.people.bodies.models import Body, Seat
@@ -493,23 +482,28 @@ def get_line(code: str) -> str:
     return code
 
 
-def spent_on(wanted: Action | None) -> Callable[[date], Sequence[Item]]:
-    """The lines of the budget; those of one action count, or those that have none."""
+@dataclass(frozen=True, slots=True)
+class OfBudget:
+    """A list of the lines of that budget. ``part``: what counts of a line, given the action it serves."""
 
-    def lines(day: date) -> Sequence[Item]:
-        (year, found), chosen = list_lines(day), chosen_actions()
+    part: Callable[[Any, Action | None], int]
+
+    def __call__(self, day: date) -> Sequence[Item]:
+        return self.of(*list_lines(day), chosen_actions())
+
+    def of(self, year: int, lines: Sequence[Any], chosen: Mapping[str, Action]) -> Sequence[Item]:
+        """Make the list from lines that were read already."""
         return [
-            _line(line, year, line.minor if action_of(line.code, line.cost, chosen) is wanted else 0, line.minor)
-            for line in found
+            _line(line, year, self.part(line, action_of(line.code, line.cost, chosen)), line.minor) for line in lines
         ]
 
-    return lines
+
+def spent_on(wanted: Action | None) -> OfBudget:
+    """The lines of one action count, or those that have none."""
+    return OfBudget(lambda line, action: line.minor if action is wanted else 0)
 
 
-def own_money(day: date) -> Sequence[Item]:
-    """The lines of the budget; what members pay of them counts, not what departments do."""
-    year, found = list_lines(day)
-    return [_line(line, year, line.own_minor, line.minor) for line in found]
+own_money = OfBudget(lambda line, _action: line.own_minor)
 
 
 def next_budget(day: date) -> Sequence[Item]:

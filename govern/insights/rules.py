@@ -5,14 +5,13 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 from fractions import Fraction
-from functools import cache
 from typing import NamedTuple
 
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.kernel.catalogues import catalogue, languages
 from govern.kernel.errors import InputError
 from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
+from govern.overview.rules.costs import Action, action_named
 
 # --- Who may do what here. Pure.
 
@@ -40,23 +39,6 @@ def may_manage(actor: Actor, *_: object) -> bool:
 # --- The five concerted actions that make a destination, and whether one outgrows the others. Pure.
 
 
-class Action(StrEnum):
-    """What money and work are for."""
-
-    PROMOTION = "promotion"
-    SEGMENTATION = "segmentation"
-    INTEGRATION = "integration"
-    ADMINISTRATION = "administration"
-    DEVELOPMENT = "development"
-
-
-NAMES: Mapping[Action, Message] = {
-    Action.PROMOTION: _("Promotion"),
-    Action.SEGMENTATION: _("Segmentation"),
-    Action.INTEGRATION: _("Integration"),
-    Action.ADMINISTRATION: _("Administration"),
-    Action.DEVELOPMENT: _("Development"),
-}
 MEANINGS: Mapping[Action, Message] = {
     Action.PROMOTION: _("being known and chosen"),
     Action.SEGMENTATION: _("which patients you look for, and what they need"),
@@ -66,21 +48,9 @@ MEANINGS: Mapping[Action, Message] = {
 }
 
 
-@cache
-def _named() -> Mapping[str, Action]:
-    """How the actions are called in every language there is."""
-    return {
-        catalogue(language).gettext(NAMES[action].one).casefold(): action
-        for language in languages()
-        for action in Action
-    }
-
-
 def action_of(code: str, cost: str, chosen: Mapping[str, Action]) -> Action | None:
     """The action of a budget line: the one chosen for its code, or the one that its kind of cost names."""
-    named = cost.strip().casefold()
-    english = next((action for action in Action if action == named), None)  # needs no translation to be read
-    return chosen.get(code) or english or (_named().get(named) if named else None)
+    return chosen.get(code) or action_named(cost)
 
 
 def outgrows(spent: Iterable[tuple[Action | None, int]]) -> tuple[int, int] | None:

@@ -27,7 +27,7 @@ from govern.reviews.rules import (
     is_reply_due,
 )
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import find_cluster, get_cluster, today_here
+from govern.services.cluster.queries import find_cluster, get_cluster, list_departments, today_here
 from govern.services.jobs.actions import do_each
 
 # --- What the clock brings: reviews start with a declared decision and end by themselves.
@@ -80,6 +80,7 @@ def start_reviews(decision: Decided, _vote: object, profile: Reviewing, subjects
         return []
     now = clock.now()
     ends_at = rules.end_of(now, profile.review_days, 0, get_cluster().zone)
+    reviewing = {each.id for each in list_departments(ended=True)}
     reviews = [
         Review(
             decision_id=decision.id,
@@ -94,6 +95,7 @@ def start_reviews(decision: Decided, _vote: object, profile: Reviewing, subjects
         )
         for subject in subjects
         for department_id, minor in sorted(subject.shares.items())
+        if department_id in reviewing
     ]
     db.session.add_all(reviews)
     db.session.flush()

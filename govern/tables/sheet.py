@@ -58,6 +58,8 @@ class Written:
     decimal: str = ""
     skip: int = 0
     country: str = ""
+    percents: bool = False
+    """Whether a cell that a spreadsheet shows as 50% is read so, and not as 0.5."""
 
 
 AS_FOUND = Written()
@@ -111,10 +113,16 @@ def find_table(content: bytes, understood: Understood, written: Written = AS_FOU
     Of several sheets, of several ways to read a text, and of several rows that could be headings, the one is taken of
     which most headings are ``understood``. ``ragged``: rows may be longer than the headings, and quotes be careless.
     """
-    rows = [row for row in _table_in(content, understood, written, careless=ragged) if row[0] > written.skip]
+    rows = read_rows(content, understood, written, careless=ragged)
+    return _under_headings(rows, _headings_in(rows, understood)[1], ragged=ragged)
+
+
+def read_rows(content: bytes, understood: Understood, written: Written = AS_FOUND, *, careless: bool) -> list[Row]:
+    """Every row of that table that holds something, headings too; InputError where there is none."""
+    rows = [row for row in _table_in(content, understood, written, careless=careless) if row[0] > written.skip]
     if not rows:
         raise InputError(_("The file is empty."))
-    return _under_headings(rows, _headings_in(rows, understood)[1], ragged=ragged)
+    return rows
 
 
 def text_of(content: bytes, understood: Understood, written: Written = AS_FOUND) -> str:
@@ -135,7 +143,7 @@ def _table_in(content: bytes, understood: Understood, written: Written, *, carel
         raise InputError(_("This is an old Excel file (.xls). Save it as .xlsx or .csv and try again."))
     if not content.startswith(ZIP):
         return _csv_rows(*_way_of(content, understood, written), careless=careless)
-    tables = _xlsx_tables(content, written.decimal)
+    tables = _xlsx_tables(content, written)
     return max(tables, key=lambda table: _headings_in(table, understood)[0])
 
 
@@ -254,7 +262,7 @@ def _lines(text: str) -> Iterator[str]:
         yield line
 
 
-def _xlsx_tables(content: bytes, decimal: str) -> list[list[Row]]:
+def _xlsx_tables(content: bytes, written: Written) -> list[list[Row]]:
     import zlib  # noqa: PLC0415 - only for spreadsheets
     from zipfile import BadZipFile  # noqa: PLC0415 - as above
 
@@ -264,7 +272,7 @@ def _xlsx_tables(content: bytes, decimal: str) -> list[list[Row]]:
         with warnings.catch_warnings():
             # What openpyxl leaves out (colours, drop-down lists) is nothing an import reads.
             warnings.simplefilter("ignore")
-            return _book_tables(content, decimal or ".")
+            return _book_tables(content, written)
     # Both XML readers that openpyxl may use, the standard library's and lxml, raise kinds of SyntaxError.
     except (
         BadZipFile,
@@ -272,7 +280,9 @@ def _xlsx_tables(content: bytes, decimal: str) -> list[list[Row]]:
         SyntaxError,
         zlib.error,
         EOFError,
-        KeyError,
+        LookupError,
+        TypeError,
+        ArithmeticError,
         ValueError,
         OSError,
         RuntimeError,
@@ -280,19 +290,19 @@ def _xlsx_tables(content: bytes, decimal: str) -> list[list[Row]]:
         raise InputError(_("The file is not a readable XLSX file. Save it again, or save it as CSV.")) from None
 
 
-def _book_tables(content: bytes, decimal: str) -> list[list[Row]]:
+def _book_tables(content: bytes, written: Written) -> list[list[Row]]:
     from openpyxl import load_workbook  # noqa: PLC0415 - heavy, and most files are CSV
 
     trimmed = trim_workbook(content, LARGEST_UNPACKED, _check_size)
     with closing(load_workbook(trimmed, read_only=True, data_only=True, keep_links=False)) as book:
-        return [_sheet_rows(sheet, decimal) for sheet in book.worksheets] or [[]]
+        return [_sheet_rows(sheet, written) for sheet in book.worksheets] or [[]]
 
 
-def _sheet_rows(sheet: Any, decimal: str) -> list[Row]:
+def _sheet_rows(sheet: Any, written: Written) -> list[Row]:
     """Its rows, all as wide as the widest."""
     sheet.reset_dimensions()  # the size that a file states reaches to its last coloured cell, or is simply wrong
     found = sheet.iter_rows()
-    rows = _filled(row and [_shown(cell, decimal) for cell in row] for row in islice(found, LAST_ROW))
+    rows = _filled(row and [_shown(cell, written) for cell in row] for row in islice(found, LAST_ROW))
     if next(found, None) is not None:
         raise ValueError("a row below the last one that a spreadsheet has")
     width = max((_width(cells) for _number, cells in rows), default=0)
@@ -300,12 +310,14 @@ def _sheet_rows(sheet: Any, decimal: str) -> list[Row]:
     return [(number, (cells + ("",) * width)[:width]) for number, cells in rows]
 
 
-def _shown(cell: Any, decimal: str) -> Cell:
+def _shown(cell: Any, written: Written) -> Cell:
     """The value as the sheet shows it: 42 under the format 0000 is 0042, and so is the member's code.
 
     A fraction gets as many decimals that its mark is never taken for one between thousands.
     """
-    value = cell.value
+    value, decimal = cell.value, written.decimal or "."
+    if written.percents and type(value) in {int, float} and "%" in cell.number_format:
+        return f"{value * 100:.12g}%".replace(".", decimal)
     if type(value) is int and re.fullmatch("0{2,}", cell.number_format):
         return f"{value:0{len(cell.number_format)}}"
     if type(value) is float and not value.is_integer():

@@ -195,7 +195,8 @@ def name_of(owner: Owner) -> str:
 def list_other_owners() -> list[tuple[str, str]]:
     """(key of a form, name) of the bodies and departments that can be given a task, by name."""
     bodies = select(literal("body:").label("kind"), Body.id, Body.name)
-    offices = select(literal("department:"), Department.id, Department.name).where(Department.ended_on.is_(None))
+    offices = select(literal("department:"), Department.id, Department.name)
+    offices = offices.where(Department.ended_on.is_(None), Department.reviews)
     return [
         (f"{kind}{key}", name) for kind, key, name in db.session.execute(bodies.union_all(offices).order_by("name"))
     ]

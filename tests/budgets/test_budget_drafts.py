@@ -1,28 +1,36 @@
 """Drafting a budget: typed, pasted or from last year; refused with its figures where it breaks a limit."""
 
+import html
 import io
 import re
+from dataclasses import replace
+from types import SimpleNamespace
 
+import lxml.html
 import pytest
-from openpyxl import Workbook
+from werkzeug.datastructures import MultiDict
 
 from govern.budgets.actions import add_limit, save_draft
-from govern.budgets.queries import find_draft
+from govern.budgets.queries.plans import find_draft
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import RuleBrokenError
+from govern.people.accounts.queries.people import list_targets
+from govern.reviews.actions import start_reviews
 from govern.reviews.queries import reviews_of
 from govern.services.cluster.models import Cluster, Department
+from govern.services.cluster.queries import list_departments, list_payers
 from govern.voting.discussion.actions.amendments import accept_amendment, propose_amendment
 from govern.voting.discussion.queries import get_forum
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifecycle import announce_vote, prepare_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, prepare_vote, withdraw_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.queries.motions import list_versions_of
 from govern.voting.votes.queries.votes import subjects_of
 from tests import factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, line
+from tests.support.reviews import decide
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 REST = {"L1": (38000, 0, 0), "L3": (12000, 12000, 0), "L4": (5000, 5000, 0), "L5": (8000, 0, 14000)} | {
@@ -55,10 +63,26 @@ def house(app, at_d):
 def typed(house, lines, **more):
     """The form as a browser sends it."""
     columns = {"code": list(lines), "title": [f"Line {code}" for code in lines]}
-    columns |= {"cost": ["promotion" if code in PROMOTION else "" for code in lines]}
+    columns |= {"cost": ["promotion" if code in PROMOTION else "development" for code in lines]}
     for at, name in enumerate(("own", f"share-{house.tourism}", f"share-{house.health}")):
         columns[name] = [str(amounts[at] or "") for amounts in lines.values()]
-    return {"text": "We adopt it.", "mover": "Board", "profile": ""} | columns | more
+    propose = {"propose": "1"} if "profile" in more else {}
+    return {"text": "We adopt it.", "mover": "Board", "profile": ""} | columns | propose | more
+
+
+def sent_back(client, page, **more):
+    """Send the form of a draft as the page holds it."""
+    (form,) = lxml.html.fromstring(page.text).xpath("//form[@id='draft']")
+    fields = MultiDict((name, value) for name, value in form.form_values() if name not in more)
+    return client.post(form.action, data=MultiDict([*fields.items(multi=True), *more.items()]))
+
+
+def take(house, year=2027, **sheet):
+    """Read a sheet, and save its lines."""
+    preview = sent_back(house.client, house.client.get(f"/budgets/{year}/draft"), **sheet)
+    assert (preview.status_code, find_draft(year)) == (200, None)
+    assert sent_back(house.client, preview).status_code == 303
+    return preview
 
 
 def seen(page):
@@ -68,18 +92,20 @@ def seen(page):
 def test_a_draft_that_breaks_a_limit_is_kept_and_refused_with_its_figures_until_it_is_corrected(house):
     client, rule = house.client, house.rule.code
     sent = client.post("/budgets/2027/draft", data=typed(house, FIRST | REST, profile=rule))
-    assert (sent.status_code, sent.location) == (303, "/budgets/2027/draft?rule=rule")
+    assert (sent.status_code, sent.location) == (303, "/budgets/2027/draft")
     said = seen(client.get("/budgets/2027/draft"))
     assert "Department of Tourism: 75 % of line L2 (EUR 45,000.00 of EUR 60,000.00). At most 50 %" in said
     assert "Public money: 52.13 % of all lines (EUR 98,000.00 of EUR 188,000.00). At most 50 %" in said
     assert 'value="45,000.00"' in client.get("/budgets/2027/draft").text
 
     sent = client.post("/budgets/2027/draft", data=typed(house, SECOND | REST, profile=rule))
-    assert sent.location.startswith("/votes/")
+    assert sent.location == "/votes/1/opening"
+    page = client.get("/votes/1")
     assert (
-        "All lines: EUR 164,000.00. 43.29 % public money: Department of Tourism 26.22 %, Department of Health 17.07 %;"
-        " at most 50 % is allowed (Agreement 7)." in seen(client.get(sent.location))
-    )
+        "Total: EUR 164,000.00 Own share : EUR 93,000.00 (56.71 %) Department of Health : EUR 28,000.00 (17.07 %) "
+        "Department of Tourism : EUR 43,000.00 (26.22 %) 43.29 % of it is public money. At most 50 % is allowed"
+    ) in seen(page)
+    assert (page.text.count("Line L2"), "Budget line L2," in page.text) == (1, False)
     first, second = list_versions_of(find_draft(2027))
     assert "own share EUR 15,000.00; tourism EUR 45,000.00; kind of cost promotion" in first.text
     assert "refused. Department of Tourism: 75 % of line L2" in second.reason
@@ -105,13 +131,15 @@ def test_what_somebody_else_saved_meanwhile_is_not_replaced_unseen(house):
     assert house.client.post("/budgets/2027/draft", data=typed(house, SECOND, seen=shown())).status_code == 303
 
 
-def test_a_draft_that_is_put_to_the_vote_twice_keeps_what_was_typed(house):
-    form = typed(house, SECOND, profile=house.rule.code)
-    assert "/votes/" in house.client.post("/budgets/2027/draft", data=form).location
-    refused = house.client.post("/budgets/2027/draft", data=form | {"text": "We adopt it at once."})
-    assert refused.status_code == 422
-    assert "There is already a vote on this motion" in refused.text
-    assert "We adopt it at once." in refused.text
+def test_the_lines_of_a_prepared_vote_have_one_editor(house):
+    vote = story.prepare(house, house.rule, title="A fair in 2027", subjects=[line("L1", 900)])
+    key, address = vote.motion_id, f"/budgets/2027/draft?motion={vote.motion_id}"
+    db.session.commit()
+    general = house.client.get("/votes/1/edit").text
+    assert (f'href="{address}"' in general, "subjects-0-code" in general) == (True, False)
+    assert sent_back(house.client, house.client.get(address), title="Fair", own="7", code="L1").location == "/votes/1"
+    assert [(each.code, each.own_minor) for each in subjects_of(key)] == [("L1", 7_00)]
+    assert house.client.get(address.replace("2027", "2028")).status_code == 404
 
 
 def test_a_new_draft_begins_with_the_lines_of_last_year(house):
@@ -141,13 +169,13 @@ def test_a_budget_that_was_not_adopted_is_drafted_again_from_its_own_lines(house
     assert find_draft(2027) is not None
 
 
-def test_a_cluster_without_departments_reads_the_sum_and_nothing_of_public_money(app, at_d):
+def test_a_cluster_without_departments_reads_the_sum_and_is_offered_the_coming_year(app, at_d):
     house = story.found(members={"M01"}, weights=False)
     vote = story.prepare(house, story.adopt(house, story.simple()), subjects=[line("L1", 900), line("L2", 100)])
     db.session.commit()
     client = app.test_client().as_user(house.staff_user.id, "staff")
-    assert "All lines: EUR 1,000.00." in seen(client.get(f"/votes/{vote.id}"))
-    assert "Limits of departments" not in client.get("/budgets/").text
+    assert "Total: EUR 1,000.00" in seen(client.get(f"/votes/{vote.id}"))
+    assert re.findall(r'href="/budgets/(\d+)/draft"', client.get("/budgets/").text) == ["2027", "2026"]
 
 
 def test_a_draft_for_later_does_not_take_the_place_of_the_next_budget(house):
@@ -157,12 +185,12 @@ def test_a_draft_for_later_does_not_take_the_place_of_the_next_budget(house):
 
 
 def test_what_cannot_be_read_is_named_and_nothing_typed_is_lost(house):
-    lines = {"L1": ("18.000", 0, 0), "L2": ("1 250,50", 0, 0), "L3": ("many", 0, 0), "": (5, 0, 0)}
+    lines = {"L1": ("18.000", 0, 0), "L2": ("1 250,50", 0, 0), "L3": ("many", 0, 0), "L4": (0, 0, 0)}
     page = house.client.post("/budgets/2027/draft", data=typed(house, lines))
     said = seen(page)
     assert page.status_code == 422
     assert "Row 3: Own share: many is not an amount in EUR." in said
-    assert "Row 4: Give a code and a title." in said
+    assert "Row 4: Say who pays how much." in said
     assert 'value="1 250,50"' in page.text
     assert find_draft(2027) is None
 
@@ -179,7 +207,9 @@ def test_an_amount_typed_beside_those_of_the_page_may_have_other_signs(house):
 
 
 def test_cells_copied_from_a_spreadsheet_become_lines_without_its_sums(house):
-    assert house.client.post("/budgets/2027/draft", data=typed(house, {}, cells=GERMAN)).status_code == 303
+    said = seen(take(house, cells=GERMAN))
+    assert "Your total EUR 36,000.00, ours EUR 36,000.00." in said
+    assert "“shows” is not in the list" in said
     (found,) = subjects_of(find_draft(2027).id)
     assert (found.code, found.title, found.cost) == ("L2", "Kampagne", "shows")
     assert (found.own_minor, found.shares) == (18_000_00, {house.tourism: 18_000_00})
@@ -191,9 +221,10 @@ def test_a_portuguese_cluster_drafts_its_budget_with_the_headings_that_its_page_
     page = house.client.get("/budgets/2027/draft").text
     assert "Parte própria" in page
     cells = "Código\tTítulo\tTipo de despesa\tParte própria\r\nL2\tCampanha\tpromoção\t18.000,00\r\n"
-    assert house.client.post("/budgets/2027/draft", data=typed(house, {}, cells=cells)).status_code == 303
+    take(house, cells=cells)
     draft = find_draft(2027)
     assert (draft.title, subjects_of(draft.id)[0].own_minor) == ("Orçamento 2027", 18_000_00)
+    assert subjects_of(draft.id)[0].cost == "promotion"
 
 
 def test_the_vote_names_the_limit_of_the_year_that_its_lines_belong_to(house):
@@ -204,25 +235,95 @@ def test_the_vote_names_the_limit_of_the_year_that_its_lines_belong_to(house):
     given = {"title": "Changes of 2027", "text": "We change it.", "mover": "Board", "subjects": lines}
     vote = prepare_vote(house.staff, draft_motion(house.staff, **given), house.rule)
     db.session.commit()
-    assert "at most 40 % is allowed (Agreement 8)" in seen(house.client.get(f"/votes/{vote.id}"))
+    assert "At most 40 % is allowed: Agreement 8" in seen(house.client.get(f"/votes/{vote.id}"))
 
 
-def test_a_spreadsheet_is_read_and_a_column_nobody_knows_is_named(house):
-    def book(name, *more):
-        made, out = Workbook(), io.BytesIO()
-        made.active.append(["Code", "Title", "Own share", name, *more])
-        made.active.append(["L2", "Campaign", 18000.5, 100, *("new" for _each in more)])
-        made.save(out)
-        return io.BytesIO(out.getvalue()), "budget.xlsx"
+def test_a_sponsor_in_a_sheet_gets_a_share_and_neither_a_review_nor_a_liaison(house):
+    client, cells = house.client, "Title\tAmount\tSun Air\ttourism\nFairs\t100\t45\t40\nOffice\t10\t-\t-\n"
+    rule, staff = house.rule.code, house.staff
+    asked = sent_back(client, client.get("/budgets/2027/draft"), cells=cells)
+    assert (asked.status_code, "Say what these columns are: Sun Air." in asked.text) == (422, True)
+    preview = sent_back(client, asked, **{"column-2-sun-air": "new-private"})
+    assert sent_back(client, preview, profile=rule, propose="1").location == "/votes/1/opening"
+    (sponsor,) = {each.id for each in list_payers()} - {each.id for each in list_departments()}
+    lines = subjects_of(find_draft(2027).id)
+    assert [(each.code, each.own_minor, each.shares) for each in lines] == [
+        ("L1", 15_00, {house.tourism: 40_00, sponsor: 45_00}),
+        ("L2", 10_00, {}),
+    ]
+    started = start_reviews(decide()[0], None, SimpleNamespace(review_days=15), lines)
+    assert [review.department_id for review in started] == [house.tourism]
+    assert "Sun Air" not in [name for _kind, _key, name in list_targets(staff)]
 
-    page = house.client.post("/budgets/2027/draft", data=typed(house, {}, file=book("City of Aurel", "Remark")))
-    assert page.status_code == 422
-    assert "Rename or delete these columns: City of Aurel, Remark." in seen(page)
-    page = house.client.post("/budgets/2027/draft", data=typed(house, {}, file=book("Amount")))
-    assert "These columns mean the same: Own share, Amount. Keep one of them." in seen(page)
-    house.client.post("/budgets/2027/draft", data=typed(house, {}, file=book("tourism")))
-    (found,) = subjects_of(find_draft(2027).id)
-    assert (found.own_minor, found.shares) == (18_000_50, {house.tourism: 100_00})
+
+@pytest.mark.parametrize("kind", ["csv", "xlsx"])
+def test_an_exported_budget_reads_back(house, kind):
+    lines = [line("L1", 900, cost="administration"), line("L6", 700, {house.tourism: 300}, "promotion")]
+    lines = [replace(lines[0], title="Total quality"), replace(lines[1], title="=Fairs", own_minor=700_05)]
+    adopt(house, "Budget 2026", *lines)
+    db.session.commit()
+    file = house.client.get(f"/budgets/2026/export?file={kind}").data
+    assert "Your total EUR 1,900.05, ours EUR 1,900.05." in seen(take(house, file=(io.BytesIO(file), f"budget.{kind}")))
+    assert subjects_of(find_draft(2027).id) == lines
+
+
+def test_a_change_moves_only_what_changes_and_is_measured_on_the_whole_year(house):
+    lines = [
+        line(
+            code,
+            own,
+            {key: each for key, each in ((house.tourism, tourism), (house.health, health)) if each},
+            "development",
+        )
+        for code, (own, tourism, health) in (REST | SECOND).items()
+    ]
+    adopt(house, "Budget 2027", *lines)
+    db.session.commit()
+    changed = REST | SECOND | {"L5": (9000, 0, 15000), "L7": (4000, 0, 5000)}
+    form = typed(house, changed, profile=house.rule.code) | {"cost": ["development"] * len(changed)}
+    house.client.post("/budgets/2027/draft", data=form)
+    assert [each.code for each in subjects_of(find_draft(2027).id)] == ["L5", "L7"]
+    page = house.client.get("/votes/2")
+    assert "L5 Line L5 : EUR 24,000.00 instead of EUR 22,000.00" in seen(page)
+    assert "EUR 167,000.00 (before: EUR 164,000.00)" in seen(page)
+    assert "43.71 % of it is public money" in seen(page)
+    assert "<del>14,000.00</del> 15,000.00" in page.text
+
+    without = {code: amounts for code, amounts in changed.items() if code != "L8"}
+    house.client.post("/budgets/2027/draft", data=typed(house, without) | {"cost": ["development"] * len(without)})
+    assert "Budget line L8, Line L8: own share EUR 0.00" in find_draft(2027).text
+
+
+def test_limits_hold_with_and_without_the_other_open_votes(house):
+    adopt(house, "Budget 2027", line("L1", 100), line("L2", 50, {house.health: 50}), line("L3", 50, {house.health: 50}))
+
+    def prepare(*lines):
+        return story.prepare(house, house.rule, title="Change 2027", subjects=list(lines))
+
+    cut = prepare(line("L1", 10))
+    story.open_now(house, cut)
+    with pytest.raises(RuleBrokenError, match=r"54\.17 % of all lines.*open votes pass too: Change 2027"):
+        prepare(line("L2", 50, {house.health: 80}))
+    withdraw_vote(house.staff, cut, reason="Not needed")
+    story.open_now(house, prepare(line("L1", 900)))
+    with pytest.raises(RuleBrokenError, match=r"52\.38 % of all lines"):
+        prepare(line("L2", 50, {house.health: 110}), line("L3", 50, {house.health: 110}))
+
+
+def test_a_line_is_amended_in_its_grid(house):
+    vote = story.prepare(house, house.rule, title="Budget 2027", subjects=[line("L1", 100)])
+    announce_vote(house.staff, vote)
+    db.session.commit()
+    index = house.client.get("/votes/1/discussion").text
+    address = html.unescape(re.findall(r'href="([^"]*amendments/new[^"]*)"', index)[-1])
+    (form,) = lxml.html.fromstring(house.client.get(address).text).xpath("//form[.//*[@name='own']]")
+    data = MultiDict(form.form_values())
+    assert data.getlist("own") == ["100.00", ""]
+    for name, values in {"own": ["80", "20"], "title": ["Line L1", "Audit"], "reason": ["We need one"]}.items():
+        data.setlist(name, values)
+    proposed = house.client.post(form.action, data=data)
+    assert "L2 Audit: EUR 20.00" in seen(house.client.get(proposed.location))
+    assert "own share EUR" not in index + house.client.get(proposed.location).text
 
 
 def test_sums_follow_what_is_typed_and_nothing_is_kept(house):
@@ -237,7 +338,7 @@ def test_sums_follow_what_is_typed_and_nothing_is_kept(house):
 
 def test_an_amendment_that_breaks_a_limit_is_refused_and_two_that_do_together_stop_the_vote(house):
     """Each leaves the public share at one half or less, both together do not."""
-    subjects = [line("L1", 100, {house.tourism: 90}), line("L2", 100, {house.tourism: 90})]
+    subjects = [line(code, 100, {house.tourism: 90}, "development") for code in ("L1", "L2")]
     given = {"text": "We adopt it.", "mover": "Board", "subjects": subjects}
     vote = prepare_vote(house.staff, draft_motion(house.staff, title="Budget 2027", **given), house.rule)
     announce_vote(house.staff, vote)
@@ -245,6 +346,7 @@ def test_an_amendment_that_breaks_a_limit_is_refused_and_two_that_do_together_st
     def amend(code, tourism):
         forum = get_forum(vote.id)
         words = f"- Budget line {code}, Line {code}: own share EUR 100.00; tourism EUR {tourism}.00"
+        words += "; kind of cost development"
         place = {"L1": "/p2", "L2": "/p3"}[code]
         return propose_amendment(house.staff, forum, clause_key=place, new_text=words, reason="More visitors")
 
@@ -258,8 +360,8 @@ def test_an_amendment_that_breaks_a_limit_is_refused_and_two_that_do_together_st
 
 
 def test_the_department_reads_which_part_it_pays_and_what_its_agreement_allows(app, house):
-    lines = [line("L2", 18000, {house.tourism: 18000}, cost="promotion"), line("L5", 18000, {house.health: 10000})]
-    decision = adopt(house, "Budget 2027", *lines)
+    adopt(house, "Budget 2027", line("L2", 100), line("L5", 18000, {house.health: 10000}))
+    decision = adopt(house, "Change 2027", line("L2", 18000, {house.tourism: 18000}, cost="marketing"))
     review = next(each.id for each in reviews_of(decision.id) if each.subject_code == "L2")
     liaison = factories.liaison(db.session.get_one(Department, house.tourism)).id
     at = decision.declared_at

@@ -3,9 +3,10 @@
 import re
 from datetime import UTC, datetime
 
+import lxml.html
 import pytest
 
-from govern.budgets.queries import list_lines, year_of
+from govern.budgets.queries.plans import list_lines, year_of
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
@@ -18,7 +19,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.queries.votes import get_motion, subjects_of
 from tests import factories
 from tests.support import budgets as shared
 from tests.support import votes as story
@@ -51,9 +52,11 @@ def test_each_payer_has_a_column_and_a_line_says_whether_it_may_be_used(app, hou
     budget = adopt(house, "Budget 2027", line("L1", 1000), shared)
     with clock.frozen_at(budget.declared_at):
         said = read(app, house, "/budgets/2027")
-    assert "Own share Department of Health Department of Tourism Sum 2026 Can it be spent?" in said
-    assert "Line L1 L1 1,000.00 - - 1,000.00 900.00 Free" in said
-    assert "Line L6 L6 · aftercare 6,000.00 10,000.00 8,000.00 24,000.00 700.00 Under review until the end of" in said
+    assert "Own share Department of Health Department of Tourism Sum 2026 State" in said
+    assert "Line L1 L1 1,000.00 - - 1,000.00 900.00 Left 1,000.00" in said
+    assert (
+        "Line L6 L6 · aftercare 6,000.00 10,000.00 8,000.00 24,000.00 700.00 Left 24,000.00 Under review until" in said
+    )
     assert "All lines 7,000.00 10,000.00 8,000.00 EUR 25,000.00 1,600.00" in said
 
 
@@ -77,7 +80,7 @@ def test_a_line_that_was_objected_to_and_voted_again_is_that_of_the_second_vote(
     number = again.number
     with clock.frozen_at(again.declared_at):
         said = read(app, house, "/budgets/2027")
-    assert f"Line L3 L3 10.00 10.00 Free Decision {number} Line L8 L8 2.00" in said
+    assert f"Line L3 L3 10.00 Left 10.00 Decision {number} Line L8 L8 2.00" in said
 
 
 def test_money_adopted_without_a_year_belongs_to_the_year_of_its_motion(app, house):
@@ -103,15 +106,14 @@ def test_without_a_budget_the_page_says_so(app, house):
 def test_the_money_of_two_departments_is_never_one_sum(app, house):
     decision = adopt(house, "Budget 2027", line("L6", 6000, {house.tourism.id: 8000, house.health.id: 10000}))
     said = read(app, house, f"/decisions/{decision.number}")
-    assert "EUR 6,000.00 Department of Tourism EUR 8,000.00 Department of Health EUR 10,000.00" in said.replace(
-        "\xa0", " "
-    )
+    assert "Department of Health : EUR 10,000.00 (41.67 %) Department of Tourism : EUR 8,000.00" in said
     assert "18,000" not in said
 
 
 def test_an_objection_leads_to_a_motion_on_its_line_alone(app, house):
     budget = adopt(house, "Budget 2027", line("L3", 12, {house.tourism.id: 12}), line("L8", 2))
     (review,) = reviews_of(budget.id)
+    tourism = house.tourism.id
     key, person = review.id, factories.liaison(house.tourism)
     liaison = factories.actor_of(person, Capacity.LIAISON, Role.LIAISON, department_id=house.tourism.id)
     with clock.frozen_at(budget.declared_at):
@@ -120,4 +122,8 @@ def test_an_objection_leads_to_a_motion_on_its_line_alone(app, house):
         client = app.test_client().as_user(house.staff_user.id, "staff")
         link = re.search(r'href="(/votes/new[^"]+)"', client.get(f"/reviews/{key}").text)[1]
         page = client.get(link.replace("&amp;", "&")).text
-    assert ('value="L3"' in page, 'value="L8"' in page) == (True, False)
+        assert ("L3 Line L3: EUR" in page, "Line L8" in page) == (True, False)
+        (form,) = lxml.html.fromstring(page).xpath("//form[@id='vote-form']")
+        again = client.post("/votes/new", data=dict(form.form_values()) | {"text": "With an open call."})
+    motion_id = db.session.get_one(Vote, int(again.location.rpartition("/")[2])).motion_id
+    assert subjects_of(motion_id) == [line("L3", 12, {tourism: 12})]

@@ -5,11 +5,14 @@ from datetime import timedelta
 
 import pytest
 
-from govern.budgets.queries import list_lines, list_usage, offer_lines
+from govern.budgets.queries.plans import list_lines
+from govern.budgets.queries.spending import list_usage, offer_lines
+from govern.budgets.queries.statements import get_account
 from govern.extensions import db
 from govern.kernel import clock
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
+from tests.support.budgets import line
 from tests.support.reviews import on_day
 from tests.support.spending import FREE, HELD, booked
 
@@ -37,14 +40,14 @@ def browse(app, house, who):
 
 def figures(code):
     """Planned, ordered, spent and left of a line, in whole units."""
-    lines = [line for line in list_lines(2026, story.date(2026, 11, 20)) if line.code == code]
+    lines = [each for each in list_lines(2026, story.date(2026, 11, 20)) if each.code == code]
     usage = list_usage(2026, lines)[code]
     return tuple(minor // 100 for minor in (usage.planned, usage.ordered, usage.spent, usage.left))
 
 
-def order(client, line="2026-L2", amount="2,000.00", supplier="Farol Printers"):
+def order(client, place="2026-L2", amount="2,000.00", supplier="Farol Printers"):
     form = {"what": "Posters", "supplier": supplier, "amount": amount}
-    return client.post(f"/budgets/lines/{line}/orders", data=form)
+    return client.post(f"/budgets/lines/{place}/orders", data=form)
 
 
 @pytest.mark.usefixtures("free")
@@ -96,7 +99,7 @@ def test_no_order_on_a_line_under_review_until_the_day_it_names(app, house):
     refused = order(client)
     assert refused.status_code == 422
     assert "L2 is under review" in refused.text
-    assert "The review ends on Sun 8 Nov 2026" in refused.text
+    assert "The review ends on Sat 7 Nov 2026" in refused.text
     assert order(client, "2026-L1").status_code == 303  # no department shares it
     with on_day(FREE, hour=0):  # Sun 8 Nov, 00:00
         assert order(client).status_code == 303
@@ -151,3 +154,50 @@ def test_only_a_cost_has_a_line(app, house):
     refused = booked(client, "80.00", **{"lines-1-use": "line:2026-L1"})
     assert refused.status_code == 422
     assert "Only an expense can have a budget line. Choose an expense account." in refused.text
+
+
+@pytest.mark.usefixtures("free")
+def test_no_order_on_a_year_that_is_over(app, house):
+    with clock.frozen_at(clock.now() + timedelta(days=90)):
+        refused = order(browse(app, house, "treasurer"))
+        assert (refused.status_code, figures("L2")[1]) == (422, 0)
+
+
+def told_of_overspending():
+    return sorted(db.session.scalars(db.select(Mail.user_id).where(Mail.key.startswith("overspent"))))
+
+
+@pytest.mark.usefixtures("free")
+def test_an_overspent_line_says_so_once_to_the_treasurer_and_its_payer(app, house):
+    client = browse(app, house, "treasurer")
+    for number, amount in enumerate(("36000", "3000", "5")):
+        booked(client, amount, "line:2026-L2", invoice=str(number))
+    assert told_of_overspending() == sorted(house[who][0] for who in ("treasurer", "tourism"))
+    for who, reads in (("treasurer", True), ("tourism", True), ("health", False)):
+        assert ("3,005.00 over budget" in browse(app, house, who).get("/budgets/2026").text) is reads
+
+
+@pytest.mark.usefixtures("free")
+def test_until_a_change_is_agreed_the_lower_figure_can_be_used(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    story.change(line("L2", 30_000, {tourism: 30_000}))
+    assert figures("L2")[0] == 36_000
+    assert [order(client, amount=amount).status_code for amount in ("36000.01", "30000")] == [422, 303]
+    booked(client, "6000", "line:2026-L2")
+    assert not db.session.scalars(db.select(Mail).where(Mail.key.startswith("held-cost"))).all()
+    with on_day(2 * FREE + 1):
+        assert figures("L2")[0] == 60_000
+
+
+@pytest.mark.usefixtures("free")
+def test_a_line_cut_below_what_is_spent_is_told_and_its_payer_owes_no_more_than_its_share(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    booked(client, "6400", "line:2026-L2")
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+    assert get_account(tourism).used == 3_200_00
+    story.change(line("L2", 2_000, {tourism: 2_000}))
+    assert told_of_overspending() == sorted(house[who][0] for who in ("treasurer", "tourism"))
+    assert (figures("L2"), get_account(tourism).used) == ((4_000, 0, 6_400, -2_400), 2_000_00)
+    booked(client, "300", "line:2026-L6", invoice="2")
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": "3"})
+    assert re.search(r"Used in all\D*([\d,.]+)", client.get("/budgets/statements/2").text)[1] == "2,100.00"

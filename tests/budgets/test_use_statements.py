@@ -7,12 +7,14 @@ import pytest
 from pypdf import PdfReader
 
 from govern.budgets.actions import add_limit
-from govern.budgets.queries import check_spending
+from govern.budgets.queries.checks import check_spending
 from govern.extensions import db
-from govern.finance.ledger.actions import note_delivery, record_promise
+from govern.finance.ledger.actions import add_fund, record_promise
+from govern.finance.ledger.rules import FundKind
 from govern.kernel.actor import SYSTEM
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
+from tests.support.budgets import line
 from tests.support.reviews import on_day
 from tests.support.spending import FREE, booked
 
@@ -93,12 +95,17 @@ def test_a_doubtful_cost_waits_for_a_later_statement(app, house):
 def test_what_is_owed_is_what_was_used_less_what_was_paid(app, house):
     client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
     parts = [(story.date(2026, 9, 1), 30_00), (story.date(2026, 12, 1), 70_00)]
-    promise = {"department_id": tourism, "fund": "dues", "what": "Grant", "document": "Letter", "parts": parts}
-    first, _second = record_promise(SYSTEM, **promise)
-    note_delivery(SYSTEM, first, on=story.date(2026, 9, 1), proof="", today=story.date(2026, 11, 8))
+    add_fund(SYSTEM, code="grant", name="Grant", kind=FundKind.GRANT, department_id=tourism)
+    record_promise(SYSTEM, department_id=tourism, fund="grant", what="Grant", document="Letter", parts=parts)
+    db.session.commit()
+    own = {"lines-0-fund": "grant", "lines-1-fund": "grant"}
+    assert booked(client, "30.00", "line:2026-L1", **own).status_code == 422  # the cluster's own line
     booked(client, "100.00", "line:2026-L2")
     client.post(f"/budgets/departments/{tourism}/next", data={"cost": "1"})
+    booked(client, "30.00", **own, **{"lines-0-account": "1000", "lines-1-account": "4200"})
+    booked(client, "7.00", **own)
     text = browse(app, house, "tourism").get(f"/budgets/departments/{tourism}").text
+    assert "7.00 were paid from its fund" in text
     figures = re.findall(r"(Promised|Used|Paid|Still owed)\W.*?(\d+\.\d\d)", text, re.S)
     assert figures[:4] == [("Promised", "100.00"), ("Used", "50.00"), ("Paid", "30.00"), ("Still owed", "20.00")]
 
@@ -150,7 +157,9 @@ def test_papers_are_those_of_the_agreement_that_holds_for_the_year_and_the_kind_
 def test_the_same_invoice_booked_twice_is_noticed(app, house):
     client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
     booked(client, "10.00", "line:2026-L2")
-    booked(client, "10.00", "line:2026-L2", supplier="FAROL PRINTERS")
+    booked(client, "12.00", "line:2026-L2", supplier="FAROL PRINTERS, Lda", invoice="FT 04711")
+    refund = {"lines-0-debit": "", "lines-0-credit": "4", "lines-1-credit": "", "lines-1-debit": "4"}
+    assert booked(client, "", "line:2026-L2", **refund).status_code == 303
     assert client.get("/budgets/lines/2026-L2").text.count("Invoice booked twice") == 2
     assert ticked(client.get(f"/budgets/departments/{tourism}/next"))[0] == []
 
@@ -187,3 +196,13 @@ def test_check_finds_what_was_altered(app, house):
         db.session.execute(db.text(change))
         assert any(fault in found for found in check_spending().faults), change
         db.session.rollback()
+
+
+def test_what_was_paid_on_a_held_line_keeps_its_mark_in_the_statement(app, house):
+    tourism = house["departments"]["tourism"]
+    booked(browse(app, house, "treasurer"), "100.00", "line:2026-L2")
+    story.change(line("L9", 10, {tourism: 10}))
+    client = browse(app, house, "treasurer")
+    booked(client, "10.00", "line:2026-L9", invoice="2")
+    client.post(f"/budgets/departments/{tourism}/next", data={"cost": ["1", "3"]})
+    assert client.get("/budgets/statements/1").text.count("Paid during a review or objection") == 1

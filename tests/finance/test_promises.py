@@ -4,9 +4,10 @@ from datetime import date
 
 import pytest
 
-from govern.finance.ledger.actions import add_fund, close_fund, note_delivery, record_promise
-from govern.finance.ledger.queries.reports import list_promises
-from govern.finance.ledger.rules import FundKind
+from govern.finance.ledger.actions import add_fund, book_by_hand, close_fund, note_delivery, record_promise, seed_chart
+from govern.finance.ledger.queries.balances import get_fund
+from govern.finance.ledger.queries.promises import list_promises
+from govern.finance.ledger.rules import BANK, FundKind, LegDraft
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from tests import factories
@@ -20,6 +21,9 @@ def house(app, at_d):
     factories.cluster()
     health, tourism = factories.department("health", "Department of Health"), factories.department()
     seat = factories.seat(factories.body("BD", "Board"), 1, "Care")
+    seed_chart(SYSTEM)
+    add_fund(SYSTEM, code="grant", name="Grant", kind=FundKind.GRANT, department_id=health.id)
+    factories.db.session.commit()
     return {
         "department": health.id,
         "staff": (factories.staff().id, "staff"),
@@ -29,34 +33,53 @@ def house(app, at_d):
     }
 
 
-def promised(house, parts=PARTS):
+def promised(house, parts=PARTS, fund="grant"):
     return record_promise(
-        SYSTEM, department_id=house["department"], fund="dues", what="Grant", document="Letter", parts=parts
+        SYSTEM, department_id=house["department"], fund=fund, what="Grant", document="Letter", parts=parts
     )
 
 
-def test_promised_beside_delivered_with_the_days_nothing_covered(house):
-    first, second = promised(house)
+def pay(day, minor, account=BANK):
+    legs = [LegDraft(account, minor, fund="grant"), LegDraft("4200", -minor, fund="grant")]
+    book_by_hand(SYSTEM, booked_on=day, text="Grant", document="Statement", legs=legs)
+
+
+def test_the_books_say_what_came_and_for_how_many_days_nothing_covered_it(house):
+    first, _second = promised(house)
+    pay(date(2026, 2, 1), 20_000_00)  # long before: another grant
+    pay(date(2026, 9, 11), 16_000_00)
     assert [one.uncovered for one in list_promises(SYSTEM, TODAY)] == [80, 0]
-    note_delivery(SYSTEM, first, on=date(2026, 9, 21), proof="Entry 7", today=TODAY)
-    assert [one.uncovered for one in list_promises(SYSTEM, TODAY)] == [20, 0]
-    with pytest.raises(RuleBrokenError, match="already received"):
+    pay(date(2026, 9, 21), 800_00)
+    assert [(one.uncovered, one.paid) for one in list_promises(SYSTEM, TODAY)] == [(20, 36_800_00), (0, 36_800_00)]
+    pay(date(2026, 9, 22), -1)
+    assert [one.came_on for one in list_promises(SYSTEM, TODAY)] == [None, None]
+    with pytest.raises(RuleBrokenError, match="Book this money"):
         note_delivery(SYSTEM, first, on=TODAY, proof="", today=TODAY)
+    with pytest.raises(InputError, match="fund that belongs to this payer"):
+        promised(house, fund="dues")
+
+
+def test_help_in_kind_is_marked_by_hand(house):
+    (venue,) = promised(house, [(date(2026, 9, 1), 0)], fund="dues")
     with pytest.raises(InputError, match="today or an earlier day"):
-        note_delivery(SYSTEM, second, on=date(2027, 3, 1), proof="", today=TODAY)
+        note_delivery(SYSTEM, venue, on=date(2027, 3, 1), proof="", today=TODAY)
+    note_delivery(SYSTEM, venue, on=date(2026, 9, 21), proof="Letter", today=TODAY)
+    assert [one.uncovered for one in list_promises(SYSTEM, TODAY)] == [20]
+    with pytest.raises(RuleBrokenError, match="already received"):
+        note_delivery(SYSTEM, venue, on=TODAY, proof="", today=TODAY)
     with pytest.raises(InputError, match="Name the day"):
         promised(house, [])
 
 
 def test_board_and_liaison_see_it_and_another_department_does_not(app, house):
     staff = app.test_client().as_user(*house["staff"])
-    form = {"department": str(house["department"]), "fund": "dues", "what": "Grant 2027", "document": "Letter H-12"}
+    form = {"department": str(house["department"]), "fund": "grant", "what": "Grant 2027", "document": "Letter H-12"}
     wrong = staff.post("/ledger/promises", data=form | {"parts": "soon 5"})
     assert (wrong.status_code, "Line 1 must be a day" in wrong.text) == (422, True)
-    parts = "2026-09-01 16800.00\n2027-03-01 11200.00\n2026-12-01"
+    parts = "2026-09-01 16800.00\n2027-03-01 11200.00\n2026-09-01"
     assert staff.post("/ledger/promises", data=form | {"parts": parts}).status_code == 303
     assert staff.get("/ledger/promises/1/deliver").status_code == 200
-    came = staff.post("/ledger/promises/1/deliver", data={"on": "2026-09-21", "reason": "Entry 7"})
+    came = staff.post("/ledger/promises/1/deliver", data={"on": "2026-09-21", "reason": "Letter"})
     assert came.status_code == 303
     for name in ("board", "health", "staff"):
         text = app.test_client().as_user(*house[name]).get("/ledger/promises").text
@@ -70,12 +93,10 @@ def test_board_and_liaison_see_it_and_another_department_does_not(app, house):
 
 
 def test_a_fund_stays_open_while_money_is_promised_for_it(house):
-    fund = add_fund(SYSTEM, code="fair", name="Fair", kind=FundKind.JOINT)
-    (part,) = record_promise(
-        SYSTEM, department_id=house["department"], fund="fair", what="Grant", document="Letter", parts=PARTS[:1]
-    )
+    fund = get_fund("grant")
+    promised(house, PARTS[:1])
     with pytest.raises(RuleBrokenError, match="still promised"):
         close_fund(SYSTEM, fund, on=TODAY)
-    note_delivery(SYSTEM, part, on=TODAY, proof="Entry 7", today=TODAY)
+    pay(date(2026, 9, 1), 16_800_00, account="6200")
     close_fund(SYSTEM, fund, on=TODAY)
     assert fund.closed_on == TODAY

@@ -118,8 +118,8 @@ def test_twelve_dental_clinics_that_advertise_are_told_that_they_are_no_cluster(
         "Promotion gets more money than everything else together.",
     ):
         assert why in said
-    assert "80.0% (8,000.00 of 10,000.00)" in said
-    assert "Promotion gets 80.0% of this money" in text(tree_of(client.get("/votes/1")))
+    assert "80 % (8,000.00 of 10,000.00)" in said
+    assert "Promotion gets 80 % of this money" in text(tree_of(client.get("/votes/1")))
 
 
 def test_the_page_needs_no_more_statements_with_a_thousand_members(app, at_d):
@@ -191,7 +191,7 @@ def test_a_line_is_given_its_action_once(app, at_d):
     with clock.frozen_at(at_d + timedelta(days=20)):  # the vote is over
         assert client.post("/how-we-stand/lines/L1", data={"action": "promotion"}).status_code == 303
         said = text(tree_of(client.get("/how-we-stand/")))
-    assert "70.0% (700.00 of 1,000.00) 1 0" in said  # its decision follows the line
+    assert "70 % (700.00 of 1,000.00) 1 0" in said  # its decision follows the line
 
 
 def test_the_proof_folder_names_first_what_is_missing(demo_app):
@@ -261,7 +261,7 @@ def test_a_wrong_action_is_taken_back(app, at_d):
         there = client.get("/how-we-stand/figures/money-other").text
         assert re.findall(r"<option selected value=\"(\w*)\"", there) == ["development"]
         client.post("/how-we-stand/lines/1/A", data={"action": ""})
-        assert "70.0% (700.00 of 1,000.00)" in client.get("/how-we-stand/figures/money-other").text
+        assert "70 % (700.00 of 1,000.00)" in client.get("/how-we-stand/figures/money-other").text
         assert client.post("/how-we-stand/lines/L7", data={"action": "promotion"}).status_code == 404
 
 

@@ -15,22 +15,17 @@ SUSPENDED = "idris.kaya@example.org"
 
 def draft(petra):
     """The secretariat drafts a motion on line L6 with a share of the Department of Tourism, and prepares the vote."""
-    page = petra.goto("/votes/new")
+    page = petra.goto("/budgets/")
+    petra.press("Change the budget", role="link")
     page.get_by_label("Question").fill(TITLE)
-    page.get_by_label("Text to be decided").fill("The cluster pays a night nurse from line L6.")
-    page.get_by_label("Proposed by").fill("Board")
-    page.get_by_label("Rule", exact=True).select_option(label="Budget and co-funded lines (General assembly)")
-    subject = page.locator("section.card").filter(has=page.get_by_role("heading", name="Subject 1"))
-    subject.get_by_label("Code").fill("L6")
-    subject.get_by_label("Title").fill("Aftercare network")
-    subject.get_by_label("Own share").fill("8000.00")
-    subject.get_by_role("textbox", name="Department of Tourism").fill("8000.00")
-    petra.press("Prepare the vote")
+    page.get_by_label("Text above the lines").fill("The cluster pays a night nurse from line L6.")
+    page.get_by_label("Row 6, Own share").fill("8000.00")
+    page.get_by_label("Row 6, Department of Health").fill("")
+    petra.press("Put it to the vote")
 
 
 def open_it(petra):
     """Opened for the rule's period, after a page that shows what will be frozen."""
-    petra.press("Open", role="link")
     petra.press("Check before opening")
     assert "58 votes" in petra.page.get_by_role("main").inner_text()
     petra.press("Open the vote now")

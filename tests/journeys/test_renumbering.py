@@ -15,17 +15,13 @@ def numbered(*clauses):
 
 def announce(petra):
     """The secretariat writes the motion, with its budget line, and gives notice; returns the vote's address."""
-    page = petra.goto("/votes/new")
+    page = petra.goto("/budgets/")
+    petra.press("Change the budget", role="link")
     page.get_by_label("Question").fill(TITLE)
-    page.get_by_label("Text to be decided").fill(numbered(CONSENT, RECORD, LOG))
-    page.get_by_label("Proposed by").fill("Board")
-    page.get_by_label("Rule", exact=True).select_option(label="Budget and co-funded lines (General assembly)")
-    subject = page.locator("section.card").filter(has=page.get_by_role("heading", name="Subject 1"))
-    subject.get_by_label("Code").fill("L5")
-    subject.get_by_label("Title").fill("Peer visits")
-    subject.get_by_label("Own share").fill("8000")
-    subject.get_by_role("textbox", name="Department of Health").fill("14000")
-    petra.press("Prepare the vote")
+    page.get_by_label("Text above the lines").fill(numbered(CONSENT, RECORD, LOG))
+    page.get_by_label("Row 5, Own share").fill("9000")
+    petra.press("Put it to the vote")
+    petra.press("Cancel", role="link")
     give_notice(petra)
     return re.search(r"/votes/\d+", page.url).group(0)
 
@@ -39,7 +35,7 @@ def propose(member, vote, place, old, new):
     """The member rewrites a clause; returns the address of its amendment."""
     page = member.goto(f"{vote}/discussion")
     member.press(f"Propose an amendment for {place}", role="link", exact=True)
-    words = page.get_by_label("Your wording of the clause")
+    words = page.get_by_label("Row 1, Department of Health" if place == LINE else "Your wording of the clause")
     assert old in words.input_value()
     words.fill(words.input_value().replace(old, new))
     page.get_by_label("Reason").fill("Our insurer asks for it.")
@@ -62,8 +58,9 @@ def test_an_amendment_survives_renumbering(house, visitor):
     # There are two points "2." by now. The secretariat numbers them 1 to 4, and gives notice of that text.
     page = petra.goto(f"{vote}/edit")
     words = [CONSENT, "Staff are trained every year.", RECORD, LOG]
-    page.get_by_label("Text to be decided").fill(numbered(*words))
-    petra.press("Save the changes")
+    petra.press("Change the text", role="link")
+    page.get_by_label("Text above the lines").fill(numbered(*words))
+    petra.press("Save", exact=True)
     assert "you must give notice again" in page.get_by_role("main").inner_text()
     give_notice(petra)
 
@@ -76,4 +73,4 @@ def test_an_amendment_survives_renumbering(house, visitor):
 
     text = petra.goto(vote).get_by_role("main").inner_text()
     assert "\n".join([*words[:3], LOG.replace("two", "five")]) in text.replace("\n\n", "\n")
-    assert re.search(r"Department of Health EUR\s10,000\.00", text)
+    assert re.search(r"14,000\.00\s10,000\.00", text)

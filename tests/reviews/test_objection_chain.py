@@ -1,5 +1,7 @@
 """An objection, the new words, the new vote and the new answer are one story that everybody can follow."""
 
+import re
+
 import pytest
 
 from govern.extensions import db
@@ -120,8 +122,7 @@ def test_the_secretariat_writes_the_line_anew_without_the_others(budget, read):
     with clock.frozen_at(day):
         assert f"/votes/new?follows={earlier}&amp;part=L3" in read(f"/reviews/{objection}")
         form = read(f"/votes/new?follows={earlier}&part=L3")
-        assert 'value="L3"' in form
-        assert 'value="L2"' not in form
+        assert re.findall(r"<li>(L\d) ", form) == ["L3"]
 
 
 def test_an_objection_leads_to_the_vote_that_answers_it(house, tourism, budget, read):

@@ -6,8 +6,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from govern.budgets.rules import AgreedLimit, find_breaches, percent, read_share
+from govern.budgets.rules.limits import AgreedLimit, find_breaches, read_share
 from govern.kernel.errors import InputError
+from govern.overview.rules.costs import percent
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 TOURISM, HEALTH = 1, 2
@@ -62,7 +63,7 @@ def test_the_first_draft_is_three_quarters_of_a_line_and_more_than_half_of_all()
         ("Printed matter", 1_000_001, 1_000_001, False),  # half, and above the ceiling
         ("shows", 2_500_000, 2_500_000, True),
         ("shows", 2_499_999, 2_500_000, False),  # more than half, below the ceiling
-        ("travel", 0, 9_000_000, True),
+        ("development", 0, 9_000_000, True),
     ],
 )
 def test_half_of_the_costs_up_to_an_amount_for_each_kind_of_cost(cost, own, tourism, fits):
@@ -115,3 +116,20 @@ def test_percent_has_two_decimals_at_most():
         "75 %",
         "100 %",
     ]
+
+
+@pytest.mark.parametrize(
+    ("cost", "codes"),
+    [("Promotions", ["L2"]), ("Promoção", ["L2"]), ("marketing", ["L2"]), ("", ["L2"]), ("development", [])],
+)
+def test_no_spelling_switches_a_limit_off(cost, codes):
+    found = find_breaches([line("L2", 20000, 60000, cost=cost)], [limit(TOURISM, HALF, cost="promotion")])
+    assert [use.code for use in found] == codes
+
+
+def test_a_line_of_no_known_kind_does_not_thin_out_a_total():
+    lines, agreed = (
+        [line("L1", 25, 75), line("L2", 900, 1, cost="")],
+        limit(TOURISM, HALF, cost="promotion", on_total=True),
+    )
+    assert [(use.paid, use.whole) for use in find_breaches(lines, [agreed])] == [(75_00, 100_00)]

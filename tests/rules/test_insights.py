@@ -8,7 +8,6 @@ from govern.insights.rules import (
     INDICATORS,
     ORGANISED,
     TESTS,
-    Action,
     Amount,
     Item,
     Kind,
@@ -25,6 +24,7 @@ from govern.insights.rules import (
     points_of,
 )
 from govern.kernel.errors import InputError
+from govern.overview.rules.costs import Action
 
 CLUSTER = {
     "territory": Amount(24, 24),

@@ -1,9 +1,10 @@
 """Whose money a cost is: integers, and never more than a department's share."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from govern.budgets.rules import part_of
+from govern.budgets.rules.spending import Bill, part_of
 
 MINOR = st.integers(0, 10**9)
 
@@ -23,3 +24,20 @@ def test_no_department_pays_more_than_its_share_and_a_line_spent_in_full_costs_i
     assert 0 <= part <= min(total, share)
     assert part * planned <= total * share
     assert part_of(planned, planned, share) == share
+
+
+@pytest.mark.parametrize(
+    ("other", "is_same"),
+    [
+        (Bill("Quality Partners, Lda", "FT 2026/114", 900), True),
+        (Bill("Quality Partners", "FT2026/114", 900), True),
+        (Bill("QUALITYPART", "2026-0114", 900), True),
+        (Bill("QLTY PRTNRS LISBOA", "FT 2026/114", 2200), True),
+        (Bill("Quality Hotels", "FT 2026/114", 900), False),
+        (Bill("Quality Partners", "FT 2026/115", 2200), False),
+        (Bill("Quality Partners", "NC 2026/114", 2200), False),
+    ],
+)
+def test_a_bill_is_known_again_under_another_spelling(other, is_same):
+    bill = Bill("Quality Partners", "FT 2026/114", 2200)
+    assert (bill.is_like(other), other.is_like(bill)) == (is_same, is_same)

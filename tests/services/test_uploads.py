@@ -103,7 +103,7 @@ def test_ballots_are_counted_while_budgets_balances_and_papers_are_read(room):
     for reader in (TABLE, PAPER):
         room.slow_down(reader)
     budget = b"Code;Title;Own share\nL1;Fair;100\n"
-    assert room.post("/budgets/2027/draft", budget, text="Adopted.", profile="").status_code == 303
+    assert room.post("/budgets/2027/draft", budget, text="Adopted.", profile="").status_code == 200
     assert room.post("/dues/opening", b"member;amount;due\nM01;5.00;2026-01-31\n", on="2026-11-01").status_code == 200
     assert room.post(f"/papers/on/motion-{room.motion}", b"one", "files").status_code == 303
     assert room.post("/papers/1/edit", b"two").status_code == 303

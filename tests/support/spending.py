@@ -2,11 +2,13 @@
 
 from datetime import date
 
+from govern.budgets.actions import enter_lines
 from govern.budgets.models import Budget
 from govern.finance.ledger.actions import seed_chart
 from govern.kernel.actor import SYSTEM, Role
 from govern.reviews.actions import start_reviews
-from govern.voting.votes.models import Subject, SubjectShare
+from govern.voting.votes.actions.motions import store_subjects
+from govern.voting.votes.models import Motion
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories as make
 from tests.support.reviews import decide, on_day
@@ -38,19 +40,18 @@ def found():
             )
             for code, (own, shares) in LINES.items()
         ]
-        decision, vote, profile = decide()
-        make.add(Budget(motion_id=vote.motion_id, year=2026))
-        for line in lines:
-            subject = make.add(
-                Subject(
-                    motion_id=vote.motion_id, kind=line.kind, code=line.code, title=line.title, own_minor=line.own_minor
-                )
-            )
-            for department, share in line.shares.items():
-                make.add(SubjectShare(subject_id=subject.id, department_id=department, minor=share))
-        start_reviews(decision, vote, profile, lines)
-        make.db.session.commit()
+        change(*lines)
     return people | {"departments": departments}
+
+
+def change(*lines):
+    """These lines are decided now for 2026."""
+    decision, vote, profile = decide(f"2026-{make.db.session.query(Budget).count() + 1:03}")
+    make.add(Budget(motion_id=vote.motion_id, year=2026))
+    store_subjects(make.db.session.get_one(Motion, vote.motion_id), lines)
+    start_reviews(decision, vote, profile, lines)
+    enter_lines(decision, vote, profile, lines)
+    make.db.session.commit()
 
 
 def booked(client, amount, use="", **given):

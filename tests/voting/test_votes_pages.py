@@ -247,12 +247,12 @@ def test_from_draft_to_decision(lite_app, house):
         "text": "We shall.",
         "mover": "Board",
         "profile": "simple",
-        "subjects-0-kind": "budget_line",
+        "subjects-0-kind": "other",
         "subjects-0-code": "L3",
         "subjects-0-title": "Fairs",
         "subjects-0-own": "100.00",
         f"subjects-0-{share}": "50",
-        "subjects-1-kind": "budget_line",
+        "subjects-1-kind": "other",
     }
     assert client.get("/votes/new").status_code == 200
     refused = client.post("/votes/new", data=form | {"title": "", "subjects-0-own": "12,5"})
@@ -292,7 +292,8 @@ def test_from_draft_to_decision(lite_app, house):
 
 def test_a_standard_is_reviewed_by_the_departments_that_are_ticked(lite_app, house):
     story.adopt(house, story.simple(), code="simple")
-    health, tourism = factories.department("health", "Health").id, factories.department("tourism", "Tourism").id
+    health = factories.department("health", "Health").id
+    factories.department("tourism", "Tourism")
     client = reader(lite_app, (house.staff_user.id, "staff"))
     ticked = "//input[@name='subjects-0-reviewers' and @checked]/@value"
     assert lxml.html.fromstring(client.get("/votes/new").text).xpath(ticked) == []
@@ -304,12 +305,11 @@ def test_a_standard_is_reviewed_by_the_departments_that_are_ticked(lite_app, hou
         "subjects-0-code": "CARE-1",
         "subjects-0-title": "Care",
         "subjects-0-reviewers": [str(health)],
-        "subjects-1-kind": "budget_line",
+        "subjects-1-kind": "other",
         "subjects-1-code": "L1",
         "subjects-1-title": "Office",
         "subjects-1-own": "5",
-        "subjects-1-reviewers": [str(health), str(tourism)],
-        "subjects-2-kind": "budget_line",
+        "subjects-2-kind": "other",
         "subjects-2-reviewers": [str(health)],
     }
     address = client.post("/votes/new", data=form).location

@@ -10,24 +10,15 @@ from sqlalchemy import Row
 from werkzeug.wrappers import Response
 
 from govern.budgets import actions, rules
-from govern.budgets import queries as budgets_queries
 from govern.budgets.actions import send_statement, why_held
 from govern.budgets.forms import PROOF_NAMES, CostForm, OrderForm
 from govern.budgets.models import Booking, Order, Statement
-from govern.budgets.queries import (
-    Account,
-    Held,
-    Place,
-    find_notice,
-    get_account,
-    get_held,
-    get_proof,
-    get_statement,
-    list_claims,
-    was_told,
-)
+from govern.budgets.queries import spending
+from govern.budgets.queries.spending import Held, Place, find_notice, get_held
+from govern.budgets.queries.statements import Account, get_account, get_proof, get_statement, list_claims, was_told
 from govern.budgets.routes import bp
-from govern.budgets.rules import PROOFS, may_read_account, may_read_held, proof_key
+from govern.budgets.rules import may_read_account, may_read_held
+from govern.budgets.rules.spending import PROOFS, proof_key
 from govern.finance.invoices.queries.billing import sender_on
 from govern.finance.ledger.forms import offer_use
 from govern.finance.ledger.rules import Use, may_read_books
@@ -47,7 +38,7 @@ from govern.web.pdf import Attachment, Document
 
 
 @bp.get("/lines/<string:line_id>")
-@allow(may_read_books, line=budgets_queries.get_place)
+@allow(may_read_books, line=spending.get_place)
 def line(line: Place) -> Response:
     """Planned, ordered, spent and left, with every order and cost."""
     return _line(line, OrderForm(formdata=None))
@@ -58,24 +49,26 @@ def _line(place: Place, form: OrderForm) -> Response:
         "budgets/line.html",
         form=form,
         place=place,
-        usage=budgets_queries.list_usage(place.year, [place.line])[place.line.code],
-        orders=budgets_queries.list_orders(place.year, place.line.code),
-        costs=budgets_queries.list_costs(place),
+        usage=spending.list_usage(place.year, [place.line])[place.line.code],
+        orders=spending.list_orders(place.year, place.line.code),
+        costs=spending.list_costs(place),
+        twice=spending.find_twice(),
         held=why_held(place.line),
+        is_over=place.year < today_here().year,
         currency=get_cluster().currency,
         manages=rules.may_manage(actor()),
     )
 
 
 @bp.post("/lines/<string:line_id>/orders")
-@allow(rules.may_manage, line=budgets_queries.get_place)
+@allow(rules.may_manage, line=spending.get_place)
 def place_order(line: Place) -> Response:
     """Record an order on it."""
     form = OrderForm()
     if form.validate_on_submit() and attempt(form, lambda: _order(line, form)):
         flash_message(_("The order is recorded. Choose it when you book the bill."))
         return redirect(url_for(".line", line_id=line.id), code=303)
-    return _line(budgets_queries.get_place(line.id), form)
+    return _line(spending.get_place(line.id), form)
 
 
 def _order(place: Place, form: OrderForm) -> Order:
@@ -86,7 +79,7 @@ def _order(place: Place, form: OrderForm) -> Order:
 
 
 @bp.post("/orders/<int:order_id>/end")
-@allow(rules.may_manage, order=budgets_queries.get_order)
+@allow(rules.may_manage, order=spending.get_order)
 def end_order(order: Order) -> Response:
     """What nobody billed of it is free again."""
     place = f"{order.year}-{order.line}"
@@ -97,7 +90,7 @@ def end_order(order: Order) -> Response:
 
 
 @bp.get("/costs/<int:cost_id>")
-@allow(may_read_books, cost=budgets_queries.get_cost)
+@allow(may_read_books, cost=spending.get_cost)
 def cost(cost: Row[Any]) -> Response:
     """Show what a cost was for."""
     return _cost(cost, _cost_form(cost.Booking))
@@ -106,7 +99,7 @@ def cost(cost: Row[Any]) -> Response:
 def _cost_form(booking: Booking | None) -> CostForm:
     if booking is None:
         return editing(CostForm)
-    line, order = f"{budgets_queries.LINE}:{booking.year}-{booking.line}", f"{budgets_queries.ORDER}:{booking.order_id}"
+    line, order = f"{spending.LINE}:{booking.year}-{booking.line}", f"{spending.ORDER}:{booking.order_id}"
     return editing(CostForm, obj=booking, use=order if booking.order_id else line)
 
 
@@ -114,19 +107,19 @@ def _cost(cost: Row[Any], form: CostForm) -> Response:
     manages, keys = rules.may_manage(actor()), {proof: proof_key(cost.id, proof) for proof in PROOFS}
     papers = list_papers("proof", list(keys.values()))
     proofs = [(PROOF_NAMES[proof], key, papers.get(key, [])) for proof, key in keys.items()]
-    form.use.choices = offer_use(budgets_queries.offer_lines() if manages else [])
+    form.use.choices = offer_use(spending.offer_lines() if manages else [])
     return page("budgets/cost.html", form=form, cost=cost, manages=manages, proofs=proofs)
 
 
 @bp.post("/costs/<int:cost_id>")
-@allow(rules.may_manage, cost=budgets_queries.get_cost)
+@allow(rules.may_manage, cost=spending.get_cost)
 def assign_cost(cost: Row[Any]) -> Response:
     """Give it a line, or another one."""
     form, key = _cost_form(cost.Booking), cost.id
     use = Use(text_value(form.use), text_value(form.supplier), text_value(form.invoice))
     if submitted(form, lambda: actions.assign_cost(actor(), key, use), _("The cost belongs to this line now.")):
         return redirect(url_for(".cost", cost_id=key), code=303)
-    return _cost(budgets_queries.get_cost(key), form)
+    return _cost(spending.get_cost(key), form)
 
 
 @bp.route("/held/<int:cost_id>", methods=["GET", "POST"])

@@ -18,6 +18,7 @@ from govern.finance.ledger.queries.balances import (
     legs_of,
 )
 from govern.finance.ledger.queries.closing import closed_through, digest_of, newest_closing
+from govern.finance.ledger.queries.promises import is_by_hand, list_promises
 from govern.finance.ledger.queries.reports import cash_by_fund
 from govern.finance.ledger.rules import (
     CASH,
@@ -116,8 +117,7 @@ def close_fund(actor: Actor, fund: Fund, *, on: date) -> None:
         raise RuleBrokenError(_("This fund is closed already."))
     if left := sum(int(row.minor) for row in cash_by_fund(date.max) if row.fund_code == fund.code):
         raise _not_empty(left)
-    awaited = select(Promise.id).where(Promise.fund_code == fund.code, Promise.delivered_on.is_(None))
-    if db.session.scalar(awaited.limit(1)) is not None:
+    if any(one.promise.fund_code == fund.code and not one.came_on for one in list_promises(actor, on)):
         raise RuleBrokenError(_("Money is still promised for this fund. Close it once that has arrived."))
     fund.closed_on = on
     db.session.flush()
@@ -474,7 +474,10 @@ def record_promise(  # noqa: PLR0913 - the fields of a promise
         raise InputError(_("Say what is promised, and where."))
     if not parts or any(minor < 0 for _day, minor in parts):
         raise InputError(_("Name the day of each instalment, and its amount."))
-    get_fund(fund)
+    if get_fund(fund).department_id != department_id and any(minor for _day, minor in parts):
+        raise InputError(
+            _("Choose a fund that belongs to this payer, so that the books show what it paid. Add one under Funds.")
+        )
     common = {"department_id": department_id, "fund_code": fund, "what": what.strip(), "document": document.strip()}
     currency = get_cluster().currency
     made = [Promise(**common, amount_minor=minor, currency=currency, promised_on=day) for day, minor in sorted(parts)]
@@ -487,7 +490,9 @@ def record_promise(  # noqa: PLR0913 - the fields of a promise
 
 
 def note_delivery(actor: Actor, promise: Promise, *, on: date, proof: str, today: date) -> None:
-    """It came on ``on``; ``proof`` says what shows it, such as the entry of the books."""
+    """Help in kind came on ``on``; ``proof`` says what shows it. Money is not marked: it is booked."""
+    if not is_by_hand(promise, get_fund(promise.fund_code)):
+        raise RuleBrokenError(_("Book this money as income of its fund. Then it counts as received."))
     if promise.delivered_on is not None:
         raise RuleBrokenError(_("This was already received."))
     if on > today:

@@ -6,6 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import StrEnum
+from itertools import accumulate
 
 from govern.kernel.actor import Actor, Role
 from govern.kernel.currency import Money
@@ -268,6 +269,22 @@ def check_second_person(user_id: int, asked_by_id: int | None) -> None:
         raise RuleBrokenError(_("Nobody has asked for this period to be reopened."))
     if user_id == asked_by_id:
         raise NotAllowedError(_("You asked for it yourself. Another person has to reopen the period."))
+
+
+EARLY = timedelta(days=60)
+"""Money that came longer before the first instalment of a fund was for something else."""
+
+
+def days_covered(parts: Sequence[tuple[date, int]], payments: Sequence[tuple[date, int]]) -> list[date | None]:
+    """Return since which day each instalment is paid in full, the earliest first; both are (day, minor) by day."""
+    found: list[date | None] = []
+    for needed in accumulate(minor for _day, minor in parts):
+        since, paid = None, 0
+        for day, minor in payments:
+            paid += minor if parts[0][0] - day <= EARLY else 0
+            since = (since or day) if paid >= needed else None
+        found.append(since)
+    return found
 
 
 def days_uncovered(promised_on: date, delivered_on: date | None, today: date) -> int:

@@ -1,6 +1,7 @@
 """What figures add to pages of others: a word to voters on a budget, and the files that prove an indicator."""
 
 from collections.abc import Sequence
+from fractions import Fraction
 
 from flask import url_for
 
@@ -9,9 +10,9 @@ from govern.insights.queries import LINE, chosen_actions
 from govern.insights.rules import INDICATORS, Indicator, action_of, outgrows
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
+from govern.overview.rules.costs import percent
 from govern.services.attachments.rules import Holder
 from govern.voting.votes.queries.votes import SubjectLine, VoteDetail
-from govern.web import formats
 
 
 def warn_of_promotion(_vote: VoteDetail, subjects: Sequence[SubjectLine]) -> str:
@@ -23,7 +24,7 @@ def warn_of_promotion(_vote: VoteDetail, subjects: Sequence[SubjectLine]) -> str
     found = outgrows((action_of(line.code, line.cost, chosen), line.total_minor) for line in lines)
     if found is None:
         return ""
-    share = formats.current().percent(*found)
+    share = percent(Fraction(*found))
     return _("Promotion gets %(share)s of this money, more than everything else together.", share=share)
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date
+from fractions import Fraction
 from typing import Any
 
 from flask import current_app, url_for
@@ -11,6 +12,7 @@ from govern.insights.rules import Amount, Item, Kind, Measure, is_reached
 from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.meetings.rules.access import may_propose
+from govern.overview.rules.costs import percent
 from govern.services.cluster.queries import get_cluster
 from govern.tasks.rules import may_assign
 from govern.web import formats
@@ -47,13 +49,13 @@ def say(measure: Measure, found: Amount) -> str:
         return written.money(found.part, get_cluster().currency)
     if not found.whole:
         return "-"
-    share = written.percent(found.part, found.whole)
+    of_money = measure is Measure.MONEY_SHARE
+    share = percent(Fraction(found.part, found.whole)) if of_money else written.percent(found.part, found.whole)
     if measure is Measure.VARIETY:
         return share
     currency = get_cluster().currency
     part, whole = (
-        written.amount(each, currency) if measure is Measure.MONEY_SHARE else written.number(each)
-        for each in (found.part, found.whole)
+        written.amount(each, currency) if of_money else written.number(each) for each in (found.part, found.whole)
     )
     return _("%(share)s (%(part)s of %(whole)s)", share=share, part=part, whole=whole)
 

@@ -38,10 +38,8 @@ from govern.insights.rules import (
     AREAS,
     INDICATORS,
     MEANINGS,
-    NAMES,
     NOTHING,
     TESTS,
-    Action,
     Indicator,
     Item,
     Measure,
@@ -51,6 +49,7 @@ from govern.insights.rules import (
 )
 from govern.kernel.currency import major_text
 from govern.kernel.errors import NotFoundError
+from govern.overview.rules.costs import NAMES, Action
 from govern.people.members.queries.composition import list_asked
 from govern.services.attachments.queries import Line as Papers
 from govern.services.attachments.queries import list_papers
@@ -127,18 +126,18 @@ def list_indicators(kept: Kept) -> list[Line]:
 
 
 def _line(one: Indicator, kept: Kept, papers: Sequence[Papers]) -> Line:
-    ways = labels.ways_on(actor(), one.name)
     if not one.source:
-        return Line(one, not any(paper.shown for paper in papers), papers=papers, ways=ways)
+        return Line(one, not any(paper.shown for paper in papers), papers=papers)
     source, found, least = SOURCES[one.source], kept.amounts.get(one.source, NOTHING), kept.thresholds.get(one.source)
+    state = labels.state_of(source, found, least)
     return Line(
         one,
         not found.part,
         said=labels.say(source.measure, found),
         period=labels.say_period(source.period, kept.on, kept.budget) if kept.on else "",
         least=labels.say_least(source.measure, least) if least is not None else "",
-        state=labels.state_of(source, found, least),
-        ways=ways,
+        state=state,
+        ways=labels.ways_on(actor(), one.name) if state == "bad" else (),
     )
 
 

@@ -343,6 +343,6 @@ def _setup_statement(day: date) -> Any:
         _count(Billing).label("senders"),
         _count(Body).label("bodies"),
         _count(RuleProfile).label("profiles"),
-        _count(Department).label("departments"),
+        _count(Department, Department.reviews).label("departments"),
         select(func.aggregate_strings(SetupSkip.step, ",")).scalar_subquery().label("skipped"),
     )

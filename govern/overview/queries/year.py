@@ -61,7 +61,11 @@ def list_parts(year: int, today: date) -> list[YearPart]:
     if list_lines := signals.budget_lines.find():
         lines = list_lines(year, today)
         found.append(YearPart(Topic.BUDGET, date(year, 1, 1), done=bool(lines), count=len(lines)))
-    return sorted(found, key=lambda part: part.due_on)
+    founded_on = get_cluster().founded_on or (counts.begun_at and clock.local_day(counts.begun_at, get_cluster().zone))
+    due = [
+        part for part in found if part.done or part.topic is not Topic.BUDGET or part.due_on >= (founded_on or date.min)
+    ]
+    return sorted(due, key=lambda part: part.due_on)
 
 
 def _counts(year: int, today: date) -> Any:
@@ -80,6 +84,7 @@ def _counts(year: int, today: date) -> Any:
     confirmed = select(InterestConfirmation.user_id).where(InterestConfirmation.valid_until > clock.now())
     told = and_(AuditEntry.action == "interests.confirmed", in_year(AuditEntry.at, year, get_cluster().zone))
     return select(
+        select(AuditEntry.at).order_by(AuditEntry.id).limit(1).scalar_subquery().label("begun_at"),
         count(belongs_in(year), what=Member.id).label("members"),
         count(belongs_in(year), or_(has_figure, reported), what=Member.id).label("to_report"),
         count(belongs_in(year), reported, what=Member.id).label("reported"),

@@ -45,6 +45,7 @@ from govern.voting.votes.routes.results import glance_at, own_vote
 from govern.voting.votes.routes.words import VOTED, why_no_vote
 from govern.voting.votes.rules.access import is_closed_to, sees_reasons
 from govern.voting.votes.rules.decisions import may_manage_register, steps_of
+from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.documents import render_document, render_print
@@ -157,7 +158,8 @@ def _page_values(dossier: Dossier, reader: Actor) -> dict[str, Any]:
     """What the page and the paper show, without any address: paper has none."""
     sheet, decision, papers = dossier.sheet, dossier.decision, dossier.papers
     result = loads(decision.result)
-    noun, asked = noun_of(sheet.body_kind), db.session.get(Contest, sheet.vote.id)
+    noun = noun_of(sheet.body_kind)
+    asked = None if sheet.vote.kind is VoteKind.MOTION else db.session.get(Contest, sheet.vote.id)
     frozen = loads(asked.frozen) if asked else {}
     return {
         "decision": decision,
@@ -191,7 +193,7 @@ def _before(papers: DossierContents) -> dict[str, Any]:
 def _lines(dossier: Dossier) -> list[tuple[Any, str, str]]:
     """(subject, tone, word): each line or standard with what it may be used for now."""
     found = []
-    for subject in dossier.papers.subjects:
+    for subject in dossier.sheet.beside(dossier.papers.subjects):
         effect = BY_REVIEW[dossier.effect.of(subject.code).state]
         if dossier.state in {DecisionState.ANNULLED, DecisionState.NONE}:
             effect = dossier.state

@@ -1,6 +1,7 @@
 """Changes of the cluster's profile, and the drawing of gapless numbers."""
 
 from datetime import date
+from itertools import count
 from typing import Any
 
 from sqlalchemy import delete, select, update
@@ -12,6 +13,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import fold
 from govern.services.audit.actions import record
 from govern.services.audit.handlers import enter_as_found
 from govern.services.cluster import queries, rules, signals
@@ -142,13 +144,27 @@ def remove_holiday(actor: Actor, holiday: Holiday) -> None:
 def add_department(actor: Actor, *, code: str, name: str) -> Department:
     """A public body that reviews decisions; InputError when the code is taken (by an ended one too)."""
     code = code.strip().lower()
-    if code in {department.code for department in queries.list_departments(ended=True)}:
+    if code in {department.code for department in queries.list_payers(ended=True)}:
         raise InputError(_("The code %(code)s is taken. Choose another one.", code=code))
     department = Department(code=code, name=rules.clean(name))
     db.session.add(department)
     db.session.flush()
     record(actor, "department.added", "department", department.id, after={"code": code, "name": department.name})
     return department
+
+
+def add_payer(actor: Actor, *, name: str, public: bool) -> Department:
+    """Add somebody who pays shares of budget lines and reviews nothing; InputError where the name is taken."""
+    name, known = rules.clean(name), queries.list_payers(ended=True)
+    if fold(name) in {fold(each.name) for each in known if each.ended_on is None}:
+        raise InputError(_("%(name)s is a payer already.", name=name))
+    codes = {each.code for each in known}
+    code = next(code for number in count(1) if (code := f"payer-{number}") not in codes)
+    payer = Department(code=code, name=name, reviews=False, public=public)
+    db.session.add(payer)
+    db.session.flush()
+    record(actor, "payer.added", "department", payer.id, after={"code": code, "name": name, "public": public})
+    return payer
 
 
 def rename_department(actor: Actor, department: Department, *, name: str) -> None:

@@ -2,7 +2,7 @@
 
 from datetime import date, datetime
 
-from sqlalchemy import CheckConstraint, UniqueConstraint, select
+from sqlalchemy import CheckConstraint, UniqueConstraint, select, true
 from sqlalchemy.orm import Mapped, column_property, mapped_column
 
 from govern.database import Instant, choice_type
@@ -65,7 +65,10 @@ class Holiday(Model):
 
 @certified()
 class Department(Model):
-    """A public body with a liaison: it reviews what touches its money or its licences; no new ones once it ended."""
+    """A public body with a liaison: it reviews what touches its money or its licences; no new ones once it ended.
+
+    Without ``reviews`` it only pays, as a city or a sponsor does, and has no liaison. ``public``: so is its money.
+    """
 
     __tablename__ = "department"
 
@@ -73,6 +76,8 @@ class Department(Model):
     code: Mapped[str] = mapped_column(unique=True)
     name: Mapped[str]
     ended_on: Mapped[date | None]
+    reviews: Mapped[bool] = mapped_column(default=True, server_default=true())
+    public: Mapped[bool] = mapped_column(default=True, server_default=true())
 
 
 class SetupSkip(Model):

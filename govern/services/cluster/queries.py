@@ -140,6 +140,11 @@ def get_holiday(holiday_id: int) -> Holiday:
 
 def list_departments(*, ended: bool = False) -> Sequence[Department]:
     """Departments by name: those that can be named in new decisions, or with ``ended`` all there ever were."""
+    return [each for each in list_payers(ended=ended) if each.reviews]
+
+
+def list_payers(*, ended: bool = False) -> Sequence[Department]:
+    """The same with those that only pay."""
     statement = select(Department).order_by(Department.name, Department.id)
     return db.session.scalars(statement if ended else statement.where(Department.ended_on.is_(None))).all()
 

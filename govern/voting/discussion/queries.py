@@ -227,7 +227,7 @@ def list_concerned(motion_id: int) -> list[tuple[int, str, list[str]]]:
         select(Department.id, Department.name, Subject.code)
         .join(SubjectShare, SubjectShare.department_id == Department.id)
         .join(Subject, Subject.id == SubjectShare.subject_id)
-        .where(Subject.motion_id == motion_id)
+        .where(Subject.motion_id == motion_id, Department.reviews)
         .order_by(Department.name, Subject.id)
     )
     found: dict[tuple[int, str], list[str]] = {}

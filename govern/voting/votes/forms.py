@@ -39,9 +39,7 @@ SPARE_ROWS = 2
 LONGEST_TITLE = 200
 LONGEST_TEXT = 100_000
 LONGEST_CODE = 40
-BUDGET_LINE = "budget_line"
 KINDS = {
-    BUDGET_LINE: _l("Budget line"),
     "standard": _l("Standard"),
     "admission": _l("Admission"),
     "other": _l("Something else"),
@@ -87,21 +85,18 @@ def read_choice(text: str | None) -> Choice | None:
 class SubjectRow(Form):
     """One thing a motion touches. Added where it is made: the share of each department, and ``reviewers`` to tick.
 
-    Whoever pays a share of a budget line reviews it; everything else is reviewed by those that are ticked.
+    Whoever pays a share of it, or is ticked, reviews it. Budget lines are written in the draft of their budget.
     """
 
-    kind = SelectField(
-        _l("Kind"), choices=[SelectChoice(key, text) for key, text in KINDS.items()], default=BUDGET_LINE
-    )
+    kind = SelectField(_l("Kind"), choices=[SelectChoice(key, text) for key, text in KINDS.items()], default="other")
     code = StringField(_l("Code"), validators=[Length(max=LONGEST_CODE)])
     title = StringField(_l("Title"), validators=[Length(max=LONGEST_TITLE)])
     own = StringField(_l("Own share"))
-    cost = HiddenField()
 
     @property
     def is_blank(self) -> bool:
         """Whether nothing was entered in the row."""
-        return not any(field.data for field in self if field.short_name not in {"kind", "reviewers", "cost"})
+        return not any(field.data for field in self if field.short_name not in {"kind", "reviewers"})
 
 
 class MotionForm(EditForm):
@@ -117,6 +112,7 @@ class MotionForm(EditForm):
     profile = SelectField(_l("Rule"), validators=[InputRequired(_l("Choose the rule."))])
     confidential = BooleanField(_l("Closed to others"))
     follows = HiddenField()
+    part = HiddenField()
     subjects: "FieldList[Any]"
 
     def drafts(self, currency: str) -> list[SubjectDraft]:
@@ -145,10 +141,9 @@ def _draft(row: SubjectRow, at: int, currency: str, faults: list[str]) -> Subjec
         for field in row
         if field.short_name.startswith("share_") and field.data and field.data.strip()
     }
-    if row.kind.data != BUDGET_LINE:
-        shares = dict.fromkeys(row["reviewers"].data or (), 0) | shares
+    shares = dict.fromkeys(row["reviewers"].data or (), 0) | shares
     code, title = (row.code.data or "").strip(), (row.title.data or "").strip()
-    return SubjectDraft(row.kind.data, code, title, minor(row.own.data), shares, row.cost.data or "")
+    return SubjectDraft(row.kind.data, code, title, minor(row.own.data), shares)
 
 
 def motion_form(
@@ -186,15 +181,10 @@ def subject_data(drafts: Sequence[SubjectDraft], currency: str) -> list[dict[str
             "kind": draft.kind,
             "code": draft.code,
             "title": draft.title,
-            "cost": draft.cost,
             "reviewers": list(draft.shares),
         }
-        | {"own": major_text(draft.own_minor, currency) if draft.own_minor or draft.kind == BUDGET_LINE else ""}
-        | {
-            f"share_{key}": major_text(minor, currency)
-            for key, minor in draft.shares.items()
-            if minor or draft.kind == BUDGET_LINE
-        }
+        | {"own": major_text(draft.own_minor, currency) if draft.own_minor else ""}
+        | {f"share_{key}": major_text(minor, currency) for key, minor in draft.shares.items() if minor}
         for draft in drafts
     ]
 

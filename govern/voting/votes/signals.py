@@ -60,6 +60,6 @@ title_links: KeyedSlot[str, Part] = KeyedSlot()
 opening_parts: KeyedSlot[str, Part] = KeyedSlot()
 """What stands above the form that opens a vote, by the feature's name."""
 subject_notes: Signal[[VoteDetail, Sequence[SubjectLine]], str] = Signal()
-"""Asks for a sentence under the table of what a motion touches, "" for none."""
+"""Asks for a sentence on what a motion touches, shown under its text, "" for none."""
 notations: KeyedSlot[str, Notation] = KeyedSlot()
 """How passages that a feature stores in its own way are shown and edited, by the feature's name."""

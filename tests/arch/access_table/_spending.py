@@ -4,7 +4,8 @@ from sqlalchemy import select
 
 from govern.budgets.actions import place_order, send_statement
 from govern.budgets.models import Booking, Budget
-from govern.budgets.queries import get_account, get_place
+from govern.budgets.queries.spending import get_place
+from govern.budgets.queries.statements import get_account
 from govern.extensions import db
 from govern.finance.ledger.actions import book_by_hand
 from govern.finance.ledger.rules import LegDraft, Use

@@ -13,6 +13,8 @@ TABLE = {
     "budgets.draft": ("may_manage", KEEPERS, {"year": 2028}),
     "budgets.save_draft": ("may_manage", KEEPERS, {"year": 2028}),
     "budgets.draft_sums": ("may_manage", KEEPERS, {"year": 2028}),
+    "budgets.new_payer": ("may_manage", KEEPERS, {"year": 2027}),
+    "budgets.export": ("may_read", INSIDE, {"year": 2027}),
     "budgets.show": ("may_read", INSIDE, {"year": 2027}),
 }
 LINE, COST = {"line_id": "@budget_line"}, {"cost_id": "@budget_cost"}

@@ -227,6 +227,7 @@ COSTS: FromClause = (
         Leg.minor,
         Leg.currency,
         Leg.account_code,
+        Leg.fund_code,
         Account.name.label("account"),
         Entry.booked_on,
         Entry.text,

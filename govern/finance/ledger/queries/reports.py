@@ -1,4 +1,4 @@
-"""Reports of the books: by time, by year, and of what departments promised."""
+"""Reports of the books: by time and by year."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -8,16 +8,13 @@ from typing import Any
 
 from sqlalchemy import Row, Select, case, extract, func, select
 
-from govern.database import fetch
 from govern.extensions import db
 from govern.finance.ledger import signals
-from govern.finance.ledger.models import Account, Entry, Fund, Leg, Promise
+from govern.finance.ledger.models import Account, Entry, Fund, Leg
 from govern.finance.ledger.queries.balances import Balance
-from govern.finance.ledger.rules import OPENING_BALANCES, PREPAYMENTS, RECEIVABLES, RESULT, AccountKind, days_uncovered
-from govern.kernel.actor import Actor, Role
+from govern.finance.ledger.rules import OPENING_BALANCES, PREPAYMENTS, RECEIVABLES, RESULT, AccountKind
 from govern.kernel.messages import gettext as _
 from govern.people.members.queries.register import member_card
-from govern.services.cluster.models import Department
 
 
 @dataclass(frozen=True, slots=True)
@@ -277,34 +274,3 @@ def balance_sheets(balances: Sequence[Balance], result: str) -> dict[str, dict[A
         gained = -sum(row.balance for row in rows if row.kind in RESULT)
         sheet[AccountKind.EQUITY].append(Position("", result, 0, gained))
     return found
-
-
-@dataclass(frozen=True, slots=True)
-class Promised:
-    """An instalment with the names of its department and fund, and for how many days nothing covered it."""
-
-    promise: Promise
-    department: str
-    fund: str
-    uncovered: int
-
-
-def get_promise(promise_id: int) -> Promise:
-    """The instalment, or NotFoundError."""
-    return fetch(Promise, promise_id)
-
-
-def list_promises(actor: Actor, on: date) -> Sequence[Promised]:
-    """Instalments by department and day; a liaison sees those of its own department."""
-    statement = (
-        select(Promise, Department.name, Fund.name)
-        .join(Department, Department.id == Promise.department_id)
-        .join(Fund, Fund.code == Promise.fund_code)
-        .order_by(Department.name, Promise.promised_on, Promise.id)
-    )
-    if actor.has(Role.LIAISON):
-        statement = statement.where(Promise.department_id == actor.department_id)
-    return [
-        Promised(promise, department, fund, days_uncovered(promise.promised_on, promise.delivered_on, on))
-        for promise, department, fund in db.session.execute(statement)
-    ]

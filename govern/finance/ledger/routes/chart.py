@@ -11,7 +11,7 @@ from govern.finance.ledger.queries.balances import get_account, get_fund, list_a
 from govern.finance.ledger.routes import bp
 from govern.finance.ledger.routes.reports import FUND_KINDS, KINDS
 from govern.finance.ledger.rules import AccountKind, FundKind
-from govern.services.cluster.queries import list_departments, today_here
+from govern.services.cluster.queries import list_payers, today_here
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, editing, flash_message, run_and_flash, text_value
 from govern.web.pages import page
@@ -78,7 +78,7 @@ def _funds(form: FundForm) -> Response:
         "ledger/funds.html",
         form=form,
         funds=list_funds(),
-        departments={one.id: one.name for one in list_departments()},
+        departments={one.id: one.name for one in list_payers()},
         kinds=FUND_KINDS,
         keeps=rules.may_manage_books(actor()),
     )
@@ -87,13 +87,13 @@ def _funds(form: FundForm) -> Response:
 @bp.get("/funds")
 @allow(rules.may_read_books)
 def funds() -> Response:
-    return _funds(FundForm(formdata=None).offer(FUND_KINDS, list_departments()))
+    return _funds(FundForm(formdata=None).offer(FUND_KINDS, list_payers()))
 
 
 @bp.post("/funds")
 @allow(rules.may_manage_books)
 def create_fund() -> Response:
-    form = FundForm().offer(FUND_KINDS, list_departments())
+    form = FundForm().offer(FUND_KINDS, list_payers())
     if form.validate_on_submit() and (made := attempt(form, lambda: _add_fund(form))):
         flash_message(_("Fund %(code)s is added.", code=made.code))
         return redirect(url_for("ledger.funds"), code=303)

@@ -9,9 +9,9 @@ from govern.finance.ledger.actions import note_delivery, record_promise
 from govern.finance.ledger.forms import PromiseForm, ReasonForm
 from govern.finance.ledger.models import Promise
 from govern.finance.ledger.queries.balances import list_funds
-from govern.finance.ledger.queries.reports import get_promise, list_promises
+from govern.finance.ledger.queries.promises import get_promise, list_promises
 from govern.finance.ledger.routes import bp
-from govern.services.cluster.queries import get_cluster, list_departments, today_here
+from govern.services.cluster.queries import get_cluster, list_payers, today_here
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, date_value, flash_message, prefilled, run_and_flash, submitted, text_value
 from govern.web.pages import page
@@ -20,7 +20,7 @@ from govern.web.pages import page
 def _page(form: PromiseForm) -> Response:
     keeps = rules.may_manage_books(actor())
     if keeps:
-        form.offer(list_departments(), list_funds(usable=True))
+        form.offer(list_payers(), list_funds(usable=True))
     return page(
         "ledger/promises.html",
         form=form,

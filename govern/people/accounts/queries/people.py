@@ -197,7 +197,7 @@ def list_targets(actor: Actor) -> Sequence[tuple[Capacity, int, str]]:
     else:
         seats = select(literal(Capacity.SEAT.value), Seat.id, Seat.label, literal(2))
         departments = select(literal(Capacity.LIAISON.value), Department.id, Department.name, literal(3)).where(
-            Department.ended_on.is_(None)
+            Department.ended_on.is_(None), Department.reviews
         )
         found = db.session.execute(members.union_all(seats, departments).order_by("place", "name"))
     return [(Capacity(row[0]), row[1], row[2]) for row in found]

@@ -255,6 +255,7 @@ ACTIONS = {
     "person.erased": _("Data of a person erased"),
     "person.erasure_asked": _("Erasure of a person's data asked for"),
     "person.erasure_refused": _("Erasure of a person's data refused"),
+    "payer.added": _("Payer added"),
     "promise.delivered": _("Promised money received"),
     "promise.reopened": _("Promise no longer marked as received"),
     "promise.recorded": _("Promised money recorded"),

@@ -342,17 +342,24 @@ class DossierContents:
 def read_dossier_contents(actor: Actor, sheet: VoteDetail, decision: Decision, *, electors: int) -> DossierContents:
     """The papers of a declared decision with at most ``electors`` lines of its roll, and the actor's own."""
     table = ballots_of(sheet.vote)
-    entries: Select[Elector, Any] = select(Elector, table).outerjoin(table, table.elector_id == Elector.id)
-    entries = entries.where(Elector.vote_id == sheet.vote.id).order_by(Elector.code)
-    roll = [RollEntry(*row) for row in db.session.execute(entries.limit(electors + 1))]
+    of_vote = Elector.vote_id == sheet.vote.id
+    first = select(Elector.id).where(of_vote).order_by(Elector.code).limit(electors + 1).correlate(None)
+    entries: Select[Elector, Any, bool] = select(Elector, table, own(actor)).outerjoin(
+        table, table.elector_id == Elector.id
+    )
+    rows = db.session.execute(
+        entries.where(of_vote, or_(Elector.id.in_(first), own(actor))).order_by(Elector.code)
+    ).all()
+    roll = [RollEntry(elector, ballot) for elector, ballot, _is_own in rows]
+    annulments = select(Annulment).filter_by(decision_id=decision.id)
     return DossierContents(
         motion_id=sheet.motion.id,
         subjects=list_subject_lines(sheet.motion.id),
         versions=list_versions_of(sheet.motion),
-        own=next((RollEntry(*row) for row in db.session.execute(entries.where(own(actor)))), None),
+        own=next((RollEntry(elector, ballot) for elector, ballot, is_own in rows if is_own), None),
         roll=roll[:electors],
         more=len(roll) > electors,
-        annulment=db.session.scalar(select(Annulment).filter_by(decision_id=decision.id)),
+        annulment=db.session.scalar(annulments) if sheet.vote.annulled_at else None,
     )
 
 

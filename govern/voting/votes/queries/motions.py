@@ -20,7 +20,7 @@ from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Application
 from govern.services.attachments.queries import Line, list_papers
-from govern.services.cluster.queries import get_cluster, list_departments
+from govern.services.cluster.queries import get_cluster, list_payers
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_draft, find_profile_for, find_profile_in_force, text_of_version
 from govern.voting.bylaws.rules.terms import ProfileStatus
@@ -130,7 +130,7 @@ def judge(motion: Motion, subjects: Sequence[SubjectDraft], before: Sequence[Sub
 
 def _codes() -> dict[int, str]:
     """Code of every department there ever was, by its key."""
-    return {department.id: department.code for department in list_departments(ended=True)}
+    return {department.id: department.code for department in list_payers(ended=True)}
 
 
 def write_text(words: str, subjects: Sequence[SubjectDraft], earlier: Motion | None = None) -> str:

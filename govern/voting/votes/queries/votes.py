@@ -39,7 +39,7 @@ from govern.voting.votes.queries.electors import Notes, list_notes
 from govern.voting.votes.queries.lists import in_state, is_sealed
 from govern.voting.votes.rules.ballots import BallotPaper
 from govern.voting.votes.rules.decisions import count_of
-from govern.voting.votes.rules.figures import split
+from govern.voting.votes.rules.figures import BUDGET_LINE, is_budget_line, shown_words, split
 from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteState, state_of
 
 # --- Motions, rule profiles and votes with what belongs to them.
@@ -115,8 +115,13 @@ class VoteDetail:
 
     @property
     def words(self) -> str:
-        """The text without its figures, for pages that show these as a table."""
-        return split(self.text)[0]
+        """The text without the figures that pages show in a table beside it."""
+        return shown_words(self.text)
+
+    def beside(self, subjects: Sequence["SubjectLine"]) -> list["SubjectLine"]:
+        """The subjects of that table: all but the budget lines that stand in the text."""
+        drawn = any(map(is_budget_line, split(self.text)[1]))
+        return [each for each in subjects if not (drawn and each.kind == BUDGET_LINE)]
 
 
 def get_vote(vote_id: int) -> Vote:

@@ -602,5 +602,5 @@ def papers(vote: VoteDetail, own: OwnElector) -> dict[str, Any]:
     if own.recused:
         return {"hidden": True, "proposal": "", "subjects": [], "chain": []}
     papers = read_motion(vote.motion.id)
-    told = tell_subjects(vote, papers.subjects)
-    return {"hidden": False, "proposal": vote.words, "told_of_subjects": told, **papers._asdict()}
+    told, beside = tell_subjects(vote, papers.subjects), papers._replace(subjects=vote.beside(papers.subjects))
+    return {"hidden": False, "proposal": vote.words, "told_of_subjects": told, **beside._asdict()}

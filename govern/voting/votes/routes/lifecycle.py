@@ -20,7 +20,7 @@ from govern.finance.dunning.queries import bank_known_until
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
 from govern.people.members.rules.admission import SUBJECT as ADMISSION
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import list_departments, today_here
 from govern.voting.bylaws.queries import bylaw_of, terms_of
 from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.bylaws.rules.sentences import sentences
@@ -34,7 +34,7 @@ from govern.voting.votes.actions.register import annul_decision
 from govern.voting.votes.forms import ContestForm, ExtensionForm, NoticeForm, OpeningForm, ReasonForm, RulingForm
 from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.decisions import hash_of, in_words
-from govern.voting.votes.queries.motions import faults_of, find_proposed, has_brought_into_force, read_motion
+from govern.voting.votes.queries.motions import faults_of, find_proposed, has_brought_into_force
 from govern.voting.votes.queries.roll import (
     Opening,
     Recusals,
@@ -260,7 +260,8 @@ def _reviewing(planned: Opening) -> list[str]:
     """Names of the departments whose clocks start when the motion is adopted."""
     if not planned.profile.review_days:
         return []
-    return sorted({name for line in read_motion(planned.motion.id).subjects for name, _minor in line.shares})
+    sharing = {key for subject in subjects_of(planned.motion.id) for key in subject.shares}
+    return [each.name for each in list_departments(ended=True) if each.id in sharing]
 
 
 # --- What may happen to a vote beside opening: notice, extension, certification, annulment; and the certificate.

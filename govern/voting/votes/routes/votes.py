@@ -26,13 +26,19 @@ from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.forms import KINDS, MotionForm, ReasonForm, motion_form, subject_data
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.lists import VIEWS, VOTE_KEY, VoteFilter, votes_statement
-from govern.voting.votes.queries.motions import FIXED, find_proposed, has_brought_into_force, rule_for_bylaws
+from govern.voting.votes.queries.motions import (
+    FIXED,
+    find_proposed,
+    has_brought_into_force,
+    rule_for_bylaws,
+    write_text,
+)
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_reviewers, subjects_of
 from govern.voting.votes.routes import bp, words
 from govern.voting.votes.routes.wording import find_editor
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.access import may_declare, may_manage, may_manage_prepared, may_read, may_withdraw
-from govern.voting.votes.rules.lifecycle import VoteState, state_of
+from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteState, state_of
 from govern.web import paging
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
@@ -117,7 +123,8 @@ def new() -> Response | Redirect:
 
 
 def _taken_up(earlier: VoteDetail) -> dict[str, Any]:
-    data = _kept(earlier, request.args.get("part", "")) | {"follows": str(earlier.vote.id)}
+    part = request.args.get("part", "")
+    data = _kept(earlier, part) | {"follows": str(earlier.vote.id), "part": part}
     if has_brought_into_force(earlier.motion):  # the same words typed anew would bring nothing
         return {name: data[name] for name in ("follows", "profile")}
     return data
@@ -150,7 +157,7 @@ def edit(vote: VoteDetail) -> Response | Redirect:
             title=form.title.data or "" if free else motion.title,
             text=form.text.data or "" if free else motion.text,
             mover=form.mover.data or "",
-            subjects=form.drafts(current_user.cluster.currency) if free else subjects_of(motion.id),
+            subjects=_subjects(form, vote) if free else subjects_of(motion.id),
         )
         change_profile(actor(), vote.vote, chosen_rule(form.profile.data))
         set_confidential(actor(), vote.vote, confidential=form.confidential.data)
@@ -193,9 +200,9 @@ def declare(vote: VoteDetail) -> Redirect:
 
 def _kept(vote: VoteDetail, only: str = "") -> dict[str, object]:
     """What the form of a vote holds; ``only``: the code of a subject whose words are written anew."""
-    motion, touched = vote.motion, [each for each in subjects_of(vote.motion.id) if each.kind in KINDS]
+    motion, touched = vote.motion, subjects_of(vote.motion.id)
     own = [each for each in touched if each.code == only]
-    subjects = subject_data(own or touched, current_user.cluster.currency)
+    subjects = subject_data([each for each in own or touched if each.kind in KINDS], current_user.cluster.currency)
     if own:
         title = f"{only} {own[0].title}"
         return {"title": title, "mover": motion.mover, "profile": vote.profile.code, "subjects": subjects}
@@ -246,7 +253,7 @@ def _draft(form: MotionForm, earlier: VoteDetail | None) -> Vote:
             title=form.title.data or "",
             text=form.text.data or "",
             mover=mover,
-            subjects=form.drafts(current_user.cluster.currency),
+            subjects=_subjects(form, earlier),
             follows=earlier.motion if earlier else None,
         )
         vote = prepare_vote(actor(), motion, rule, follows=follows)
@@ -254,9 +261,20 @@ def _draft(form: MotionForm, earlier: VoteDetail | None) -> Vote:
     return vote
 
 
+def _subjects(form: MotionForm, source: VoteDetail | None) -> list[SubjectDraft]:
+    return [*_carried(form, source), *form.drafts(current_user.cluster.currency)]
+
+
+def _carried(form: MotionForm, earlier: VoteDetail | None) -> list[SubjectDraft]:
+    """The budget lines that a new vote takes over as they are: all of them, or the one that the form names."""
+    touched = subjects_of(earlier.motion.id) if earlier else []
+    return [each for each in touched if each.kind == figures.BUDGET_LINE and form.part.data in {None, "", each.code}]
+
+
 def _form_page(form: MotionForm, vote: VoteDetail | None, source: VoteDetail | None) -> Response:
     fixed = source.motion if source and "text" not in form else None
     told: dict[str, Any] = {"fixed": fixed, "why": FIXED, "editor": source and _editor(source)}
+    told["carried"] = write_text("", _carried(form, source)) if not fixed else ""
     return page("votes/edit.html", form=form, vote=vote, currency=current_user.cluster.currency, **told)
 
 

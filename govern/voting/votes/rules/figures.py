@@ -19,7 +19,8 @@ from govern.kernel.messages import gettext as _
 from govern.kernel.money import parse_major
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 
-KINDS = {"budget_line": "Budget line", "standard": "Standard", "admission": "Admission", "other": "Subject"}
+BUDGET_LINE = "budget_line"
+KINDS = {BUDGET_LINE: "Budget line", "standard": "Standard", "admission": "Admission", "other": "Subject"}
 OWN, REVIEWED, COST = "own share", "reviewed by", "kind of cost"
 _AMOUNT = r"(?:\d{1,3}(?:,\d{3})+|\d+)(?:\.\d+)?"
 _SHARE = rf"(?:reviewed by [a-z0-9-]+|(?:own share|[a-z0-9-]+) [A-Z]{{3}} {_AMOUNT})"
@@ -30,8 +31,8 @@ _LINE = re.compile(
 
 
 def has_figures(subject: SubjectDraft) -> bool:
-    """Whether money or a department's review stands in the text for it."""
-    return bool(subject.own_minor or subject.shares)
+    """Whether money or a department's review stands in the text for it; a budget line may be cut to nothing."""
+    return bool(subject.own_minor or subject.shares) or subject.kind == BUDGET_LINE
 
 
 def told_subjects(subjects: Iterable[SubjectDraft]) -> list[dict[str, object]]:
@@ -54,9 +55,22 @@ def is_line(text: str) -> bool:
     return _LINE.fullmatch(text.strip()) is not None
 
 
+def is_budget_line(text: str) -> bool:
+    """Whether a clause of the text is the line of a budget."""
+    return text.lstrip().startswith(f"- {KINDS[BUDGET_LINE]} ") and is_line(text)
+
+
+def shown_words(text: str) -> str:
+    """The text as pages draw it: of the lines of figures only those of a budget stay in it."""
+    words, lines = split(text)
+    return "\n\n".join(filter(None, (words, "\n".join(filter(is_budget_line, lines)))))
+
+
 def name_of(text: str) -> str:
     """``Budget line L2``: what people call the line."""
     found = _LINE.fullmatch(text.strip())
+    if found and found["kind"] == KINDS[BUDGET_LINE]:
+        return _("Budget line %(code)s", code=found["code"])
     return f"{found['kind']} {found['code']}" if found else ""
 
 
@@ -67,7 +81,7 @@ def write(words: str, subjects: Iterable[SubjectDraft], currency: str, codes: Ma
 
 
 def _line(subject: SubjectDraft, currency: str, codes: Mapping[int, str]) -> str:
-    own = [f"{OWN} {_amount(subject.own_minor, currency)}"] if subject.own_minor else []
+    own = [f"{OWN} {_amount(subject.own_minor, currency)}"] if subject.own_minor or not subject.shares else []
     shares = [
         f"{codes[key]} {_amount(minor, currency)}" if minor else f"{REVIEWED} {codes[key]}"
         for key, minor in sorted(subject.shares.items())

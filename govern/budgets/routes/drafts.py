@@ -1,0 +1,298 @@
+"""Drafting a budget, or a change of one: typed in a grid or read from a sheet."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from fractions import Fraction
+
+from flask import Response, redirect, request, url_for
+from flask_babel import gettext as _
+from flask_login import current_user
+from werkzeug.wrappers import Response as Redirect
+
+from govern.budgets import actions, rules
+from govern.budgets.forms.drafts import DraftForm
+from govern.budgets.forms.grid import Grid, Row, column_of, payers_of, read_grid, sheet_rows, typed_rows, written_rows
+from govern.budgets.queries.limits import breaches_of, breaches_with, list_limits, overlaid
+from govern.budgets.queries.plans import Line, find_begun, find_draft, find_editable, read_years, year_of
+from govern.budgets.queries.spending import list_usage
+from govern.budgets.routes import YEAR, bp
+from govern.budgets.rules import columns
+from govern.budgets.rules.limits import AgreedLimit, list_kinds, total
+from govern.budgets.rules.sheets import Reading, Setting, as_text, find_rows, read_budget
+from govern.database import start_writing
+from govern.kernel import clock, messages
+from govern.kernel.errors import InputError, NotFoundError
+from govern.overview.rules.costs import percent
+from govern.services.attachments.queries import LARGEST_KEY
+from govern.services.cluster.actions import add_payer
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import in_cluster_language, list_payers, today_here
+from govern.voting.bylaws.queries import find_profile_for, terms_of
+from govern.voting.votes.actions.lifecycle import prepare_vote
+from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.queries.votes import get_vote_detail, subjects_of, votes_of
+from govern.voting.votes.routes.votes import chosen_rule, offered_rules, say_saved
+from govern.voting.votes.routes.wording import readable
+from govern.voting.votes.rules import figures
+from govern.voting.votes.rules.access import may_manage
+from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteState, state_of
+from govern.web.access import actor, allow
+from govern.web.forms import attempt, flash_message, text_value
+from govern.web.pages import page, wants_fragment
+from govern.web.transaction import reads_first
+
+NEW_PUBLIC, NEW_PRIVATE = "new-public", "new-private"
+
+
+@dataclass(frozen=True, slots=True)
+class Desk:
+    """What a draft is written beside. ``motion``: the draft so far; ``plan``: the lines adopted for its year."""
+
+    year: int
+    motion: Motion | None
+    subjects: Sequence[SubjectDraft]
+    plan: Sequence[Line]
+    last_year: Sequence[Line]
+    payers: Sequence[Department]
+    limits: Sequence[AgreedLimit]
+
+    @property
+    def saved(self) -> list[SubjectDraft]:
+        return [each for each in self.subjects if each.kind == figures.BUDGET_LINE]
+
+    @property
+    def columns(self) -> dict[str, str]:
+        return payers_of(self.payers, [*self.plan, *self.saved, *self.last_year])
+
+    def grid(self, rows: Sequence[Row], decimal: str = "") -> Grid:
+        taken = [line.code for line in overlaid(self.last_year, self.plan)]
+        return read_grid(rows, self.columns, list_kinds(self.limits), taken, decimal)
+
+    def typed(self) -> Grid:
+        return self.grid(typed_rows(request.form, self.columns))
+
+    def changes(self, lines: Sequence[SubjectDraft]) -> list[SubjectDraft]:
+        """Return what must be voted on so that the year has just ``lines``: an adopted one that is gone gets nothing.
+
+        A line that the draft moves again as it is, as after an objection, stays in it.
+        """
+        adopted = {
+            line.code: SubjectDraft(figures.BUDGET_LINE, line.code, line.title, line.own_minor, line.shares, line.cost)
+            for line in self.plan
+        }
+        codes = {line.code for line in lines}
+        gone = [replace(line, own_minor=0, shares={}) for code, line in adopted.items() if code not in codes]
+        return [line for line in (*lines, *gone) if line != adopted.get(line.code) or line in self.saved]
+
+
+def _desk(year: int) -> Desk:
+    """``?motion=`` names the one of several that is edited."""
+    motion = _named(year) or find_begun(year)
+    found, payers = read_years({year - 1, year}, today_here(), reviewed=False), list_payers(ended=True)
+    subjects = subjects_of(motion.id) if motion else []
+    return Desk(year, motion, subjects, found[year], found[year - 1], payers, list_limits(year, payers))
+
+
+def _named(year: int) -> Motion | None:
+    key = request.args.get("motion", type=int)
+    if key is None:
+        return None
+    motion = find_editable(key) if 0 < key <= LARGEST_KEY else None
+    if motion is None or year_of(motion) != year:
+        raise NotFoundError
+    return motion
+
+
+@bp.get(f"/{YEAR}/draft")
+@allow(rules.may_manage)
+def draft(year: int) -> Response:
+    """The year's lines with the draft as it was saved; where there is neither, last year's lines."""
+    desk, rule = _desk(year), find_profile_for("budget", today_here())
+    if desk.motion:
+        title, text, mover = desk.motion.title, figures.split(desk.motion.text)[0], desk.motion.mover
+    else:
+        (title, text), mover = map(in_cluster_language, _first_words(desk)), ""
+    form = DraftForm(formdata=None, question=title, text=text, mover=mover, profile=rule.code if rule else "")
+    lines = overlaid(desk.plan, desk.saved) or [line for line in desk.last_year if line.minor]
+    grid = desk.grid(written_rows(lines, current_user.cluster.currency), ".")
+    return _page(desk, _guard(form, desk.motion), grid)
+
+
+def _first_words(desk: Desk) -> tuple[messages.Message, messages.Message]:
+    year = str(desk.year)
+    if desk.plan:
+        title = messages.gettext("Change of the budget %(year)s", year=year)
+        return title, messages.gettext("The budget %(year)s is changed as follows.", year=year)
+    title = messages.gettext("Budget %(year)s", year=year)
+    return title, messages.gettext("The budget %(year)s is adopted as follows.", year=year)
+
+
+@bp.post(f"/{YEAR}/draft")
+@allow(rules.may_manage)
+@reads_first
+def save_draft(year: int) -> Response | Redirect:
+    """Show the lines of a new sheet; or keep the grid, and put it to the vote where that is asked and allowed."""
+    desk = _desk(year)
+    form = _guard(DraftForm().offer(offered_rules()), desk.motion)
+    if (content := form.new_sheet()) is not None:
+        return _preview(desk, form, content)
+    grid, noticed = desk.typed(), _prepared(desk.motion)
+    had_notice = noticed is not None and noticed.announced_at is not None
+    motion = attempt(form, lambda: _save(desk, form, grid)) if form.validate_on_submit() else None
+    if motion is None:
+        return _page(desk, form, grid)
+    vote = _prepared(motion)
+    if vote is None and "propose" in request.form:
+        if breaches_of(motion, subjects_of(motion.id)):
+            flash_message(
+                _("The draft is saved. It cannot be put to the vote, because it breaks a limit."), kind="warn"
+            )
+            return redirect(_address(year), code=303)
+        vote = attempt(form, lambda: prepare_vote(actor(), motion, chosen_rule(form.profile.data)))
+        return _page(desk, form, grid) if vote is None else _to_opening(vote, year)
+    if vote is None:
+        flash_message(_("The draft is saved."))
+    else:
+        say_saved(get_vote_detail(vote.id), announced=had_notice)
+    return redirect(
+        url_for("votes.show", vote_id=vote.id) if vote and may_manage(actor()) else _address(year), code=303
+    )
+
+
+@bp.post(f"/{YEAR}/draft/sums")
+@allow(rules.may_manage)
+def draft_sums(year: int) -> Response:
+    """All sums of what is typed, and the limits it breaks; nothing is kept."""
+    desk = _desk(year)
+    return _page(desk, DraftForm(), desk.typed(), fragment="sums")
+
+
+def _address(year: int, endpoint: str = "budgets.draft") -> str:
+    return url_for(endpoint, year=year, motion=request.args.get("motion", type=int))
+
+
+def _prepared(motion: Motion | None) -> Vote | None:
+    votes = votes_of(motion.id) if motion else ()
+    return next((vote for vote in votes if state_of(vote, clock.now()) is VoteState.PREPARED), None)
+
+
+def _to_opening(vote: Vote, year: int) -> Redirect:
+    if not may_manage(actor()):
+        flash_message(_("The vote is prepared. The secretariat checks and opens it."))
+        return redirect(url_for("budgets.show", year=year), code=303)
+    flash_message(_("The vote is prepared. Check it, then open it."))
+    terms = terms_of(chosen_rule(request.form["profile"]))
+    needs_notice = terms.notice_days or terms.consultation_days
+    return redirect(url_for("votes.show" if needs_notice else "votes.opening", vote_id=vote.id), code=303)
+
+
+def _guard(form: DraftForm, begun: Motion | None) -> DraftForm:
+    """Guard the text of the motion, which has the lines in it."""
+    texts = (
+        {_("Question"): begun.title, _("Proposed by"): begun.mover, _("Text"): readable(begun.text)} if begun else {}
+    )
+    return form.guard((), texts or {_("Text"): ""})
+
+
+def _save(desk: Desk, form: DraftForm, grid: Grid) -> Motion:
+    start_writing()
+    motion = _named(desk.year) or find_draft(desk.year)
+    _guard(form, motion or find_begun(desk.year)).check_seen()
+    if not grid.check():
+        raise InputError(_("Write at least one line."))
+    if not (lines := desk.changes(grid.lines)):
+        raise InputError(_("These are the adopted lines. Change at least one of them."))
+    subjects = [*lines, *(each for each in desk.subjects if each.kind != figures.BUDGET_LINE)]
+    words = {"title": text_value(form.question), "text": text_value(form.text), "mover": text_value(form.mover)}
+    return actions.save_draft(actor(), desk.year, motion, subjects=subjects, **words)
+
+
+def _preview(desk: Desk, form: DraftForm, content: bytes) -> Response:
+    """The page with the lines of the sheet in its grid, or else with what must be put right in the sheet."""
+    if form.meanwhile:  # reading saves nothing, so the second writer is stopped when it saves
+        form.mark = request.form[form.mark_name]
+    known, currency = overlaid(desk.last_year, desk.plan, desk.saved), current_user.cluster.currency
+    names = {column_of(each.id): {each.name, each.code} for each in desk.payers if column_of(each.id) in desk.columns}
+    setting = Setting(desk.year, currency, names, {line.title for line in known})
+    try:
+        rows = find_rows(content, setting)
+    except InputError as refused:
+        return _page(desk, form, desk.typed(), Reading(faults=list(refused.faults)))
+    form.cells.data, form.cells.raw_data = as_text(rows), None
+    offered = _roles(desk)
+    chosen = {
+        key: f"{role} {key}" if role in {NEW_PUBLIC, NEW_PRIVATE} else role
+        for key, role in form.chosen().items()
+        if role in offered
+    }
+    reading = read_budget(rows, setting, chosen)
+    new = [column for column in reading.columns if column.role.startswith((NEW_PUBLIC, NEW_PRIVATE))]
+    if new and not reading.faults:
+        added = attempt(form, lambda: _add_payers(new))
+        if added is None:
+            return _page(desk, form, desk.typed(), replace(reading, lines=(), left_out=[]))
+        desk, reading = replace(desk, payers=list_payers(ended=True)), read_budget(rows, setting, chosen | added)
+    if reading.faults:
+        return _page(desk, form, desk.typed(), reading)
+    form.taken.data = form.fingerprint({column.key: column.role for column in reading.columns})
+    return _page(
+        desk, form, desk.grid(sheet_rows(reading.lines, known, list_kinds(desk.limits), currency), "."), reading
+    )
+
+
+def _add_payers(new: Sequence[columns.Column]) -> dict[str, str]:
+    """Add a payer for each of these columns; return their roles from now on."""
+    if not all(column.heading for column in new):
+        raise InputError(_("Write the name of the new payer above its column."))
+    start_writing()
+    return {
+        column.key: column_of(
+            add_payer(actor(), name=column.heading.strip("%() "), public=column.role.startswith(NEW_PUBLIC)).id
+        )
+        for column in new
+    }
+
+
+def _roles(desk: Desk) -> dict[str, str]:
+    """What a column of a sheet can be."""
+    return {
+        columns.UNDECIDED: _("Choose"),
+        columns.CODE: _("Code"),
+        columns.TITLE: _("Title"),
+        columns.COST: _("Kind of cost"),
+        columns.TOTAL: _("Total of the line"),
+        **desk.columns,
+        columns.OWN: _("Own share"),
+        NEW_PUBLIC: _("A new payer: public money"),
+        NEW_PRIVATE: _("A new payer: private money"),
+        columns.SKIP: _("Leave it out"),
+    }
+
+
+def _page(desk: Desk, form: DraftForm, grid: Grid, reading: Reading | None = None, fragment: str = "draft") -> Response:
+    changes, public = desk.changes(grid.lines), [each.id for each in desk.payers if each.public]
+    paid = sum(grid.sums.get(f"total-{column_of(key)}", 0) for key in public)
+    usage = list_usage(desk.year, desk.plan) if desk.plan else {}
+    used = {code: each.spent + each.ordered for code, each in usage.items()}
+    return page(
+        "budgets/draft.html",
+        fragment=fragment,
+        status=422 if reading and reading.faults else 200,
+        swap=wants_fragment() and fragment == "sums",
+        form=form.offer(offered_rules()),
+        year=desk.year,
+        action=_address(desk.year),
+        sums_action=_address(desk.year, "budgets.draft_sums"),
+        grid=grid,
+        reading=reading,
+        chosen=form.chosen() if request.method == "POST" else {},
+        roles=_roles(desk),
+        public=percent(Fraction(paid, grid.sums["total"])) if paid else "",
+        breaches=breaches_with(desk.year, desk.plan, changes, desk.limits, desk.motion) if grid.lines else [],
+        gone=[line for line in changes if not total(line)] if grid.lines else [],
+        cut=[(line, used[line.code]) for line in changes if total(line) < used.get(line.code, 0)],
+        beside=_("Adopted") if desk.plan else desk.year - 1,
+        before={line.code: line.minor for line in desk.plan or desk.last_year},
+        is_prepared=_prepared(desk.motion) is not None,
+        currency=current_user.cluster.currency,
+    )

@@ -1,0 +1,201 @@
+"""What funds allow a budget: a share, a ceiling or both, of a line or of all lines together. Exact, and pure."""
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from fractions import Fraction
+from typing import Protocol
+
+from govern.kernel.currency import Money
+from govern.kernel.errors import InputError
+from govern.kernel.messages import gettext as _
+from govern.kernel.messages import shown
+from govern.overview.rules.costs import NAMES, Action, action_named, cost_key, percent
+
+HUNDRED = 100
+_SHARE = re.compile(r"(\d{1,3}(?:\.\d{1,6})?)(?: ?%|/(\d{1,3}))?")
+
+
+class Costed(Protocol):
+    """A line with its kind of cost and everybody's share in minor units, by department."""
+
+    @property
+    def code(self) -> str: ...
+    @property
+    def title(self) -> str: ...
+    @property
+    def cost(self) -> str: ...
+    @property
+    def own_minor(self) -> int: ...
+    @property
+    def shares(self) -> Mapping[int, int]: ...
+
+
+@dataclass(frozen=True, slots=True)
+class AgreedLimit:
+    """What the department ``payer`` may pay, or all of them together where there is none.
+
+    ``cost``: of lines of this kind, "" for every line; ``on_total``: of all of them together, not of each.
+    ``share`` and ``ceiling_minor`` both hold where both are given. All departments together are limited on a line only
+    where several pay it: a line that one pays alone is between that one and its agreement. ``private``: the payers
+    whose money is not public, and so no part of all together.
+    """
+
+    id: int
+    payer: int | None
+    name: str
+    cost: str
+    on_total: bool
+    share: Fraction | None
+    ceiling_minor: int | None
+    document: str
+    private: Collection[int] = ()
+
+    def paid(self, line: Costed) -> int:
+        """What it counts of a line, in minor units."""
+        if self.payer is not None:
+            return line.shares.get(self.payer, 0)
+        return sum(minor for payer, minor in line.shares.items() if payer not in self.private)
+
+    def allows(self, whole: int) -> int:
+        """The most that may be paid of ``whole``, in minor units."""
+        parts = [] if self.share is None else [int(self.share * whole)]
+        return min([*parts, *([] if self.ceiling_minor is None else [self.ceiling_minor])], default=whole)
+
+    def terms(self, currency: str) -> str:
+        """What stands after "at most": ``50 % and at most EUR 200,000.00``."""
+        share = "" if self.share is None else percent(self.share)
+        if self.ceiling_minor is None:
+            return share
+        ceiling = Money(self.ceiling_minor, currency)
+        return _("%(share)s and at most %(amount)s", share=share, amount=ceiling) if share else shown(ceiling)
+
+
+@dataclass(frozen=True, slots=True)
+class Use:
+    """A limit beside what is paid: ``paid`` of ``whole``, in minor units. ``code``: the line, "" for all together.
+
+    ``unsorted``: the lines that count only because they have no known kind of cost; ``beside``: the open votes that
+    were taken as adopted.
+    """
+
+    limit: AgreedLimit
+    code: str
+    paid: int
+    whole: int
+    unsorted: Sequence[str] = ()
+    beside: Sequence[str] = ()
+
+    @property
+    def excess(self) -> int:
+        """How much more is paid than the limit allows."""
+        return self.paid - self.limit.allows(self.whole)
+
+    @property
+    def is_broken(self) -> bool:
+        return self.excess > 0
+
+    def say(self, currency: str) -> str:
+        """What is paid and what is allowed, with the figures."""
+        said = self._figures(currency)
+        if self.unsorted:
+            told = {"said": said, "codes": ", ".join(self.unsorted), "cost": name_of_kind(self.limit.cost)}
+            said = _("%(said)s Without a kind of cost from the list, %(codes)s counts as %(cost)s.", **told)
+        if self.beside:
+            titles = ", ".join(self.beside)
+            said = _("%(said)s This is so if these open votes pass too: %(titles)s.", said=said, titles=titles)
+        return said
+
+    def _figures(self, currency: str) -> str:
+        limit = self.limit
+        where = _("all lines for %(cost)s", cost=name_of_kind(limit.cost)) if limit.cost else _("all lines")
+        return _(
+            "%(payer)s: %(share)s of %(lines)s (%(paid)s of %(whole)s). "
+            "At most %(most)s is allowed, here %(allowed)s: %(document)s.",
+            payer=limit.name,
+            share=percent(Fraction(self.paid, self.whole)),
+            lines=_("line %(code)s", code=self.code) if self.code else where,
+            paid=Money(self.paid, currency),
+            whole=Money(self.whole, currency),
+            most=limit.terms(currency),
+            allowed=Money(limit.allows(self.whole), currency),
+            document=limit.document,
+        )
+
+
+def find_breaches(lines: Sequence[Costed], limits: Sequence[AgreedLimit]) -> list[Use]:
+    """Every limit that these lines of a year break."""
+    return [use for use in measure(lines, limits) if use.is_broken]
+
+
+def measure(lines: Sequence[Costed], limits: Sequence[AgreedLimit]) -> Iterator[Use]:
+    """Every limit beside what is paid of each line, or of all lines, that it holds for.
+
+    A line of no known kind escapes no limit: it counts under each of its payers' wherever that is the stricter.
+    """
+    kinds = list_kinds(limits)
+    unsorted = [line for line in lines if kind_of(line.cost, kinds) not in kinds]
+    for limit in limits:
+        held = [line for line in lines if not limit.cost or same_cost(line.cost, limit.cost)]
+        doubtful = [line for line in unsorted if limit.cost and limit.paid(line)]
+        if limit.on_total:
+            uses = [max(_use(limit, "", held), _use(limit, "", held, doubtful), key=lambda use: use.excess)]
+        else:
+            uses = [_use(limit, line.code, [line]) for line in held if limit.payer or _several(line)]
+            uses += [_use(limit, line.code, [], [line]) for line in doubtful if limit.payer or _several(line)]
+        yield from (use for use in uses if use.paid)
+
+
+def _use(limit: AgreedLimit, code: str, held: Sequence[Costed], doubtful: Sequence[Costed] = ()) -> Use:
+    lines = [*held, *doubtful]
+    return Use(limit, code, sum(map(limit.paid, lines)), sum(map(total, lines)), [line.code for line in doubtful])
+
+
+def list_kinds(limits: Iterable[AgreedLimit]) -> list[str]:
+    """The kinds of cost to choose from: the five actions, and those that agreements name."""
+    kinds = [action.value for action in Action]
+    for limit in limits:
+        if limit.cost and kind_of(limit.cost, kinds) not in kinds:
+            kinds.append(limit.cost)
+    return kinds
+
+
+def kind_of(cost: str, kinds: Iterable[str] = ()) -> str:
+    """The kind of cost as the list spells it; what is not in the list stays as it is."""
+    action = action_named(cost)
+    return action.value if action else next((kind for kind in kinds if cost_key(kind) == cost_key(cost)), cost)
+
+
+def name_of_kind(cost: str) -> str:
+    """The kind of cost in the reader's language."""
+    action = action_named(cost)
+    return NAMES[action] if action else cost
+
+
+def same_cost(one: str, two: str) -> bool:
+    """Whether both name the same kind of cost."""
+    return cost_key(kind_of(one)) == cost_key(kind_of(two))
+
+
+def total(line: Costed) -> int:
+    """What a line costs: all shares together."""
+    return line.own_minor + sum(line.shares.values())
+
+
+def _several(line: Costed) -> bool:
+    return sum(minor > 0 for minor in (line.own_minor, *line.shares.values())) > 1
+
+
+def read_share(text: str) -> Fraction:
+    """``50``, ``33.33 %``, ``33,33`` or ``1/3`` as a fraction; InputError for what is no share."""
+    found = _SHARE.fullmatch(text.replace(",", ".").strip())
+    whole = int(found[2] or HUNDRED) if found else 0
+    share = Fraction(found[1]) / whole if found and whole else Fraction(0)
+    if not 0 < share <= 1:
+        raise InputError(
+            _(
+                '"%(value)s" is no share. Write percent, such as 50, or a fraction, such as 1/3.',
+                value=text.strip()[:40],
+            )
+        )
+    return share
