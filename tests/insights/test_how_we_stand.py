@@ -26,6 +26,7 @@ from govern.services.audit.models import AuditEntry
 from govern.tasks.models import Task
 from govern.voting.votes.models import Elector, Vote
 from tests import factories
+from tests.client import counted_statements
 from tests.support import votes as story
 from tests.support.budgets import adopt, line
 
@@ -166,8 +167,11 @@ def test_a_member_that_falls_back_is_named_to_the_secretariat_until_somebody_tal
 def test_a_threshold_is_set_and_stands_beside_its_figure(demo_app):
     client = client_of(demo_app, Role.SECRETARIAT)
     address = "/how-we-stand/figures/turnout"
+    ways = client.get("/how-we-stand/").text.count("/tasks/new")
     assert client.post(address, data={"least": "90"}).status_code == 303
-    assert "1 below your threshold" in client.get("/how-we-stand/").text
+    page = client.get("/how-we-stand/").text
+    assert "1 below your threshold" in page
+    assert (ways <= 1, page.count("/tasks/new")) == (True, ways + 1)  # only where a figure falls short
     assert client.post(address, data={"least": "900"}).status_code == 422
     assert client.post(address, data={"least": ""}).status_code == 303
     assert "below your threshold" not in client.get("/how-we-stand/").text
@@ -355,3 +359,10 @@ def test_a_file_proves_what_the_record_cannot_and_lies_in_the_folder(demo_app):
     assert re.search(r"\d{4}$", proof)  # the day it was added
     names = zipfile.ZipFile(BytesIO(client.get("/how-we-stand/proofs.zip").data)).namelist()
     assert "2.2.2 1 team.txt" in names
+
+
+def test_the_count_reads_the_budget_once_and_that_of_next_year(app, at_d):
+    adopt(story.found(members={"M01"}, weights=False), "Budget 2026", line("L1", 900))
+    with counted_statements() as seen:
+        count_figures()
+    assert sum(str(each).startswith("SELECT budget.year") for each in seen) == 2

@@ -1,6 +1,6 @@
 """The page of a year: a new secretary in January reads what the year consists of."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
@@ -9,6 +9,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.agenda import plan_meeting
 from govern.meetings.models import Meeting
+from govern.services.cluster.queries import get_cluster
 from tests import factories as make
 from tests.support.dues import billed
 
@@ -69,3 +70,12 @@ def test_an_assembly_is_to_be_called_a_week_before(app, keys):
     page = app.test_client().as_user(make.officer(Role.TREASURER)).get("/year?year=2027").text
     assert "Tue 13 Apr 2027" in row(page, "Spring assembly")
     assert "Send the notice" in row(page, "Spring assembly")
+
+
+def test_no_budget_was_due_before_the_founding(app, keys):
+    get_cluster().founded_on = date(2026, 10, 1)
+    client = app.test_client().as_user(keys["staff"], "staff")
+    assert [f'href="/budgets/{year}"' in client.get(f"/year?year={year}").text for year in (2026, 2027)] == [
+        False,
+        True,
+    ]

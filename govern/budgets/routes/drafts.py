@@ -167,8 +167,8 @@ def draft_sums(year: int) -> Response:
     return _page(desk, DraftForm(), desk.typed(), fragment="sums")
 
 
-def _address(year: int, endpoint: str = "budgets.draft") -> str:
-    return url_for(endpoint, year=year, motion=request.args.get("motion", type=int))
+def _address(year: int) -> str:
+    return url_for("budgets.draft", year=year, motion=request.args.get("motion", type=int))
 
 
 def _prepared(motion: Motion | None) -> Vote | None:
@@ -281,8 +281,7 @@ def _page(desk: Desk, form: DraftForm, grid: Grid, reading: Reading | None = Non
         swap=wants_fragment() and fragment == "sums",
         form=form.offer(offered_rules()),
         year=desk.year,
-        action=_address(desk.year),
-        sums_action=_address(desk.year, "budgets.draft_sums"),
+        motion_id=request.args.get("motion", type=int),
         grid=grid,
         reading=reading,
         chosen=form.chosen() if request.method == "POST" else {},

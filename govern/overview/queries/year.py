@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from sqlalchemy import and_, case, exists, func, or_, select, true
@@ -59,13 +59,16 @@ def list_parts(year: int, today: date) -> list[YearPart]:
     assemblies = _assemblies(year)
     found = [*_money(year, counts, assemblies[0].due_on), *assemblies, *_people(year, today, counts)]
     if list_lines := signals.budget_lines.find():
-        lines = list_lines(year, today)
-        found.append(YearPart(Topic.BUDGET, date(year, 1, 1), done=bool(lines), count=len(lines)))
-    founded_on = get_cluster().founded_on or (counts.begun_at and clock.local_day(counts.begun_at, get_cluster().zone))
-    due = [
-        part for part in found if part.done or part.topic is not Topic.BUDGET or part.due_on >= (founded_on or date.min)
-    ]
-    return sorted(due, key=lambda part: part.due_on)
+        lines, due_on = list_lines(year, today), date(year, 1, 1)
+        if lines or due_on >= _founded_on(counts.begun_at):
+            found.append(YearPart(Topic.BUDGET, due_on, done=bool(lines), count=len(lines)))
+    return sorted(found, key=lambda part: part.due_on)
+
+
+def _founded_on(begun_at: datetime | None) -> date:
+    """The day of the founding; where nobody gave it, that of the first entry in the log."""
+    cluster = get_cluster()
+    return cluster.founded_on or (clock.local_day(begun_at, cluster.zone) if begun_at else date.min)
 
 
 def _counts(year: int, today: date) -> Any:
