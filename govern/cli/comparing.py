@@ -10,6 +10,7 @@ from govern.kernel.errors import InputError
 
 if TYPE_CHECKING:
     from govern.texts import Change
+    from govern.texts.asides import Brought
 
 MARKS = {"same": "{}", "removed": "[-{}-]", "added": "{{+{}+}}"}
 
@@ -19,10 +20,10 @@ MARKS = {"same": "{}", "removed": "[-{}-]", "added": "{{+{}+}}"}
 @click.argument("new", type=click.Path(path_type=Path))
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def compare(old: Path, new: Path, *, as_json: bool) -> None:
-    """Show which passages of OLD and NEW (Markdown or plain text) differ in their words. No database is touched."""
+    """Show which passages of OLD and NEW (Word, PDF, Markdown, text) differ in their words. No database is touched."""
     from govern import texts
 
-    changes = texts.compare(read_text(old), read_text(new))
+    changes = texts.compare(_read_text(old), _read_text(new))
     found = texts.report(changes)
     if as_json:
         click.echo(json.dumps(found, ensure_ascii=False))
@@ -34,13 +35,20 @@ def compare(old: Path, new: Path, *, as_json: bool) -> None:
             click.echo(_tell(change))
 
 
-def read_text(path: Path) -> str:
+def _read_text(path: Path) -> str:
+    text, asides = read_path(path)
+    for why, words in asides:
+        click.echo(f"{path}: {why}: {words}", err=True)
+    return text
+
+
+def read_path(path: Path) -> "Brought":
     """The text of a file; InputError that names it."""
-    from govern.texts.files import LARGEST, decode
+    from govern.texts.files import LARGEST_DOCUMENT, read_file
 
     try:
         with path.open("rb") as file:
-            return decode(file.read(LARGEST + 1))
+            return read_file(file.read(LARGEST_DOCUMENT + 1))
     except OSError as error:
         raise InputError(f"{path}: {error.strerror}") from None
     except InputError as error:

@@ -1,4 +1,4 @@
-"""``govern import standard``: a draft from a text file."""
+"""``govern import standard``: a draft from a file."""
 
 import json
 from pathlib import Path
@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 import click
 
 from govern.cli import payments  # noqa: F401 - which is in the same group
-from govern.cli.comparing import read_text
+from govern.cli.comparing import read_path
 from govern.cli.importing import import_group
 
 if TYPE_CHECKING:
@@ -19,12 +19,13 @@ if TYPE_CHECKING:
 @click.option("--dry-run", is_flag=True, help="Say what would be drafted and write nothing; needs no database.")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
-    """Draft an edition of a standard from FILE (Markdown or plain text), all of it or nothing."""
+    """Draft an edition of a standard from FILE (Word, PDF, Markdown or plain text), all of it or nothing."""
     from dataclasses import replace
 
+    from govern.standards.rules.blocks import stray_duties
     from govern.standards.rules.reading import read_standard
 
-    read = read_standard(read_text(file))
+    read = read_standard(read_path(file))
     read = replace(read, title=read.title or file.stem)
     where = "" if dry_run or read.refused else _draft(read)
     if as_json:
@@ -35,7 +36,11 @@ def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
             f"{read.title}, edition {read.edition}: {len(read.passages)} passages, {duties} of them with a duty."
         )
         if not duties:
-            click.echo("Duties say MUST, SHOULD or MAY, in capitals. Write one of these words where a duty stands.")
+            click.echo("No paragraph is numbered or says must, shall or deve. Mark the clauses in the draft.")
+        for why, words in read.asides:
+            click.echo(f"{why}: {words}")
+        for block in stray_duties(read.blocks):
+            click.echo(f"sounds like a duty, but is no clause: {block.words}")
         click.echo(f"Drafted. Go on at {where}" if where else "Nothing was written.")
     for each in read.refused:
         click.echo(f"{file}: line {each['line']}: {each['why']}", err=True)

@@ -24,6 +24,7 @@ from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.motions import read_motion
 from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail
+from govern.voting.votes.routes.wording import readable
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
@@ -160,7 +161,7 @@ def _since(sheet: VoteDetail, line: ReviewLine) -> dict[str, Any] | None:
     if found is None:
         return None
     earlier, text = found
-    changes = changed_since(text, sheet.text, earlier.review.subject_code, line.review.subject_code)
+    changes = changed_since(text, sheet.text, earlier.review.subject_code, line.review.subject_code, readable)
     return {"line": earlier, "changes": changes}
 
 

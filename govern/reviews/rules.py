@@ -6,7 +6,7 @@ end.
 """
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, time, timedelta
 from enum import StrEnum
@@ -320,9 +320,10 @@ def sees_text(actor: Actor) -> bool:
 # --- What became of the words to which a department objected. Pure.
 
 
-def changed_since(old: str, new: str, code: str, new_code: str) -> Sequence[Change]:
+def changed_since(old: str, new: str, code: str, new_code: str, readable: Callable[[str], str]) -> Sequence[Change]:
     """The clauses that differ between two texts, as far as they are about the subject with these codes."""
-    return [change for change in texts.compare(_about(old, code), _about(new, new_code)) if change.changed]
+    changes = texts.compare(readable(_about(old, code)), readable(_about(new, new_code)))
+    return [change for change in changes if change.changed]
 
 
 def _about(text: str, code: str) -> str:

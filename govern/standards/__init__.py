@@ -1,6 +1,7 @@
 """Standards: what binds whom since when, where each duty comes from, and who keeps it.
 
-Words: a *standard* has *editions*; an edition is a text of *clauses*, each with a *code* that it keeps for life. A
+Words: a *standard* has *editions*; an edition is a text of headings, explanations and *clauses*. Each clause has a
+*code* that it keeps for life, and a *level*: duty, ban, advice for or against, or permission. A
 clause has a *source*: an article of an *instrument* (a law, a licence regulation), and a *relation* to it. A member
 *commits* itself clause by clause: it keeps it, has an *exception* until a day, or *dissents* with its reason;
 *evidence* covers a time.

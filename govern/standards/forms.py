@@ -1,7 +1,8 @@
 """Shape of what is sent about standards."""
 
 from collections.abc import Mapping
-from typing import Any
+from dataclasses import asdict, replace
+from typing import Any, Self
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
@@ -10,6 +11,10 @@ from flask_wtf.file import FileField, MultipleFileField
 from wtforms import (
     BooleanField,
     DateField,
+    Field,
+    FieldList,
+    Form,
+    FormField,
     HiddenField,
     IntegerField,
     RadioField,
@@ -24,11 +29,14 @@ from govern.kernel.errors import InputError
 from govern.services.attachments.forms import uploads
 from govern.services.attachments.rules import LONGEST_TITLE
 from govern.services.cluster.forms import DayToCome
-from govern.standards.rules.clauses import REASONED, Basis, Clause, Level, Relation, read_bases, write_bases
+from govern.standards.rules.blocks import Block, Kind, clause_block, explanation, heading
+from govern.standards.rules.clauses import REASONED, Basis, Clause, Relation, is_code
 from govern.standards.rules.commitments import Choice, Verdict
-from govern.standards.rules.reading import read_standard
-from govern.texts.files import decode
-from govern.voting.votes.forms import LONGEST_TEXT
+from govern.standards.rules.levels import Level, propose_level
+from govern.standards.rules.reading import Reading, read_standard
+from govern.texts.files import read_file
+from govern.texts.markers import read_marker, without_marker
+from govern.voting.votes.forms import PassageForm
 from govern.web.forms import CheckboxList, EditForm, text_value
 
 # --- Shape of an answer to a clause.
@@ -74,96 +82,185 @@ class CheckerForm(EditForm):
 # --- Shape of standards and of what is drafted for them.
 
 MOST_MONTHS = 60
-SOURCE = _l("One per line, for example restates: FLR art. 5. Also: makes verifiable, exceeds, fills a gap.")
+LONGEST_PARAGRAPH = 20_000
+LEVELS = {
+    Level.MUST: _l("Duty"),
+    Level.MUST_NOT: _l("Ban"),
+    Level.SHOULD: _l("Advice"),
+    Level.SHOULD_NOT: _l("Advice against"),
+    Level.MAY: _l("Permission"),
+}
+KINDS = {Kind.HEADING: _l("Heading"), Kind.CLAUSE: _l("Clause"), Kind.EXPLANATION: _l("Explanation")}
+RELATIONS = {
+    Relation.RESTATES: _l("It says what the law says."),
+    Relation.VERIFIABLE: _l("It makes the duty verifiable."),
+    Relation.EXCEEDS: _l("It asks for more than the law."),
+    Relation.GAP: _l("No law asks for it."),
+}
 
 
-class StandardForm(FlaskForm):
-    """A standard to found."""
+def _choices(names: Mapping[Any, Any]) -> list[SelectChoice]:
+    return [SelectChoice(str(key), name) for key, name in names.items()]
+
+
+def _one_line(field: Field) -> str:
+    return " ".join(text_value(field).split())
+
+
+class StandardForm(EditForm):
+    """A standard without its text."""
 
     title = StringField(_l("Name"), [InputRequired(_l("Give the name.")), Length(max=200)])
-    code = StringField(
-        _l("Code"),
-        [InputRequired(_l("Give a code, such as CARE."))],
-        description=_l("For example CARE. It cannot be changed later."),
-    )
-    body = SelectField(_l("Who can also draft it"))
+    body = SelectField(_l("Who can also draft it"), default="")
     reviewers = CheckboxList(_l("Departments that review every edition"))
 
 
-class EditionForm(EditForm):
-    """A whole edition."""
+class TextFields:
+    """A whole text as its authors have it."""
+
+    file = FileField(_l("File"), description=_l("Word, PDF, Markdown or plain text."))
+    text = TextAreaField(_l("Or paste the text"))
+
+    def read(self) -> Reading | None:
+        """Return what the file or the pasted text proposes, None without either; InputError where it cannot be read."""
+        if not self.file.data and not text_value(self.text):
+            return None
+        if self.file.data and text_value(self.text):
+            raise InputError(_("Choose a file or paste the text, not both."))
+        read = read_standard(read_file(self.file.data.read()) if self.file.data else self.text.data or "")
+        read.check()
+        return read
+
+
+class NewStandardForm(StandardForm, TextFields):
+    """A standard with its first draft."""
+
+    title = StringField(_l("Name"), [Length(max=200)], description=_l("Empty: the title of the text."))
+    code = StringField(_l("Code"), description=_l("For example CARE. It cannot be changed later."))
+
+
+class EditionForm(EditForm, TextFields):
+    """An edition, and a text that replaces the one it has."""
 
     label = StringField(_l("Edition"), [InputRequired(_l("Give the edition a number, such as 1.1."))])
-    text = TextAreaField(_l("Text"), [Length(max=LONGEST_TEXT)])
-    file = FileField(_l("Or a text file"))
     from_on = DateField(_l("In force from"), [Optional()], description=_l("Empty: as soon as it is adopted."))
     months = IntegerField(_l("Or months after adoption"), [Optional(), NumberRange(1, MOST_MONTHS)])
 
-    def written(self) -> str:
-        """The text that was typed, pasted or chosen, its clauses with codes; InputError for a file that is no text."""
-        text = decode(self.file.data.read()) if self.file.data else self.text.data or ""
-        if len(text) > LONGEST_TEXT:
-            raise InputError(_("A text can have at most %(most)s characters. Split it.", most=LONGEST_TEXT))
-        return read_standard(text).text
 
+class SourceFields(Form):
+    """Where a clause comes from."""
 
-class ClauseForm(EditForm):
-    """One clause of a draft."""
+    relation = SelectField(_l("Relation to the law"), choices=_choices({"": ""} | RELATIONS), default="")
+    instrument = SelectField(_l("Law"), default="")
+    article = StringField(_l("Article"), [Length(max=100)])
+    reason = StringField(_l("Reason"), [Length(max=500)], description=_l("If it goes beyond the law or fills a gap."))
 
-    code = StringField(_l("Code"), [InputRequired(_l("Give the clause a code, such as C-11."))])
-    level = SelectField(_l("Level"), choices=[SelectChoice(each.value, each.value) for each in Level])
-    words = TextAreaField(_l("Words"), [InputRequired(_l("Write what must be done."))])
-    binds = CheckboxList(_l("Applies to"), description=_l("None selected means every member."))
-    why = TextAreaField(_l("Why"))
-    judged = TextAreaField(_l("Judged by"))
-    proof = StringField(_l("Proof"), description=_l("The document that proves it."))
-    partner = BooleanField(_l("Another member must confirm it"))
-    sources = TextAreaField(_l("Sources"), description=SOURCE)
+    def validate_relation(self, relation: SelectField) -> None:
+        if not relation.data and (self.instrument.data or self.reason.data):
+            raise ValidationError(_("Choose how it relates to the law."))
 
-    def show(self, clause: Clause) -> None:
-        """Fill the form with a clause of the text."""
-        for name in ("code", "words", "why", "judged", "proof", "partner"):
-            self[name].data = getattr(clause, name)
-        self.level.data, self.binds.data = clause.level.value, list(clause.binds)
-        self.sources.data = write_bases(clause.bases)
+    def validate_instrument(self, law: SelectField) -> None:
+        if self.relation.data not in {"", Relation.GAP} and not law.data:
+            raise ValidationError(_("Choose the law."))
 
-    def clause(self, section: str) -> Clause:
-        """What was typed; InputError for a source that cannot be read."""
-        said = {name: " ".join((self[name].data or "").split()) for name in ("code", "words", "why", "judged", "proof")}
-        return Clause(
-            **said,
-            level=Level(self.level.data),
-            binds=tuple(self.binds.data or ()),
-            bases=read_bases(self.sources.data or ""),
-            partner=bool(self.partner.data and said["proof"]),
-            section=section,
+    def validate_reason(self, reason: StringField) -> None:
+        if self.relation.data in REASONED and not text_value(reason):
+            raise ValidationError(_("Say why it goes beyond the law, or which gap it fills."))
+
+    def offer(self, laws: Mapping[str, str]) -> None:
+        self.instrument.choices = _choices({"": "", **laws})
+
+    @property
+    def basis(self) -> Basis | None:
+        if not self.relation.data:
+            return None
+        if self.relation.data == Relation.GAP:
+            return Basis(Relation.GAP, reason=_one_line(self.reason))
+        return Basis(
+            Relation(self.relation.data), self.instrument.data, _one_line(self.article), _one_line(self.reason)
         )
 
 
-class SourceForm(FlaskForm):
-    """One source for several clauses."""
+class SourceForm(FlaskForm, SourceFields):
+    """The law behind the whole text."""
 
-    codes = CheckboxList(_l("Clauses"), [InputRequired(_l("Tick the clauses."))])
-    relation = SelectField(_l("Relation to the law"))
-    instrument = SelectField(_l("Law"))
-    article = StringField(_l("Article"))
-    reason = StringField(_l("Why"), description=_l("If they go beyond the law or fill a gap."))
 
-    def validate_instrument(self, law: SelectField) -> None:
-        """A source of several clauses is hard to take back, so half of one is refused."""
-        relation = self.relation.data
-        if relation != Relation.GAP and not (law.data and self.article.data):
-            raise ValidationError(_("Choose the law and name the article."))
-        if relation in REASONED and not self.reason.data:
-            raise ValidationError(_("Say why they go beyond the law, or which gap they fill."))
+class KindForm(FlaskForm):
+    """``choice``: place and mark of a paragraph, and what it shall be."""
 
-    @property
-    def basis(self) -> Basis:
-        """The source that was named."""
-        relation, reason = Relation(self.relation.data), " ".join((self.reason.data or "").split())
-        if relation is Relation.GAP:
-            return Basis(relation, reason=reason)
-        return Basis(relation, self.instrument.data or "", (self.article.data or "").strip(), reason)
+    choice = HiddenField(validators=[Regexp(rf"\d{{1,5}} \w+ ({'|'.join(Kind)})\Z")])
+
+
+class ParagraphForm(EditForm, PassageForm):
+    """One paragraph of a draft, or the new words that an amendment proposes for it."""
+
+    template = "standards/drafts/paragraph_fields.html"
+    block: Block | None = None
+    kind = SelectField(_l("This paragraph is"), choices=_choices(KINDS), default=Kind.CLAUSE.value)
+    lead = TextAreaField(_l("Words that lead to it"), [Length(max=LONGEST_PARAGRAPH)])
+    text = TextAreaField(_l("Words"), [Length(max=LONGEST_PARAGRAPH)])
+    code = StringField(_l("Code"))
+    level = SelectField(_l("Level"), choices=_choices({"": _l("As the words say")} | LEVELS), default="")
+    binds = CheckboxList(_l("Applies to"), description=_l("None selected means every member."))
+    why = TextAreaField(_l("Why"), [Length(max=LONGEST)])
+    judged = TextAreaField(_l("Judged by"), [Length(max=LONGEST)])
+    proof = StringField(_l("Proof"), [Length(max=LONGEST)], description=_l("The document that proves it."))
+    partner = BooleanField(_l("Another member must confirm it"))
+    sources = FieldList(FormField(SourceFields), max_entries=10)
+    added = TextAreaField(_l("Words of the new clause"), [Length(max=LONGEST_PARAGRAPH)])
+    added_code = StringField(_l("Code of the new clause"), description=_l("One that no other clause has."))
+
+    @classmethod
+    def of(cls, block: Block, categories: Mapping[str, str], laws: Mapping[str, str], *, sent: bool) -> Self:
+        """Return the form of a paragraph: as it was ``sent``, or filled with what is stored."""
+        data: dict[str, Any] = {"kind": block.kind.value, "text": block.text}
+        if clause := block.clause:
+            data |= asdict(clause) | {"level": clause.level.value if block.text else "", "binds": list(clause.binds)}
+            data["sources"] = [*map(asdict, clause.bases), {}]
+        form = cls() if sent else cls(formdata=None, data=data)
+        form.block = block
+        form.binds.offer({code: code for code in data.get("binds", ())} | dict(categories))
+        for row in form.sources:
+            row.form.offer(laws)
+        return form
+
+    def blocks(self) -> list[Block]:
+        """Return what was typed: nothing where the words were deleted. InputError for a code that cannot be."""
+        words = "\n".join(text_value(self.text).splitlines())
+        found = [self._block(words)] if words else []
+        if added := "\n".join(text_value(self.added).splitlines()):
+            lead = self._lead() if read_marker(added) else ""
+            level = propose_level(without_marker(added), lead) or Level.MUST
+            found.append(clause_block(self._clause(self.added_code, level).worded(added, lead)))
+        return found
+
+    def written(self) -> str:
+        return "\n\n".join(block.stored for block in self.blocks())
+
+    def _lead(self) -> str:
+        return "\n".join(text_value(self.lead).splitlines())
+
+    def _block(self, words: str) -> Block:
+        was = self.block.clause if self.block else None
+        if self.kind.data == Kind.HEADING:
+            return heading(
+                words, len(self.block.stored.split()[0]) if self.block and self.block.kind is Kind.HEADING else 2
+            )
+        if self.kind.data == Kind.EXPLANATION:
+            return explanation("\n".join(filter(None, (self._lead(), words))), confirmed=True)
+        level = Level(self.level.data or propose_level(without_marker(words), self._lead()) or Level.MUST)
+        told: dict[str, Any] = {name: _one_line(self[name]) for name in ("why", "judged", "proof")}
+        clause = replace(self._clause(self.code, level), **told, partner=bool(self.partner.data and told["proof"]))
+        if was and not was.written and (was.level, was.words, "") == (level, words, self._lead()):
+            return clause_block(replace(clause, words=words))  # members' answers refer to these very words
+        return clause_block(clause.worded(words, self._lead()))
+
+    def _clause(self, code: Field, level: Level) -> Clause:
+        if not is_code(text_value(code)):
+            raise InputError(_("Give the clause a code such as C-11 or 4.2."))
+        bases = tuple(filter(None, (row.form.basis for row in self.sources)))
+        ticked, was = self.binds.data or (), self.block.clause.binds if self.block and self.block.clause else ()
+        return Clause(text_value(code), level, "", was if {*was} == {*ticked} else tuple(ticked), bases)
 
 
 # --- Shape of a piece of evidence.

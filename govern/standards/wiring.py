@@ -15,9 +15,10 @@ from govern.standards.queries.editions import CHANGED, check_editions, inspect
 from govern.standards.queries.pending import held_by, pending_items
 from govern.standards.routes import bp
 from govern.standards.routes.evidence import PAPERS
+from govern.standards.routes.notation import NOTATION
 from govern.standards.rules.clauses import may_read
 from govern.tasks.signals import source_links
-from govern.voting.votes.signals import before_notice, declared
+from govern.voting.votes.signals import before_notice, declared, notations
 from govern.web.shell import NavEntry
 from govern.web.signals import nav_entries
 
@@ -37,6 +38,7 @@ def register(app: Flask) -> None:
     standing_changed.connect(app, follow_agreements)
     member_leaving.connect(app, held_by)
     before_notice.connect(app, inspect)
+    notations.fill(app, {"standards": NOTATION})
     declared.connect(app, enter_adopted)
     holders.fill(app, {"evidence": PAPERS})
     source_links.fill(app, {CHANGED: lambda _key: url_for("standards.laws")})

@@ -1,86 +1,63 @@
-"""A standard changes, in real browsers: a committee drafts, members adopt, a ministry agrees, a clinic answers."""
+"""In Portuguese and in real browsers: a Word file becomes a vote, members adopt it, and a clinic reads its bans."""
 
 import re
 from datetime import timedelta
+from pathlib import Path
 
 from tests.support.browsing import IN_GOOD_STANDING, said
 
-COMMITTEE, MINISTRY = "aylin.demir@example.org", "tomas.arden@example.org"
-NEW = "The sterilisation log is shown to every patient who asks for it."
+WORD = Path(__file__).parents[1] / "standards" / "files" / "acolhimento.docx"
+BAN = "O associado não pode cobrar pela informação sobre consentimento."
+COUNT = """addEventListener("click", (event) => {
+  if (event.isTrusted) localStorage.clicks = Number(localStorage.clicks || 0) + 1;
+}, true)"""
 
 
-def draft(aylin):
-    """The committee begins with the text in force and adds a duty, which needs a source."""
-    aylin.page.locator("details.who summary").click()
-    aylin.press(re.compile("Standards committee"))
-    aylin.press("Standards", role="link")
-    aylin.page.locator("#CARE").get_by_role("link", name="Text and editions").click()
-    aylin.press("Draft a new edition")
-    aylin.press("Add a clause", role="link")
-    page = aylin.page
-    page.get_by_label("Code").fill("C-11")
-    page.get_by_label("Words").fill(NEW)
-    page.get_by_label("Hospitals").check()
-    page.get_by_label("Clinics").check()
-    aylin.press("Save")
-    assert "C-11 says MUST but has no source" in said(aylin)
-    page.get_by_text("Name one source for several clauses").click()
-    source = page.locator("#source-form")
-    source.get_by_label("C-11").check()
-    source.get_by_label("Relation to the law").select_option(value="exceeds")
-    source.get_by_label("Law", exact=True).select_option(index=1)
-    source.get_by_label("Article").fill("art. 22")
-    source.get_by_label("Why").fill("the law lets only inspectors see it")
-    aylin.press("Add the source")
-    assert "To do before notice" not in said(aylin)
-    aylin.press("Put it to the vote")
+def in_portuguese(who):
+    page = who.goto("/account")
+    page.get_by_label("Language").select_option("pt_PT")
+    page.get_by_label("Language").evaluate("(field) => field.form.requestSubmit()")
+    page.locator("html[lang^=pt]").wait_for()
+    return who
 
 
-def adopt(house, petra):
-    """Notice, sixty days of consultation, two weeks of voting."""
-    petra.goto("/votes/")
-    petra.press("Coming", role="link")
-    petra.press(re.compile("^Adoption of Care Standard 1.1"), role="link")
-    vote = re.search(r"/votes/(\d+)", petra.page.url).group(1)
-    petra.press("Give notice", role="link")
-    petra.press("Give notice")
-    house.ahead += timedelta(days=61)
+def test_from_a_word_file_of_forty_clauses_to_an_open_vote_in_ten_clicks(house, visitor):
+    petra = in_portuguese(visitor().sign_in("Petra Lund"))
+    petra.context.add_init_script(COUNT)
+    page = petra.goto("/standards/")
+    petra.press("Nova norma", role="link")
+    with page.expect_file_chooser() as chooser:
+        page.get_by_label("Ficheiro").click()
+    chooser.value.set_files(WORD)
+    petra.press("Mostrar as cláusulas")
+    assert page.locator("[data-clause]").count() == 40
+    assert page.locator('[data-clause="1.2"]').inner_text().split() == f"1.2 Proibição 2 - {BAN}".split()
+    petra.check_on_a_phone()
+    page.get_by_label("Relação com a lei").select_option("fills a gap")
+    page.get_by_label("Motivo").fill("A lei não trata do acolhimento")
+    petra.press("Pôr à votação")
+    vote = re.search(r"/votes/(\d+)", page.url)[1]
+    petra.press("Anunciar a votação", role="link")
+    petra.press("Anunciar a votação")
+    clicks = page.evaluate("Number(localStorage.clicks)")
+
+    house.ahead += timedelta(days=61)  # the demo's rule for standards asks for sixty days of notice
     petra.sign_in("Petra Lund")
     petra.goto(f"/votes/{vote}")
-    petra.press("Open the vote", role="link")
-    petra.press("Check before opening")
-    petra.press("Open the vote now")
+    page.evaluate("localStorage.clicks = 0")
+    petra.press("Abrir a votação", role="link")
+    petra.press("Verificar antes de abrir")
+    petra.press("Abrir a votação agora")
+    assert clicks + page.evaluate("Number(localStorage.clicks)") + 1 <= 10  # one more to choose "No law asks for it"
+
+    miguel = visitor(width=390).sign_in("Miguel Sarmento")
+    ballot = miguel.goto(f"/votes/{vote}").locator("#proposal").text_content()
+    assert (BAN in ballot, "MUST" in ballot, ballot.count("A lei não trata")) == (True, False, 1)
     for code in IN_GOOD_STANDING:
         house.cast(code, int(vote), "yes")
     house.ahead += timedelta(days=15)
     house.work()
-    petra.sign_in("Petra Lund")
-    petra.goto(f"/votes/{vote}")
-    assert "Adopted" in said(petra)
-
-
-def test_from_the_committee_to_the_answer_of_a_clinic(house, visitor):
-    aylin = visitor()
-    aylin.follow_mailed_link(house, COMMITTEE)
-    draft(aylin)
-    adopt(house, visitor().sign_in("Petra Lund"))
-
-    tomas = visitor(width=390)
-    tomas.follow_mailed_link(house, MINISTRY)
-    tomas.press(re.compile("Care Standard"), role="link")
-    tomas.press("No change: confirm and continue")  # it is a year since
-    tomas.press("No objection")
-    assert "is saved" in said(tomas)
-
-    miguel = visitor(width=390).sign_in("Miguel Sarmento")
-    miguel.press("More", role="link")
-    miguel.press("Standards", role="link")
-    assert NEW in said(miguel)
+    miguel.sign_in("Miguel Sarmento")
+    miguel.goto("/standards/")
     miguel.press("Our commitments", role="link")
-    assert "C-11" in said(miguel)
-    while miguel.page.get_by_role("button", name="We comply").count():
-        with miguel.page.expect_response(re.compile("/commitments/")):
-            miguel.page.get_by_role("button", name="We comply").first.click()
-        miguel.page.wait_for_timeout(100)
-    miguel.check()
-    assert "Every clause has an answer." in said(miguel)
+    assert BAN in said(miguel)

@@ -17,7 +17,6 @@ def _faults(text, retired=None):
         "C-1 MUST The log is kept. [restates: FLR art. 5]",
         "C-1 MUST The log is kept. [fills a gap: no law knows it]",
         "C-1 SHOULD The log is kept.",
-        "The log must be kept, says this preamble.",
     ],
 )
 def test_what_names_its_source_may_be_announced(text):
@@ -27,7 +26,7 @@ def test_what_names_its_source_may_be_announced(text):
 @pytest.mark.parametrize(
     ("text", "told"),
     [
-        ("C-1 MUST The log is kept.", "C-1 says MUST but has no source"),
+        ("C-1 MUST The log is kept.", "C-1 has no source"),
         ("C-1 MUST The log is kept. [exceeds: FLR art. 5]", "Say why C-1 goes beyond the law"),
         ("C-1 MUST The log is kept. [fills a gap]", "Say why C-1 goes beyond the law, or which gap it fills"),
         ("C-1 MUST The log is kept. [restates: FLT art. 5]", "C-1: add “FLT” to the list of laws"),

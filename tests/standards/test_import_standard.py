@@ -3,11 +3,13 @@
 import io
 import json
 import re
+from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
 from sqlalchemy import select
 
+from govern.cli.comparing import compare
 from govern.cli.standards import standard
 from govern.extensions import db
 from govern.kernel.actor import Role
@@ -17,8 +19,10 @@ from govern.standards.models import Edition, Standard
 from govern.standards.queries.editions import in_force
 from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.reading import read_standard
+from govern.texts.files import read_file
 from govern.voting.votes.models import Motion, Vote
 
+FILES = Path(__file__).with_name("files")
 KEYS = """**HOUSE KEYS STANDARD**
 
 **Version 2.1 - Effective 1 May 2026**
@@ -69,7 +73,9 @@ def test_a_standard_without_codes_gets_the_numbers_it_has():
     ]
     clauses = {clause.code: clause for clause in read_clauses(read.text)}
     assert list(clauses) == ["3.2.1.a", "3.2.1.b", "4"]
-    assert clauses["3.2.1.b"].words == "lend them only to i. guests, and ii. porters who MAY keep them."
+    assert (
+        clauses["3.2.1.b"].words == "Each hotel SHALL: lend them only to i. guests, and ii. porters who MAY keep them."
+    )
     assert "Who SHALL be called so." in read.text
 
 
@@ -177,15 +183,27 @@ def test_each_version_of_a_motion_is_taken_away_as_it_was_written(demo_app):
 def test_a_draft_takes_a_file_as_people_saved_it(demo_app):
     office = _office(demo_app)
     address = office.post("/standards/CARE/drafts").headers["Location"]
-    given = {
-        "label": "9.0",
-        "text": "",
-        "seen": re.search(r'name="seen"[^>]*value="(\w*)"', office.get(address).text)[1],
-    }
+    given = {"label": "9.0", "text": ""}
     refused = office.post(address, data=given | {"file": (io.BytesIO(b"%PDF-1.7"), "keys.pdf")})
-    assert (refused.status_code, "Save it as Markdown" in refused.text) == (422, True)
+    assert (refused.status_code, "PDF is damaged" in refused.text) == (422, True)
     long = io.BytesIO(b"The hotel keeps the keys. " * 4000)
     assert office.post(address, data=given | {"file": (long, "long.txt")}).status_code == 422  # as if it was pasted
     sent = office.post(address, data=given | {"file": (io.BytesIO(KEYS.encode("cp1252")), "keys.txt")})
     assert sent.status_code == 303
-    assert "3.2.1.b MUST lend them only to" in office.get(address).text
+    assert 'data-clause="3.2.1.b"' in office.get(address).text
+
+
+def test_both_commands_read_word():
+    word, pdf = (str(FILES / f"acolhimento.{kind}") for kind in ("docx", "pdf"))
+    read = json.loads(CliRunner().invoke(standard, [word, "--dry-run", "--json"]).stdout)
+    assert (len(read["passages"]), read["passages"][1]["level"]) == (40, "MUST NOT")
+    assert read["asides"] == [{"why": "header or footer", "text": "Página 1"}]
+    assert json.loads(CliRunner().invoke(standard, [pdf, "--dry-run", "--json"]).stdout)["passages"] == read["passages"]
+
+
+def test_a_word_file_is_compared_with_its_tracked_changes_accepted(tmp_path):
+    earlier = tmp_path / "earlier.txt"
+    earlier.write_text(read_file((FILES / "recovery.docx").read_bytes()).text.replace("14", "30"), encoding="utf-8")
+    done = CliRunner().invoke(compare, [str(earlier), str(FILES / "recovery.docx"), "--json"])
+    assert [each["code"] for each in json.loads(done.stdout)["changed"]] == ["1.1"]
+    assert "deleted: 30" in done.stderr

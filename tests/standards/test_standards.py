@@ -93,11 +93,11 @@ def test_the_notice_waits_for_the_source_of_each_duty(demo_app):
     vote = prepare_vote(staff, motion, find_newest_profile("standard"))
     address, key, title, text = f"/votes/{vote.id}/notice", motion.id, motion.title, edition.text
     page = client.get(address).text
-    assert "C-11 says MUST but has no source" in page
+    assert "C-11 has no source" in page
     assert "C-12" not in page
     refused = client.post(address, data={})
     assert refused.status_code == 422
-    assert "C-11 says MUST" in refused.text
+    assert "C-11 has no source" in refused.text
     sourced, motion = text.replace("tested.", "tested. [restates: FLR art. 5]"), get_motion(key)
     revise_motion(staff, motion, title=title, text=sourced, mover="", subjects=subjects_of(key))
     assert client.post(address, data={}).status_code == 303
@@ -113,29 +113,27 @@ def test_whoever_sits_in_the_committee_drafts_the_next_edition(demo_app):
     assert "Sterilisation and infection are logged" in committee.get(draft).text  # it begins with the text in force
     assert _client(demo_app, "M05").get(draft).status_code == 403
 
-    new = {"code": "C-11", "level": "MUST", "words": "The water is tested.", "binds": ["HOS", "CLI"], "why": "Fever."}
+    new = {"code": "C-11", "text": "The water is tested.", "binds": ["HOS", "CLI"], "why": "Fever."}
     assert committee.post(f"{draft}/clause", data=new).status_code == 303
-    assert "C-11 says MUST but has no source" in committee.get(draft).text
-    assert "Put it to the vote" not in committee.get(draft).text  # it would be a motion that gets no notice
+    assert committee.post(f"{draft}/vote").status_code == 422  # it would be a motion that gets no notice
     assert (
-        committee.post(f"{draft}/clause", data=new | {"words": "Other words."}).status_code == 422
+        committee.post(f"{draft}/clause", data=new | {"text": "Other words."}).status_code == 422
     )  # the code is taken
-    assert "C-11 The water is tested." in committee.get(draft).text  # the box to tick says which clause it is
-    gap = {"codes": ["C-11"], "instrument": "", "relation": "fills a gap", "reason": "nobody tests it"}
-    assert committee.post(f"{draft}/sources", data={}).status_code == 422
-    for half in ({"relation": "restates"}, {"reason": ""}):  # it would stand in every clause that is ticked
+    gap = {"instrument": "", "relation": "fills a gap", "reason": "nobody tests it"}
+    for half in ({"relation": ""}, {"relation": "restates"}, {"reason": ""}):
         assert committee.post(f"{draft}/sources", data=gap | half).status_code == 422
     assert committee.post(f"{draft}/sources", data=gap).status_code == 303
-    changed = new | {"code": "C-05", "words": "Sterilisation is logged.", "sources": "makes verifiable: FLR art. 22"}
+    source = {"sources-0-relation": "makes verifiable", "sources-0-instrument": "FLR", "sources-0-article": "art. 22"}
+    changed = new | source | {"code": "C-05", "text": "Sterilisation is logged."}
     assert committee.post(f"{draft}/clause?code=C-05", data=changed).status_code == 303
-    assert "To do before notice" not in committee.get(draft).text
 
     assert committee.post(f"{draft}/vote").status_code == 303
-    assert committee.get(draft).status_code == 404  # it is a motion now, amended like any other
+    assert committee.get(draft).status_code == 403  # it is a motion now, amended like any other
     text = db.session.scalars(db.select(Motion.text).order_by(Motion.id.desc())).first()
     now = {clause.code: clause for clause in read_clauses(text)}
     assert list(now) == [f"C-{number:02}" for number in range(1, 12)]
     assert now["C-05"].words == "Sterilisation is logged."
+    assert [now[code].bases[0].source for code in ("C-01", "C-05", "C-11")] == ["FLR art. 5", "FLR art. 22", ""]
     assert now["C-11"].binds == ("HOS", "CLI")
     assert "Standard CARE-1.1, Care Standard 1.1: reviewed by health" in text
     assert text.count("HOS = Hospitals; CLI = Clinics;") == 1  # whoever holds the paper knows the codes
@@ -194,13 +192,13 @@ def test_a_clause_that_somebody_else_changed_is_not_overwritten_unseen(demo_app)
     _actor, client = _staff(demo_app)
     page = f"{client.post('/standards/CARE/drafts').location}/clause?code=C-05"
     shown = re.search(r'name="seen"[^>]*value="(\w+)"', client.get(page).text)[1]
-    given = {"seen": shown, "code": "C-05", "level": "MAY", "words": "Log it."}
+    given = {"seen": shown, "code": "C-05", "level": "MAY", "text": "Log it."}
     assert client.post(page, data=given).status_code == 303
-    second = client.post(page, data=given | {"words": "Keep a log."})
+    second = client.post(page, data=given | {"text": "Keep a log."})
     assert (second.status_code, "Someone else changed this text" in second.text) == (422, True)
     assert "Keep a log." in second.text
     again = re.search(r'name="seen"[^>]*value="(\w+)"', second.text)[1]
-    assert client.post(page, data=given | {"words": "Keep a log.", "seen": again}).status_code == 303
+    assert client.post(page, data=given | {"text": "Keep a log.", "seen": again}).status_code == 303
 
 
 def test_when_its_law_changes_a_clause_is_marked_until_the_committee_has_decided(demo_app):

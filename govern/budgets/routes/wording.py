@@ -149,7 +149,7 @@ def _editor(motion: Motion) -> str | None:
     return url_for("budgets.draft", year=year_of(motion), motion=motion.id) if find_editable(motion.id) else None
 
 
-NOTATION = Notation(readable, draw, _form, _editor)
+NOTATION = Notation(readable=readable, draw=draw, form=_form, editor=_editor)
 
 
 def tell_kept(line: ReviewLine) -> list[tuple[str, str]]:

@@ -1,9 +1,11 @@
 """Founding standards, drafting their editions, and moving them."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections import Counter
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
+from itertools import chain, count
 
 from govern import texts
 from govern.extensions import db
@@ -12,6 +14,7 @@ from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import plain_words
 from govern.people.bodies.models import Body
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.members.queries.register import list_categories
@@ -19,25 +22,36 @@ from govern.services.audit.actions import record
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_department_by_id, in_cluster_language, today_here
 from govern.standards.models import Edition, Instrument, SourceChange, Standard, StandardReviewer
-from govern.standards.queries.editions import CHANGED, in_force, list_courses, list_instruments
+from govern.standards.queries.editions import (
+    CHANGED,
+    Draft,
+    faults_of,
+    in_force,
+    is_unused,
+    list_courses,
+    list_instruments,
+    list_reviewer_ids,
+)
+from govern.standards.rules.blocks import Block, clause_block, read_asides, read_blocks, without_asides, write_blocks
 from govern.standards.rules.clauses import (
-    Clause,
+    Basis,
     Reach,
     check_code,
     comes_from,
+    common_bases,
     parts_of,
     read_clauses,
     spell_out,
-    write_clause,
 )
 from govern.standards.rules.reading import Reading
 from govern.tasks.actions import assign_task
+from govern.texts.asides import Aside
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_for, find_profile_in_force
 from govern.voting.votes.actions.lifecycle import prepare_vote
-from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.models import Decision, Motion, Vote
-from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.queries.votes import get_motion, subjects_of
 from govern.voting.votes.rules.decisions import TAKES_EFFECT
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 
@@ -57,6 +71,33 @@ def found_standard(
     after = {"code": code, "title": standard.title, "body": standard.body_id, "reviewers": [r.id for r in reviewers]}
     record(actor, "standard.founded", "standard", standard.id, after=after)
     return standard
+
+
+def change_standard(
+    actor: Actor, standard: Standard, *, title: str, body: Body | None, reviewers: Sequence[Department]
+) -> None:
+    """Editions that were moved already keep the reviewers that stand in their text."""
+    before = {"title": standard.title, "body": standard.body_id, "reviewers": list(list_reviewer_ids(standard))}
+    standard.title, standard.body_id = " ".join(title.split()), body.id if body else None
+    db.session.execute(db.delete(StandardReviewer).where(StandardReviewer.standard_id == standard.id))
+    db.session.add_all(StandardReviewer(standard_id=standard.id, department_id=each.id) for each in reviewers)
+    db.session.flush()
+    after = {"title": standard.title, "body": standard.body_id, "reviewers": [each.id for each in reviewers]}
+    record(actor, "standard.changed", "standard", standard.id, before=before, after=after)
+
+
+def remove_standard(actor: Actor, standard: Standard) -> None:
+    """Delete a standard with its drafts; RuleBrokenError once an edition was moved or adopted."""
+    if not is_unused(standard):
+        raise RuleBrokenError(_("An edition of this standard was put to the vote, so it stays in the record."))
+    record(actor, "standard.removed", "standard", standard.id, before={"code": standard.code, "title": standard.title})
+    db.session.execute(db.delete(StandardReviewer).where(StandardReviewer.standard_id == standard.id))
+    for edition in db.session.scalars(db.select(Edition).where(Edition.standard_id == standard.id)).all():
+        record(actor, "edition.deleted", "edition", edition.id, after={"label": edition.label})
+        db.session.delete(edition)
+    db.session.flush()
+    db.session.delete(standard)
+    db.session.flush()
 
 
 def draft_edition(  # noqa: PLR0913 - the fields of an edition
@@ -115,18 +156,28 @@ def revise_edition(  # noqa: PLR0913 - the fields of an edition
     record(actor, "edition.revised", "edition", edition.id, before=before, after=_audit_values(edition))
 
 
-def write_clauses(actor: Actor, edition: Edition, clauses: Mapping[str, Clause]) -> None:
-    """Write each clause in the place of the one with its key; "" adds it at the end. InputError for a code twice."""
-    text = edition.text
-    for code, clause in clauses.items():
-        written = write_clause(clause)
-        if [replace(each, section=clause.section) for each in read_clauses(written)] != [clause]:
-            raise InputError(_("Give the clause a code such as C-11, without brackets."))
-        if clause.code != code and any(each.code == clause.code for each in read_clauses(text)):
-            raise InputError(_("%(code)s is already used. Choose a new code.", code=clause.code))
-        there = texts.find_clause(texts.split(text), code.casefold()) if code else None
-        text = texts.put(text, there, written) if there else f"{text}\n\n{written}"
-    revise_edition(actor, edition, label=edition.label, text=text, from_on=edition.from_on, months=edition.months)
+def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block], asides: Sequence[Aside] | None = None) -> None:
+    """Give a draft other paragraphs; InputError for a code that two clauses have. Notice of a motion is then void."""
+    codes = Counter(block.clause.code for block in blocks if block.clause)
+    if twice := [code for code in codes - Counter(each.code for each in read_clauses(draft.text)) if codes[code] > 1]:
+        raise InputError(_("%(code)s is already used. Choose a new code.", code=twice[0]))
+    edition, motion = draft.edition, draft.motion
+    if motion is None:
+        text = write_blocks(blocks, read_asides(edition.text) if asides is None else asides)
+        revise_edition(actor, edition, label=edition.label, text=text, from_on=edition.from_on, months=edition.months)
+    else:
+        text, subjects = _kept(write_blocks(blocks)), subjects_of(motion.id)
+        revise_motion(actor, motion, title=motion.title, text=text, mover=motion.mover, subjects=subjects)
+
+
+def name_source(actor: Actor, draft: Draft, basis: Basis) -> None:
+    """Name the law behind the whole text: for each clause but those that have a source of their own."""
+    shared = {(), common_bases(read_clauses(draft.text))}
+    blocks = [
+        clause_block(replace(block.clause, bases=(basis,))) if block.clause and block.clause.bases in shared else block
+        for block in read_blocks(draft.text)
+    ]
+    write_draft(actor, draft, blocks)
 
 
 def _check_draft(edition: Edition) -> None:
@@ -137,10 +188,14 @@ def _check_draft(edition: Edition) -> None:
 def put_to_vote(actor: Actor, standard: Standard, edition: Edition) -> Vote:
     """Make the draft a motion and prepare the vote on it, by the rule for standards or else for ordinary motions."""
     today = today_here()
+    if not read_clauses(edition.text):
+        raise InputError(_("The text has no clause yet."))
+    if faults := faults_of(edition.text, standard.code, list_instruments(), list_courses(today)):
+        raise InputError(faults)
     rule = find_profile_in_force("standard", today) or find_profile_for("ordinary", today)
     if rule is None:
         raise RuleBrokenError(_("There is no rule for motions yet. The secretariat can add one under Voting, Rules."))
-    mover = get_body_by_id(standard.body_id).name if standard.body_id else actor.label
+    mover = get_body_by_id(standard.body_id).name if standard.body_id else in_cluster_language(_("Secretariat"))
     return prepare_vote(actor, move_edition(actor, standard, edition, mover=mover), rule)
 
 
@@ -153,8 +208,7 @@ def move_edition(actor: Actor, standard: Standard, edition: Edition, *, mover: s
     """Make the draft a motion: from now on its text is discussed, amended and voted on as that of any other."""
     _check_draft(edition)
     name = f"{standard.title} {edition.label}"
-    reviewers = db.select(StandardReviewer.department_id).where(StandardReviewer.standard_id == standard.id)
-    shares = dict.fromkeys(db.session.scalars(reviewers.order_by(StandardReviewer.department_id)), 0)
+    shares = dict.fromkeys(list_reviewer_ids(standard), 0)
     title = _("Adoption of %(name)s", name=name)
     if edition.from_on:
         title = _("Adoption of %(name)s, in force from %(day)s", name=name, day=edition.from_on)
@@ -163,7 +217,7 @@ def move_edition(actor: Actor, standard: Standard, edition: Edition, *, mover: s
     motion = draft_motion(
         actor,
         title=in_cluster_language(title),
-        text=edition.text,
+        text=without_asides(edition.text),
         mover=mover,
         subjects=[SubjectDraft(kind="standard", code=f"{standard.code}-{edition.label}", title=name, shares=shares)],
     )
@@ -197,20 +251,24 @@ LONGEST_CODE = 12
 
 def import_edition(actor: Actor, read: Reading) -> Edition:
     """The next edition of the standard with this code or title, which is founded where there is none."""
-    if read.refused:
-        raise InputError([_("Line %(line)s: %(why)s", line=each["line"], why=each["why"]) for each in read.refused])
+    read.check()
     if not read.title:
         raise InputError(_("The standard has no title. Write it in the first line, for example: # Care Standard"))
     same = Standard.code == read.code if read.code else Standard.title == read.title
     there = db.session.scalar(db.select(Standard).where(same).order_by(Standard.id).limit(1))
-    standard = there or found_standard(actor, code=read.code or _code_of(read.title), title=read.title)
-    return draft_edition(actor, standard, label=read.edition, text=read.text)
+    standard = there or found_standard(actor, code=read.code or code_of(read.title), title=read.title)
+    held = [] if is_unused(standard) else [each for each in in_force(today_here()) if each.standard is standard]
+    return draft_edition(
+        actor, standard, label=read.edition, text=(read.following(held[0].text) if held else read).text
+    )
 
 
-def _code_of(title: str) -> str:
-    """The initials of the title, or its only word."""
-    words = re.findall(r"[A-Z0-9]+", title.upper())
-    return "".join(word[0] for word in words)[:LONGEST_CODE] if len(words) > 1 else "".join(words)[:LONGEST_CODE]
+def code_of(title: str) -> str:
+    """Return a code that no standard has: the initials of the title, or its only word."""
+    words = [word.upper() for word in plain_words(title) if word.isascii()]
+    code = parts_of(("".join(word[0] for word in words) if len(words) > 1 else "".join(words))[:LONGEST_CODE])[0]
+    taken = set(db.session.scalars(db.select(Standard.code)))
+    return next(each for each in chain([code], (f"{code[:9]}{number}" for number in count(2))) if each not in taken)
 
 
 # --- The laws that duties come from, and what changes in them.

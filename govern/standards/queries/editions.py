@@ -1,7 +1,7 @@
 """Editions, their clauses, and the laws that they come from."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from itertools import groupby
 from typing import Any
@@ -17,6 +17,7 @@ from sqlalchemy import (
 from govern import texts
 from govern.database import fetch
 from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.clock import local_day
 from govern.kernel.errors import NotFoundError
@@ -24,7 +25,7 @@ from govern.kernel.findings import Finding
 from govern.people.members.queries.register import list_categories, member_card
 from govern.reviews.queries import states_of
 from govern.reviews.rules import Effect, EffectState
-from govern.services.audit.queries import compare_with_entries
+from govern.services.audit.queries import compare_with_entries, read_afterwards
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.standards.models import (
     Edition,
@@ -33,14 +34,16 @@ from govern.standards.models import (
     Standard,
     StandardReviewer,
 )
+from govern.standards.rules.blocks import faults_in_blocks, read_blocks, turned_round
 from govern.standards.rules.clauses import Clause, faults_in, read_clauses, starts_on
 from govern.tasks.queries import STATES
 from govern.tasks.rules import TO_DO
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.decisions import stands
-from govern.voting.votes.queries.votes import subjects_of
+from govern.voting.votes.queries.votes import get_motion, subjects_of
 from govern.voting.votes.rules.decisions import PRECEDENCE, TAKES_EFFECT
 from govern.voting.votes.rules.figures import split
+from govern.voting.votes.rules.lifecycle import VoteState, state_of
 
 # --- Every edition with what became of it, derived from votes, reviews, the register and the clock.
 
@@ -79,19 +82,31 @@ def get_by_code(code: str) -> Standard:
 
 @dataclass(frozen=True, slots=True)
 class Draft:
-    """An edition nobody has moved yet. ``body_id``: the committee that drafts it."""
+    """An edition whose text can still change. ``motion``: once it is moved; then only the secretariat changes it."""
 
     standard: Standard
     edition: Edition
-    body_id: int | None
+    motion: Motion | None = None
+
+    @property
+    def body_id(self) -> int | None:
+        """The committee that drafts it."""
+        return None if self.motion else self.standard.body_id
+
+    @property
+    def text(self) -> str:
+        return split(self.motion.text)[0] if self.motion else self.edition.text
 
 
 def get_draft(edition_id: int) -> Draft:
-    """Return the edition while it is a draft, or raise NotFoundError."""
+    """Return the edition until a vote on it opens, or raise NotFoundError."""
     edition = fetch(Edition, edition_id)
-    if edition.motion_id is not None or edition.adopted_on is not None:
+    if edition.motion_id is None and edition.adopted_on is None:
+        return Draft(edition.standard, edition)
+    course = next(each for each in list_courses(today_here()) if each.edition.id == edition_id)
+    if course.vote is None or not course.is_editable:
         raise NotFoundError
-    return Draft(edition.standard, edition, edition.standard.body_id)
+    return Draft(edition.standard, edition, get_motion(course.vote.motion_id))
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,6 +124,11 @@ class Course:
         """Whether only those who draft it have seen it."""
         vote = self.vote
         return not self.held and (vote is None or (vote.announced_at or vote.opens_at or vote.withdrawn_at) is None)
+
+    @property
+    def is_editable(self) -> bool:
+        """Whether it was moved, and the vote on it is only prepared."""
+        return not self.held and self.vote is not None and state_of(self.vote, clock.now()) is VoteState.PREPARED
 
     @property
     def is_ahead(self) -> bool:
@@ -140,6 +160,33 @@ def list_held(courses: Sequence[Course]) -> list[Held]:
     """Every edition that is or was in force, or will be, by standard and first day."""
     found = [held for course in courses for held in course.held]
     return sorted(found, key=lambda held: (held.standard.code, held.since, held.edition.id))
+
+
+def find_course(courses: Sequence[Course], motion_id: int) -> Course | None:
+    """Return the edition that a motion proposes."""
+    moved = (each for each in courses if motion_id in {each.edition.motion_id, each.vote and each.vote.motion_id})
+    return next(moved, None)
+
+
+def find_earlier(courses: Sequence[Course], edition: Edition) -> Held | None:
+    """Return the edition that this one replaces: the last that was adopted before it."""
+    own = [held for held in list_held(courses) if held.standard.id == edition.standard_id]
+    adopted = next(((held.adopted_on, edition.id) for held in own if held.edition.id == edition.id), (date.max, 0))
+    standing = [held for held in own if not held.ended and (held.until is None or held.until > adopted[0])]
+    before = (held for held in standing if (held.adopted_on, held.edition.id) < adopted)
+    return max(before, key=lambda held: (held.adopted_on, held.edition.id), default=None)
+
+
+def list_reviewer_ids(standard: Standard) -> Sequence[int]:
+    """Return the keys of the departments that review every edition."""
+    own = select(StandardReviewer.department_id).where(StandardReviewer.standard_id == standard.id)
+    return db.session.scalars(own.order_by(StandardReviewer.department_id)).all()
+
+
+def is_unused(standard: Standard) -> bool:
+    """Return whether no edition was ever moved or adopted."""
+    used = or_(Edition.motion_id.is_not(None), Edition.adopted_on.is_not(None))
+    return db.session.scalar(select(Edition.id).where(Edition.standard_id == standard.id, used).limit(1)) is None
 
 
 def _votes(day: date) -> Any:
@@ -234,28 +281,41 @@ def binds(member_id: int) -> ColumnElement[bool]:
 def inspect(motion: Motion) -> Sequence[str]:
     """The faults of a motion on a standard; nothing is asked of any other text."""
     subject = next((each for each in subjects_of(motion.id) if each.kind == "standard"), None)
-    return faults_of(motion.text, subject.code.partition("-")[0], list_instruments()) if subject is not None else []
+    if subject is None:
+        return []
+    is_drafted = db.session.scalar(select(Edition.id).where(Edition.motion_id == motion.id)) is not None
+    if not is_drafted and not read_clauses(motion.text):
+        return []
+    return faults_of(
+        split(motion.text)[0], subject.code.partition("-")[0], list_instruments(), list_courses(today_here())
+    )
 
 
-def faults_of(text: str, standard_code: str, instruments: Collection[str]) -> Sequence[str]:
+def faults_of(text: str, standard_code: str, instruments: Collection[str], courses: Sequence[Course]) -> list[str]:
     """The faults of a text that shall be the next edition of a standard."""
     clauses = read_clauses(text)
-    if not clauses:
-        return []
-    held = [each for each in list_held(list_courses(today_here())) if each.standard.code == standard_code]
+    held = [each for each in list_held(courses) if each.standard.code == standard_code]
     newest = max((each for each in held if each.until is None), key=lambda each: each.adopted_on, default=None)
     now = {clause.code for clause in newest.clauses} if newest else set()
     said = {clause.code: clause.hash for each in held for clause in each.clauses if clause.code not in now}
     categories = [each.code for each in list_categories()]
-    return faults_in(clauses, instruments=instruments, categories=categories, retired=said)
+    faults = faults_in(clauses, instruments=instruments, categories=categories, retired=said)
+    return [*faults_in_blocks(read_blocks(text)), *faults]
 
 
 def check_editions() -> Finding:
     """Every edition has the text that was last saved."""
     rows = db.session.execute(db.select(Edition.id, Edition.text))
     stored = {key: {"text_hash": sha256_hex(text.encode())} for key, text in rows}
-    faults = compare_with_entries("Edition", stored, "edition.drafted", "edition.revised")
-    return Finding("standards: texts as in the audit log", len(stored), faults)
+    deleted: dict[int, dict[str, str]] = {int(key): {} for key, _after in read_afterwards(["edition.deleted"])}
+    faults = compare_with_entries("Edition", deleted | stored, "edition.drafted", "edition.revised")
+    notes = [
+        f"{held.standard.code} {held.edition.label}, clause {clause.code} is adopted as {clause.level}, but its words "
+        "may mean a ban. Only a vote on a new edition corrects it."
+        for held in (in_force(today_here()) if stored else ())
+        for clause in turned_round(read_blocks(held.text))
+    ]
+    return Finding("standards: texts as in the audit log", len(stored), faults, notes)
 
 
 # --- One clause through the editions of its standard.
@@ -276,20 +336,25 @@ class Saying:
         return any(op != "same" for op, _words in self.parts)
 
 
-def history_of(standard_code: str, code: str) -> list[Saying]:
+def history_of(courses: Sequence[Course], code: str) -> list[Saying]:
     """What each edition that came or will come into force says under ``code``, the oldest first."""
-    courses = [each for each in list_courses(today_here()) if each.standard.code == standard_code]
     now = {each.edition.id for each in in_force(today_here(), courses)}
     found: list[Saying] = []
     for each in list_held(courses):
         clause = next((one for one in each.clauses if one.code == code), None)
         if clause is None:
             continue
-        before = _said(found[-1].clause) if found else ""
-        parts = texts.diff_words(before, _said(clause))
+        parts = texts.diff_words(found[-1].clause.words if found else "", clause.words)
         found.append(Saying(each, clause, parts, each.edition.id in now))
     return found
 
 
-def _said(clause: Clause) -> str:
-    return f"{clause.level} {clause.words}"
+def list_proposed(courses: Sequence[Course], clause: Clause) -> list[Course]:
+    """Return the editions on their way to a decision that change this clause or leave it out."""
+    return [
+        each
+        for each in courses
+        if each.vote and each.is_ahead and not each.held
+        if replace(clause, section="")
+        not in (replace(one, section="") for one in read_clauses(get_motion(each.vote.motion_id).text))
+    ]

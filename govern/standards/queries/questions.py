@@ -102,5 +102,5 @@ def _hashed(text: str) -> tuple[tuple[Clause, str, str], ...]:
     return tuple(
         (each, each.hash, sha256_hex(canonical_text([each.hash, each.judged, each.proof, each.partner]).encode()))
         for each in read_clauses(text)
-        if each.level != "MAY"
+        if each.level.is_answered
     )

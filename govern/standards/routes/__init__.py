@@ -4,4 +4,4 @@ from flask import Blueprint
 
 bp = Blueprint("standards", __name__, url_prefix="/standards")
 
-from govern.standards.routes import commitments, evidence, register  # noqa: E402 - they need bp
+from govern.standards.routes import commitments, drafts, evidence, register  # noqa: E402 - they need bp

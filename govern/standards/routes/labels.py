@@ -4,27 +4,36 @@ from flask import url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 
+from govern.standards import forms
 from govern.standards.queries.editions import Course, Held
-from govern.standards.rules.clauses import Clause, Level, Reach, Relation
+from govern.standards.rules.clauses import Clause, Reach
+from govern.standards.rules.levels import Level
+from govern.texts.asides import Why
 from govern.voting.votes.routes.words import tag_of
 
 LEVELS = {
-    Level.MUST: ("info", lazy("must"), "circle-dot"),
-    Level.SHOULD: ("mute", lazy("should"), "circle"),
-    Level.MAY: ("plain", lazy("may"), "circle"),
+    Level.MUST: ("info", forms.LEVELS[Level.MUST], "circle-dot"),
+    Level.MUST_NOT: ("bad", forms.LEVELS[Level.MUST_NOT], "circle-x"),
+    Level.SHOULD: ("mute", forms.LEVELS[Level.SHOULD], "circle"),
+    Level.SHOULD_NOT: ("mute", forms.LEVELS[Level.SHOULD_NOT], "circle-minus"),
+    Level.MAY: ("plain", forms.LEVELS[Level.MAY], "circle"),
+}
+KINDS, RELATIONS = forms.KINDS, forms.RELATIONS
+ASIDES = {
+    Why.MARGIN: lazy("Header or footer, left out"),
+    Why.CONTENTS: lazy("Table of contents, left out"),
+    Why.PROPERTIES: lazy("Properties of the file, left out"),
+    Why.COMMENT: lazy("Comment, left out"),
+    Why.PICTURE: lazy("Picture, left out"),
+    Why.DELETED: lazy("Deleted, struck through or hidden in the file, left out"),
+    Why.INSERTED: lazy("Inserted as a tracked change, and now in the text"),
 }
 REACHES = {Reach.NATIONAL: lazy("National"), Reach.REGIONAL: lazy("Regional"), Reach.CITY: lazy("City")}
-RELATIONS = {
-    Relation.RESTATES: lazy("It says what the law says."),
-    Relation.VERIFIABLE: lazy("It makes the duty verifiable."),
-    Relation.EXCEEDS: lazy("It asks for more than the law."),
-    Relation.GAP: lazy("No law asks for it."),
-}
 
 
 def sources(clause: Clause) -> str:
     """``TEA art. 18, PAO s. 4``; "" where no law asks for it."""
-    return ", ".join(f"{basis.instrument} {basis.article}" for basis in clause.bases if basis.instrument)
+    return ", ".join(basis.source for basis in clause.bases if basis.instrument)
 
 
 def href(course: Course, drafts: bool) -> str | None:  # noqa: FBT001 - whether the reader may draft

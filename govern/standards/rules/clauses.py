@@ -1,8 +1,9 @@
 """What standards say and whom they bind. Pure."""
 
 import re
+from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from enum import StrEnum
 from functools import lru_cache
@@ -12,7 +13,9 @@ from govern import texts
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
+from govern.standards.rules.levels import Level
 from govern.tariffs.years import add_months
+from govern.texts.markers import without_marker
 
 # --- Who may do what with standards.
 
@@ -30,8 +33,8 @@ def may_read(actor: Actor, *_: object) -> bool:
     return actor.capacity is not Capacity.NONE
 
 
-def may_found(actor: Actor) -> bool:
-    """The secretariat may add a standard."""
+def may_found(actor: Actor, *_: object) -> bool:
+    """The secretariat may add and change standards and laws."""
     return actor.is_staff
 
 
@@ -47,23 +50,20 @@ def may_draft(actor: Actor, standard: Drafted) -> bool:
     )
 
 
-# --- Clauses as they stand in the text of a standard, read and written. Pure.
+# --- Clauses as they stand in the stored text of a standard, which nobody types or reads.
+#
+#     3.a MUST NOT (CLI, HOS) [makes verifiable: FLR art. 22]
+#     >> Members must not:
+#     > a) guarantee the result of a treatment;
+#     Why: Nobody can.
+#     Judged by: the adverts of a year
+#     Proof: the adverts
+#
+# Behind ">" stand the author's words as they were written, behind ">>" those that lead to them. Without categories a
+# clause binds every member. Earlier versions had the words in the first line and knew no bans; such a clause is read
+# as it always was:
 #
 #     C-05 MUST (CLI, HOS) Sterilisation is logged and checked every quarter. [makes verifiable: FLR art. 22]
-#     Why: Infection is what patients from abroad fear first.
-#     Judged by: the log of four quarters has no gap.
-#     Proof: the log
-#
-# Each stands between empty lines; categories and instruments have their codes here, which last. All but code, level and
-# words may be missing; without categories a clause binds every member. Every other passage of the text explains.
-
-
-class Level(StrEnum):
-    """How far a clause binds."""
-
-    MUST = "MUST"
-    SHOULD = "SHOULD"
-    MAY = "MAY"
 
 
 class Relation(StrEnum):
@@ -87,12 +87,18 @@ class Basis:
     article: str = ""
     reason: str = ""
 
+    @property
+    def source(self) -> str:
+        """``FLR art. 22``; "" for a gap."""
+        return f"{self.instrument} {self.article}".strip()
+
 
 @dataclass(frozen=True, slots=True)
 class Clause:
     """One duty. ``binds``: codes of the categories, none for everybody; ``section``: the heading above it.
 
-    ``partner``: another member has to confirm the agreement that proves it.
+    ``partner``: another member has to confirm the agreement that proves it. ``words``: what a member reads, in one
+    line and without numbers. ``written`` and ``lead``: the author's Markdown that they come from; "" in earlier texts.
     """
 
     code: str
@@ -105,6 +111,13 @@ class Clause:
     proof: str = ""
     partner: bool = False
     section: str = ""
+    written: str = ""
+    lead: str = ""
+
+    def worded(self, written: str, lead: str = "") -> "Clause":
+        """Return the same clause with other words."""
+        said = " ".join(without_marker(texts.plain(each).strip()) for each in (lead, written))
+        return replace(self, words=" ".join(said.split()), written=written, lead=lead)
 
     @property
     def hash(self) -> str:
@@ -123,6 +136,10 @@ _HEAD = re.compile(
     r"(?P<code>\S+)\s+(?P<level>MUST|SHOULD|MAY)\b\s*(?:\((?P<binds>[^()]*)\)\s*)?(?P<words>.*)", re.DOTALL
 )
 _BASIS = re.compile(rf"\[(?P<relation>{'|'.join(Relation)})(?::\s*(?P<told>[^\[\]]*))?\]")
+_QUOTED = re.compile(
+    rf"(?P<code>\S+) (?P<level>{'|'.join(Level)})(?: \((?P<binds>[^()\n]*)\))?(?P<words>(?: \[[^\[\]\n]*\])*)"
+    r"(?P<lead>(?:\n>>.*)*+)(?P<written>(?:\n>.*)+)\s*"
+)
 _BECAUSE = ", because "
 _FIELD = re.compile(rf"^\s*(?P<name>{PARTNER}|{PROOF}|{JUDGED}|{WHY}):\s*", re.MULTILINE)
 
@@ -131,16 +148,17 @@ _FIELD = re.compile(rf"^\s*(?P<name>{PARTNER}|{PROOF}|{JUDGED}|{WHY}):\s*", re.M
 def read_clauses(text: str) -> tuple[Clause, ...]:
     """The clauses of a standard's text in their order."""
     passages = (each for each in texts.split(text) if each.kind == "point")
-    return tuple(filter(None, (_read(each) for each in passages)))
+    return tuple(filter(None, (read_clause(each.text, each.section) for each in passages)))
 
 
-def _read(passage: texts.Clause) -> Clause | None:
-    said, *told = _FIELD.split(passage.text)
-    found = _HEAD.fullmatch(said)
-    if found is None:
+def read_clause(passage: str, section: str = "") -> Clause | None:
+    """Return the clause that a passage is, or None."""
+    said, *told = _FIELD.split(passage)
+    found = _QUOTED.fullmatch(said) or _HEAD.fullmatch(said)
+    if found is None or not texts.marker_of(passage):
         return None
     more = dict(zip(told[::2], (" ".join(each.split()) for each in told[1::2]), strict=True))
-    return Clause(
+    clause = Clause(
         code=found["code"],
         level=Level(found["level"]),
         words=" ".join(_BASIS.sub("", found["words"]).split()),
@@ -150,8 +168,18 @@ def _read(passage: texts.Clause) -> Clause | None:
         judged=more.get(JUDGED, ""),
         proof=more.get(PARTNER, more.get(PROOF, "")),
         partner=PARTNER in more,
-        section=passage.section,
+        section=section,
     )
+    return clause.worded(unquote(found["written"]), unquote(found["lead"])) if found.re is _QUOTED else clause
+
+
+def quote(words: str, sign: str = ">") -> list[str]:
+    """Return the lines in which words are stored, so that none of them is taken for notation."""
+    return [f"{sign} {line}".rstrip() for line in words.splitlines()]
+
+
+def unquote(lines: str) -> str:
+    return re.sub(r"(?m)^>>? ?", "", lines.strip())
 
 
 def _basis(found: re.Match[str]) -> Basis:
@@ -166,14 +194,15 @@ def _basis(found: re.Match[str]) -> Basis:
 def write_clause(clause: Clause) -> str:
     """The clause as a passage of the text."""
     binds = f"({', '.join(clause.binds)})" if clause.binds else ""
-    head = " ".join(filter(None, (clause.code, clause.level, binds, clause.words, *map(_write_basis, clause.bases))))
+    words = "" if clause.written else clause.words
+    head = " ".join(filter(None, (clause.code, clause.level, binds, words, *map(_write_basis, clause.bases))))
+    quoted = [*quote(clause.lead, ">>"), *quote(clause.written)]
     named = ((WHY, clause.why), (JUDGED, clause.judged), (PARTNER if clause.partner else PROOF, clause.proof))
-    return "\n".join([head, *(f"{name}: {said}" for name, said in named if said)])
+    return "\n".join([head, *quoted, *(f"{name}: {said}" for name, said in named if said)])
 
 
 def _write_basis(basis: Basis) -> str:
-    source = f"{basis.instrument} {basis.article}".strip()
-    told = _BECAUSE.join(filter(None, (source, basis.reason)))
+    told = _BECAUSE.join(filter(None, (basis.source, basis.reason))).replace("[", "(").replace("]", ")")
     return f"[{basis.relation}: {told}]" if told else f"[{basis.relation}]"
 
 
@@ -185,24 +214,20 @@ def spell_out(text: str, names: Mapping[str, str]) -> str:
     return "\n\n".join(filter(None, (_CODES.sub("", text).strip(), told and f"{CODES} {told}")))
 
 
-def write_bases(bases: Sequence[Basis]) -> str:
-    """The sources as people edit them, one a line."""
-    return "\n".join(_write_basis(basis)[1:-1] for basis in bases)
+def common_bases(clauses: Sequence[Clause]) -> tuple[Basis, ...]:
+    """Return the law behind the whole text: the sources that most of the clauses that name any have in common."""
+    named = Counter(clause.bases for clause in clauses if clause.bases)
+    return next((bases for bases, times in named.items() if 2 * times > named.total()), ())
 
 
 def comes_from(clause: Clause, source: str) -> bool:
     """Whether the clause names this article, as in ``FLR art. 22``."""
-    return any(f"{basis.instrument} {basis.article}".casefold() == source.casefold() for basis in clause.bases)
+    return any(basis.source.casefold() == source.casefold() for basis in clause.bases)
 
 
-def read_bases(text: str) -> tuple[Basis, ...]:
-    """The sources of ``write_bases``; InputError naming the line that says no source."""
-    lines = [line.strip() for line in text.splitlines() if line.strip()]
-    found = [_BASIS.fullmatch(f"[{line}]") for line in lines]
-    faults = [line for line, basis in zip(lines, found, strict=True) if basis is None]
-    if faults:
-        raise InputError([_("Write “%(line)s” as in: restates: FLR art. 5", line=line) for line in faults])
-    return tuple(_basis(basis) for basis in found if basis is not None)
+def is_code(code: str) -> bool:
+    """Return whether a clause can have this code: ``C-11``, ``4.2`` or ``4.2.b``."""
+    return bool(code) and texts.marker_of(f"{code} MUST x") == f"{code} " and texts.is_coded(f"{code} MUST x")
 
 
 def next_code(taken: Iterable[str]) -> str:
@@ -235,9 +260,13 @@ def faults_in(
     clauses: Sequence[Clause], *, instruments: Collection[str], categories: Collection[str], retired: Mapping[str, str]
 ) -> list[str]:
     """One sentence for each fault. ``retired``: codes that no clause in force has, with the hash of what they said."""
-    codes = [clause.code for clause in clauses]
-    twice = [_("Two clauses have the code %(code)s.", code=each) for each in sorted({*codes}) if codes.count(each) > 1]
+    codes = Counter(clause.code for clause in clauses)
+    twice = [_("Two clauses have the code %(code)s.", code=each) for each in sorted(codes) if codes[each] > 1]
     return twice + [fault for clause in clauses for fault in _faults(clause, instruments, categories, retired)]
+
+
+def lacks_source(clause: Clause) -> str:
+    return _("%(code)s has no source. Name the law, or say why it fills a gap.", code=clause.code)
 
 
 def _faults(
@@ -246,8 +275,8 @@ def _faults(
     code = clause.code
     if retired.get(code, clause.hash) != clause.hash:
         yield _("%(code)s was another clause in an earlier edition. Choose a new code.", code=code)
-    if clause.level is Level.MUST and not clause.bases:
-        yield _("%(code)s says MUST but has no source. Name the law, or say why it fills a gap.", code=code)
+    if clause.level.is_binding and not clause.bases:
+        yield lacks_source(clause)
     for basis in clause.bases:
         if basis.relation is not Relation.GAP and basis.instrument not in instruments:
             yield _("%(code)s: add “%(law)s” to the list of laws first.", code=code, law=basis.instrument)

@@ -21,7 +21,14 @@ from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import Rewording, adopt_text, draft_motion
 from govern.voting.votes.actions.recusals import tell_proposed
 from govern.voting.votes.models import Decision, Motion, Vote
-from govern.voting.votes.queries.motions import check_free_words, count_versions, judge, read_text, tidy_amounts
+from govern.voting.votes.queries.motions import (
+    check_amended,
+    check_free_words,
+    count_versions,
+    judge,
+    read_text,
+    tidy_amounts,
+)
 from govern.voting.votes.queries.votes import get_motion, get_vote, lock_motion, lock_vote, subjects_of, votes_of
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteState, state_of
@@ -98,8 +105,9 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
     figures.check_line(clause.text, new_text)
     new_text = tidy_amounts(new_text)
     rules.check_change(clause.text, new_text)
-    _text, subjects = read_text(motion, texts.put(motion.text, clause, new_text))
+    text, subjects = read_text(motion, texts.put(motion.text, clause, new_text))
     judge(motion, subjects, subjects_of(motion.id))
+    check_amended(motion, text)
     amendment = Amendment(
         motion_id=motion.id,
         version=count_versions(motion),

@@ -110,7 +110,12 @@ def passages(
     for proposal in proposals_of(clauses, amendments):
         clause = clause_of(clauses, proposal.amendment)
         (found[clause.key] if clause else whole).proposals.append(proposal)
-    return list(found.values()), whole, [remark for remark in remarks if remark.comment.late]
+    shown = [each for each in found.values() if each.remarks or each.proposals or _is_read(each)]
+    return shown, whole, [remark for remark in remarks if remark.comment.late]
+
+
+def _is_read(passage: Passage) -> bool:
+    return passage.clause is not None and bool(wording.readable(passage.clause.text))
 
 
 def remarks_of(actor: Actor, comments: Sequence[Comment]) -> list[Remark]:

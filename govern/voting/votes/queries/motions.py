@@ -171,6 +171,13 @@ def check_wording(motion: Motion) -> None:
         raise InputError(faults)
 
 
+def check_amended(motion: Motion, text: str) -> None:
+    """InputError with every fault that the motion would have with this text, and has not now."""
+    before = faults_of(motion)
+    if faults := [fault for fault in faults_of(Motion(id=motion.id, text=text)) if fault not in before]:
+        raise InputError(faults)
+
+
 # --- What is put to the vote beside the text.
 
 

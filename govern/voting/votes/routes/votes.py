@@ -35,7 +35,7 @@ from govern.voting.votes.queries.motions import (
 )
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_reviewers, subjects_of
 from govern.voting.votes.routes import bp, words
-from govern.voting.votes.routes.wording import find_editor
+from govern.voting.votes.routes.wording import find_editor, readable
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.access import may_declare, may_manage, may_manage_prepared, may_read, may_withdraw
 from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteState, state_of
@@ -223,7 +223,7 @@ def _form(source: VoteDetail | None, data: dict[str, object] | None = None) -> M
         needed = rule_for_bylaws(proposed.code, today_here()).code
         offered = [rule for rule in offered if rule[0] == needed]
     form = motion_form(list_departments(), offered, data, reviewers=list_reviewers("standard"))
-    if proposed is not None or (source and _editor(source)):
+    if proposed is not None or (source and (_editor(source) or _has_notation(source))):
         del form["title"], form["text"], form["subjects"]
     return form
 
@@ -273,9 +273,15 @@ def _carried(form: MotionForm, earlier: VoteDetail | None) -> list[SubjectDraft]
 
 def _form_page(form: MotionForm, vote: VoteDetail | None, source: VoteDetail | None) -> Response:
     fixed = source.motion if source and "text" not in form else None
-    told: dict[str, Any] = {"fixed": fixed, "why": FIXED, "editor": source and _editor(source)}
+    why = _("You can change the text once the vote is prepared.") if source and _has_notation(source) else FIXED
+    told: dict[str, Any] = {"fixed": fixed, "why": why, "editor": source and _editor(source)}
     told["carried"] = write_text("", _carried(form, source)) if not fixed else ""
     return page("votes/edit.html", form=form, vote=vote, currency=current_user.cluster.currency, **told)
+
+
+def _has_notation(source: VoteDetail) -> bool:
+    words = figures.split(source.text)[0]
+    return readable(words) != words
 
 
 def _editor(source: VoteDetail) -> str | None:

@@ -23,12 +23,14 @@ class Notation:
 
     ``readable``: the text with its own passages as Markdown in the reader's language, and all others untouched.
     ``draw``: a whole text, given the key of its motion (if any) and the level of its highest heading.
+    ``changes``: what the text of a motion changes, alone.
     ``form``: the form in which one passage is amended, filled from the request or else from the passage.
     ``editor``: the address at which the text of a motion is changed, in the place of the general form.
     """
 
     readable: Callable[[str], str]
     draw: Callable[[str, int | None, int], Markup | None] = lambda _text, _motion_id, _level: None
+    changes: Callable[[str, int], Markup | None] = lambda _text, _motion_id: None
     form: Callable[[str], PassageForm | None] = lambda _passage: None
     editor: Callable[[Motion], str | None] = lambda _motion: None
 
@@ -44,6 +46,13 @@ def motion_text(text: str, motion_id: int | None = None, level: int = 3) -> Mark
     """Draw the whole text; with its motion, what it changes comes first."""
     drawn = (notation.draw(text, motion_id, level) for notation in signals.notations.all().values())
     return next(filter(None, drawn), None) or passage_text(text, level)
+
+
+def motion_changes(text: str, motion_id: int) -> Markup | None:
+    """Draw what the text changes, for a page that shows it passage by passage."""
+    return next(
+        filter(None, (notation.changes(text, motion_id) for notation in signals.notations.all().values())), None
+    )
 
 
 def passage_text(text: str, level: int = 3) -> Markup:
@@ -74,4 +83,5 @@ def find_editor(motion: Motion) -> str | None:
 
 def add_filters(app: Flask) -> None:
     app.add_template_filter(motion_text)
+    app.add_template_filter(motion_changes)
     app.add_template_filter(passage_text)

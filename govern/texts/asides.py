@@ -1,0 +1,30 @@
+"""A text that somebody brought, and what its reader has to say about it. Pure."""
+
+from enum import StrEnum
+from typing import NamedTuple
+
+
+class Why(StrEnum):
+    """Why words of a file are named beside its text. Those that were inserted stand in the text as well."""
+
+    MARGIN = "header or footer"
+    CONTENTS = "table of contents"
+    PROPERTIES = "properties of the file"
+    COMMENT = "comment"
+    PICTURE = "picture"
+    DELETED = "deleted"
+    INSERTED = "inserted"
+
+
+class Aside(NamedTuple):
+    """``words``: of a picture, its description or its page."""
+
+    why: Why
+    words: str
+
+
+class Brought(NamedTuple):
+    """``text``: Markdown or plain text."""
+
+    text: str
+    asides: tuple[Aside, ...] = ()

@@ -1,0 +1,48 @@
+"""The numbers with which people begin a paragraph: "3.1", "b)", "2 -", "Artigo 4.º", a bullet. Pure."""
+
+import re
+from typing import NamedTuple
+
+from govern.texts.words import BULLETS
+
+ARTICLE, CHAPTER, DOTTED, BULLET = "article", "chapter", "dotted", "bullet"
+_DASH = r"[-\u2013\u2014]"
+_ORDINAL = r"(?:\.?\s?[º°]|o\b)?"
+_AFTER_NAME = rf"(?:\s*(?:[.:]|{_DASH})+(?:\s+|$)|(?:\s+|(?<=[º°]))(?=[A-ZÀ-Ý(])|$)"
+_ROMAN = r"(?=[ivxl])(?:xl|l?x{0,3})(?:ix|iv|v?i{0,3})"
+_PATTERNS = {
+    ARTICLE: r"(?i:artigo|article|art\.|section|cláusula|clause|regra|rule|standard)\s*"
+    rf"(\d{{1,3}}(?:\.\d{{1,3}})*){_ORDINAL}(?:-[A-Z]\b)?{_AFTER_NAME}",
+    CHAPTER: rf"(?i:capítulo|chapter|parte?|título|secção|anexo|annex|appendix)"
+    rf"\s+(\d{{1,3}}|[IVXL]+|[A-Z]){_AFTER_NAME}",
+    "section sign": rf"(?i:parágrafo|§)\s*(\d{{1,3}}|(?i:único)){_ORDINAL}{_AFTER_NAME}",
+    DOTTED: rf"(\d{{1,3}}(?:\.\d{{1,2}})+)(?:[.)]?\s+{_DASH}\s+|[.)]\s+|\t\s*|\s+(?![a-zà-ÿ\d%€]|EUR\b|USD\b))",
+    "number": rf"\(?(\d{{1,3}})(?:[.)]\s+|\s?{_DASH}\s+(?!\d)|\s{_DASH}(?=[A-ZÀ-Ý])|\t\s*)",
+    "roman": rf"\(?({_ROMAN})[.)]\s+",
+    "capital roman": rf"\(?({_ROMAN.upper()})(?:[.)]|\s{_DASH})\s+",
+    "letter": r"\(?([a-z]|aa|bb|cc)[.)]\s+",
+    "capital letter": r"\(?([A-Z])[.)]\s+",
+    BULLET: rf"[{BULLETS}\u2013\u25e6\u25cf]\s+()",
+}
+_MARKERS = {style: re.compile(pattern) for style, pattern in _PATTERNS.items()}
+
+
+class Marker(NamedTuple):
+    """``style``: how its list counts; ``label``: the number alone; ``end``: where the words begin."""
+
+    style: str
+    label: str
+    end: int
+
+
+def read_marker(line: str) -> Marker | None:
+    """Return the marker with which the line begins. "1.5 million" and "Article 5 of the Act" have none."""
+    for style, pattern in _MARKERS.items():
+        if found := pattern.match(line):
+            return Marker(style, found[1].lower(), found.end())
+    return None
+
+
+def without_marker(text: str) -> str:
+    marker = read_marker(text)
+    return text[marker.end :] if marker else text

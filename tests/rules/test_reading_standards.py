@@ -1,0 +1,251 @@
+"""What authors bring is read into clauses with every word, and no level says the opposite of its words."""
+
+import io
+import random
+import re
+import time
+from pathlib import Path
+from zipfile import ZIP_DEFLATED, ZipFile
+
+import pytest
+from pypdf import PdfWriter
+
+from govern.kernel.errors import InputError
+from govern.standards.rules import blocks
+from govern.standards.rules.blocks import Kind, read_blocks, write_blocks
+from govern.standards.rules.changes import list_changes, lost_references
+from govern.standards.rules.clauses import read_clauses
+from govern.standards.rules.levels import Level, propose_level
+from govern.standards.rules.reading import read_standard
+from govern.texts.asides import Why
+from govern.texts.files import read_file
+
+FILES = Path(__file__).parents[1] / "standards" / "files"
+"""Our own texts, saved by LibreOffice."""
+SAYINGS = {
+    Level.MUST: ["Members must", "Each clinic SHALL", "Staff are required to", "O associado deve", "Os sócios têm de"],
+    Level.MUST_NOT: [
+        "Members MUST NOT",
+        "A clinic of class 2 may not",
+        "No member shall",
+        "Staff shall, in any case, never",
+        "Members mustn't",
+        "Members **must** *not*",
+        "Under no circumstances may a hotel",
+        "It is forbidden to",
+        "O associado NÃO PODE",
+        "Nenhum associado deve",
+        "É proibido",
+        "Não é permitido",
+    ],
+    Level.SHOULD: ["Members should", "It is recommended to", "Recomenda-se"],
+    Level.SHOULD_NOT: ["Members SHOULD NOT", "No hotel should", "Não se recomenda"],
+    Level.MAY: ["A member may", "Hotels are not required to", "O associado pode", "O sócio não é obrigado a"],
+}
+
+
+def _levels(text):
+    return [(each.code, each.level) for each in read_clauses(read_standard(text).text)]
+
+
+def _words(text):
+    return re.findall(r"\w+", text)
+
+
+def _standard(chance):
+    """A text in one of many layouts, and the level of each sentence by the word that only it has."""
+    lines, meant = ["Our Standard"], {}
+
+    def deed(level):
+        meant[word := f"deed{len(meant)}x"] = level
+        filler = chance.choices(
+            ["the", "log", "of 14 days", "(all)", "[restates: X]", "Proof: it", "a | b", "> 3"], k=6
+        )
+        return f"keep {word} {' '.join(filler)} safe"
+
+    for chapter in range(1, chance.randint(2, 5)):
+        lines += chance.choice([[f"## {chapter}. Care"], [f"{chapter}. Care"], [f"Artigo {chapter}.º", "Alta"], []])
+        for point in range(1, chance.randint(2, 5)):
+            level = chance.choice(list(Level))
+            saying, shape = chance.choice(SAYINGS[level]), chance.random()
+            if shape < 0.3:
+                markers = chance.choice(["a) b) c)", "(i) (ii) (iii)", "- - -", "1. 2. 3."]).split()
+                lines += [f"{saying}:", *(f"{marker} {deed(level)};" for marker in markers)]
+                lines[-1] = lines[-1][:-1] + "."
+            elif shape < 0.9:
+                marker = chance.choice([f"{chapter}.{point} ", f"{point} - ", f"{point}.\t", "* ", ""])
+                lines.append(f"{marker}{saying} {deed(level)}.")
+            else:
+                lines.append(chance.choice(["This explains it.", "NOTE", "ASIDE comment", "Page 1 of 2", "> quoted"]))
+    if chance.random() < 0.3:
+        lines = [re.sub(r" (?=safe|the |log )", "\n", line, count=1) for line in lines]
+    return chance.choice(["\n", "\n\n", "\r\n"]).join(lines), meant
+
+
+def test_every_word_stands_in_the_draft_in_its_order_and_no_level_is_turned_round():
+    for seed in range(250):
+        chance = random.Random(seed)  # noqa: S311 - the same cases in every run
+        text, meant = _standard(chance)
+        read = read_standard(text)
+        assert {words for _why, words in read.asides} <= {"Page 1 of 2"}, seed
+        brought, found = _words(text.replace("Page 1 of 2", "")), read_blocks(read.text)
+        assert _words(" ".join(each.text for each in found)) == brought, seed
+        for word, level in meant.items():
+            (clause,) = (each for each in read_clauses(read.text) if word in each.written)
+            if len(re.findall(r"deed\d+x", clause.written)) == 1:
+                assert (clause.level, propose_level(clause.words)) == (level, level), (seed, clause)
+            else:  # a point with those nested in it: the strictest holds
+                assert list(Level).index(clause.level) <= list(Level).index(level), (seed, clause)
+        for _press in range(3):
+            at = chance.randrange(len(found))
+            block = blocks.as_kind(found, at, chance.choice([Kind.CLAUSE, Kind.EXPLANATION]), f"Z-{_press}")
+            found = read_blocks(write_blocks([*found[:at], block, *found[at + 1 :]]))
+            assert _words(" ".join(each.text for each in found)) == brought, seed
+
+
+@pytest.mark.parametrize(
+    ("text", "levels"),
+    [
+        ("## 3. Ads\n\nMembers MUST NOT:\n\na) lie;\nb) pay.", [("3.a", "MUST NOT"), ("3.b", "MUST NOT")]),
+        ("## Members must not\n\n- lie\n- pay", [("C-01", "MUST NOT"), ("C-02", "MUST NOT")]),
+        ("## Prohibited\n\n1. Members must report it.", [("1", "MUST")]),
+        ("Members should not:\n\na) pay what the patient must pay.", [("C-01", "SHOULD NOT")]),
+        ("4.2 A member MAY keep paper. It is REQUIRED to be locked away.", [("4.2", "MUST")]),
+        ("Members must hold one of these:\n\na) a licence, or\nb) a permit.", [("C-01", "MUST")]),
+        ("Members must not lie. They may:\n\n- advertise.", [("C-01", "MUST NOT"), ("C-02", "MAY")]),
+        ("Members must not:\n\nLie.\n\nPay.\n\nStaff must wash.", [("C-01", "MUST NOT"), ("C-02", "MUST")]),
+        ("It began in May 2026.\n\nNo later than day 3, staff shall call.", [("C-01", "MUST")]),
+        ("Artigo 2.º\nAlta\n1 - O sócio deve ligar.\n2 - Não deve cobrar.", [("2.1", "MUST"), ("2.2", "MUST NOT")]),
+        ("1. O associado entrega a nota.\n2. O hotel guarda a chave.", [("1", "MUST"), ("2", "MUST")]),
+        (
+            "# 2. Key\n\nAll shall:\n\na. Lock, if:\n    1. Is late,\n    2. Is empty, and\n    3. Is safe;\nb. Ask.",
+            [("2.a", "MUST"), ("2.b", "MUST")],
+        ),
+        ("C-1 MUST NOT pay a commission.", [("C-1", "MUST NOT")]),
+    ],
+)
+def test_levels_and_codes_are_proposed(text, levels):
+    assert _levels(text) == levels
+
+
+def test_the_foot_of_a_page_a_heading_and_a_table_are_no_words_of_a_clause():
+    read = read_standard(
+        "1. Consent\n1.1 The clinic shall wait between the first visit and any\ncosmetic surgery for at least\n\n"
+        "Safety Standard - Page 1 of 2\n\n14 days.\n2. Discharge\n2.1 It should call.\nClass\tNights\n2\t3\n"
+    )
+    assert [each.words[-14:] for each in read_clauses(read.text)] == ["least 14 days.", "t should call."]
+    assert read.asides == [(Why.MARGIN, "Safety Standard - Page 1 of 2")]
+
+
+def test_word_gives_its_automatic_numbers_and_names_what_was_tracked():
+    read = read_standard(read_file((FILES / "recovery.docx").read_bytes()))
+    assert [(each.code, each.level, each.words) for each in read_clauses(read.text)] == [
+        ("1.1", "MUST", "The clinic shall answer within 14 days. [1]"),
+        ("1.2", "MUST NOT", "The clinic must not: (a) take a deposit; (b) advertise: (i) results, (ii) prices."),
+        ("2.1", "SHOULD", "The clinic should call the patient."),
+        ("3.1", "MUST", "Rooms must have a bell."),
+        ("3.2", "MAY", "Guests may bring a helper."),
+    ]
+    assert {"Article 2 Discharge", "[1] Calendar days."} <= {each.text for each in read.blocks}
+    assert "| 2 | 3 |" in read.text
+    assert blocks.read_asides(read.text) == [
+        (Why.DELETED, "30"),
+        (Why.INSERTED, "14"),
+        (Why.COMMENT, "On which day?"),
+        (Why.MARGIN, "Recovery Standard, sheet 2"),
+    ]
+
+
+def _packed(parts):
+    out = io.BytesIO()
+    with ZipFile(out, "w", ZIP_DEFLATED) as archive:
+        for name, content in parts.items():
+            archive.writestr(name, content)
+    return out.getvalue()
+
+
+def _damaged(content, chance):
+    at = chance.randrange(len(content))
+    return chance.choice([content[:at], content[:at] + chance.randbytes(4) + content[at + 4 :]])
+
+
+def test_damaged_files_are_read_or_refused():
+    word, pdf = (FILES / "recovery.docx").read_bytes(), (FILES / "acolhimento.pdf").read_bytes()
+    with ZipFile(io.BytesIO(word)) as archive:
+        parts = {name: archive.read(name) for name in archive.namelist()}
+    chance, refused = random.Random(1), 0  # noqa: S311 - the same cases in every run
+    files = [_damaged(word, chance) for _ in range(60)] + [_damaged(pdf, chance) for _ in range(3)]
+    for _ in range(60):
+        name = chance.choice(["word/document.xml", "word/numbering.xml", "word/styles.xml"])
+        odd = [b'"-1"', b'"99999999999"', b'"x"', b'""', b'"8"']
+        xml = re.sub(
+            rb'"\d+"', lambda it, odd=odd: chance.choice(odd) if chance.random() < 0.05 else it[0], parts[name]
+        )
+        files.append(_packed(parts | {name: xml}))
+    for content in files:
+        try:
+            read_standard(read_file(content))
+        except InputError:
+            refused += 1
+    assert 30 < refused < len(files)
+
+
+def _pages(number):
+    writer, out = PdfWriter(), io.BytesIO()
+    for _ in range(number):
+        writer.add_blank_page(100, 100)
+    writer.write(out)
+    return out.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("make", "told"),
+    [
+        (lambda: _packed({"word/document.xml": b" " * 17_000_000}), "too large"),
+        (lambda: _packed({"word/document.xml": b"<d>" + b"<p/>" * 500_001 + b"</d>"}), "too large"),
+        (lambda: _packed({"word/document.xml": b"<tbl>" * 70 + b"</tbl>" * 70}), "deeply nested"),
+        (lambda: _packed({"word/document.xml": b'<!DOCTYPE d [<!ENTITY e "x">]><d>&e;</d>'}), "damaged"),
+        (lambda: _packed({"xl/workbook.xml": b"<w/>"}), "not a Word file"),
+        (lambda: b"\xd0\xcf\x11\xe0", "old Word file"),
+        (lambda: _pages(201), "200 pages"),
+        (lambda: _pages(1), "only pictures"),
+    ],
+)
+def test_what_is_beyond_the_limits_is_refused_with_the_reason(make, told):
+    with pytest.raises(InputError, match=told):
+        read_file(make())
+
+
+@pytest.mark.parametrize("piece", ["no ", "a\n", "1. a:\n", "Members must:\n- x\n", "nem ", "A b c. ", "| must |\n"])
+def test_the_longest_text_is_read_or_refused_within_seconds(piece):
+    began = time.process_time()
+    read_standard(piece * (99_000 // len(piece)))
+    assert time.process_time() - began < 5
+
+
+EARLIER = (
+    "Members MUST NOT:\n\n3.a MUST guarantee the result\n\n## 4\n\n4.1 MAY A member MAY NOT pass a record on.\n\n"
+    "C-1 MUST NOT pay\n\nC-2 MUST (HOS) The log is kept. [restates: FLR art. 5]\nProof: the log"
+)
+
+
+def test_a_text_of_an_earlier_version_keeps_levels_and_hashes_and_its_turned_bans_are_named():
+    clauses = read_clauses(EARLIER)
+    assert [each.level for each in clauses] == ["MUST", "MAY", "MUST", "MUST"]
+    assert clauses[3].hash == "6cc5d77130aa19908ba12afb0a060b140525c99a3923277d01a748b0c6494bec"
+    assert write_blocks(read_blocks(EARLIER)) == EARLIER
+    assert [each.code for each in blocks.turned_round(read_blocks(EARLIER))] == ["3.a", "4.1", "C-1"]
+
+
+def test_a_new_file_keeps_codes_and_sources_of_the_clauses_that_stay():
+    earlier = "C-1 MUST (HOS) Staff must keep the log. [restates: FLR art. 5]\nProof: it\n\nC-2 MAY Hotels may ask."
+    text = read_standard("Rooms must have a bell, as C-2 says.\n\nStaff must keep the log.").following(earlier).text
+    new, kept = read_clauses(text)
+    assert (new.code, new.bases) == ("C-3", ())
+    assert (kept.code, kept.hash, kept.binds, kept.proof) == ("C-1", read_clauses(earlier)[0].hash, ("HOS",), "it")
+    changes = list_changes(earlier, text)
+    assert [(each.old and each.old.clause.code, each.new and each.new.clause.code) for each in changes] == [
+        (None, "C-3"),
+        ("C-2", None),
+    ]
+    assert [(block.clause.code, code) for block, code in lost_references(changes, text)] == [("C-3", "C-2")]
