@@ -15,7 +15,7 @@ from bench.pages import KILO, MOST_MILLISECONDS, Reader
 from bench.serving import serving
 from govern import database
 from govern.extensions import db
-from govern.kernel import clock
+from govern.kernel import clock, memory
 from govern.services.cluster.queries import today_here
 from govern.services.jobs.actions import plan_daily, run_due
 from govern.services.jobs.models import Job
@@ -94,6 +94,7 @@ def _answer_long_standard() -> None:
 
 def _night() -> list[tuple[float, str]]:
     """Do the daily jobs and those they queue, on two days; for each the milliseconds of its longest write."""
+    memory.collect_rarely()  # as the worker does
     began, spans, found = [0.0], [0.0], []
 
     def begin(_connection: Connection) -> None:

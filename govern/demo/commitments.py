@@ -76,7 +76,7 @@ def plan(world: World) -> None:
 
 
 def _remind(world: World) -> None:
-    remind_members({"members": [member.id for member in world.members.values()]})
+    remind_members({"members": [member.id for member in world.members.values()]})()
     tell_board()
 
 

@@ -7,7 +7,7 @@ from govern.overview.signals import member_leaving, pending
 from govern.people.members.signals import standing_changed
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
-from govern.services.jobs.signals import daily_jobs, jobs
+from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
 from govern.standards.actions.editions import enter_adopted
 from govern.standards.actions.evidence import follow_agreements
 from govern.standards.actions.reminders import plan_reminders, remind_members, tell_board
@@ -34,7 +34,8 @@ def register(app: Flask) -> None:
     )
     nav_entries.fill(app, {"standards": entry})
     daily_jobs.fill(app, {"standards.follow_commitments": plan_reminders})
-    jobs.fill(app, {"standards.remind_members": remind_members, "standards.tell_board": tell_board})
+    slow_jobs.fill(app, {"standards.remind_members": remind_members})
+    jobs.fill(app, {"standards.tell_board": tell_board})
     standing_changed.connect(app, follow_agreements)
     member_leaving.connect(app, held_by)
     before_notice.connect(app, inspect)

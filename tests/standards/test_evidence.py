@@ -154,7 +154,7 @@ def test_a_partner_that_drops_out_counts_no_more_and_whoever_relied_on_it_is_tol
     assert link in staff_of(world).get(f"/members/{world['sorriso']}/leaving").text
     assert (lumen.get("/standards/network").text.count("Sorriso"), link in lumen.get("/").text) == (2, False)
     drop_out(make.actor_of(make.staff("Samir Okoye")), get_member(world["sorriso"]))
-    remind_members({"members": [world["lumen"]]})
+    remind_members({"members": [world["lumen"]]})()
     db.session.commit()
     assert state(world, "lumen", "A-01") == "no_partner"
     assert lumen.get("/standards/network").text.count("Sorriso") == (0 if drop_out is leave else 1)

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from datetime import date
-from itertools import groupby
 
 from sqlalchemy import delete
 
@@ -13,7 +12,7 @@ from govern.kernel.actor import Actor
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Answer, Waiting
-from govern.standards.queries.commitments import Line, Party, find_party, open_book
+from govern.standards.queries.commitments import count_waiting, find_party, open_book
 from govern.standards.queries.questions import Question
 from govern.standards.rules.commitments import Choice, check_answer
 
@@ -47,18 +46,15 @@ def answer_clauses(  # noqa: PLR0913 - the parts of an answer
     return answers
 
 
-def recount(member_id: int) -> None:
-    """Count again what waits for a member that has answered, or whose request was decided."""
-    member = find_party(member_id)
-    count_waiting(member, open_book(today_here(), member_id).lines_of(member))
-
-
-def count_waiting(member: Party, lines: Sequence[Line]) -> None:
-    """Note how many of the member's clauses wait for its answer."""
-    db.session.execute(delete(Waiting).where(Waiting.member_id == member.id))
-    for standard_id, waiting in groupby((line for line in lines if line.waits), key=lambda line: line.address[0]):
-        days = [line.due_on(member.joined_on) for line in waiting]
-        values = {"due_on": min(days), "clauses": len(days)}
-        # Two people of one member may answer at the same time.
-        added = upsert_into(Waiting).values(member_id=member.id, standard_id=standard_id, **values)
-        db.session.execute(added.on_conflict_do_update(index_elements=["member_id", "standard_id"], set_=values))
+def recount(*member_ids: int) -> None:
+    """Note how many clauses wait for the answers of these members."""
+    if not member_ids:
+        return
+    book = open_book(today_here(), *member_ids)
+    db.session.execute(delete(Waiting).where(Waiting.member_id.in_(member_ids)))
+    for member in map(find_party, member_ids):
+        for standard_id, (due_on, clauses) in count_waiting(member, book.lines_of(member)).items():
+            values = {"due_on": due_on, "clauses": clauses}
+            # Two people of one member may answer at the same time.
+            added = upsert_into(Waiting).values(member_id=member.id, standard_id=standard_id, **values)
+            db.session.execute(added.on_conflict_do_update(index_elements=["member_id", "standard_id"], set_=values))

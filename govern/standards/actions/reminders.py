@@ -15,13 +15,13 @@ from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
 from govern.services.cluster.queries import find_cluster, today_here, translated_for
-from govern.services.jobs.actions import enqueue
+from govern.services.jobs.actions import Finish, enqueue
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
-from govern.standards.actions.commitments import count_waiting
+from govern.standards.actions.commitments import recount
 from govern.standards.actions.evidence import follow_agreements
 from govern.standards.mails import Said, tell_member
 from govern.standards.models import Waiting
-from govern.standards.queries.commitments import Line, list_parties, open_book
+from govern.standards.queries.commitments import Line, count_waiting, list_parties, list_waiting, open_book
 from govern.standards.rules.commitments import NAMED, WARNED, State
 from govern.tasks.mails import owners
 from govern.tasks.rules import Owner
@@ -42,23 +42,33 @@ def plan_reminders(_arguments: object = None) -> None:
     enqueue(f"commitments:{today}:board", "standards.tell_board", {})
 
 
-def remind_members(arguments: Mapping[str, Any]) -> None:
-    """Job: count what waits for the answers of some ``members``, remind the late ones, and warn of what ends."""
+def remind_members(arguments: Mapping[str, Any]) -> Finish:
+    """Slow job: count what waits for the answers of some ``members``, remind the late ones, and warn of what ends."""
     today, wanted = today_here(), arguments["members"]
-    book = open_book(today, *wanted)
-    follow_agreements(*wanted)
+    book, counted = open_book(today, *wanted), list_waiting(wanted)
+    mails, outdated = [], []
     for member in list_parties(today, Member.id.in_(wanted)):
         lines = book.lines_of(member)
-        count_waiting(member, lines)
-        _warn(member.id, lines, today)
-        late = [line.due_on(member.joined_on) for line in lines if line.waits]
-        if late and min(late) <= today:
-            key, page = f"commitments-late:{member.id}:{min(late)}", f"/standards/commitments/{member.id}"
-            tell_member(member.id, key, page, partial(_late, len(late), min(late)))
+        waiting = count_waiting(member, lines)
+        if waiting != counted[member.id]:
+            outdated.append(member.id)
+        found = _warnings(member.id, lines, today)
+        if waiting and (due_on := min(day for day, _number in waiting.values())) <= today:
+            late = partial(_late, sum(number for _day, number in waiting.values()), due_on)
+            found[f"commitments-late:{member.id}:{due_on}"] = f"/standards/commitments/{member.id}", late
+        mails += [(member.id, key, *mail) for key, mail in found.items()]
+
+    def write() -> None:
+        follow_agreements(*wanted)
+        recount(*outdated)  # anew, because they may have answered meanwhile
+        for mail in mails:
+            tell_member(*mail)
+
+    return write
 
 
-def _warn(member_id: int, lines: Sequence[Line], today: date) -> None:
-    """A month before an exception ends, or the last proof of a clause; of licences the register warns."""
+def _warnings(member_id: int, lines: Sequence[Line], today: date) -> dict[str, tuple[str, Callable[[], Said]]]:
+    """Mails by key, a month before an exception ends or the last proof of a clause; of licences the register warns."""
     mails: dict[str, tuple[str, Callable[[], Said]]] = {}
     for line in lines:
         ends_on, proof, (standard_id, code) = line.ends_on, line.last_proof, line.address
@@ -68,11 +78,9 @@ def _warn(member_id: int, lines: Sequence[Line], today: date) -> None:
         if line.state is State.EXCEPTION and line.objection is not None:
             mails[f"exception-ends:{line.objection.id}"] = page, partial(_exception_ends, code, ends_on)
         elif proof is not None and not proof.licensed:
-            mails.setdefault(
-                f"proof-ends:{proof.id}:{ends_on}", (page, partial(_proof_ends, proof.title, code, ends_on))
-            )
-    for key, (page, words) in mails.items():
-        tell_member(member_id, key, page, words)
+            words = partial(_proof_ends, proof.title, code, ends_on)
+            mails.setdefault(f"proof-ends:{proof.id}:{ends_on}", (page, words))
+    return mails
 
 
 def _exception_ends(code: str, day: date) -> Said:

@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import cache
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Row, func, select
@@ -12,7 +13,7 @@ from govern.extensions import db
 from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Member
 from govern.people.members.queries.register import member_card, on_the_roll
-from govern.standards.models import Answer, Evidence
+from govern.standards.models import Answer, Evidence, Waiting
 from govern.standards.queries.evidence import concerns, in_effect, is_newest, list_proofs, serves
 from govern.standards.queries.questions import Catalogue, Question, Questionnaire, get_catalogue
 from govern.standards.rules.clauses import Clause
@@ -137,10 +138,8 @@ def _read(catalogue: Catalogue, answers: ColumnElement[bool], *evidence: ColumnE
     """Nearly all answers are "we comply", so those come as one row for each member and standard."""
     pair = Answer.standard_id, Answer.member_id
     joined = select(*pair, func.aggregate_strings(Answer.words_hash, " ")).where(answers, Answer.choice == Choice.KEPT)
-    kept = {
-        (member_id, standard_id): frozenset(keys.split(" "))
-        for standard_id, member_id, keys in db.session.execute(joined.group_by(*pair))
-    }
+    read = cache(lambda keys: frozenset(keys.split(" ")))  # and most members answered the same clauses
+    kept = {(member, standard): read(keys) for standard, member, keys in db.session.execute(joined.group_by(*pair))}
     objections: defaultdict[Pair, dict[str, Answer]] = defaultdict(dict)
     others = Answer.choice.in_([choice for choice in Choice if choice is not Choice.KEPT])
     for each in db.session.scalars(select(Answer).where(answers, others, is_newest())):
@@ -152,6 +151,26 @@ def _read(catalogue: Catalogue, answers: ColumnElement[bool], *evidence: ColumnE
             if proof.partner_id is not None and proof.confirmed:  # an agreement proves the same for both sides
                 proofs[proof.partner_id, standard_id].append(proof)
     return Book(catalogue, kept, objections, proofs)
+
+
+Counts = dict[int, tuple[date, int]]
+"""By standard: the first day on which an answer is due, and how many clauses wait."""
+
+
+def count_waiting(member: Party, lines: Sequence[Line]) -> Counts:
+    days: defaultdict[int, list[date]] = defaultdict(list)
+    for line in lines:
+        if line.waits:
+            days[line.address[0]].append(line.due_on(member.joined_on))
+    return {standard_id: (min(due), len(due)) for standard_id, due in days.items()}
+
+
+def list_waiting(member_ids: Sequence[int]) -> dict[int, Counts]:
+    """What was counted last, by member."""
+    found: dict[int, Counts] = {key: {} for key in member_ids}
+    for each in db.session.scalars(select(Waiting).where(Waiting.member_id.in_(member_ids))):
+        found[each.member_id][each.standard_id] = each.due_on, each.clauses
+    return found
 
 
 def list_answers(member_id: int, question: Question) -> Sequence[Answer]:

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import lru_cache
 from itertools import groupby
 from typing import Any
 
@@ -189,6 +190,7 @@ def is_unused(standard: Standard) -> bool:
     return db.session.scalar(select(Edition.id).where(Edition.standard_id == standard.id, used).limit(1)) is None
 
 
+@lru_cache(maxsize=2)
 def _votes(day: date) -> Any:
     """Each edition with the votes on its motion and on those that took it up again, oldest first."""
     first = select(Edition.id.label("edition_id"), Edition.motion_id).where(Edition.motion_id.is_not(None))

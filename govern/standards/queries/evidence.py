@@ -3,9 +3,10 @@
 from collections import defaultdict
 from collections.abc import Sequence
 from datetime import date
+from functools import cache, lru_cache
 from typing import Any
 
-from sqlalchemy import ColumnElement, Select, and_, exists, false, func, or_, select
+from sqlalchemy import ColumnElement, Select, and_, case, exists, false, func, or_, select
 from sqlalchemy.orm import aliased, joinedload
 
 from govern.extensions import db
@@ -72,38 +73,37 @@ def list_proofs(catalogue: Catalogue, *wanted: ColumnElement[bool]) -> list[Proo
     named = EvidenceClause.evidence_id, EvidenceClause.standard_id
     codes = select(*named, func.min(EvidenceClause.edition_id), func.aggregate_strings(EvidenceClause.code, "\n"))
     codes = codes.where(EvidenceClause.evidence_id.in_(select(Evidence.id).where(*wanted))).group_by(*named)
-    serves: defaultdict[int, dict[int, frozenset[str]]] = defaultdict(dict)
+    keys_of = cache(catalogue.keys_of)  # many hand in evidence for the same clauses
+    served: defaultdict[int, dict[int, frozenset[str]]] = defaultdict(dict)
     for evidence_id, standard_id, edition_id, joined in db.session.execute(codes):
-        serves[evidence_id][standard_id] = catalogue.keys_of(standard_id, edition_id, joined.split("\n"))
-    owner, partner = aliased(Member), aliased(Member)
-    statement = (
-        select(Evidence.__table__, owner.name.label("owner"), partner.name.label("partner"))
-        .add_columns(LICENCES.c.valid_from, LICENCES.c.valid_to)
+        served[evidence_id][standard_id] = keys_of(standard_id, edition_id, joined)
+    rows = db.session.execute(_select_proofs(catalogue.day).where(*wanted))
+    return [Proof._make((*row, served[row[0]])) for row in rows]
+
+
+@lru_cache(maxsize=2)
+def _select_proofs(day: date) -> Select[*tuple[Any, ...]]:
+    """The fields of ``Proof`` in their order, but for the last one."""
+    owner, partner, out = aliased(Member), aliased(Member), out_of_network(day).cte("out_of_network")
+    agreed, licensed = Evidence.partner_id.is_not(None), Evidence.licence_id.is_not(None)
+    return (
+        select(Evidence.id, Evidence.member_id, owner.name, Evidence.title)
+        .add_columns(
+            func.coalesce(LICENCES.c.valid_from, Evidence.covers_from),
+            case((licensed, LICENCES.c.valid_to), else_=Evidence.covers_to),
+            licensed,
+            Evidence.partner_id,
+            func.coalesce(partner.name, ""),
+            or_(~agreed, Evidence.confirmed_at.is_not(None)),
+            Evidence.ended_at.is_not(None),
+            and_(agreed, or_(Evidence.member_id.in_(select(out)), Evidence.partner_id.in_(select(out)))),
+            Evidence.verdict,
+        )
         .join(owner, owner.id == Evidence.member_id)
         .outerjoin(partner, partner.id == Evidence.partner_id)
         .outerjoin(LICENCES, LICENCES.c.id == Evidence.licence_id)
-        .where(*wanted)
+        .order_by(Evidence.id)
     )
-    out = set(db.session.scalars(out_of_network(catalogue.day)))
-    return [
-        Proof(
-            id=row.id,
-            member_id=row.member_id,
-            owner=row.owner,
-            title=row.title,
-            first=row.valid_from or row.covers_from,
-            last=row.valid_to if row.licence_id else row.covers_to,
-            licensed=row.licence_id is not None,
-            partner_id=row.partner_id,
-            partner=row.partner or "",
-            confirmed=row.partner_id is None or row.confirmed_at is not None,
-            ended=row.ended_at is not None,
-            lapsed=row.partner_id is not None and not out.isdisjoint((row.member_id, row.partner_id)),
-            verdict=row.verdict,
-            serves=serves[row.id],
-        )
-        for row in db.session.execute(statement.order_by(Evidence.id))
-    ]
 
 
 # --- Who checks: the secretariat and whom the committee has named, but nobody for a competitor or their own member.
@@ -182,19 +182,17 @@ def _found(statement: Select[Any]) -> bool:
 
 
 def may_check(actor: Actor) -> bool:
-    """The secretariat, and holders of a seat whom the committee of a standard has named, check what members hand in."""
+    """The secretariat, and whoever holds a seat and is named as checker of a standard, may see what waits for them."""
     return actor.is_staff or (actor.capacity is Capacity.SEAT and _found(_standards_of(actor)))
 
 
 def may_check_evidence(actor: Actor, proof: Proof) -> bool:
-    """The secretariat and the standard's checker accept or return evidence, unless they act for a member of the same
-    category."""
+    """The secretariat and the standard's checker may accept or return evidence, except of their own category."""
     return may_check(actor) and _found(select(Evidence.id).where(Evidence.id == proof.id, checks_evidence(actor)))
 
 
 def may_check_request(actor: Actor, answer: Answer) -> bool:
-    """The secretariat and the standard's checker grant or refuse an exception and "does not apply to us", unless they
-    act for a member of the same category."""
+    """The secretariat and the standard's checker may decide on exceptions, except for their own category."""
     return may_check(actor) and _found(select(Answer.id).where(Answer.id == answer.id, checks_request(actor)))
 
 

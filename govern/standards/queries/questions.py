@@ -59,10 +59,10 @@ class Catalogue:
     current: Sequence[Questionnaire]
     keys: Mapping[tuple[int, int | None], Sequence[Mapping[str, str]]]
 
-    def keys_of(self, standard_id: int, edition_id: int | None, codes: Sequence[str]) -> frozenset[str]:
-        """What was asked under these codes, as ``EvidenceClause`` names them."""
+    def keys_of(self, standard_id: int, edition_id: int | None, codes: str) -> frozenset[str]:
+        """What was asked under these codes (one a line), as ``EvidenceClause`` names them."""
         editions = self.keys.get((standard_id, edition_id), ())
-        return frozenset().union(*(filter(None, map(each.get, codes)) for each in editions))
+        return frozenset().union(*(filter(None, map(each.get, codes.split("\n"))) for each in editions))
 
 
 def get_catalogue(day: date) -> Catalogue:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
+from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 from werkzeug.wrappers import Response as Redirect
 
@@ -29,6 +30,7 @@ from govern.standards.rules.commitments import (
     TOLD,
     WARNED,
     Choice,
+    State,
     may_answer,
     may_compare,
     may_read_answers,
@@ -43,6 +45,22 @@ from govern.web.paging import PAGE_SIZE
 
 COLUMNS = 5
 """So many clauses stand side by side in the matrix."""
+STATES = {
+    State.OPEN: ("mute", lazy("No answer")),
+    State.ENDED: ("warn", lazy("Exception ended")),
+    State.REFUSED: ("warn", lazy("Request refused")),
+    State.SHOWN: ("ok", lazy("Shown")),
+    State.SUBMITTED: ("info", lazy("Evidence not checked yet")),
+    State.KEPT: ("info", lazy("Says so")),
+    State.UNPROVEN: ("warn", lazy("Proof missing")),
+    State.NO_PARTNER: ("warn", lazy("No agreement")),
+    State.REQUESTED: ("info", lazy("Request not decided yet")),
+    State.EXCEPTION: ("warn", lazy("Exception")),
+    State.EXEMPT: ("mute", lazy("Does not apply")),
+    State.DISSENT: ("mute", lazy("Dissent")),
+}
+"""Tone and words, as the member, the secretariat and auditors read them."""
+SELF_EVIDENT = {State.SHOWN, State.KEPT, State.EXEMPT}
 
 
 @bp.get("/commitments/<int:member_id>")
@@ -139,6 +157,7 @@ def _list(
         shown=_fingerprint(waiting),
         answered=[line for line in lines if not line.waits],
         said=said,
+        states=STATES,
         following=following,
         swapped=wants_fragment(),
         today=today,
@@ -154,6 +173,7 @@ def _one(member: Party, line: Line, form: AnswerForm) -> Response:
         form=form,
         member=member,
         line=line,
+        tag=STATES[line.state],
         earlier=list_answers(member.id, line.question),
         today=today_here(),
         answers=may_answer(actor(), member),
@@ -182,6 +202,7 @@ def matrix() -> Response:
     """Members by the clauses of one ``standard``; ``row`` and ``column`` say where the part that is shown begins."""
     catalogue, wanted = get_catalogue(today_here()), request.args.get("standard")
     by_code = {each.held.standard.code: each for each in catalogue.current}
+    everything = reads_states(actor())
     asking = by_code.get(wanted or "") or next(iter(by_code.values()), None)
     return page(
         "standards/commitments/matrix.html",
@@ -196,7 +217,8 @@ def matrix() -> Response:
         height=PAGE_SIZE,
         width=COLUMNS,
         told=TOLD,
-        everything=reads_states(actor()),
+        everything=everything,
+        details={state: str(STATES[state][1]) for state in State if everything and state not in SELF_EVIDENT},
         may_name=asking is not None and may_draft(actor(), asking.held.standard),
         links=links(),
     )

@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import StrEnum
 from typing import NamedTuple, Protocol
@@ -74,8 +73,7 @@ TOLD = (
 )
 
 
-@dataclass(frozen=True, slots=True)
-class Proof:
+class Proof(NamedTuple):
     """What proves clauses from ``first`` to ``last`` (None: without end).
 
     ``licensed``: by a licence of the register; ``partner``: the member that confirms it, "" where nobody has to.

@@ -106,10 +106,12 @@ def open_figures(on: date) -> OpenFigures:
     days: Sequence[Any] = db.session.execute(
         select(OpenItem.due_on, *sums).where(open_on(on)).group_by(OpenItem.due_on)
     ).all()
-    ages = [0] * (len(AGES) + 1)
-    for due_on, minor, _asked, _to_pay in days:
-        ages[age_of(due_on, on)] += int(minor)
-    asked, to_pay = (sum(int(row[at]) for row in days) for at in (2, 3))
+    ages, asked, to_pay, overdue = [0] * (len(AGES) + 1), 0, 0, 0
+    for due_on, open_minor, asked_minor, to_pay_minor in days:
+        ages[age_of(due_on, on)] += int(open_minor)
+        asked += int(asked_minor)
+        to_pay += int(to_pay_minor)
+        overdue += int(to_pay_minor) if due_on < on else 0
     limit = db.session.scalars(select(suspension_on(on))).one()
     late = select(Member.id).where(exists().where(OpenItem.member_id == Member.id, open_on(on), is_overdue(on)))
     suspends = and_(is_overdue(on - timedelta(days=limit)), ~OpenItem.held)
@@ -125,7 +127,7 @@ def open_figures(on: date) -> OpenFigures:
         planned_minor=int(planned_minor),
         deferred_minor=sum(ages) - asked,
         under_way_minor=asked - to_pay,
-        overdue_minor=sum(int(row[3]) for row in days if row.due_on < on),
+        overdue_minor=overdue,
         suspend_after_days=limit,
     )
 

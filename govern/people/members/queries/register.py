@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from sqlalchemy import ColumnElement, Row, Select, SQLColumnExpression, Subquery, and_, exists, func, or_, select
-from sqlalchemy.orm import aliased, contains_eager, joinedload, selectinload
+from sqlalchemy.orm import aliased, contains_eager, joinedload
 
 from govern.database import Folded, fetch, holds_text
 from govern.extensions import db
@@ -461,7 +461,7 @@ def list_public(day: date) -> Sequence[Row[Member, str]]:
     statement = (
         select(Member, MembershipClass.name)
         .outerjoin(MembershipClass, MembershipClass.id == class_on(day))
-        .options(joinedload(Member.category), selectinload(Member.sites))
+        .options(joinedload(Member.category), joinedload(Member.sites))
         .where(on_the_roll(day))
     )
-    return db.session.execute(statement.order_by(Folded(Member.name), Member.id)).all()
+    return db.session.execute(statement.order_by(Folded(Member.name), Member.id)).unique().all()
