@@ -32,6 +32,8 @@ SAYINGS = {
         "Members mustn't",
         "Members **must** *not*",
         "Under no circumstances may a hotel",
+        "A clinic may, under no circumstances,",
+        "Clinics cannot",
         "It is forbidden to",
         "O associado NÃO PODE",
         "Nenhum associado deve",

@@ -31,7 +31,7 @@ class Level(StrEnum):
 
 
 _NOT = (
-    r"(?:n't|(?:,[^,.]{1,60},|:)? (?:also |therefore |however )?"
+    r"(?:n't|(?:,[^,.]{1,60},|[:,])? (?:also |therefore |however )?"
     r"(?:not(?! only)|never|neither|no longer|(?:under|in|at|on|by) no))"
 )
 _NOBODY = (
@@ -55,7 +55,7 @@ WORDS = (
     ),
     (
         Level.MUST_NOT,
-        rf"(?:must|shall|may){_NOT}|shan't|{_BEGINS}{_NOBODY} (?:must|shall|may|{_IS} (?:allowed|permitted))"
+        rf"(?:must|shall|may){_NOT}|shan't|can ?not|{_BEGINS}{_NOBODY} (?:must|shall|may|{_IS} (?:allowed|permitted))"
         rf"|{_IS} (?:prohibited|forbidden|banned)|(?:prohibited|forbidden)(?: \w+)?(?=:|$)"
         r"|(?:not|never) (?:be )?(?:allowed|permitted)",
         rf"{_NAO} (?:{_DEVE}|{_PODE})|{_DEVE}:? (?:nao(?! so)|nunca)|{_NINGUEM} (?:{_DEVE}|{_PODE})"
