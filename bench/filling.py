@@ -88,7 +88,7 @@ def _add(first: int, count: int) -> None:
     tasks = _copies(Task, numbers, title=lambda n: f"Further task {n}", member_id=lambda n: own if n % 2 else None)
     _copies(TaskEvent, numbers, task_id=dict(zip(numbers, tasks, strict=True)).get)
     meetings = _copies(Meeting, numbers, title=lambda n: f"Further meeting {n}")
-    _copies(AgendaItem, numbers, meeting_id=dict(zip(numbers, meetings, strict=True)).get, vote_id=lambda _n: None)
+    _copies(AgendaItem, numbers, meeting_id=dict(zip(numbers, meetings, strict=True)).get)
     _books(numbers, of["member"])
     _copies(AuditEntry, numbers, payload=lambda n: f"{n} {token_hex(16)}".encode())
 

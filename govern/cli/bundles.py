@@ -58,7 +58,7 @@ def export(number: str | None, out: Path, *, everything: bool) -> None:
 @click.option("--witness", type=click.Path(path_type=Path, exists=True, dir_okay=False), default=None)
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def verify(file: Path, key: str | None, witness: Path | None, *, as_json: bool) -> None:
-    """Recompute a bundle from the file alone: every hash, proof, signature, and the result."""
+    """Recompute a bundle from the file alone: every hash, proof, signature, the result; or an extract of minutes."""
     from govern.overview.rules.verification import verify as check
     from govern.services.audit.rules.heads import parse_head
 

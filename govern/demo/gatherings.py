@@ -24,9 +24,10 @@ from govern.demo.papers import (
 )
 from govern.demo.people import RECORDS
 from govern.kernel.actor import Actor
-from govern.meetings.actions.agenda import add_item, attach_vote, follow_missed, plan_meeting
+from govern.meetings.actions.agenda import add_item, follow_missed, plan_meeting
 from govern.meetings.actions.attendance import record_attendance, reply
 from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import approve, ask_correction, assign_task, circulate, write_minute
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.meetings import list_attendance, list_items

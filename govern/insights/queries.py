@@ -39,7 +39,7 @@ from govern.kernel.actor import STAFF_ROLES, Actor
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
-from govern.meetings.models import AgendaItem, Attendance, Meeting
+from govern.meetings.models import Attendance, ItemVote, Meeting
 from govern.meetings.rules.lifecycle import CAME, Presence
 from govern.overview.queries.search import open_with_tasks
 from govern.overview.queries.year import list_budget_lines
@@ -540,9 +540,10 @@ def worked_for(wanted: Action | None) -> Callable[[date], Sequence[Item]]:
 
     def found(day: date) -> Sequence[Item]:
         served, kind = _served(), Task.source_kind
+        under = (kind == "agenda_item", ItemVote.item_id == Task.source_id, ItemVote.vote_id.in_(list(served)))
+        of_item = select(func.max(ItemVote.vote_id)).where(*under).scalar_subquery()
         statement = (
-            select(Task.id, Task.title, func.coalesce(AgendaItem.vote_id, Decision.vote_id), Review.subject_code)
-            .outerjoin(AgendaItem, (kind == "agenda_item") & (AgendaItem.id == Task.source_id))
+            select(Task.id, Task.title, func.coalesce(of_item, Decision.vote_id), Review.subject_code)
             .outerjoin(Review, (kind == "review") & (Review.id == Task.source_id))
             .outerjoin(
                 Decision, ((kind == "decision") & (Decision.id == Task.source_id)) | (Decision.id == Review.decision_id)

@@ -253,14 +253,12 @@ class MeetingForm(TimeForm, EditForm):
 
 
 class ItemForm(EditForm):
-    """An agenda item. The vote is one of the meeting's body, 0 for none."""
+    """An agenda item."""
 
     title = StringField(
         _l("Title"), validators=[InputRequired(_l("Say what the item is about.")), Length(max=LONGEST_TITLE)]
     )
-    purpose = TextAreaField(
-        _l("Purpose"), validators=[InputRequired(_l("Say what the item is for.")), Length(max=LONGEST_NOTE)]
-    )
+    purpose = TextAreaField(_l("Purpose"), validators=[Length(max=LONGEST_NOTE)])
     kind = RadioField(
         _l("Kind"),
         choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()],
@@ -271,12 +269,7 @@ class ItemForm(EditForm):
         default=15,
         validators=[NumberRange(min=1, max=LONGEST_ITEM, message=_l("Enter 1 to 600 minutes."))],
     )
-    vote = SelectField(_l("Vote"), coerce=int, default=0)
     confidential = BooleanField(_l("Closed to others"))
-
-    def offer(self, votes: Sequence[tuple[int, str]]) -> None:
-        """Fill the list of votes."""
-        self.vote.choices = [SelectChoice(0, _l("No vote")), *(SelectChoice(key, title) for key, title in votes)]
 
     @property
     def values(self) -> dict[str, Any]:
@@ -286,7 +279,6 @@ class ItemForm(EditForm):
             "purpose": self.purpose.data or "",
             "kind": ItemKind(self.kind.data),
             "minutes_planned": self.minutes_planned.data or 0,
-            "vote_id": self.vote.data or None,
             "confidential": self.confidential.data,
         }
 
@@ -325,10 +317,24 @@ class ProposalForm(BodyForm):
     purpose = TextAreaField(
         _l("Purpose"), validators=[InputRequired(_l("Say what the item is for.")), Length(max=LONGEST_NOTE)]
     )
+    demands = BooleanField(_l("We demand that an assembly is called for it"))
+
+
+class ProxyForm(FlaskForm):
+    """Who votes for a member in a meeting; ``paper`` is for the secretariat."""
+
+    member = SelectField(_l("Member"), coerce=int, validators=[NumberRange(1, message=_l("Choose a member."))])
+    holder = SelectField(_l("Who votes for it"), coerce=int, validators=[NumberRange(1, message=_l("Choose a person"))])
+    paper = StringField(_l("Document"))
+
+    def offer(self, members: Sequence[tuple[int, str]], holders: Sequence[tuple[int, str]]) -> None:
+        """Fill the lists; nobody is chosen beforehand."""
+        self.member.choices = [SelectChoice(0, _l("Choose a member.")), *(SelectChoice(*each) for each in members)]
+        self.holder.choices = [SelectChoice(0, _l("Choose a person")), *(SelectChoice(*each) for each in holders)]
 
 
 class VoteForm(FlaskForm):
-    """The vote a called decision item is to embed."""
+    """A vote that is put under an item."""
 
     vote = SelectField(_l("Vote"), coerce=int, default=0)
 
@@ -337,7 +343,7 @@ class VoteForm(FlaskForm):
         self.vote.choices = [SelectChoice(0, _l("Choose a vote")), *(SelectChoice(key, title) for key, title in votes)]
 
     def validate_vote(self, field: SelectField) -> None:
-        """One has to be chosen; none is chosen beforehand, because the choice is final."""
+        """One has to be chosen."""
         if not field.data:
             raise ValidationError(_l("Choose the vote on this item."))
 
@@ -361,9 +367,17 @@ HAND = "hand"
 MOST = 1_000_000
 
 
-class MotionForm(RecusingForm):
-    """The words that are decided about, and the rule."""
+class OpeningForm(RecusingForm):
+    """What is said when a vote opens in the room. ``release``: for words that wait; ``miscount``: for a repeat."""
 
+    release = StringField(_l("Why competitors may vote on this"), validators=[Length(max=LONGEST_NOTE)])
+    miscount = StringField(_l("Why the count is repeated"), validators=[Length(max=LONGEST_NOTE)])
+
+
+class MotionForm(OpeningForm):
+    """The words that are decided about, and the rule. ``doubted``: the rule of which the page has asked."""
+
+    doubted = HiddenField()
     title = StringField(_l("Title"), validators=[InputRequired(_l("Give the title.")), Length(max=LONGEST_TITLE)])
     text = TextAreaField(
         _l("What is decided"), validators=[InputRequired(_l("Write what is decided.")), Length(max=LONGEST_TEXT)]
@@ -390,7 +404,7 @@ class HandsForm(FlaskForm):
     def hands(self) -> dict[int, Choice | None]:
         """What was marked, by key of the voter."""
         marked = {int(field.short_name.removeprefix(HAND)): field.data for field in self._raised()}
-        return {key: None if choice == NO_HAND else Choice(choice) for key, choice in marked.items()}
+        return {key: Choice(choice) if choice in set(Choice) else None for key, choice in marked.items()}
 
     def mark_others(self) -> None:
         """Everybody without an answer is for it."""

@@ -18,6 +18,7 @@ from govern.meetings.rules.lifecycle import (
     Mode,
     Outcome,
     Presence,
+    runs,
     state_of,
 )
 from govern.meetings.rules.minutes import without_access
@@ -26,16 +27,19 @@ from govern.people.bodies.rules import BodyKind
 from govern.services.audit.models import certified
 
 
-@certified(without=("changes", "dial_in"))
+@certified(without=("changes", "current_item_id", "dial_in"))
 class Meeting(Model):
     """A meeting of a body. Its agenda is fixed once it is called, its minutes once they are approved.
 
     ``short_notice``: why it was called later than the notice period allows, empty otherwise. ``corrections_until``: the
     last day, in the cluster's zone, on which corrections to the circulated minutes are taken. ``minutes_hash``: of the
-    approved minutes' canonical content. ``ended_at``: when it really ended. ``quorum``: who is in the room as the rule
-    for ordinary decisions counts them (rules.lifecycle), ``changes``: how often the room has changed, for open pages.
+    approved minutes' canonical content. ``ended_at``: when it really ended. ``changes``: how often the room
+    has changed, and ``current_item_id``: where the meeting is, both for open pages.
     ``recorded``: entered after it was held, so no notice went out; ``called_at`` then says when it was entered.
-    ``moves``: how often it moved after the call; ``expected``: the quorum as the answers forecast it.
+    ``moves``: how often it moved after the call.
+    As they stood at the call: ``notice_days`` asked for, members ``unreached`` (a name on each line), and
+    ``second_call_after``: minutes from the start until a second call, 0 for none. ``second_call_at``: when it opened.
+    ``sealed_facts``: what approved minutes of version 2 say beside the rows (queries.seal); None in version 1.
     ``statement``: the competition statement as it stood at the call; ``statement_read_at``: when it was read out.
     ``approved_in_id``: the later meeting that approved the minutes, none where silence did. ``signed_by``: by whom the
     approved minutes are signed. ``minuted_place``: the place as they were approved with it; older ones have ``place``.
@@ -64,7 +68,6 @@ class Meeting(Model):
     short_notice: Mapped[str] = mapped_column(default="")
     recorded: Mapped[bool] = mapped_column(default=False, server_default=false())
     moves: Mapped[int] = mapped_column(default=0, server_default="0")
-    expected: Mapped[str] = mapped_column(default="[]", server_default="[]")
     statement: Mapped[str] = mapped_column(default="", server_default="")
     statement_read_at: Mapped[datetime | None] = mapped_column(Instant)
     cancelled_at: Mapped[datetime | None] = mapped_column(Instant)
@@ -78,10 +81,15 @@ class Meeting(Model):
     signed_by: Mapped[str] = mapped_column(default="", server_default="")
     signed_at: Mapped[datetime | None] = mapped_column(Instant)
     minutes_hash: Mapped[str] = mapped_column(default="")
-    quorum: Mapped[str] = mapped_column(default="[]", server_default="[]")
     changes: Mapped[int] = mapped_column(default=0, server_default="0")
     minuted_place: Mapped[str | None]
     late_notices: Mapped[int] = mapped_column(default=0, server_default="0")
+    notice_days: Mapped[int | None]
+    unreached: Mapped[str] = mapped_column(default="", server_default="")
+    second_call_after: Mapped[int | None]
+    second_call_at: Mapped[datetime | None] = mapped_column(Instant)
+    current_item_id: Mapped[int | None]
+    sealed_facts: Mapped[str | None]
 
     body: Mapped[Body] = relationship(viewonly=True)
     approved_in: Mapped["Meeting | None"] = relationship(remote_side="Meeting.id", viewonly=True)
@@ -97,6 +105,16 @@ class Meeting(Model):
     @property
     def body_kind(self) -> BodyKind:
         return self.body.kind
+
+    @property
+    def is_over(self) -> bool:
+        """Whether it has ended, or was cancelled."""
+        return self.state is MeetingState.CANCELLED or (self.state is MeetingState.HELD and not runs(self, clock.now()))
+
+    @property
+    def minutes_version(self) -> int:
+        """1 for minutes that were sealed without the words of their decisions, otherwise 2."""
+        return 1 if self.minutes_state is MinutesState.APPROVED and self.sealed_facts is None else 2
 
     @property
     def place_in_minutes(self) -> str:
@@ -118,13 +136,13 @@ class Meeting(Model):
 
 @certified()
 class AgendaItem(Model):
-    """Numbered business. A decision item embeds its vote: the minutes never retype a result.
+    """Numbered business, with its votes in ItemVote. ``vote_id`` is read by minutes of version 1 alone.
 
     ``agreed_by``: who agreed to take a late item, added in the meeting itself; "" for those of the notice.
     ``held``: its words wait for a release (``rules.held_words`` says which). ``released_at``: when somebody released
-    them, and why; other words wait anew.
+    them, and why; other words wait anew. ``released_words``: the sentences of its votes that were, one a line.
     ``confidential``: pages say "closed": it stays with the body. ``earlier_vote_id``: the last vote on the matter
-    before its own, whose conflicts of interest hold until its own has opened.
+    before its own, whose conflicts of interest hold until one of its own has opened.
     """
 
     __tablename__ = "agenda_item"
@@ -145,6 +163,7 @@ class AgendaItem(Model):
     released_at: Mapped[datetime | None] = mapped_column(Instant)
     released_by: Mapped[str] = mapped_column(default="", server_default="")
     release_reason: Mapped[str] = mapped_column(default="", server_default="")
+    released_words: Mapped[str] = mapped_column(default="", server_default="")
     confidential: Mapped[bool] = mapped_column(default=False, server_default=false())
     earlier_vote_id: Mapped[int | None] = mapped_column(ForeignKey("vote.id"))
 
@@ -173,10 +192,26 @@ class AgendaItem(Model):
 
 
 @certified()
+class ItemVote(Model):
+    """A vote under an agenda item. ``moved``: a later agenda has taken it up, so this meeting does not hold it."""
+
+    __tablename__ = "item_vote"
+
+    id: Mapped[int] = mapped_column(primary_key=True)
+    item_id: Mapped[int] = mapped_column(ForeignKey("agenda_item.id"), index=True)
+    vote_id: Mapped[int] = mapped_column(ForeignKey("vote.id"), index=True)
+    position: Mapped[int]
+    moved: Mapped[bool] = mapped_column(default=False)
+
+    item: Mapped[AgendaItem] = relationship(viewonly=True)
+
+
+@certified()
 class Proposal(Model):
     """An item that somebody of the body proposes. Waits until ``answered_at``.
 
     ``item_id``: where it went on an agenda; otherwise ``answer`` says why it did not.
+    ``demands``: it asks for an assembly to be called for it; the members who do stand in Demand.
     """
 
     __tablename__ = "item_proposal"
@@ -191,6 +226,19 @@ class Proposal(Model):
     item_id: Mapped[int | None] = mapped_column(ForeignKey("agenda_item.id"))
     answer: Mapped[str] = mapped_column(default="")
     answered_at: Mapped[datetime | None] = mapped_column(Instant)
+    demands: Mapped[bool] = mapped_column(default=False, server_default=false())
+
+
+@certified()
+class Demand(Model):
+    """A member demands an assembly for a proposed item. ``by``: who signed for it."""
+
+    __tablename__ = "demand"
+
+    proposal_id: Mapped[int] = mapped_column(ForeignKey("item_proposal.id"), primary_key=True, autoincrement=False)
+    member_id: Mapped[int] = mapped_column(ForeignKey("member.id"), primary_key=True, autoincrement=False)
+    by: Mapped[str]
+    at: Mapped[datetime] = mapped_column(Instant)
 
 
 @certified()

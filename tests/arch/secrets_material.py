@@ -19,7 +19,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.actions.minutes import write_minute
-from govern.meetings.models import AgendaItem
+from govern.meetings.models import AgendaItem, ItemVote
 from govern.meetings.rules.lifecycle import ItemKind, MinutesState
 from govern.people.accounts.actions.closing import request_erasure
 from govern.people.accounts.models import Appointment, SignInSession, User
@@ -163,10 +163,11 @@ def _minute(staff, vote_id):
     times = {"starts_at": began - timedelta(hours=3), "ends_at": began - timedelta(hours=2)}
     meeting = plan_meeting(staff, body, title="Hour of votes", place="Room 1", **times)
     meeting.called_at = began - timedelta(days=30)
-    item = AgendaItem(meeting_id=meeting.id, position=1, title="A motion", kind=ItemKind.DECISION, vote_id=vote_id)
+    item = AgendaItem(meeting_id=meeting.id, position=1, title="A motion", kind=ItemKind.DECISION)
     item.purpose, item.minutes_planned = "Reedpurpose", 10
     db.session.add(item)
     db.session.flush()
+    db.session.add(ItemVote(item_id=item.id, vote_id=vote_id, position=1))
     write_minute(staff, item, "Reedminute was said.")
     meeting.minutes_state = MinutesState.APPROVED
     return {"hidden_meeting_id": meeting.id, "hidden_agenda_item_id": item.id}

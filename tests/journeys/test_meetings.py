@@ -97,6 +97,7 @@ def decide_by_hands(petra):
 def decide_on_phones(petra, miguel, meeting):
     """A member's open page says by itself that a vote is open."""
     miguel.goto(f"/meetings/{meeting}")
+    petra.press("Next item")
     card = item(petra, 2)
     card.get_by_role("link", name="Put to the vote").click()
     card.get_by_role("button", name="On phones").click()
@@ -105,12 +106,15 @@ def decide_on_phones(petra, miguel, meeting):
     miguel.page.get_by_role("button", name=re.compile("^Cast")).click()
     miguel.page.wait_for_url(re.compile("receipt="))
     card.get_by_role("button", name="Close and count").click()
+    card.get_by_text("11 of 12 have not voted").wait_for()
+    card.get_by_role("button", name="Close and count").click()
     card.get_by_text(re.compile(r"^Decision \d{4}-\d+")).first.wait_for()
 
 
 def write(petra, due):
     """What is typed saves itself; a late item and a task come out of the meeting."""
     page = petra.page
+    page.locator(".folded > summary").first.click()
     text = item(petra, 1).get_by_label("Minutes", exact=True)
     text.fill(MINUTE)
     item(petra, 1).get_by_text(re.compile(r"^Saved \d\d:\d\d")).wait_for()
@@ -156,13 +160,13 @@ def test_a_hybrid_assembly_and_the_call_of_the_next(house, visitor):
 
 
 def circulate_and_correct(petra, miguel, meeting):
-    """Nothing goes out while people still meet; a member's correction is taken over."""
+    """A member's correction is taken over."""
     petra.goto(f"/meetings/{meeting}/minutes/edit")
+    petra.press("End the meeting")
     for number in (2, 4, 5):  # one of them goals that were missed
         item(petra, number).get_by_label("Minutes", exact=True).fill("Noted.")
         item(petra, number).get_by_text(re.compile(r"^Saved")).wait_for()
     item(petra, 3).get_by_role("button", name="Not reached").click()
-    petra.press("End the meeting")
     petra.press("Circulate the minutes", role="link")
     assert MINUTE in main(petra)
     petra.press("Circulate the minutes")
@@ -215,6 +219,7 @@ def test_two_writers_find_both_their_texts(house, visitor):
         window.goto("/meetings/")
         window.press("Standards committee: test of the checklist", role="link")
         window.press("Write the minutes", role="link")
+        window.page.locator(".folded > summary").last.click()
     first, second = (item(window, 3).get_by_label("Minutes", exact=True) for window in windows)
     first.fill("The first one wrote this.")
     item(windows[0], 3).get_by_text(re.compile(r"^Saved")).wait_for()

@@ -8,9 +8,10 @@ from sqlalchemy import select, text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
-from govern.meetings.actions.agenda import add_item, attach_vote, change_item, move_item, remove_item
+from govern.meetings.actions.agenda import add_item, change_item, move_item, remove_item
 from govern.meetings.actions.attendance import add_attendee, record_attendance, remove_attendee
 from govern.meetings.actions.calling import call_meeting, cancel_meeting
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import (
     answer_correction,
     approve,
@@ -27,7 +28,7 @@ from govern.meetings.queries.meetings import (
     list_item_lines,
     list_items,
 )
-from govern.meetings.queries.minutes import check_minutes
+from govern.meetings.queries.seal import check_minutes
 from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState, Presence
 from govern.meetings.rules.minutes import ListChange
 from govern.services.audit.models import AuditEntry
@@ -63,9 +64,7 @@ def test_the_agenda_is_ordered_until_the_call(house):
     assert [title for _n, title in titles(meeting)] == ["Room for the secretariat", "Reserve", "Calendar"]
     remove_item(house["staff"], list_items(meeting.id)[0])
     assert titles(meeting) == [(1, "Reserve"), (2, "Calendar")]
-    change_item(
-        house["staff"], third, title="Reserve 2027", kind=third.kind, purpose="Agree.", minutes_planned=5, vote_id=None
-    )
+    change_item(house["staff"], third, title="Reserve 2027", kind=third.kind, purpose="Agree.", minutes_planned=5)
     call_meeting(house["staff"], meeting)
     for refused in (
         lambda: move_item(house["staff"], third, up=True),
@@ -314,11 +313,9 @@ def test_a_decision_item_embeds_its_vote_and_waits_for_its_declaration(house):
         meeting = hold(house)
         decision_item, other = list_items(meeting.id)
         vote = vote_on(house)
-        with pytest.raises(InputError, match="Only a decision item"):
-            attach_vote(house["staff"], other, vote.id)
         attach_vote(house["staff"], decision_item, vote.id)
-        with pytest.raises(RuleBrokenError, match="already has a vote"):
-            attach_vote(house["staff"], decision_item, vote.id)
+        with pytest.raises(RuleBrokenError, match="belongs to another agenda item"):
+            attach_vote(house["staff"], other, vote.id)
         cast_ballot(house["chair"], vote, Choice.YES)
     with clock.frozen_at(AFTER):
         minute(house, meeting)

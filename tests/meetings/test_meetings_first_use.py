@@ -13,6 +13,7 @@ from govern.meetings.actions import attendance
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.minutes import approve
 from govern.meetings.queries.meetings import get_meeting, list_attendance, list_items
+from govern.meetings.queries.votes import list_votes
 from govern.meetings.rules.lifecycle import ItemKind, Mark
 from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import Mail
@@ -44,10 +45,10 @@ def test_a_second_press_at_the_same_place_never_meets_somebody_else(house, staff
 
 
 def test_what_hinders_a_call_is_said_before_the_press(house, staff):
-    agenda = [("Calendar", ItemKind.INFORMATION, ""), ("Budget", ItemKind.DECISION, "Adopt it.")]
+    agenda = [("Prices", ItemKind.INFORMATION, ""), ("Budget", ItemKind.DECISION, "Adopt it.")]
     asked = staff.get(f"/meetings/{plan(house, agenda=agenda).id}/call").text
-    assert "Say what item 1 is for." in asked
-    assert "item 2 is for" not in asked
+    assert "Item 1 needs a release." in asked
+    assert "Item 2 needs" not in asked
     assert "Nobody can be invited yet" not in asked
     empty = plan(house, body=make.body("AFTER", "Aftercare", BodyKind.COMMITTEE))
     assert "Nobody can be invited yet" in staff.get(f"/meetings/{empty.id}/call").text
@@ -109,7 +110,8 @@ def test_what_too_few_decided_comes_again_and_an_ended_meeting_is_over(app, hous
     room = Room(app, house)
     room.mark("Owen", Mark.OUT)
     room.post("/close", room.opened())
-    assert room.decision().outcome == "no_quorum"
+    assert (room.vote().inquorate, room.decision()) == (True, None)
+    first = room.vote().id
     with room.at():
         assert "Board meeting" in staff.get("/meetings/?view=coming").text
         assert staff.post(f"/meetings/{room.meeting}/end", data={"over": "yes"}).status_code == 303
@@ -121,7 +123,7 @@ def test_what_too_few_decided_comes_again_and_an_ended_meeting_is_over(app, hous
         new = staff.post("/meetings/new", data={key: value for key, value in form.fields.items() if value is not None})
         items = list_items(int(new.location.rsplit("/", 1)[1]))
     again = next(item for item in items if item.title == "Room for the secretariat")
-    assert again.vote_id is None, "it is put to the vote anew"
+    assert [(vote.follows_id, vote.opens_at) for vote in list_votes(again)] == [(first, None)]
 
 
 def test_minutes_are_approved_once_the_meeting_has_begun(house, staff):

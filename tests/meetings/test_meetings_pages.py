@@ -1,5 +1,6 @@
 """Pages of meetings, in the order in which a secretariat uses them."""
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -60,14 +61,7 @@ def test_planning_and_calling(house, sign_in):
     empty = staff.post(f"{page}/call")
     assert empty.status_code == 422
     assert "Add at least one item" in empty.text
-    item = {
-        "title": "Any other business",
-        "purpose": "Whatever",
-        "kind": "discussion",
-        "minutes_planned": 20,
-        "vote": 0,
-    }
-    assert "Name the subject" in staff.post(f"{page}/items/new", data=item).text
+    item = {"kind": "discussion", "minutes_planned": 20}
     for title in ("Reserve", "Calendar"):
         assert staff.post(f"{page}/items/new", data=item | {"title": title}).status_code == 303
     first, second = db.session.scalars(select(AgendaItem.id).order_by(AgendaItem.position)).all()
@@ -169,8 +163,18 @@ def test_two_helpers_at_the_door_see_each_others_presses(house, sign_in):
         second.post(address, data={"mark": f"{lines[1]} here"}, headers=SWAP)
         kept = [line.presence for line in list_attendance(meeting)]
         assert kept == [Presence.PRESENT, Presence.PRESENT, Presence.INVITED]
-        assert "2 of 3 present" in first.get(f"{address}/now?seen=1", headers=SWAP).text
-        assert first.get(f"{address}/now?seen=2", headers=SWAP).status_code == 204
+        whole = first.get(f"{address}/now?seen=1", headers=SWAP).text
+        assert "2 of 3 present" in whole
+        seen = re.search(r'name="seen" value="([^"]+)"', whole)[1]
+        assert first.get(f"{address}/now?seen={seen}", headers=SWAP).status_code == 204
+        row = first.post(address, data={"mark": f"{lines[2]} here", "seen": seen}, headers=SWAP)
+        assert (row.headers["HX-Retarget"], row.text.count("<li "), "3 of 3 present" in row.text) == (
+            f"#attendee-{lines[2]}",
+            1,
+            True,
+        )
+        behind = second.post(address, data={"mark": f"{lines[2]} out", "seen": seen}, headers=SWAP)
+        assert behind.text.count("<li ") == 3, "a page that lacks a change gets the whole register"
 
 
 def test_a_second_writer_sees_the_first_ones_text(house, sign_in):
@@ -209,7 +213,8 @@ def test_minutes_on_one_screen(house, sign_in):
         first, second = (item.id for item in list_items(meeting))
         staff = sign_in("petra")
         screen = staff.get(f"/meetings/{meeting}/minutes/edit").text
-        assert screen.count("<textarea") == 4
+        assert (screen.count("<textarea"), screen.count("<select")) == (3, 1), "one list of owners, whatever the agenda"
+        assert f'name="task{second}-owner"' in staff.get(f"/meetings/items/{second}/tasks/new", headers=SWAP).text
         plain = staff.post(f"/meetings/items/{first}/minute", data={f"minute{first}-minute": "Offer A was chosen."})
         assert plain.location.endswith(f"/meetings/{meeting}/minutes/edit#item-{first}")
         address = f"/meetings/items/{second}/minute"

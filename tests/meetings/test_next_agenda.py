@@ -11,14 +11,17 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError
-from govern.meetings.actions.agenda import attach_vote, note_outcome, propose_item, remove_item, write_agenda
+from govern.meetings.actions.agenda import note_outcome, remove_item, write_agenda
 from govern.meetings.actions.calling import call_meeting, cancel_meeting
 from govern.meetings.actions.competition import release_item
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import approve, assign_task, circulate, write_minute
+from govern.meetings.actions.proposals import propose_item
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.agenda import list_left
-from govern.meetings.queries.meetings import get_meeting, list_items
-from govern.meetings.queries.minutes import check_minutes
+from govern.meetings.queries.meetings import get_item, get_meeting, list_items
+from govern.meetings.queries.seal import check_minutes
+from govern.meetings.queries.votes import list_votes
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.lifecycle import ItemKind, Outcome
 from govern.people.accounts.models import User
@@ -93,9 +96,9 @@ def test_a_whole_agenda_is_typed_and_changed_on_one_page(house, sign_in):
         "mode": "online",
     }
     pasted = "Agenda\n1. Budget 2027 (20 min, decision)\n   Adopt the draft.\n2. AOB"
-    refused = staff.post("/meetings/new", data=form | {"agenda": pasted})
+    refused = staff.post("/meetings/new", data=form | {"agenda": pasted.replace("AOB", "long " * 41)})
     assert refused.status_code == 422
-    assert "Line 4: “AOB” does not say" in refused.text
+    assert "Line 4: a title can have at most" in refused.text
     assert "Adopt the draft." in refused.text, "what was typed stays"
     page = staff.post(
         "/meetings/new", data=form | {"agenda": pasted.replace("AOB", "Prices - of our brochure")}
@@ -222,14 +225,14 @@ def test_papers_and_vote_go_along_although_the_title_is_worded_anew(house, sign_
     cancel_meeting(house["staff"], meeting, reason="Storm")
     if withdrawn:
         withdraw_vote(house["staff"], vote, reason="The offer has changed.")
-    key, voted, staff = meeting.id, None if withdrawn else vote.id, sign_in("petra")
+    key, voted, staff = meeting.id, vote.id + withdrawn, sign_in("petra")
     form = next(
         form for form in html.fromstring(staff.get(f"/meetings/new?after={key}").text).forms if form.xpath(AGENDA)
     )
     form.fields["agenda"] = form.fields["agenda"].replace("Room for the secretariat", title)
     staff.post("/meetings/new", data=dict(form.form_values()))
     again = list_items(key + 1)[0]
-    assert (again.title, again.vote_id) == (title, voted)
+    assert (again.title, [vote.id for vote in list_votes(again)]) == (title, [voted])
     assert [paper.title for paper in papers_of("agenda_item", again.id)] == ["Offers"]
 
 
@@ -283,7 +286,7 @@ def test_an_item_whose_vote_expired_comes_on_the_next_agenda(house):
         first, _second = list_items(meeting.id)
         attach_vote(house["staff"], first, vote.id)
         announce_vote(house["staff"], vote, expires_at=AFTER + timedelta(days=5))
-        assert list_left(meeting) == []
+        assert list_left(meeting) == [first], "it was not held"
     with clock.frozen_at(AFTER + timedelta(days=6)):
         assert list_left(meeting) == [first]
 
@@ -308,13 +311,12 @@ def test_a_vote_that_went_along_stays_when_its_item_is_edited(house, sign_in):
         db.session.commit()
         staff = sign_in("petra")
         pressed(staff, staff.get(f"/meetings/new?after={meeting}").text, "Plan the meeting")
-        again = next(item for item in list_items(meeting + 1) if item.vote_id == vote)
-        [form] = (
-            form
-            for form in html.fromstring(staff.get(f"/meetings/items/{again.id}/edit").text).forms
-            if "vote" in form.fields
-        )
-        assert form.fields["vote"] == str(vote)
+        again = next(item.id for item in list_items(meeting + 1) if list_votes(item))
+        pressed(staff, staff.get(f"/meetings/items/{again}/edit").text, "Save the item")
+        assert [[each.id for each in list_votes(item)] for item in (get_item(again), list_items(meeting)[0])] == [
+            [vote],
+            [],
+        ]
 
 
 def test_sealed_minutes_hold_when_a_later_meeting_decides_what_they_did_not_reach(house, sign_in):
@@ -339,14 +341,17 @@ def test_sealed_minutes_hold_when_a_later_meeting_decides_what_they_did_not_reac
     assert ("changed after its approval" in page, number in page) == (False, False)
 
 
-def test_a_vote_stays_with_its_subject_when_the_agenda_is_written_anew(house):
-    """Other words for the same keep it; another office, or another year, is another question."""
-    written = ("Election of our treasurer", "Election of the auditor", "Election of the treasurer 2028")
-    kept = []
-    for title in written:
-        meeting, vote = plan(house, agenda=[("Election of the treasurer", ItemKind.DECISION, "Elect.")]), vote_on(house)
-        list_items(meeting.id)[0].vote_id = vote.id
-        db.session.flush()
-        write_agenda(house["staff"], meeting, [ItemText(title, "Elect.", kind=ItemKind.DECISION)])
-        kept.append(list_items(meeting.id)[0].vote_id == vote.id)
-    assert kept == [True, False, False]
+@pytest.mark.parametrize(
+    ("lines", "holds", "said"),
+    [
+        ([("Election of our treasurer", "")], [True], 0),
+        ([("Welcome", ""), ("Who keeps the books", "Elect.")], [False, True], 1),
+        ([("Who keeps the books", "")], [True], 1),
+        ([], [], 1),
+    ],
+)
+def test_a_line_in_other_words_keeps_its_vote_and_a_doubt_is_said(house, lines, holds, said):
+    meeting, vote = plan(house, agenda=[("Election of the treasurer", ItemKind.DECISION, "Elect.")]), vote_on(house)
+    attach_vote(house["staff"], list_items(meeting.id)[0], vote.id)
+    assert len(write_agenda(house["staff"], meeting, [ItemText(*line) for line in lines])) == said
+    assert [list_votes(item) == [vote] for item in list_items(meeting.id)] == holds

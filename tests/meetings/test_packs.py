@@ -10,8 +10,9 @@ from pypdfium2 import PdfDocument
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings.actions.agenda import attach_vote
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.queries.meetings import list_items
+from govern.meetings.queries.votes import list_votes
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
 from govern.services.cluster.models import Cluster
@@ -99,7 +100,7 @@ def test_all_papers_stand_behind_the_agenda_in_its_order(meeting, board):
     assert len(pages) == len(wanted)
     for number, (page, (stamp, said)) in enumerate(zip(pages, wanted, strict=True), 2):
         assert (stamp in page, said in page, f"{number}/6" in page) == (True, True, True), page
-    assert ("2 4 5 6" in agenda, leads_to(reader)) == (True, [2, 4, 5, 6])
+    assert ("2 4 5 6" in agenda, "X is admitted." in agenda, leads_to(reader)) == (True, True, [1, 2, 4, 5, 6])
     assert [page.mediabox.width > page.mediabox.height for page in reader.pages] == [False] * 4 + [True, False]
     seen = [page.render().to_pil() for page in PdfDocument(reader.stream)]
     middles = [shown.getpixel((shown.width // 2, shown.height // 5)) for shown in seen]
@@ -111,7 +112,7 @@ def test_all_papers_stand_behind_the_agenda_in_its_order(meeting, board):
 def test_the_recused_get_a_pack_without_the_item(house, meeting, board):
     """Hana's clinic competes with who is admitted."""
     with clock.frozen_at(NOW):
-        vote = list_items(meeting)[0].vote_id
+        vote = list_votes(list_items(meeting)[0])[0].id
         refused = {f"S{house.seats['hana_seat']}": "competitor"}
         open_vote(house["staff"], get_vote(vote), closes_at=clock.now() + timedelta(hours=1), recusals=refused)
     whole, less = (" ".join(texts(pack(board(name), meeting))) for name in ("owen", "hana"))

@@ -11,14 +11,14 @@ from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions.attendance import add_attendee, mark, mark_rest, record_attendance, take_minutes
 from govern.meetings.actions.minutes import rename_attendee, write_minute
-from govern.meetings.queries.attendance import votes_here
 from govern.meetings.queries.lists import attendance
 from govern.meetings.queries.meetings import (
     get_meeting,
     list_attendance,
     list_items,
 )
-from govern.meetings.rules.lifecycle import Duty, Mark, Presence, stored
+from govern.meetings.queries.presence import count_here
+from govern.meetings.rules.lifecycle import Duty, Mark, Presence
 from govern.meetings.rules.minutes import who_presided
 from govern.people.members.models import Member
 from govern.voting.bylaws.actions import adopt_ordinary
@@ -49,10 +49,9 @@ def test_the_room_is_counted_from_one_register(house):
             mark(house["staff"], people[name], Mark.HERE)
     with clock.frozen_at(START + timedelta(minutes=40)):
         mark(house["staff"], people["Owen"], Mark.OUT)
-        assert votes_here(get_meeting(meeting.id)) == {house.seats["hana_seat"]}
-        assert stored(meeting.quorum)[0][2:4] == (1, 3)
+        assert count_here(meeting).quorums[0][2:4] == (1, 3)
         mark(house["staff"], people["Owen"], Mark.ONLINE)
-        assert stored(meeting.quorum)[0][2:4] == (2, 3)
+        assert count_here(meeting).quorums[0][2:4] == (2, 3)
     assert people["Owen"].presence is Presence.ONLINE
 
 
@@ -99,11 +98,11 @@ def test_a_proxy_for_the_meeting_brings_a_vote_into_the_room(house):
     db.session.add(paper)
     with clock.frozen_at(START):
         mark(house["staff"], lines(meeting)["Hana"], Mark.HERE)
-        assert votes_here(get_meeting(meeting.id)) == {house.members["M01"]}
+        assert count_here(meeting).quorums[0].here == 1
         rule.terms = canonical_text(Terms(proxies=1).to_dict())
-        assert votes_here(get_meeting(meeting.id)) == {house.members["M01"], house.members["M03"]}
+        assert count_here(meeting).quorums[0].here == 2
         paper.revoked_at = START
-        assert votes_here(get_meeting(meeting.id)) == {house.members["M01"]}
+        assert count_here(meeting).quorums[0].here == 1
 
 
 def test_what_is_put_right_on_the_list_counts_at_once(house, app):
@@ -116,9 +115,9 @@ def test_what_is_put_right_on_the_list_counts_at_once(house, app):
         record_attendance(house["staff"], meeting, {lines(meeting)["Hana"].id: Presence.ABSENT})
         guest = {"name": "Ada", "organisation": "Clinic MO1", "presence": Presence.PRESENT}
         ada = add_attendee(house["staff"], meeting, **guest)
-        assert stored(meeting.quorum)[0].here == 0
+        assert count_here(meeting).quorums[0].here == 0
         rename_attendee(house["staff"], ada, name="Ada", organisation="Clinic M01")
-        assert stored(meeting.quorum)[0].here == 1
+        assert count_here(meeting).quorums[0].here == 1
         shown = app.test_client().as_user(house.people["petra"]).get(f"/meetings/{meeting.id}/minutes").text
     assert "left at" not in shown
 
@@ -201,7 +200,7 @@ def test_the_chair_of_the_board_presides_over_the_assembly(house):
     with clock.frozen_at(START):
         for name in ("Irene", "Hana"):
             mark(house["staff"], people[name], Mark.HERE)
-    assert stored(meeting.quorum)[0][2:4] == (1, 3)
+    assert count_here(meeting).quorums[0][2:4] == (1, 3)
     assert who_presided(people.values()).name == "Irene"
 
 
@@ -214,7 +213,10 @@ def test_an_alternate_takes_the_place_of_a_delegate_at_the_door(house, app):
         assert "Rita is here" in staff.get(f"/meetings/{key}/attendance/people").text
         assert "Rita" not in staff.get(f"/meetings/{board}/attendance/people").text
         assert staff.post(f"/meetings/{key}/attendance/alternates", data={"person": rita}).status_code == 303
-        assert votes_here(get_meeting(key)) == {house.members["M03"]}
+        assert [line.member_id for line in list_attendance(key) if line.presence is Presence.PRESENT] == [
+            house.members["M03"]
+        ]
+        assert count_here(get_meeting(key)).quorums[0].here == 1
         assert f'value="{rita}"' not in staff.get(f"/meetings/{key}/attendance/people").text
 
 

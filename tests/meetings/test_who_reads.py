@@ -11,14 +11,14 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings.actions.agenda import attach_vote
 from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import approve, assign_task, circulate
-from govern.meetings.queries.attendance import rules_of
 from govern.meetings.queries.meetings import get_meeting, list_items
-from govern.meetings.queries.minutes import content_of
+from govern.meetings.queries.seal import hash_of, parts_of, read_whole
+from govern.meetings.queries.votes import rules_of
 from govern.meetings.rules.lifecycle import Mark
-from govern.meetings.rules.minutes import minutes_hash, without_access
+from govern.meetings.rules.minutes import without_access
 from govern.overview.queries.packs import ask_pack, read_pack
 from govern.people.interests.actions import declare as declare_interest
 from govern.people.interests.actions import end as end_interest
@@ -111,7 +111,7 @@ def test_a_recusal_follows_its_item_to_the_next_meeting_and_into_the_vote_there(
     room = Room(app, house)
     room.mark("Owen", Mark.OUT)
     room.post("/close", room.post("", room.get().text, room="hands", **RECUSED).text, "hands")
-    assert room.decision().outcome == "no_quorum"
+    assert room.vote().inquorate
     with room.at():
         page = room.staff.get(f"/meetings/{room.meeting}").text
         for button in ("Plan the next meeting", "Plan the meeting", "Call the meeting", "Send the notice"):
@@ -176,16 +176,16 @@ def test_minutes_are_sealed_without_the_password_and_older_ones_keep_theirs(hous
         db.session.flush()
     with clock.frozen_at(START + timedelta(days=12)):
         approve(house["staff"], meeting)
-        assert content_of(meeting)["place"] == "Hall 3, video.example.org"
+        assert parts_of(read_whole(meeting))["head"]["place"] == "Hall 3, video.example.org"
         new = reads("owen", f"/meetings/{key}/minutes")
         meeting = get_meeting(key)
-        meeting.minutes_hash = minutes_hash(content_of(meeting) | {"place": meeting.place})
-        meeting.minuted_place = None  # as the last release sealed them
+        meeting.minuted_place, meeting.sealed_facts = None, None  # as the first release sealed them
+        meeting.minutes_hash = hash_of(read_whole(meeting))
         old = reads("owen", f"/meetings/{key}/minutes")
     assert "sesame" in old
     assert "sesame" not in new
     meeting = get_meeting(key)
-    assert minutes_hash(content_of(meeting)) == meeting.minutes_hash
+    assert hash_of(read_whole(meeting)) == meeting.minutes_hash
 
 
 @pytest.mark.parametrize(
@@ -251,7 +251,7 @@ def test_the_way_into_a_call_is_in_the_notice_and_in_no_minutes_however_it_is_wo
         circulate(house["staff"], get_meeting(key))
     with clock.frozen_at(START + timedelta(days=12)):
         approve(house["staff"], get_meeting(key))
-        assert content_of(get_meeting(key))["place"] == minuted
+        assert parts_of(read_whole(get_meeting(key)))["head"]["place"] == minuted
         pages = [reads("owen", f"/meetings/{key}{page}") for page in ("", "/minutes", "/minutes/print")]
     log = db.session.execute(db.text("SELECT * FROM audit_entry")).all()
     assert [("Board meeting" in text, "sesame" in text) for text in (*pages, str(log))] == [(True, False)] * 4

@@ -9,8 +9,9 @@ import pytest
 from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes, sha256_hex
 from govern.kernel.errors import RuleBrokenError
+from govern.kernel.zips import pack, unpack
 from govern.overview.queries.dossier import bundle
-from govern.overview.rules.verification import pack, unpack, verify
+from govern.overview.rules.verification import verify
 from govern.people.accounts.models import User
 from govern.services.audit.actions import seal
 from govern.services.audit.queries import find_latest_head

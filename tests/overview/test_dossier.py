@@ -10,9 +10,10 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.zips import unpack
 from govern.overview.queries.dossier import bundle, get_declared_sheet
 from govern.overview.routes.dossiers import Press
-from govern.overview.rules.verification import unpack, verify
+from govern.overview.rules.verification import verify
 from govern.services.audit.actions import seal
 from govern.services.cluster.models import Cluster, Department
 from govern.tasks.actions import assign_task

@@ -23,8 +23,8 @@ from govern.meetings.actions.attendance import (
 )
 from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_meeting
 from govern.meetings.actions.invitations import reply_token
-from govern.meetings.queries.attendance import votes_expected
 from govern.meetings.queries.meetings import list_attendance
+from govern.meetings.queries.presence import count_expected
 from govern.meetings.rules.lifecycle import Answer, ItemKind, Mark, Mode, Presence
 from govern.people.accounts.actions.people import end_appointment
 from govern.people.accounts.models import Appointment, User
@@ -236,7 +236,7 @@ def test_a_member_is_never_taken_for_the_seat_with_the_same_key(house, called):
     _irene, hana, _owen = list_attendance(called.id)
     hana.seat_id = None
     reply(house["hana_seat"], called, house.people["hana"], Answer.YES)
-    assert votes_expected(called) == frozenset()
+    assert [quorum.here for quorum in count_expected(called).quorums] == [0]
 
 
 def test_no_answer_is_no_yes(app, house, called):

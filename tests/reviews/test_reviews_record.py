@@ -6,8 +6,8 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes
+from govern.kernel.zips import pack, unpack
 from govern.overview.queries.dossier import bundle
-from govern.overview.rules.verification import pack, unpack
 from govern.reviews.actions import answer, ask, reply
 from govern.reviews.models import LateReaction, Review, ReviewPause
 from govern.reviews.queries import check_record

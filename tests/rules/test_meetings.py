@@ -20,10 +20,11 @@ from govern.meetings.rules.minutes import (
     check_tasks,
     join_texts,
     last_day_for_corrections,
-    minutes_hash,
 )
-from govern.meetings.rules.planning import check_call, check_period
+from govern.meetings.rules.planning import check_call, check_period, days_for_vote
+from govern.meetings.rules.seal import hash_of_first
 from govern.people.bodies.rules import BodyKind
+from govern.voting.bylaws.rules.terms import Terms
 
 NOW = datetime(2026, 11, 20, 9, tzinfo=UTC)
 TODAY = date(2026, 11, 20)
@@ -35,7 +36,6 @@ class Item:
     position: int = 1
     purpose: str = "Decide"
     minute: str = ""
-    vote_id: int | None = None
     outcome: Outcome | None = None
 
 
@@ -89,19 +89,8 @@ def test_the_state_follows_from_acts_and_clock(stored, state):
     assert state_of(stored, NOW) is state
 
 
-AGENDA = (Item(),)
-
-
-def call(days=7, reason="", items=AGENDA, participants=3, state=MeetingState.PREPARED):
-    check_call(
-        state,
-        BodyKind.BOARD,
-        called_on=TODAY,
-        meets_on=TODAY + timedelta(days=days),
-        items=items,
-        participants=participants,
-        short_notice=reason,
-    )
+def call(days=7, reason="", items=1, participants=3, state=MeetingState.PREPARED):
+    check_call(state, given=days, asked=7, items=items, participants=participants, short_notice=reason)
 
 
 def test_notice_is_counted_in_full_days():
@@ -113,11 +102,16 @@ def test_notice_is_counted_in_full_days():
         call(days=-1, reason="never mind")
 
 
-def test_a_call_needs_an_agenda_with_purposes_and_somebody_to_invite():
+def test_a_vote_waits_for_the_notice_or_the_comments_of_its_rule():
+    friday = date(2026, 11, 20)
+    assert days_for_vote(Terms(notice_days=10, consultation_days=30), None, friday, ()) == 30
+    assert days_for_vote(Terms(notice_days=30), friday - timedelta(days=12), friday, ()) == 18
+    assert days_for_vote(Terms(notice_days=5, day_kind="working"), None, friday, {date(2026, 11, 24)}) == 10
+
+
+def test_a_call_needs_an_agenda_and_somebody_to_invite():
     with pytest.raises(RuleBrokenError, match="agenda is empty"):
-        call(items=())
-    with pytest.raises(RuleBrokenError, match="Nothing is written yet for: 2 and 3"):
-        call(items=(Item(1), Item(2, " "), Item(3, "")))
+        call(items=0)
     with pytest.raises(RuleBrokenError, match="Nobody can be invited"):
         call(participants=0)
     with pytest.raises(RuleBrokenError, match="until the meeting is called"):
@@ -147,7 +141,7 @@ def test_minutes_go_out_when_items_and_people_are_accounted_for():
         )
         check_circulating(met, NOW, items, presences)
 
-    circulate([Item(minute="Agreed."), Item(2, vote_id=4), Item(3, outcome=Outcome.NOT_REACHED)])
+    circulate([Item(minute="Agreed."), Item(3, outcome=Outcome.NOT_REACHED)])
     with pytest.raises(RuleBrokenError, match="Still empty: 2"):
         circulate([Item(minute="Agreed."), Item(2, minute=" ")])
     with pytest.raises(RuleBrokenError, match="1 of 3 people"):
@@ -226,8 +220,8 @@ def test_after_approval_nothing_changes():
 
 def test_the_hash_tells_any_change():
     content = {"items": [{"minute": "Agreed."}]}
-    assert minutes_hash(content) == minutes_hash({"items": [{"minute": "Agreed."}]})
-    assert minutes_hash(content) != minutes_hash({"items": [{"minute": "Agreed"}]})
+    assert hash_of_first(content) == hash_of_first({"items": [{"minute": "Agreed."}]})
+    assert hash_of_first(content) != hash_of_first({"items": [{"minute": "Agreed"}]})
 
 
 def who(rule, **head):

@@ -19,6 +19,7 @@ class Item:
     title: str
     purpose: str = "x"
     position: int = 1
+    released_words: str = ""
     released_at: object = None
 
 
@@ -40,6 +41,9 @@ class Item:
         "Questions diverses",
         "Ruegos y preguntas",
         "Outros assuntos",
+        "General Business",
+        "Such other business as may arise",
+        "Período antes da ordem do dia",
         "ما يستجد من أعمال",
         "أي أعمال أخرى: الموعد القادم",
     ],
@@ -79,6 +83,16 @@ def test_a_subject_is_a_subject(title):
         ("Remises des hôtels", ""),
         ("Cuotas de mercado", ""),
         ("Descontos de inverno", ""),
+        ("Common commission for facilitators", ""),
+        ("Comissões a pagar aos facilitadores", ""),
+        ("Valor mínimo por consulta", ""),
+        ("Who serves which country", ""),
+        ("No poaching of nurses between members", ""),
+        ("Acordo de não contratação de enfermeiros", ""),
+        ("Joint refusal to work with insurer Alpha", ""),
+        ("Who bids for the ministry's tender", ""),
+        ("Limit on new beds until 2029", ""),
+        ("Implants", "All clinics should charge at least EUR 900."),
         ("توحيد الأسعار", ""),
         ("العام القادم", "الحصة السوقية لكل مستشفى"),
     ],
@@ -88,7 +102,7 @@ def test_what_competitors_decide_alone_waits(title, purpose):
     check_subject(title)
     assert held_words(item)
     with pytest.raises(RuleBrokenError, match="Item 1 mentions"):
-        check_released([item])
+        check_released(item)
 
 
 @pytest.mark.parametrize(
@@ -97,6 +111,11 @@ def test_what_competitors_decide_alone_waits(title, purpose):
         "Membership fees 2027",
         "Enterprise portal",
         "Preisverleihung",
+        "Report of the joint commission on quality",
+        "Eleição da comissão de auditoria",
+        "Tender for the website",
+        "Hiring a secretary",
+        "Register of recovery beds",
         "Patients wait. We divide the budget.",
         "",
     ],

@@ -12,12 +12,14 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import canonical_bytes
 from govern.kernel.errors import InputError
-from govern.meetings.actions.agenda import add_item, attach_vote
+from govern.kernel.zips import pack, unpack
+from govern.meetings.actions.agenda import add_item
 from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.overview.queries.dossier import bundle
-from govern.overview.rules.verification import pack, unpack, verify
+from govern.overview.rules.verification import verify
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.models import Attachment
 from govern.services.attachments.queries import check_papers, find_place

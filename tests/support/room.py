@@ -10,8 +10,9 @@ from govern.kernel import clock
 from govern.meetings.actions import attendance
 from govern.meetings.models import AgendaItem, Attendance
 from govern.meetings.queries.meetings import list_items
+from govern.meetings.queries.votes import list_votes
 from govern.meetings.rules.lifecycle import Mark
-from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.models import Decision
 from tests.support.meetings import START, hold
 
 SWAP = {"HX-Request": "true"}
@@ -61,7 +62,7 @@ class Room:
 
     def vote(self):
         db.session.expire_all()
-        return db.session.get(Vote, db.session.get(AgendaItem, self.item).vote_id)
+        return max(list_votes(db.session.get(AgendaItem, self.item)), key=lambda vote: vote.id)
 
     def decision(self):
         return db.session.scalar(db.select(Decision).where(Decision.vote_id == self.vote().id))

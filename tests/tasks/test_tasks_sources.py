@@ -6,7 +6,7 @@ import pytest
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.meetings.actions.agenda import attach_vote
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.queries.access import SOURCE
 from govern.meetings.queries.meetings import list_items
 from govern.tasks.actions import assign_task, decline

@@ -9,10 +9,11 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
+from govern.kernel.zips import pack, unpack
 from govern.overview.queries.dossier import bundle
 from govern.overview.queries.register import states_on
 from govern.overview.rules import DecisionState
-from govern.overview.rules.verification import pack, unpack, verify
+from govern.overview.rules.verification import verify
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.reviews import queries as reviews
 from govern.reviews.actions import answer, ask, record_deemings, reply

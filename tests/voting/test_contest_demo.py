@@ -9,8 +9,9 @@ from govern.extensions import db
 from govern.kernel.canonical import canonical_bytes, sha256_hex
 from govern.kernel.errors import InputError
 from govern.kernel.texts import in_fours
+from govern.kernel.zips import pack, unpack
 from govern.overview.queries.dossier import bundle
-from govern.overview.rules.verification import pack, unpack, verify
+from govern.overview.rules.verification import verify
 from govern.services.audit.actions import seal
 from govern.voting.elections.queries import get_contest, plan_seats, tally_of
 from govern.voting.secret_ballots.queries import list_receipts

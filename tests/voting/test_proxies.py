@@ -11,11 +11,12 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
+from govern.kernel.zips import unpack
 from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.overview.queries.dossier import bundle
 from govern.overview.queries.pending import list_pending
-from govern.overview.rules.verification import proxy_faults, unpack, verify
+from govern.overview.rules.verification import proxy_faults, verify
 from govern.people.accounts.models import Appointment
 from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import seal

@@ -9,8 +9,9 @@ from hypothesis import strategies as st
 
 from govern.counting.command import run
 from govern.extensions import db
+from govern.kernel.zips import unpack
 from govern.overview.queries.dossier import bundle
-from govern.overview.rules.verification import unpack, verify
+from govern.overview.rules.verification import verify
 from govern.services.audit.actions import seal
 from govern.voting.bylaws.rules.terms import ONE_SEAT
 from govern.voting.elections.actions import cast_content

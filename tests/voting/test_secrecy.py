@@ -9,8 +9,9 @@ from govern.counting.command import run
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
+from govern.kernel.zips import unpack
 from govern.overview.queries.dossier import bundle
-from govern.overview.rules.verification import unpack, verify
+from govern.overview.rules.verification import verify
 from govern.overview.rules.vote_verification import secret_faults
 from govern.services.audit.actions import seal
 from govern.voting.elections.queries import contest_result_of

@@ -52,16 +52,20 @@ def test_one_person_raises_one_hand(app, house):
     assert (result["criteria"][0]["yes"], result["quorum"][0]["took_part"]) == ("2", "3")
 
 
-def test_whoever_votes_on_the_phone_stands_in_the_register(room):
-    page = room.opened("phones")
-    with room.at():
-        irene = room.app.test_client().as_user(room.house.people["irene"], f"seat:{room.house.seats['chair']}")
-        assert irene.post(f"/votes/{room.vote().id}/ballots", data={"choice": "no"}).status_code == 303
-    refused = room.post("/close", page)
-    assert (refused.status_code, "not recorded as present: Board: independent chair" in refused.text) == (422, True)
-    for made in (Mark.ONLINE, Mark.OUT):  # a ballot stays when its voter leaves
-        room.mark("Irene", made)
-    room.post("/close", refused.text)
+def test_only_who_is_here_gets_the_ballot_and_it_stays_when_its_voter_leaves(room):
+    page, address = room.opened("phones"), f"/votes/{room.vote().id}"
+    irene = room.app.test_client().as_user(room.house.people["irene"], f"seat:{room.house.seats['chair']}")
+
+    def offered():
+        with room.at():
+            shown = address in irene.get("/").text, 'name="choice"' in irene.get(address).text
+            return *shown, irene.post(f"{address}/ballots", data={"choice": "no"}).status_code
+
+    assert offered() == (False, False, 409)
+    room.mark("Irene", Mark.ONLINE)
+    assert offered() == (True, True, 303)
+    room.mark("Irene", Mark.OUT)
+    room.post("/close", room.post("/close", page).text)
     assert loads(room.decision().result)["quorum"][0]["took_part"] == "3"
 
 

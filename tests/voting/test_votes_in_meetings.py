@@ -10,12 +10,14 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import RuleBrokenError
-from govern.meetings.actions.agenda import attach_vote, note_outcome
+from govern.kernel.zips import unpack
+from govern.meetings.actions.agenda import note_outcome
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.lifecycle import Mark, Outcome
 from govern.overview.queries.dossier import bundle
-from govern.overview.rules.verification import unpack, verify
+from govern.overview.rules.verification import verify
 from govern.overview.rules.vote_verification import room_faults
 from govern.people.accounts.models import User
 from govern.people.interests.actions import ask_yearly, confirm
@@ -23,12 +25,10 @@ from govern.services.audit.actions import seal
 from govern.services.audit.signals import checks
 from govern.voting.bylaws.actions import adopt_ordinary
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries import bylaw_of
-from govern.voting.bylaws.rules.sentences import sentences
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.proxies.actions import answer_proxy, grant_proxy
 from govern.voting.votes.actions.declaring import declare_due
-from govern.voting.votes.actions.lifecycle import open_due_calls, open_vote, prepare_vote
+from govern.voting.votes.actions.lifecycle import open_due_calls, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.checks import check_present
@@ -56,7 +56,7 @@ def room(app, house):
 def test_four_presses_from_item_to_decision(room):
     with room.at():
         minutes = room.staff.get(f"/meetings/{room.meeting}/minutes/edit").text
-    assert f'href="/meetings/items/{room.item}/ballot"' in minutes
+    assert f'href="/meetings/items/{room.item}/ballot?vote=new"' in minutes
     words = room.get().text
     assert "Choose between two offers." in words
     hands = room.post("", words, room="hands").text
@@ -133,7 +133,9 @@ def test_one_elector_has_one_ballot_whether_by_phone_or_by_hand(room):
 def test_on_phones_silence_is_no_yes(room):
     page = room.opened("phones")
     assert "On phones so far: 0" in page
-    room.post("/close", page)
+    asked = room.post("/close", page)
+    assert (asked.status_code, room.decision()) == (422, None), "ballots are missing: it asks first"
+    room.post("/close", asked.text)
     result = loads(room.decision().result)
     assert (result["outcome"], result["quorum"][0]["took_part"], result["criteria"][0]["yes"]) == ("rejected", "2", "0")
 
@@ -177,7 +179,7 @@ def test_a_rule_that_needs_days_says_how_to_proceed(room):
         db.session.commit()
     refused = room.post("", room.get().text, room="hands")
     assert refused.status_code == 422
-    assert "is open at least 7 days, so it cannot be decided in the meeting. Choose another rule" in refused.text
+    assert "is open at least 7 days, so it cannot be decided in the meeting. Open it on its own page" in refused.text
     assert "Choose between two offers." in refused.text
     assert db.session.scalar(db.select(db.func.count()).select_from(Vote)) == 0
 
@@ -194,7 +196,7 @@ def test_the_call_of_the_meeting_gives_notice_of_what_stood_in_it(room, days, la
         db.session.commit()
     answer = room.post("", room.get().text, room="hands")
     assert (answer.status_code, refused in answer.text) == (422 if refused else 200, True)
-    assert ("To decide today, choose another rule" in answer.text) is bool(refused)
+    assert ("It cannot be decided today" in answer.text) is bool(refused)
 
 
 def test_without_scripts_each_step_is_a_page(room):
@@ -204,21 +206,6 @@ def test_without_scripts_each_step_is_a_page(room):
     marked = room.post("/close", room.get(headers={}).text, "hands", headers={}, others="yes").text
     closed = room.post("/close", marked, "hands", headers={})
     assert closed.location.endswith(f"/minutes/edit#item-{room.item}")
-
-
-def test_a_next_call_that_nobody_opened_in_the_room_can_be_held_as_any_vote(room):
-    half_an_hour_later(room)
-    room.mark("Owen", Mark.OUT)
-    room.post("/close", room.opened())
-    room.now += timedelta(days=1)
-    with room.at():
-        further = db.session.get(Vote, room.vote().id + 1)
-        assert "can open from" in room.staff.get(f"/votes/{further.id}").text
-        further = db.session.get(Vote, room.vote().id + 1)
-        open_vote(room.house["staff"], further, closes_at=room.now + timedelta(days=1))
-        db.session.commit()
-    with clock.frozen_at(room.now + timedelta(days=2)):
-        assert declare_due() == 1
 
 
 def test_the_worker_does_not_declare_what_the_chair_has_not_closed(room):
@@ -319,33 +306,19 @@ def test_a_vote_is_offered_to_one_meeting_alone_and_never_chosen_beforehand(app,
             attach_vote(house["staff"], db.session.get(AgendaItem, items[1]), taken)
 
 
-def half_an_hour_later(room):
-    """By-laws that many associations have: without quorum wait half an hour, then whoever is there decides."""
+def test_a_second_call_of_another_day_follows_a_vote_that_the_room_could_not_hold(room):
     with room.at():
         profile = db.session.scalar(db.select(RuleProfile).where(RuleProfile.body_id == room.house.board.id))
-        terms = Terms(second_call=SecondCall(after_days=0, after_minutes=30))
-        profile.terms = canonical_text(terms.to_dict())
+        profile.terms = canonical_text(Terms(second_call=SecondCall(after_days=14)).to_dict())
         db.session.commit()
-        said = " ".join(sentences(bylaw_of(profile)))
-    assert "repeated in the same meeting, 30 minutes after closing" in said
-
-
-def test_half_an_hour_later_the_room_decides_without_the_quorum(room):
-    half_an_hour_later(room)
     room.mark("Owen", Mark.OUT)
-    first = room.post("/close", room.opened()).text
-    assert room.decision().outcome == "no_quorum"
-    assert "Vote again" in first
-    early = room.post("", room.get().text, room="hands")
-    assert early.status_code == 422
-    assert "It can be repeated from Mon 30 Nov 2026" in early.text
-    with clock.frozen_at(room.now + timedelta(minutes=31)):
-        assert open_due_calls() == 0  # people still sit there: the secretariat opens it
-    room.now += timedelta(minutes=30)
-    second = room.post("/close", room.opened()).text
-    assert "The first vote had no quorum: decision 2026-001." in second
-    assert (room.decision().number, room.decision().outcome) == ("2026-002", "adopted")
-    assert "Vote again" not in second
+    room.post("/close", room.opened())
+    first = room.vote().id
+    assert room.decision() is None
+    with clock.frozen_at(room.now + timedelta(days=14)):
+        assert open_due_calls() == 1
+        further = db.session.get_one(Vote, first + 1)
+        assert (further.text, loads(further.rule)["quorum"]) == ("Choose between two offers.", [])
 
 
 def test_whoever_has_to_confirm_interests_first_raises_no_hand(room):

@@ -7,8 +7,9 @@ import pytest
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.meetings.actions.agenda import add_item, attach_vote, plan_meeting
+from govern.meetings.actions.agenda import add_item, plan_meeting
 from govern.meetings.actions.calling import call_meeting
+from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.people.members.models import Category
 from govern.voting.votes.actions.casting import cast_ballot

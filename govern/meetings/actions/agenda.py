@@ -4,7 +4,6 @@ import re
 from collections.abc import Sequence
 from datetime import datetime
 from difflib import get_close_matches
-from typing import Any
 
 from sqlalchemy import select, update
 
@@ -12,37 +11,32 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import digest
-from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.competition import hold_again
+from govern.meetings.actions.item_votes import attach_vote, carry_votes, matter_of, share_readers, take_votes_off
 from govern.meetings.models import AgendaItem, Meeting, Proposal
-from govern.meetings.queries.access import SOURCE, guarded_tasks
+from govern.meetings.queries.access import guarded_tasks
 from govern.meetings.queries.agenda import is_about_tasks, is_confidential, list_left, task_lines
-from govern.meetings.queries.attendance import is_embedded
-from govern.meetings.queries.lists import find_prepared_meeting
 from govern.meetings.queries.meetings import list_items
-from govern.meetings.rules.access import proposes_to
+from govern.meetings.queries.votes import list_votes
 from govern.meetings.rules.agenda_text import ItemText
-from govern.meetings.rules.competition import check_released, check_subject, held_words
-from govern.meetings.rules.lifecycle import ItemKind, MinutesState, Mode, Outcome
+from govern.meetings.rules.competition import held_words
+from govern.meetings.rules.lifecycle import ItemKind, Mode, Outcome
 from govern.meetings.rules.minutes import check_minutable
 from govern.meetings.rules.planning import check_late_item, check_period, check_prepared
-from govern.people.accounts.queries.people import get_user
+from govern.meetings.rules.voting import check_decidable
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.actions import carry_papers, forget_place
 from govern.services.attachments.queries import papers_of
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import in_cluster_language, translated_for
-from govern.services.notifications.actions.queue import day_text, link, queue_mail
-from govern.tasks.actions import relabel_tasks
+from govern.services.cluster.queries import translated_for
+from govern.services.notifications.actions.queue import day_text
 from govern.tasks.models import Task
 from govern.tasks.queries import list_missed
-from govern.voting.votes.actions.lifecycle import follow, set_confidential
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import guarded_votes
-from govern.voting.votes.queries.votes import get_vote, get_vote_detail
-from govern.voting.votes.rules.lifecycle import VoteState
 
 # --- Planning a meeting and its agenda, until it is called.
 
@@ -110,7 +104,7 @@ def add_item(  # noqa: PLR0913 - the fields of an item
     agreed_by: str | None = None,
     confidential: bool = False,
 ) -> AgendaItem:
-    """An item at the end of the agenda. ``vote_id``: the vote a decision item embeds.
+    """An item at the end of the agenda. ``vote_id``: its first vote.
 
     ``agreed_by``: who agreed to take a late item, once the meeting has begun.
     """
@@ -119,8 +113,6 @@ def add_item(  # noqa: PLR0913 - the fields of an item
     else:
         db.session.refresh(meeting, with_for_update=True)
         check_late_item(meeting.state, meeting.minutes_state, agreed_by)
-    check_subject(title)
-    _check_vote(meeting, kind, vote_id)
     item = AgendaItem(
         meeting_id=meeting.id,
         position=len(list_items(meeting.id)) + 1,
@@ -128,16 +120,16 @@ def add_item(  # noqa: PLR0913 - the fields of an item
         purpose=purpose.strip(),
         kind=kind,
         minutes_planned=minutes_planned,
-        vote_id=vote_id,
         agreed_by=(agreed_by or "").strip(),
         confidential=confidential,
     )
     item.held = bool(held_words(item))
     db.session.add(item)
     db.session.flush()
-    join_vote(actor, item)
     after = _item_values(item) | {"meeting": meeting.id} | ({"agreed_by": item.agreed_by} if agreed_by else {})
     record(actor, "agenda_item.added", "agenda_item", item.id, after=after)
+    if vote_id is not None:
+        attach_vote(actor, item, vote_id)
     return item
 
 
@@ -149,73 +141,23 @@ def change_item(  # noqa: PLR0913 - the fields of an item
     kind: ItemKind,
     purpose: str,
     minutes_planned: int,
-    vote_id: int | None,
     confidential: bool | None = None,
 ) -> AgendaItem:
-    """Other words, time, vote or readers (None: the same), until the meeting is called."""
+    """Other words, time or readers (None: the same), until the meeting is called."""
     meeting = item.meeting
     lock_prepared(meeting)
-    check_subject(title)
-    _check_vote(meeting, kind, vote_id, item)
+    if list_votes(item):
+        check_decidable(title)
     before = _item_values(item)
     item.title, item.purpose, item.kind = title.strip(), purpose.strip(), kind
     if (item.title, item.purpose) != (before["title"], before["purpose"]):
         hold_again(item)
-    reopened = confidential is False and item.vote_id == vote_id and is_confidential(item)
+    reopened = confidential is False and is_confidential(item)
     item.minutes_planned = minutes_planned
     item.confidential = item.confidential if confidential is None else confidential
-    set_vote(item, vote_id)
-    join_vote(actor, item, reopened=reopened)
+    share_readers(actor, item, reopened=reopened)
     record(actor, "agenda_item.changed", "agenda_item", item.id, before=before, after=_item_values(item))
     return item
-
-
-def attach_vote(actor: Actor, item: AgendaItem, vote_id: int) -> None:
-    """Embed a vote in a decision item of a called meeting, once: votes are often prepared after the call."""
-    meeting = item.meeting
-    db.session.refresh(meeting, with_for_update=True)
-    db.session.refresh(item)
-    if meeting.minutes_state is not MinutesState.DRAFT or meeting.cancelled_at is not None:
-        raise RuleBrokenError(_("The agenda and the minutes can no longer be changed."))
-    if item.vote_id is not None:
-        raise RuleBrokenError(_("This item already has a vote."))
-    check_released([item])
-    _check_vote(meeting, item.kind, vote_id, item)
-    set_vote(item, vote_id)
-    join_vote(actor, item)
-    record(actor, "agenda_item.vote_attached", "agenda_item", item.id, after={"vote": vote_id})
-
-
-def set_vote(item: AgendaItem, vote_id: int | None) -> None:
-    """Put another vote on the item, or none; whoever an opened one kept from the matter stays so."""
-    if item.vote_id is not None and item.vote_id != vote_id and get_vote(item.vote_id).opens_at is not None:
-        item.earlier_vote_id = item.vote_id
-    item.vote_id = vote_id
-
-
-def join_vote(actor: Actor, item: AgendaItem, *, reopened: bool = False) -> None:
-    """Give an item and its vote the same readers: one that is closed closes the other, unless ``reopened``."""
-    if item.vote_id is not None:
-        vote = get_vote(item.vote_id)
-        item.confidential = not reopened and (item.confidential or vote.confidential)
-        set_confidential(actor, vote, confidential=item.confidential)
-        if item.earlier_vote_id is not None:
-            follow(vote, item.earlier_vote_id)
-    db.session.flush()
-    if is_confidential(item):
-        relabel_tasks(SOURCE, item.id, source_label(item))
-
-
-def hide_item_from_tasks(vote: Vote) -> None:
-    """Take the title of its agenda item out of the tasks given there, when a vote is closed to others."""
-    for item in db.session.scalars(select(AgendaItem).where(AgendaItem.vote_id == vote.id)).all():
-        relabel_tasks(SOURCE, item.id, source_label(item))
-
-
-def source_label(item: AgendaItem) -> str:
-    """Name the item as the owner of a task may know it, who need not belong to the body."""
-    title = in_cluster_language(_("Closed item")) if is_confidential(item) else item.title
-    return f"{item.meeting.title}, {item.position}. {title}"
 
 
 def move_item(actor: Actor, item: AgendaItem, *, up: bool) -> None:
@@ -242,44 +184,29 @@ def remove_item(actor: Actor, item: AgendaItem) -> None:
     before = _item_values(item) | {"meeting": item.meeting_id}
     behind = [other for other in list_items(item.meeting_id) if other.position > item.position]
     item_id = item.id
-    check_removable(item)
-    free_proposal(item)
-    db.session.delete(item)
-    db.session.flush()
+    _delete(item)
     for other in behind:
         other.position -= 1
         db.session.flush()
     record(actor, "agenda_item.removed", "agenda_item", item_id, before=before)
 
 
-def check_removable(item: AgendaItem) -> None:
-    """RuleBrokenError while papers hang on the item: nobody would find them any more."""
+def _delete(item: AgendaItem) -> None:
+    """RuleBrokenError while papers hang on the item: nobody would find them any more. Its votes stay under Voting."""
     if papers_of("agenda_item", item.id):
         raise RuleBrokenError(_("“%(title)s” has papers. Remove them before you remove the item.", title=item.title))
     forget_place("agenda_item", item.id)
-
-
-def free_proposal(item: AgendaItem) -> None:
-    """What somebody proposed waits again when it is taken off the agenda."""
-    waits = {"item_id": None, "answered_at": None}
+    take_votes_off(item)
+    waits = {"item_id": None, "answered_at": None}  # what somebody proposed waits again
     db.session.execute(update(Proposal).where(Proposal.item_id == item.id).values(**waits))
+    db.session.delete(item)
+    db.session.flush()
 
 
 def lock_prepared(meeting: Meeting) -> None:
     """The meeting as it is now, kept from others until we are done; RuleBrokenError once it is called."""
     db.session.refresh(meeting, with_for_update=True)
     check_prepared(meeting.state)
-
-
-def _check_vote(meeting: Meeting, kind: ItemKind, vote_id: int | None, item: AgendaItem | None = None) -> None:
-    if vote_id is None:
-        return
-    if kind is not ItemKind.DECISION:
-        raise InputError(_("Only a decision item can have a vote. Choose “Decision”, or leave the vote out."))
-    if get_vote(vote_id).body_id != meeting.body_id:
-        raise RuleBrokenError(_("This vote belongs to another body. Choose a vote of the body that is meeting."))
-    if is_embedded(vote_id, item.id if item else None):
-        raise RuleBrokenError(_("This vote belongs to another agenda item. Choose another vote."))
 
 
 def _values(meeting: Meeting) -> dict[str, object]:
@@ -299,7 +226,6 @@ def _item_values(item: AgendaItem) -> dict[str, object]:
         "purpose": item.purpose,
         "kind": item.kind,
         "minutes_planned": item.minutes_planned,
-        "vote": item.vote_id,
         "closed": item.confidential,
     }
 
@@ -323,11 +249,12 @@ def agenda_mark(items: Sequence[AgendaItem]) -> str:
     return digest({"items": told})
 
 
-def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, seen: str = "") -> None:
-    """Make the agenda read like this, until the meeting is called; what keeps its title keeps its vote and release.
+def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, seen: str = "") -> list[str]:
+    """Make the agenda read like this, until the meeting is called; a line that is worded anew stays the same item.
 
+    Return sentences on what became of votes and papers, where the text left that in doubt.
     ``seen``: ``agenda_mark`` of the agenda it was written over. InputError where somebody has changed that meanwhile,
-    and for titles that name no subject, with their lines.
+    and for titles that are too long, with their lines.
     """
     lock_prepared(meeting)
     before = list(list_items(meeting.id))
@@ -351,34 +278,67 @@ def write_agenda(actor: Actor, meeting: Meeting, items: Sequence[ItemText], *, s
     if faults := [fault for item in items if (fault := _fault(item))]:
         raise InputError(faults)
     told = [item.title for item in before]
-    left = {item.title.casefold(): item for item in reversed(before)}
-    found = [left.pop(key) if (key := item.title.casefold()) in left else None for item in items]
-    written = [
-        item or _renamed(text.title, left) or AgendaItem(meeting_id=meeting.id)
-        for text, item in zip(items, found, strict=True)
-    ]
-    dropped = [one for one in before if one not in written]
-    matters = {item.purpose: item.vote_id or item.earlier_vote_id for item in dropped if item.purpose}
-    purposes, added = {text.purpose for text in items} - {""}, any(one not in before for one in written)
-    _check_recognised([one for one in dropped if added and one.purpose not in purposes])
-    for item in dropped:
-        check_removable(item)
-        free_proposal(item)
-        db.session.delete(item)
+    matters = {item.purpose: matter_of(item) for item in before if item.purpose}
+    found, said = _recognise(items, before)
+    written = [item or AgendaItem(meeting_id=meeting.id) for item in found]
+    said += _drop([one for one in before if one not in written], items if None in found else ())
     for item in (one for one in written if one in before):
         item.position += ASIDE
     db.session.flush()
     for position, (item, text) in enumerate(zip(written, items, strict=True), 1):
         was_closed = item.confidential
         _fill(item, text, position)
-        item.earlier_vote_id = item.earlier_vote_id or matters.get(text.purpose)  # the same words under a new title
+        if item not in before:
+            item.earlier_vote_id = matters.get(text.purpose)  # the same words under a second title
         db.session.add(item)
         db.session.flush()
-        join_vote(actor, item, reopened=was_closed and not item.confidential)
+        share_readers(actor, item, reopened=was_closed and not item.confidential)
     after = {"items": [{"title": item.title, "purpose": item.purpose} for item in written]}
     if agenda_mark(written) != agenda_mark(before):
         record(actor, "agenda.written", "meeting", meeting.id, before={"items": told}, after=after)
     follow_missed(actor)
+    return said
+
+
+def _recognise(texts: Sequence[ItemText], before: Sequence[AgendaItem]) -> tuple[list[AgendaItem | None], list[str]]:
+    """The item that each line stands for: by its title or one like it; else by purpose or place, which is said."""
+    left = {item.title.casefold(): item for item in reversed(before)}
+    same = [left.pop(text.title.casefold(), None) for text in texts]
+    named = [item or _renamed(text.title, left) for text, item in zip(texts, same, strict=True)]
+    found = [
+        item or _take(left, [one for one in left.values() if one.purpose and one.purpose == text.purpose])
+        for text, item in zip(texts, named, strict=True)
+    ]
+    for at in range(len(found)):
+        above = found[at - 1] if at else None
+        there = (one for one in left.values() if one.position == (above.position if above else at) + 1)
+        found[at] = found[at] or _take(left, [one for one in there if not one.confidential and _has_more(one)])
+    said: list[str] = [
+        _("“%(was)s” is now “%(title)s” and keeps its votes and papers.", was=item.title, title=text.title)
+        for text, item, known in zip(texts, found, named, strict=True)
+        if item and not known and _has_more(item)
+    ]
+    return found, said
+
+
+def _has_more(item: AgendaItem) -> bool:
+    return bool(list_votes(item) or papers_of("agenda_item", item.id))
+
+
+def _take(left: dict[str, AgendaItem], alike: Sequence[AgendaItem]) -> AgendaItem | None:
+    return left.pop(alike[0].title.casefold()) if alike else None
+
+
+def _drop(dropped: Sequence[AgendaItem], texts: Sequence[ItemText]) -> list[str]:
+    """Delete items, and say whose votes go with them. ``texts``: the new agenda, where it has new items."""
+    purposes = {text.purpose for text in texts} - {""}
+    _check_recognised([one for one in dropped if texts and one.purpose not in purposes])
+    with_votes = [item.title for item in dropped if list_votes(item)]
+    for item in dropped:
+        _delete(item)
+    return [
+        _("The votes of “%(title)s” are off the agenda. You find them under Voting.", title=each) for each in with_votes
+    ]
 
 
 def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> list[AgendaItem]:
@@ -390,22 +350,22 @@ def carry_over(actor: Actor, meeting: Meeting, last: Meeting) -> list[AgendaItem
     left = {item.title.casefold(): item for item in earlier}
     items = list_items(meeting.id)
     same = {item.id: left.pop(item.title.casefold(), None) for item in items}
-    unknown = set(earlier)
+    unknown, carried = set(earlier), {}
     for item in items:
         alike = [one for one in earlier if one.purpose and one.purpose == item.purpose]
         reworded = (left.pop(one.title.casefold()) for one in alike if one.title.casefold() in left)
         if was := same[item.id] or _renamed(item.title, left) or next(reworded, None):
-            if item.kind is ItemKind.DECISION and (last.cancelled_at or was.outcome is Outcome.NOT_REACHED):
-                item.vote_id = was.vote_id if was.vote_id and not _has_ended(was.vote_id) else None
             carry_papers(actor, "agenda_item", was.id, item.id)
+            carried[item] = was
         if was := was or next(iter(alike), None):  # an item that was split: both parts keep its readers
             item.confidential |= is_confidential(was)
-            item.earlier_vote_id = was.earlier_vote_id if was.vote_id in {None, item.vote_id} else was.vote_id
-            join_vote(actor, item)
+            item.earlier_vote_id = matter_of(was)
             unknown.discard(was)
         if is_about_tasks(item):
             item.minute = "\n\n".join(f"{line}:" for line in task_lines(meeting.body_id))
     _check_recognised([one for one in earlier if one in unknown])
+    for item, was in carried.items():
+        carry_votes(actor, was, item)
     db.session.flush()
     return [item for item in left.values() if papers_of("agenda_item", item.id)]
 
@@ -420,15 +380,10 @@ def _check_recognised(lost: Sequence[AgendaItem]) -> None:
             title=item.title,
         )
         for item in lost
-        if item.confidential or conflicts & {item.vote_id, item.earlier_vote_id}
+        if item.confidential or conflicts & {item.earlier_vote_id, *(vote.id for vote in list_votes(item))}
     ]
     if faults:
         raise InputError(faults)
-
-
-def _has_ended(vote_id: int) -> bool:
-    """Whether it was withdrawn or has expired: another vote is needed."""
-    return get_vote_detail(vote_id).state is VoteState.WITHDRAWN
 
 
 def _renamed(title: str, left: dict[str, AgendaItem]) -> AgendaItem | None:
@@ -446,87 +401,19 @@ def _fault(item: ItemText) -> str:
             line=item.line,
             most=LONGEST,
         )
-    try:
-        check_subject(item.title)
-    except RuleBrokenError as refused:
-        return _("Line %(line)s: %(why)s", line=item.line, why=refused.args[0])
     return ""
 
 
 def _fill(item: AgendaItem, text: ItemText, position: int) -> None:
+    if item.id and list_votes(item):
+        check_decidable(text.title)
     same = (item.title, item.purpose) == (text.title, text.purpose)
     item.position, item.title, item.purpose = position, text.title, text.purpose
     item.kind = text.kind or item.kind or ItemKind.DISCUSSION
     item.minutes_planned = text.minutes_planned or item.minutes_planned or USUAL
     item.confidential = text.confidential
-    if item.kind is not ItemKind.DECISION:
-        set_vote(item, None)
     if not same:
         hold_again(item)
-
-
-# --- Items that people of a body propose; the secretariat puts them on an agenda or says why not.
-
-
-def propose_item(actor: Actor, body: Body, *, title: str, purpose: str) -> Proposal:
-    """Propose an item for the next meeting; NotAllowedError for whoever does not belong to the body."""
-    if not proposes_to(actor, body.id, body.kind):
-        raise NotAllowedError(_("Only people who belong to this body can propose items."))
-    check_subject(title)
-    if not purpose.strip():
-        raise InputError(_("Say what the body should do."))
-    given = {"title": title.strip(), "purpose": purpose.strip(), "by": actor.signature, "user_id": actor.user_id}
-    proposal = Proposal(body_id=body.id, at=clock.now(), **given)
-    db.session.add(proposal)
-    db.session.flush()
-    record(actor, "item.proposed", "body", body.id, after={"title": proposal.title, "purpose": proposal.purpose})
-    return proposal
-
-
-def take_over(actor: Actor, proposal: Proposal) -> int:
-    """Put it at the end of the agenda that is being prepared; returns the key of that meeting."""
-    _lock(proposal)
-    meeting = find_prepared_meeting(proposal.body_id)
-    if meeting is None:
-        raise RuleBrokenError(_("No meeting of this body is planned. Plan the next one first."))
-    item = add_item(actor, meeting, title=proposal.title, purpose=proposal.purpose, kind=ItemKind.DISCUSSION)
-    proposal.item_id, proposal.answered_at = item.id, clock.now()
-    db.session.flush()
-    _tell(proposal, _("It is on the agenda of: %(title)s.", title=meeting.title))
-    return meeting.id
-
-
-def turn_down(actor: Actor, proposal: Proposal, *, reason: str) -> None:
-    """It goes on no agenda; whoever proposed it reads why."""
-    _lock(proposal)
-    if not reason.strip():
-        raise InputError(_("Say why it is not put on an agenda. The person who proposed it reads the reason."))
-    proposal.answer, proposal.answered_at = reason.strip(), clock.now()
-    db.session.flush()
-    record(
-        actor, "item.turned_down", "body", proposal.body_id, after={"title": proposal.title, "reason": reason.strip()}
-    )
-    _tell(proposal, proposal.answer)
-
-
-def _lock(proposal: Proposal) -> None:
-    db.session.refresh(proposal, with_for_update=True)
-    if proposal.answered_at is not None:
-        raise RuleBrokenError(_("This proposal has already been answered."))
-
-
-def _tell(proposal: Proposal, answer: str) -> None:
-    user = get_user(proposal.user_id)
-    with translated_for(user):
-        subject = _("Your proposal: %(title)s", title=proposal.title)
-        queue_mail(
-            key=f"proposal:{proposal.id}:{proposal.answered_at:%Y%m%d%H%M%S}",
-            to=user.email,
-            subject=subject,
-            text=answer,
-            button=(_("See my proposals"), link("/meetings/proposals", "")),
-            user_id=user.id,
-        )
 
 
 # --- Goals that were missed stand on the agenda of the next assembly until they are closed.
@@ -571,8 +458,7 @@ def put_missed(actor: Actor, meeting: Meeting) -> None:
     elif item is not None and not lines and not papers_of("agenda_item", item.id):
         remove_item(actor, item)
     elif item is not None and lines and item.purpose != told:
-        kept: dict[str, Any] = {"kind": item.kind, "minutes_planned": item.minutes_planned, "vote_id": item.vote_id}
-        change_item(actor, item, title=title, purpose=told, **kept)
+        change_item(actor, item, title=title, purpose=told, kind=item.kind, minutes_planned=item.minutes_planned)
 
 
 # --- Items of the agenda that were not dealt with.
@@ -586,14 +472,10 @@ def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> Non
     db.session.refresh(item)
     if item.outcome is outcome:
         return
-    if outcome is Outcome.NOT_REACHED and (item.minute or _was_voted_on(item)):
+    if outcome is Outcome.NOT_REACHED and (item.minute or any(vote.opens_at for vote in list_votes(item))):
         raise RuleBrokenError(
             _("Item %(position)s was discussed: it has minutes or a vote. Reload the page.", position=item.position)
         )
     before, item.outcome = item.outcome, outcome
     db.session.flush()
     record(actor, "agenda_item.outcome", "agenda_item", item.id, before={"outcome": before}, after={"outcome": outcome})
-
-
-def _was_voted_on(item: AgendaItem) -> bool:
-    return item.vote_id is not None and get_vote(item.vote_id).opens_at is not None

@@ -2,11 +2,9 @@
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
-from json import loads
 
 from sqlalchemy import delete, select, update
 
-from govern.counting.rule import parse_rule
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
@@ -15,8 +13,6 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.actions import invitations
 from govern.meetings.models import Attendance, Meeting, Movement
 from govern.meetings.queries.attendance import (
-    find_ordinary_rule,
-    is_here,
     lines_of,
     list_coming_meetings,
     list_invited,
@@ -24,15 +20,13 @@ from govern.meetings.queries.attendance import (
     list_participants,
     list_stand_ins,
     participant_of,
-    votes_expected,
-    votes_here,
 )
 from govern.meetings.queries.meetings import (
     has_attendance_correction,
     list_attendance,
-    list_item_lines,
-    list_items,
 )
+from govern.meetings.queries.presence import count_expected, is_here
+from govern.meetings.queries.votes import find_open_vote
 from govern.meetings.rules import lifecycle
 from govern.meetings.rules.lifecycle import (
     CAME,
@@ -48,10 +42,6 @@ from govern.meetings.rules.minutes import arrives, check_attendance
 from govern.meetings.rules.planning import check_answerable
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster
-from govern.voting.bylaws.queries import draw_up_roll, terms_of
-from govern.voting.bylaws.rules.roll import BY_HEADS
-from govern.voting.bylaws.rules.terms import Terms
-from govern.voting.votes.rules.lifecycle import VoteState
 
 # --- The register of presence: who comes into the room, goes and comes back, presides and takes the minutes.
 
@@ -62,7 +52,7 @@ def mark(actor: Actor, line: Attendance, made: Mark) -> None:
     db.session.refresh(line)
     before = {"presence": line.presence}
     _mark(meeting, line, made)
-    count_room(meeting)
+    changed(meeting)
     after = {"attendance": line.id, "name": line.name, "mark": made}
     record(actor, "attendance.marked", "meeting", meeting.id, before=before, after=after)
 
@@ -71,15 +61,15 @@ def record_attendance(actor: Actor, meeting: Meeting, marks: Mapping[int, Presen
     """How people on the list (by key) attended on the whole; those not in ``marks`` keep their entry."""
     lock_register(meeting)
     lines = {line.id: line for line in list_attendance(meeting.id)}
-    changed = {key: mark for key, mark in marks.items() if key in lines and lines[key].presence is not mark}
-    if not changed:
+    others = {key: mark for key, mark in marks.items() if key in lines and lines[key].presence is not mark}
+    if not others:
         return
-    before = {str(key): lines[key].presence for key in changed}
-    for key, presence in changed.items():
+    before = {str(key): lines[key].presence for key in others}
+    for key, presence in others.items():
         lines[key].presence = presence
-    _forget_movements(*(lines[key] for key, presence in changed.items() if presence not in CAME))
-    count_room(meeting)
-    after = {str(key): mark for key, mark in changed.items()}
+    _forget_movements(*(lines[key] for key, presence in others.items() if presence not in CAME))
+    changed(meeting)
+    after = {str(key): mark for key, mark in others.items()}
     record(actor, "attendance.recorded", "meeting", meeting.id, before=before, after=after)
 
 
@@ -144,7 +134,7 @@ def add_attendee(  # noqa: PLR0913 - the fields of a line
     if presence in CAME:
         _mark(meeting, line, Mark.HERE if presence is Presence.PRESENT else Mark.ONLINE)
     line.presence = presence
-    count_room(meeting)
+    changed(meeting)
     after = {"name": name, "organisation": organisation, "member": member_id, "presence": presence}
     record(actor, "attendance.added", "meeting", meeting.id, after=after)
     return line
@@ -155,7 +145,7 @@ def remove_attendee(actor: Actor, line: Attendance) -> None:
     meeting = lock_register(line.meeting)
     before = {"name": line.name, "organisation": line.organisation, "presence": line.presence}
     strike([line])
-    count_room(meeting)
+    changed(meeting)
     record(actor, "attendance.removed", "meeting", meeting.id, before=before)
 
 
@@ -173,15 +163,11 @@ def end_meeting(actor: Actor, meeting: Meeting, *, over: bool = True) -> None:
     """Note that the meeting is over now, or that it goes on after all; refused while a vote is open in the room."""
     db.session.refresh(meeting, with_for_update=True)
     check_ending(meeting, clock.now(), over=over)
-    lines = list_item_lines(actor, meeting.id) if over else ()
-    voting = [
-        line.item.position for line in lines if line.vote and line.vote.vote.room and line.vote.state is VoteState.OPEN
-    ]
-    if voting:
+    if over and (running := find_open_vote(meeting.id)):
         raise RuleBrokenError(
             _(
                 "The vote on item %(item)s is open. Close and count it, or withdraw it, before you end the meeting.",
-                item=voting[0],
+                item=running.AgendaItem.position,
             )
         )
     meeting.ended_at = clock.now() if over else None
@@ -195,23 +181,6 @@ def lock_register(meeting: Meeting) -> Meeting:
     corrected = has_attendance_correction(meeting.id)
     check_attendance(meeting, clock.now(), meeting.minutes_state, corrected=corrected)
     return meeting
-
-
-def count_room(meeting: Meeting) -> None:
-    """Whether enough are in the room, by the body's rule for ordinary decisions; open pages see it at once."""
-    db.session.flush()
-    meeting.quorum = quorum_with(meeting, votes_here(meeting))
-    changed(meeting)
-
-
-def quorum_with(meeting: Meeting, here: Collection[int]) -> str:
-    """Each quorum of an ordinary decision if these members or seats are there, as a meeting keeps it."""
-    day = clock.local_day(meeting.starts_at, get_cluster().zone)
-    profile = find_ordinary_rule(meeting)
-    rule = parse_rule(loads(profile.rule)) if profile else None
-    counting, terms = (profile.counting, terms_of(profile)) if profile else (BY_HEADS, Terms())
-    roll = draw_up_roll(meeting.body, counting, terms, day)
-    return lifecycle.store(lifecycle.quorum_of(rule, roll, here))
 
 
 def changed(meeting: Meeting) -> None:
@@ -260,7 +229,7 @@ def reply(actor: Actor, meeting: Meeting, user_id: int, answer: Answer) -> None:
     for line in lines:
         _answer(line, answer)
         _forget_stand_in(line)
-    expect(meeting)
+    db.session.flush()
     names = sorted({line.name for line in lines})
     record(actor, "meeting.answered", "meeting", meeting.id, after={"who": names, "answer": answer})
 
@@ -283,19 +252,19 @@ def send_stand_in(actor: Actor, line: Attendance, user_id: int) -> None:
         known.member_id, known.instead_of = line.member_id, line.id
         db.session.add(known)
     _answer(known, Answer.YES)
-    expect(meeting)
-    items, body = list_items(meeting.id), meeting.body
+    db.session.flush()
     meeting.late_notices += 1
-    invitations.called(meeting, body.name, items, [participant_of(known, user)])
+    invitations.called(meeting, [participant_of(known, user)])
     after = {"who": line.name, "answer": Answer.ALTERNATE, "instead": user.name}
     record(actor, "meeting.answered", "meeting", meeting.id, after=after)
 
 
-def expect(meeting: Meeting) -> None:
-    """Forecast the quorum from the answers."""
-    db.session.flush()
-    meeting.expected = quorum_with(meeting, votes_expected(meeting))
-    db.session.flush()
+def excuse(meeting: Meeting, member_id: int) -> None:
+    """The people of a member that gave a proxy are not awaited, unless they are here."""
+    for line in list_lines(meeting.id):
+        if line.member_id == member_id and line.presence not in CAME:
+            _answer(line, Answer.NO)
+    changed(meeting)
 
 
 def warn_of_quorum(_arguments: Mapping[str, object] | None = None) -> None:
@@ -303,8 +272,7 @@ def warn_of_quorum(_arguments: Mapping[str, object] | None = None) -> None:
     for meeting in list_coming_meetings():
         if meeting.starts_at - clock.now() > FORECAST:
             break
-        expect(meeting)
-        lacking = [needed for needed in lifecycle.stored(meeting.expected) if not needed.holds]
+        lacking = [needed for needed in count_expected(meeting).quorums if not needed.holds]
         if lacking:
             invitations.quorum_in_danger(meeting, lacking[0])
 
@@ -362,10 +330,10 @@ def _follow(meeting: Meeting) -> None:
     strike(gone)
     for person in new:
         put_on_list(meeting, person)
-    expect(meeting)
+    db.session.flush()
     invitations.not_invited(meeting, [one for one in left if not lines_of(meeting.id, one.user_id)])
     meeting.late_notices += bool(new)
-    invitations.called(meeting, body.name, list_items(meeting.id), new)
+    invitations.called(meeting, new)
     before, after = {"off": [person.name for person in left]}, {"on": [person.name for person in new]}
     record(SYSTEM, "meeting.list_followed", "meeting", meeting.id, before=before, after=after)
 

@@ -1,6 +1,6 @@
 """Calling, moving and cancelling a meeting."""
 
-from datetime import date, datetime
+from datetime import datetime
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -9,11 +9,13 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import invitations
 from govern.meetings.actions.agenda import follow_missed, lock_prepared
-from govern.meetings.actions.attendance import expect, put_on_list
+from govern.meetings.actions.attendance import put_on_list
 from govern.meetings.actions.competition import competition_statement
 from govern.meetings.models import Meeting
-from govern.meetings.queries.attendance import list_invited, list_lines, list_participants
+from govern.meetings.queries.attendance import Addressee, list_invited, list_lines, list_without_delegate
 from govern.meetings.queries.meetings import list_attendance, list_items
+from govern.meetings.queries.notice import days_asked, list_waits, plan_notice
+from govern.meetings.queries.votes import day_of_meeting, list_prepared, second_call_after, words_to_vote
 from govern.meetings.rules.competition import check_released
 from govern.meetings.rules.lifecycle import CAME, MeetingState, Mode, Presence
 from govern.meetings.rules.planning import (
@@ -21,49 +23,50 @@ from govern.meetings.rules.planning import (
     check_cancelling,
     check_moving,
     check_period,
-    notice_days,
     took_place,
 )
-from govern.people.bodies.rules import BodyKind
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.voting.votes.actions.lifecycle import announce_vote
 
 
 def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "") -> None:
-    """Fix the agenda, put who takes part on its day on the attendance list and queue the notice to each.
+    """Fix the agenda, give notice of its votes, put who takes part on the attendance list and queue the notice.
 
-    RuleBrokenError for an agenda that does not say what it is for, for nobody to invite, and for less notice than the
-    body asks for without the reason ``short_notice``, which stays on the record.
+    RuleBrokenError for an empty agenda, words that wait for a release, nobody to invite, and for less notice than is
+    asked for without the reason ``short_notice``, which stays on the record.
     """
     lock_prepared(meeting)
-    zone, body = get_cluster().zone, meeting.body
-    today, meets_on = clock.today(zone), clock.local_day(meeting.starts_at, zone)
-    items = list_items(meeting.id)
-    participants = list_participants(actor, body, max(today, meets_on))
-    check_call(
-        meeting.state,
-        body.kind,
-        called_on=today,
-        meets_on=meets_on,
-        items=items,
-        participants=len(participants),
-        short_notice=short_notice,
-    )
-    check_released(items)
+    items, notice, voted = list_items(meeting.id), plan_notice(actor, meeting), words_to_vote(meeting.id)
+    days = {"given": notice.given, "asked": notice.asked}
+    check_call(meeting.state, **days, items=len(items), participants=notice.recipients, short_notice=short_notice)
+    for item in items:
+        check_released(item, *voted.get(item.id, ()))
     if meeting.starts_at <= clock.now():
         raise RuleBrokenError(_("This meeting should have begun already. Change its time first."))
+    for vote, _item, _motion in list_prepared(meeting.id):
+        if vote.announced_at is None:
+            announce_vote(actor, vote, expires_at=vote.expires_at, with_agenda=True)
     meeting.called_at, meeting.called_by = clock.now(), actor.signature
-    meeting.short_notice = _why_short(body.kind, today, meets_on, short_notice)
-    meeting.statement = competition_statement()
-    for person in {(one.name, one.organisation): one for one in participants}.values():  # two accounts, one person
+    meeting.notice_days, meeting.short_notice = (
+        notice.asked,
+        short_notice.strip() if notice.given < notice.asked else "",
+    )
+    meeting.unreached = "\n".join(member.name for member in notice.unreached)
+    meeting.second_call_after, meeting.statement = second_call_after(meeting), competition_statement()
+    for person in {
+        (one.name, one.organisation): one for one in notice.participants
+    }.values():  # two accounts, one person
         put_on_list(meeting, person)
-    expect(meeting)
-    invitations.called(meeting, body.name, items, participants)
+    db.session.flush()
+    invitations.called(meeting, notice.participants, notice.others)
     after = {
         "called_at": meeting.called_at,
         "short_notice": meeting.short_notice,
         "items": [{"position": item.position, "title": item.title, "purpose": item.purpose} for item in items],
-        "invited": [person.user_id for person in participants],
+        "invited": [person.user_id for person in notice.participants],
+        "members_written_to": [member.member_id for member in notice.others if member.addresses],
+        "unreached": [member.member_id for member in notice.unreached],
     }
     record(actor, "meeting.called", "meeting", meeting.id, after=after)
     follow_missed(actor)  # the next assembly follows up what this one leaves open
@@ -85,10 +88,11 @@ def move_meeting(  # noqa: PLR0913 - what can move
     At another time people answer anew.
     """
     db.session.refresh(meeting, with_for_update=True)
-    zone, body = get_cluster().zone, meeting.body
     check_period(starts_at, ends_at)
-    days = {name: clock.local_day(at, zone) for name, at in (("was", meeting.starts_at), ("now", starts_at))}
-    check_moving(meeting.state, body.kind, today=clock.today(zone), short_notice=short_notice, **days)
+    day = clock.local_day(starts_at, get_cluster().zone)
+    given, asked = (day - today_here()).days, days_asked(meeting, list_waits(meeting, day))
+    same_day = day == day_of_meeting(meeting)
+    check_moving(meeting.state, given=given, asked=asked, same_day=same_day, short_notice=short_notice)
     if starts_at <= clock.now():
         raise RuleBrokenError(_("This time has passed. Choose a later one."))
     before, was = _place(meeting), meeting.starts_at
@@ -97,22 +101,22 @@ def move_meeting(  # noqa: PLR0913 - what can move
         return
     meeting.dial_in = dial_in.strip()
     meeting.moves += 1
-    if days["now"] != days["was"]:
-        meeting.short_notice = _why_short(body.kind, clock.today(zone), days["now"], short_notice)
+    if not same_day:
+        meeting.short_notice = short_notice.strip() if given < asked else ""
     if starts_at != was:
         for line in list_lines(meeting.id):
             line.answer, line.answered_at = None, None
             if line.presence not in CAME:  # who stands at the door already stays there
                 line.presence = Presence.INVITED
-    expect(meeting)
-    invitations.moved(meeting, body.name, list_invited(meeting.id), was=was)
+    db.session.flush()
+    invitations.moved(meeting, list_invited(meeting.id), _others(meeting), was=was)
     record(actor, "meeting.moved", "meeting", meeting.id, before=before, after=after | {"reason": short_notice.strip()})
 
 
-def _why_short(kind: BodyKind, today: date, meets_on: date, reason: str) -> str:
-    """The reason as it stays on the record; "" where the notice is long enough."""
-    given, asked = notice_days(kind, today, meets_on)
-    return reason.strip() if given < asked else ""
+def _others(meeting: Meeting) -> list[Addressee]:
+    """The members of which nobody is on the list."""
+    listed = {line.member_id for line in list_lines(meeting.id)}
+    return list_without_delegate(meeting.body, day_of_meeting(meeting), listed)
 
 
 def _place(meeting: Meeting) -> dict[str, object]:
@@ -129,5 +133,5 @@ def cancel_meeting(actor: Actor, meeting: Meeting, *, reason: str) -> None:
     meeting.cancelled_at, meeting.cancel_reason = clock.now(), reason.strip()
     db.session.flush()
     if state is not MeetingState.PREPARED:
-        invitations.cancelled(meeting, meeting.body.name, list_invited(meeting.id))
+        invitations.cancelled(meeting, list_invited(meeting.id), _others(meeting))
     record(actor, "meeting.cancelled", "meeting", meeting.id, after={"reason": meeting.cancel_reason})

@@ -7,7 +7,8 @@ from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, Attendance, Meeting, Objection
 from govern.meetings.queries.meetings import get_item, objections_of
-from govern.meetings.rules.competition import held_words, is_own_purchase
+from govern.meetings.queries.votes import words_to_vote
+from govern.meetings.rules.competition import held_sentences, held_words, is_own_purchase, sensitive_words
 from govern.meetings.rules.minutes import check_minutable
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language
@@ -25,24 +26,26 @@ def competition_statement() -> str:
 
 def hold_again(item: AgendaItem) -> None:
     """Look at the item's words anew: an earlier release was given to other ones."""
-    item.released_at, item.released_by, item.release_reason = None, "", ""
+    item.released_at, item.released_by, item.release_reason, item.released_words = None, "", "", ""
     item.held = bool(held_words(item))
 
 
 def release_item(actor: Actor, item: AgendaItem, *, reason: str) -> None:
-    """Let the item pass as it is written. For the cluster's own purchases no reason need be typed."""
+    """Let the item and its prepared votes pass as they are written. The cluster's own purchases need no reason."""
     db.session.refresh(item, with_for_update=True)
-    words = held_words(item)
+    sentences = held_sentences(item, *words_to_vote(item.meeting_id).get(item.id, ()))
+    words = tuple(dict.fromkeys((*held_words(item), *sensitive_words(*sentences))))
     if not words:
         raise RuleBrokenError(_("This item does not need a release."))
-    own = _("The cluster's own purchase") if is_own_purchase(item) else ""
+    own = _("The cluster's own purchase") if is_own_purchase(item) and not sentences else ""
     told = reason.strip() or in_cluster_language(own)
     if not told:
         raise InputError(_("Say why competitors may talk about it. The reason is recorded."))
     item.held, item.released_at = False, clock.now()
     item.released_by, item.release_reason = actor.signature, told
+    item.released_words = "\n".join([*item.released_words.splitlines(), *sentences])
     db.session.flush()
-    after = {"title": item.title, "purpose": item.purpose, "words": words, "reason": told}
+    after = {"title": item.title, "purpose": item.purpose, "words": words, "voted": sentences, "reason": told}
     record(actor, "agenda_item.released", "agenda_item", item.id, after=after)
 
 

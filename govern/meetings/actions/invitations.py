@@ -1,29 +1,39 @@
 """The mails to whoever is invited, with their calendar entries and the address for the answer."""
 
-from collections.abc import Callable, Iterable, Sequence
-from datetime import UTC, datetime
+from collections.abc import Callable, Collection, Iterable, Sequence
+from datetime import UTC, datetime, timedelta
 from email.utils import parseaddr
+from functools import cache
 from textwrap import indent
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
+from flask_babel import get_locale, ngettext
 from flask_babel import gettext as _
-from flask_babel import ngettext
 from itsdangerous import BadSignature, URLSafeSerializer
 
+from govern import texts
 from govern.config import address, secret, sender
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
+from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import NotFoundError
+from govern.meetings import signals
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.meetings import get_meeting
-from govern.meetings.rules.lifecycle import Needed, Participant
+from govern.meetings.queries.attendance import Addressee
+from govern.meetings.queries.meetings import VoteLine, get_meeting, list_items, votes_by_item
+from govern.meetings.queries.votes import is_for_all, most_proxies
+from govern.meetings.rules.competition import names_no_subject
+from govern.meetings.rules.lifecycle import Participant
+from govern.meetings.rules.presence import Needed
 from govern.people.accounts.queries.people import list_holders
 from govern.services.attachments.queries import papers_of
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail, zone_text
 from govern.services.notifications.actions.sending import Enclosure
 from govern.services.notifications.rules import Words
+from govern.voting.votes.queries.motions import readable
+from govern.voting.votes.rules.lifecycle import VoteState
 
 # --- The address at which somebody invited answers without signing in: signed, not kept.
 
@@ -125,79 +135,96 @@ def _sequence(meeting: Meeting, method: str) -> int:
 
 # --- The mails to whoever is invited: the notice, another time or place, the end of it. Each updates the calendar.
 
-Letter = Callable[[Participant], Words]
-"""Writes the mail in the language now in force."""
+Letter = Callable[[Participant | None], Words]
+"""Writes the mail in the language now in force: to a person, or to the address of a member without a delegate."""
+LONGEST_TEXT = 20_000
+"""Of one motion in a notice; a longer one is read on the page."""
 
 
-def called(meeting: Meeting, body: str, items: Sequence[AgendaItem], people: Iterable[Participant]) -> None:
-    """The notice with the agenda."""
-    count = len(papers_of("agenda_item", *(item.id for item in items)))
+def called(meeting: Meeting, people: Sequence[Participant], others: Sequence[Addressee] = ()) -> None:
+    """The notice: the agenda with what will be voted, the second call, the way to a proxy."""
+    if not people and not others:
+        return
+    items = list_items(meeting.id)
+    count, votes = (
+        len(papers_of("agenda_item", *(item.id for item in items))),
+        votes_by_item([item.id for item in items]),
+    )
+    prepared = [each for lines in votes.values() for each in lines if each.sheet.state is VoteState.PREPARED]
+    for_all = {each.vote.id for each in prepared if is_for_all(each.sheet)}
+    by_proxy = signals.proxies.find() is not None and most_proxies(meeting) > 0
 
-    def letter(person: Participant) -> Words:
-        return Words(
-            subject=_("Notice: %(title)s, %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
-            text=_(
-                "You are invited to a meeting of the %(body)s.\n\n%(title)s\n%(when)s\n%(place)s",
-                body=body,
-                title=meeting.title,
-                when=_when(meeting.starts_at),
-                place=meeting.shown_place,
-            ),
-            button=(_("Say whether you are coming"), reply_address(meeting.id, person.user_id)),
-            more=_(
-                "Agenda\n\n%(agenda)s\n\n%(statement)s\n\n%(papers)s:\n%(link)s",
-                agenda="\n".join(map(_agenda_line, items)),
-                statement=meeting.statement,
-                papers=ngettext("%(num)s paper", "%(num)s papers", count) if count else _("Papers"),
-                link=_link(meeting, person),
-            ),
+    @cache
+    def agenda(_language: str) -> str:
+        return "\n".join(_agenda_lines(item, votes.get(item.id, ()), for_all) for item in items)
+
+    def letter(person: Participant | None) -> Words:
+        invited = _(
+            "You are invited to a meeting of the %(body)s.\n\n%(title)s\n%(when)s\n%(place)s",
+            body=meeting.body.name,
+            title=meeting.title,
+            when=_when(meeting.starts_at),
+            place=meeting.shown_place,
         )
+        more = _(
+            "Agenda\n\n%(agenda)s\n\n%(statement)s\n\n%(papers)s:\n%(link)s",
+            agenda=agenda(str(get_locale())),
+            statement=meeting.statement,
+            papers=ngettext("%(num)s paper", "%(num)s papers", count) if count else _("Papers"),
+            link=_link(meeting, person),
+        )
+        if by_proxy and person and person.member_id:
+            way = link(f"/meetings/{meeting.id}/proxies", person.role)
+            more = _("If you cannot come, another member can vote for you:\n%(link)s", link=way) + f"\n\n{more}"
+        subject = _("Notice: %(title)s, %(when)s", title=meeting.title, when=_when(meeting.starts_at))
+        return _asking(meeting, person, Words(subject=subject, text=invited + _second_call(meeting), more=more))
 
     # Whoever is off the list in between, and comes after all, gets it again.
-    _send(f"meeting-called:{meeting.id}:{clock.now():%Y%m%d%H%M%S}", meeting, people, letter)
+    _send(f"meeting-called:{meeting.id}:{clock.now():%Y%m%d%H%M%S}", meeting, people, letter, others)
 
 
-def moved(meeting: Meeting, body: str, people: Iterable[Participant], *, was: datetime) -> None:
+def moved(meeting: Meeting, people: Iterable[Participant], others: Sequence[Addressee], *, was: datetime) -> None:
     """Another time or place. ``was``: when it was to begin."""
 
-    def letter(person: Participant) -> Words:
-        return Words(
+    def letter(person: Participant | None) -> Words:
+        text = _(
+            "The meeting of the %(body)s has moved.\n\nNow: %(when)s\n%(place)s\n\nBefore: %(was)s",
+            body=meeting.body.name,
+            when=_when(meeting.starts_at),
+            place=meeting.shown_place,
+            was=_when(was),
+        )
+        words = Words(
             subject=_("Moved: %(title)s, now %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
-            text=_(
-                "The meeting of the %(body)s has moved.\n\nNow: %(when)s\n%(place)s\n\nBefore: %(was)s",
-                body=body,
-                when=_when(meeting.starts_at),
-                place=meeting.shown_place,
-                was=_when(was),
-            ),
-            button=(_("Say whether you are coming"), reply_address(meeting.id, person.user_id)),
+            text=text + _second_call(meeting),
             more=_("Agenda and papers:\n%(link)s", link=_link(meeting, person)),
         )
+        return _asking(meeting, person, words)
 
-    _send(f"meeting-moved:{meeting.id}:{meeting.moves}", meeting, people, letter)
+    _send(f"meeting-moved:{meeting.id}:{meeting.moves}", meeting, people, letter, others)
 
 
-def cancelled(meeting: Meeting, body: str, people: Iterable[Participant]) -> None:
+def cancelled(meeting: Meeting, people: Iterable[Participant], others: Sequence[Addressee]) -> None:
     """That the meeting does not take place, and why."""
 
-    def letter(person: Participant) -> Words:
+    def letter(person: Participant | None) -> Words:
         return Words(
             subject=_("Cancelled: %(title)s, %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
             text=_(
                 "The meeting of the %(body)s does not take place.\n\nReason: %(reason)s",
-                body=body,
+                body=meeting.body.name,
                 reason=meeting.cancel_reason,
             ),
             button=(_("See the meeting"), _link(meeting, person)),
         )
 
-    _send(f"meeting-cancelled:{meeting.id}", meeting, people, letter)
+    _send(f"meeting-cancelled:{meeting.id}", meeting, people, letter, others)
 
 
 def not_invited(meeting: Meeting, people: Iterable[Participant]) -> None:
     """To who is off the list: its post has changed hands, or whoever sent it comes after all."""
 
-    def letter(_person: Participant) -> Words:
+    def letter(_person: Participant | None) -> Words:
         return Words(
             subject=_("No longer invited: %(title)s, %(when)s", title=meeting.title, when=_when(meeting.starts_at)),
             text=_("You need not come to this meeting any more. Somebody else represents your organisation."),
@@ -229,8 +256,14 @@ def quorum_in_danger(meeting: Meeting, needed: Needed) -> None:
             )
 
 
-def _send(
-    key: str, meeting: Meeting, people: Iterable[Participant], letter: Letter, *, enclosed: str = INVITED
+def _send(  # noqa: PLR0913 - who gets what
+    key: str,
+    meeting: Meeting,
+    people: Iterable[Participant],
+    letter: Letter,
+    others: Sequence[Addressee] = (),
+    *,
+    enclosed: str = INVITED,
 ) -> None:
     """To everybody once, also who represents several organisations."""
     for person in {each.user_id: each for each in people}.values():
@@ -242,14 +275,49 @@ def _send(
                 enclosure=f"{enclosed}:{meeting.id}",
                 **letter(person),
             )
+    with translated_for():
+        for to in dict.fromkeys(to for member in others for to in member.addresses):
+            queue_mail(
+                key=f"{key}:{sha256_hex(to.encode())[:16]}", to=to, enclosure=f"{enclosed}:{meeting.id}", **letter(None)
+            )
 
 
-def _agenda_line(item: AgendaItem) -> str:
-    """What an item is for stays on the agenda's page where it is closed, or where a vote may hide it from somebody."""
-    head = f"{item.position}. {item.title}"
-    return (
-        head if item.confidential or item.vote_id or item.earlier_vote_id else f"{head}\n{indent(item.purpose, '   ')}"
+def _asking(meeting: Meeting, person: Participant | None, words: Words) -> Words:
+    """With the way to answer."""
+    if person is not None:
+        words["button"] = (_("Say whether you are coming"), reply_address(meeting.id, person.user_id))
+    else:
+        words["text"] += "\n\n" + _(
+            "Your organisation has no delegate in Govern yet. Accept the invitation, or tell the secretariat who comes."
+        )
+    return words
+
+
+def _second_call(meeting: Meeting) -> str:
+    if not meeting.second_call_after:
+        return ""
+    said = _(
+        "Without a quorum the meeting is held on second call, in the same place and with the same agenda: %(when)s.",
+        when=_when(meeting.starts_at + timedelta(minutes=meeting.second_call_after)),
     )
+    return f"\n\n{said}"
+
+
+def _agenda_lines(item: AgendaItem, votes: Sequence[VoteLine], for_all: Collection[int]) -> str:
+    """Words that are closed, or that a conflict of interest may hide from somebody, stay on the agenda's page."""
+    if item.confidential:
+        return f"{item.position}. {item.title}"
+    guarded = item.earlier_vote_id is not None or any(each.vote.id not in for_all for each in votes)
+    told = [
+        "" if guarded else item.purpose,
+        _("Nothing is decided under this item.") if names_no_subject(item.title) else "",
+    ]
+    for each in (each for each in votes if each.sheet.state is VoteState.PREPARED):
+        shown = each.vote.id in for_all and len(each.sheet.text) <= LONGEST_TEXT
+        told.append(_("Vote: %(title)s", title=each.sheet.motion.title))
+        told.append(texts.plain(readable(each.sheet.text)) if shown else _("The text is on the page of the meeting."))
+        told += [f"- {option}" for option in each.options if shown]
+    return "\n".join([f"{item.position}. {item.title}", *(indent(part, "   ") for part in told if part)])
 
 
 def _when(instant: datetime) -> str:
@@ -258,5 +326,5 @@ def _when(instant: datetime) -> str:
     return f"{day_text(clock.local_day(instant, zone))}, {hour} ({zone_text(zone)})"
 
 
-def _link(meeting: Meeting, person: Participant) -> str:
-    return link(f"/meetings/{meeting.id}", person.role)
+def _link(meeting: Meeting, person: Participant | None) -> str:
+    return link(f"/meetings/{meeting.id}", person.role if person else "")

@@ -64,7 +64,9 @@ def circulated(meeting: Meeting, body: str, people: Sequence[Participant], lines
 def _decided(lines: Sequence[ItemLine]) -> str:
     """The first decisions with their numbers, "" without any."""
     words = {"adopted": _("adopted"), "rejected": _("rejected"), "no_quorum": _("no quorum"), "tied": _("tied")}
-    made = [line.vote.decision for line in lines if line.vote is not None and line.vote.decision is not None]
+    made = [
+        each.sheet.decision for line in lines for each in line.held if each.sheet.decision and not each.vote.annulled_at
+    ]
     told = [
         f"{one.number} {one.title}: {words.get(one.outcome) or '; '.join(winners_of(loads(one.result))) or _('vacant')}"
         for one in made[:MOST_DECISIONS]

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
+from secrets import token_hex
 from typing import Unpack
 
 from sqlalchemy import select
@@ -9,17 +10,19 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.canonical import canonical_text
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import mails
-from govern.meetings.actions.agenda import plan_meeting, source_label
+from govern.meetings.actions.agenda import plan_meeting
 from govern.meetings.actions.attendance import (
     add_attendee,
-    count_room,
+    changed,
     lock_register,
     record_attendance,
     remove_attendee,
 )
+from govern.meetings.actions.item_votes import source_label
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, MinuteVersion
 from govern.meetings.queries.access import SOURCE
 from govern.meetings.queries.agenda import approval_title, day_of
@@ -29,7 +32,9 @@ from govern.meetings.queries.meetings import (
     list_item_lines,
     list_items,
 )
-from govern.meetings.queries.minutes import content_of, count_unanswered, get_signing, list_undeclared_items
+from govern.meetings.queries.minutes import count_unanswered, get_signing, list_undeclared_items
+from govern.meetings.queries.seal import facts_of, hash_of, parts_of, read_whole
+from govern.meetings.queries.votes import list_held
 from govern.meetings.rules import minutes
 from govern.meetings.rules.access import check_may_ask
 from govern.meetings.rules.lifecycle import PRESENCES, Duty, ItemKind, MinutesState, Mode, Presence
@@ -45,7 +50,6 @@ from govern.meetings.rules.minutes import (
     check_tasks,
     check_unchanged,
     last_day_for_corrections,
-    minutes_hash,
     text_mark,
 )
 from govern.people.accounts.queries.people import get_user
@@ -133,9 +137,8 @@ def assign_task(actor: Actor, item: AgendaItem, **draft: Unpack[TaskDraft]) -> T
 def circulate(actor: Actor, meeting: Meeting) -> None:
     """Send the minutes to the people of the body; corrections are taken for the next ten days."""
     _lock(meeting)
-    items, attendance = list_items(meeting.id), list_attendance(meeting.id)
-    presences = [line.presence for line in attendance]
-    check_circulating(meeting, clock.now(), items, presences)
+    check_complete(meeting)
+    items = list_items(meeting.id)
     today = today_here()
     meeting.minutes_state, meeting.circulated_at = MinutesState.CIRCULATED, clock.now()
     meeting.corrections_until = last_day_for_corrections(today)
@@ -145,6 +148,13 @@ def circulate(actor: Actor, meeting: Meeting) -> None:
     mails.circulated(meeting, body.name, list_participants(actor, body, today), lines)
     after = {"corrections_until": meeting.corrections_until, "minutes": {str(i.position): i.minute for i in items}}
     record(actor, "minutes.circulated", "meeting", meeting.id, after=after)
+
+
+def check_complete(meeting: Meeting) -> None:
+    """RuleBrokenError for what the minutes lack before they can go out."""
+    voted = {row.AgendaItem.id for row in list_held(meeting.id)}
+    items = [item for item in list_items(meeting.id) if item.id not in voted]
+    check_circulating(meeting, clock.now(), items, [line.presence for line in list_attendance(meeting.id)])
 
 
 def _lock(meeting: Meeting) -> Meeting:
@@ -346,7 +356,7 @@ def rename_attendee(actor: Actor, line: Attendance, *, name: str, organisation: 
     if organisation != line.organisation:
         line.member_id = _member_named(organisation)
     line.name, line.organisation = name, organisation
-    count_room(meeting)
+    changed(meeting)
     after = {"name": name, "organisation": organisation}
     record(actor, "attendance.renamed", "meeting", line.meeting_id, before=before, after=after)
 
@@ -379,19 +389,21 @@ def approve(actor: Actor, meeting: Meeting, *, decided_in: Meeting | None = None
         unanswered=count_unanswered(meeting.id),
         undeclared=list_undeclared_items(meeting.id),
     )
-    presided = minutes.who_presided(list_attendance(meeting.id))
+    attendance = list_attendance(meeting.id)
+    presided = minutes.who_presided(attendance)
     if presided is not None and presided.duty is None:
         presided.duty = Duty.CHAIR  # sealed with the rest, also where nobody had pressed it
     meeting.minuted_place = meeting.place_in_minutes
+    meeting.sealed_facts = canonical_text(facts_of(meeting, attendance) | {"salt": token_hex(16)})
     meeting.minutes_state, meeting.approved_at = MinutesState.APPROVED, clock.now()
     meeting.approved_by, meeting.approved_in_id = actor.signature, decided_in.id if decided_in else None
     db.session.flush()
-    content = content_of(meeting)
-    meeting.minutes_hash = minutes_hash(content)
+    whole = read_whole(meeting)
+    meeting.minutes_hash = hash_of(whole)
     db.session.flush()
     if decided_in is not None:
         _minute_approval(actor, meeting, decided_in)
-    after = {"minutes_hash": meeting.minutes_hash, "content": content}
+    after = {"minutes_hash": meeting.minutes_hash, "content": parts_of(whole)}
     record(actor, "minutes.approved", "meeting", meeting.id, after=after)
     case = get_signing(meeting.id)
     if minutes.may_sign(actor, case):

@@ -9,7 +9,7 @@ from collections.abc import Collection
 from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 
 from govern.kernel.actor import Actor
-from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.models import AgendaItem, ItemVote, Meeting
 from govern.tasks.queries import came_from
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.access import Barred, guarded_votes
@@ -48,5 +48,4 @@ def _about(votes: Collection[int] | Select[int]) -> ColumnElement[bool]:
 
 
 def _voted_on(votes: Collection[int] | Select[int]) -> ColumnElement[bool]:
-    """Never null, so that it can be negated."""
-    return func.coalesce(AgendaItem.vote_id, 0).in_(votes)
+    return AgendaItem.id.in_(select(ItemVote.item_id).where(ItemVote.vote_id.in_(votes)).correlate(None))

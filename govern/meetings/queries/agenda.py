@@ -1,7 +1,7 @@
 """What the next agenda begins with, proposed items, and the papers of an item."""
 
-from collections.abc import Sequence
-from typing import Any
+from collections.abc import Collection, Sequence
+from typing import Any, NamedTuple
 
 from flask_babel import gettext as _
 from sqlalchemy import ColumnElement, Row, and_, func, or_, select
@@ -10,19 +10,26 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.meetings.models import AgendaItem, Meeting, Proposal
+from govern.meetings.models import AgendaItem, Demand, Meeting, Proposal
 from govern.meetings.queries.access import SOURCE, guarded_tasks
 from govern.meetings.queries.lists import readable_items
 from govern.meetings.queries.meetings import get_item
+from govern.meetings.queries.votes import list_votes, select_votes
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState, Outcome
-from govern.services.cluster.queries import get_cluster, translated_for
+from govern.meetings.rules.planning import members_needed
+from govern.people.bodies.models import Body
+from govern.people.members.models import Member
+from govern.people.members.queries.register import on_the_roll
+from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.notifications.actions.queue import day_text
 from govern.tasks.models import Task
 from govern.tasks.queries import came_from, list_marked, list_readable
 from govern.tasks.rules import TaskState
 from govern.voting.votes.queries.access import barred_for
-from govern.voting.votes.queries.votes import get_vote, lock_vote, votes_to_repeat
+from govern.voting.votes.queries.lists import in_state
+from govern.voting.votes.queries.votes import is_to_repeat, lock_vote
+from govern.voting.votes.rules.lifecycle import VoteState
 
 # --- What the next agenda begins with: the last minutes, what was agreed earlier, what was not reached.
 
@@ -49,8 +56,8 @@ def first_items(last: Meeting) -> list[ItemText]:
 
 
 def is_confidential(item: AgendaItem) -> bool:
-    """Whether the item stays with the body, by itself or by its vote."""
-    return item.confidential or (item.vote_id is not None and get_vote(item.vote_id).confidential)
+    """Whether the item stays with the body, by itself or by one of its votes."""
+    return item.confidential or any(vote.confidential for vote in list_votes(item))
 
 
 def approval_title(meeting: Meeting) -> str:
@@ -107,10 +114,11 @@ def _waiting(*meetings: ColumnElement[bool]) -> ColumnElement[bool]:
 
 
 def list_left(meeting: Meeting) -> Sequence[AgendaItem]:
-    """Items that the meeting did not come to, or that too few decided: all of one that was cancelled."""
+    """Items that the meeting did not come to, or with a vote that decided nothing: all of one that was cancelled."""
     statement = select(AgendaItem).where(AgendaItem.meeting_id == meeting.id)
     if meeting.cancelled_at is None:
-        undecided = AgendaItem.vote_id.in_(votes_to_repeat())
+        left = select_votes().where(or_(in_state(VoteState.PREPARED), is_to_repeat())).order_by(None)
+        undecided = AgendaItem.id.in_(left.with_only_columns(AgendaItem.id).correlate(None))
         statement = statement.where(or_(AgendaItem.outcome == Outcome.NOT_REACHED, undecided))
     return db.session.scalars(statement.order_by(AgendaItem.position)).all()
 
@@ -122,12 +130,15 @@ def list_latest(body_id: int) -> Sequence[Meeting]:
 
 
 def list_proposals(*, body_id: int | None = None, user_id: int | None = None) -> Sequence[Proposal]:
-    """What people propose, the oldest first: what waits, of one body or of all; with ``user_id`` all of one person."""
+    """What people propose, the oldest first: what waits, of one body or of all; with ``user_id`` all of one person.
+
+    Demands for an assembly that wait are among those of every person.
+    """
     statement = select(Proposal)
     if user_id is None:
         statement = statement.where(Proposal.answered_at.is_(None))
     else:
-        statement = statement.where(Proposal.user_id == user_id)
+        statement = statement.where(or_(Proposal.user_id == user_id, Proposal.demands & Proposal.answered_at.is_(None)))
     if body_id is not None:
         statement = statement.where(Proposal.body_id == body_id)
     return db.session.scalars(statement.order_by(Proposal.id)).all()
@@ -136,6 +147,35 @@ def list_proposals(*, body_id: int | None = None, user_id: int | None = None) ->
 def get_proposal(proposal_id: int) -> Proposal:
     """The proposal, or NotFoundError."""
     return fetch(Proposal, proposal_id)
+
+
+class Demanded(NamedTuple):
+    """The members (names by key) that demand an assembly for an item, and how many it takes."""
+
+    members: dict[int, str]
+    needed: int
+
+    @property
+    def binds(self) -> bool:
+        """Whether the assembly must be called."""
+        return len(self.members) >= self.needed
+
+
+def list_demands(proposals: Collection[Proposal]) -> dict[int, Demanded]:
+    """By proposal, of those that demand an assembly; members that have left count no more."""
+    demands = {each.id: each for each in proposals if each.demands}
+    if not demands:
+        return {}
+    belongs = on_the_roll(today_here())
+    members = db.session.scalars(select(func.count(Member.id)).where(belongs)).one()
+    shares = dict(db.session.execute(select(Body.id, Body.demand_percent)).all())
+    found = {key: Demanded({}, members_needed(members, shares[each.body_id] or 100)) for key, each in demands.items()}
+    signed = select(Demand.proposal_id, Member.id, Member.name).join(Member, Member.id == Demand.member_id)
+    for key, member_id, name in db.session.execute(
+        signed.where(Demand.proposal_id.in_(demands), belongs).order_by(Demand.at)
+    ):
+        found[key].members[member_id] = name
+    return found
 
 
 def count_proposals(body_id: int) -> int:
@@ -150,8 +190,8 @@ def count_proposals(body_id: int) -> int:
 def lock_item(item_id: int) -> AgendaItem:
     """Return the item while nobody else opens its vote or approves its minutes."""
     item = get_item(item_id)
-    if item.vote_id is not None:
-        lock_vote(item.vote_id)
+    for vote in list_votes(item):
+        lock_vote(vote.id)
     db.session.refresh(item.meeting, with_for_update=True)
     return item
 
@@ -168,6 +208,6 @@ def why_fixed(item: AgendaItem) -> str:
         return str(_("The minutes are approved, and the papers belong to them."))
     if item.meeting.state is MeetingState.CANCELLED:
         return str(_("The meeting is cancelled."))
-    if item.vote_id is not None and get_vote(item.vote_id).opens_at is not None:
+    if any(vote.opens_at is not None for vote in list_votes(item)):
         return str(_("The vote on this item is open, and the papers belong to it."))
     return ""

@@ -1,31 +1,30 @@
-"""Who is invited to a meeting, who is in the room, and whose votes they carry."""
+"""Who is invited to a meeting, and where the notice reaches members without a delegate."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import date
+from typing import NamedTuple
 
-from sqlalchemy import ColumnElement, Select, and_, case, func, select, true
+from sqlalchemy import ColumnElement, and_, select
 
 from govern.extensions import db
+from govern.finance.invoices.queries.contacts import addresses_in, contacts_of
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.meetings import signals
-from govern.meetings.models import AgendaItem, Attendance, Meeting, Movement
+from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.meetings import list_attendance
-from govern.meetings.rules.lifecycle import CAME, Answer, Participant
-from govern.people.accounts.models import User
+from govern.meetings.rules.lifecycle import Participant
+from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import people_statement
-from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.queries.signed_in import capacity_of, stands_on
 from govern.people.accounts.queries.terms import list_voting_posts
-from govern.people.accounts.rules import capacity_key
+from govern.people.accounts.rules import Awaits, capacity_key
 from govern.people.bodies.models import Body
 from govern.people.bodies.queries import list_chair_seats, list_seat_lines
 from govern.people.bodies.rules import BodyKind
+from govern.people.members.models import Member
 from govern.people.members.queries.register import list_roll
-from govern.services.cluster.queries import get_cluster, today_here
-from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries import find_profile_for, list_motion_rules, terms_of
-from govern.voting.votes.queries.votes import list_votes_of_body
+from govern.services.cluster.queries import get_cluster
 
 # --- Who is invited to a meeting.
 
@@ -82,50 +81,42 @@ def _short(label: str, body_name: str) -> str:
     return label.removeprefix(f"{body_name}: ")
 
 
-# --- Who is in the room at this instant: the one register that quorum, votes and minutes count from.
+class Addressee(NamedTuple):
+    """A member for which nobody can sign in as delegate, with the addresses that are known of it; perhaps none."""
 
-ORDINARY = "ordinary"
+    member_id: int
+    name: str
+    addresses: Sequence[str]
 
 
-def _stays() -> ColumnElement[bool]:
-    """Whoever came is in the room unless it went out since."""
-    last = select(Movement.here).where(Movement.attendance_id == Attendance.id).order_by(Movement.id.desc()).limit(1)
-    return and_(Attendance.presence.in_(CAME), func.coalesce(last.scalar_subquery(), true()))
+def list_without_delegate(body: Body, day: date, invited: Collection[int | None]) -> list[Addressee]:
+    """The members on the roll of an assembly that are not among the ``invited`` (by key).
+
+    Each with the address of whoever is invited to be its delegate and its own; failing these, those for its invoices.
+    """
+    roll = list_roll(day) if body.kind is BodyKind.ASSEMBLY else ()
+    keys = [member.id for member in roll if member.id not in invited]
+    if not keys:
+        return []
+    awaited = select(Appointment.member_id, User.email).join(Appointment.user).order_by(Appointment.id)
+    known: dict[int | None, list[str]] = {}
+    for key, email in db.session.execute(awaited.where(Appointment.role == Role.DELEGATE, _asked(day))):
+        known.setdefault(key, []).append(email)
+    billed, found = contacts_of(keys, day), []
+    for member in db.session.scalars(select(Member).where(Member.id.in_(keys)).order_by(Member.name)):
+        own = [*known.get(member.id, ()), *addresses_in(member.email)]
+        addresses = own or [contact.email for contact in billed.get(member.id, ())]
+        found.append(Addressee(member.id, member.name, list(dict.fromkeys(map(str.lower, addresses)))))
+    return found
+
+
+def _asked(day: date) -> ColumnElement[bool]:
+    return and_(stands_on(day), Appointment.awaits == Awaits.PERSON)
 
 
 def vote_of(kind: BodyKind, line: Attendance) -> int | None:
     """Whose vote a person stands for: key of the member in the assembly, of the seat elsewhere; None for a guest."""
     return line.member_id if kind is BodyKind.ASSEMBLY else line.seat_id
-
-
-def list_here(meeting_id: int) -> Sequence[Attendance]:
-    """Everybody who is in the room or online now: who came and has not left since."""
-    statement = select(Attendance).where(Attendance.meeting_id == meeting_id, _stays())
-    return db.session.scalars(statement.order_by(Attendance.id)).all()
-
-
-def is_here(line: Attendance) -> bool:
-    """Whether this person is in the room or online now."""
-    return db.session.scalar(select(Attendance.id).where(Attendance.id == line.id, _stays())) is not None
-
-
-def find_ordinary_rule(meeting: Meeting) -> RuleProfile | None:
-    """By which the body takes ordinary decisions on the day of the meeting."""
-    day = clock.local_day(meeting.starts_at, get_cluster().zone)
-    return find_profile_for(ORDINARY, day, body_id=meeting.body_id)
-
-
-def votes_here(meeting: Meeting) -> frozenset[int]:
-    """Whose votes are represented in the room now: keys of members in the assembly, of seats elsewhere.
-
-    Who carries a proxy for the meeting brings that member's vote along, where ordinary decisions allow it.
-    """
-    here = list_here(meeting.id)
-    people = [line.user_id for line in here if line.user_id is not None]
-    own = frozenset(key for line in here if (key := vote_of(meeting.body_kind, line)) is not None)
-    rule = find_ordinary_rule(meeting)
-    most = terms_of(rule).proxies if rule else 0
-    return own.union(*signals.carried_votes.send(meeting.id, people, most)) if most else own
 
 
 # --- Who is on the list of a called meeting, and who of an organisation can come instead.
@@ -196,68 +187,8 @@ def list_coming_meetings() -> Sequence[Meeting]:
     return db.session.scalars(statement.order_by(Meeting.starts_at, Meeting.id)).all()
 
 
-def votes_expected(meeting: Meeting) -> frozenset[int]:
-    """Whose votes will be there if everybody keeps their word: keys of seats, in the assembly of members."""
-    members = select(Body.id).where(Body.id == meeting.body_id, Body.kind == BodyKind.ASSEMBLY)
-    key = case((members.exists(), Attendance.member_id), else_=Attendance.seat_id)
-    statement = select(key).where(
-        Attendance.meeting_id == meeting.id, Attendance.answer.in_((Answer.YES, Answer.ONLINE))
-    )
-    return frozenset(key for key in db.session.scalars(statement) if key is not None)
-
-
 def list_own_meetings(user_id: int) -> Sequence[Meeting]:
     """Meetings that are not over and to which this person is invited, the next first; also those cancelled."""
     invited = select(Attendance.meeting_id).where(Attendance.user_id == user_id)
     coming = Meeting.id.in_(invited), Meeting.called_at.is_not(None), Meeting.ends_at > clock.now()
     return db.session.scalars(select(Meeting).where(*coming).order_by(Meeting.starts_at, Meeting.id)).all()
-
-
-# --- Votes on agenda items while people meet: by which rules, and whose votes are in the room.
-
-
-def _embedded(item_id: int | None) -> Select[int | None]:
-    """Keys of the votes that stand in another item, unless its meeting was cancelled or did not reach it."""
-    statement = select(AgendaItem.vote_id).join(Meeting, Meeting.id == AgendaItem.meeting_id)
-    dealt_with = (Meeting.cancelled_at.is_(None), AgendaItem.outcome.is_(None))
-    statement = statement.where(AgendaItem.vote_id.is_not(None), *dealt_with)
-    return statement if item_id is None else statement.where(AgendaItem.id != item_id)
-
-
-def list_free_votes(body_id: int, item_id: int | None = None) -> list[tuple[int, str]]:
-    """(key, title) of the votes that an item may embed; ``item_id``: that item, whose own vote stays among them."""
-    return [(key, title) for key, title in list_votes_of_body(body_id, _embedded(item_id))]
-
-
-def is_embedded(vote_id: int, item_id: int | None = None) -> bool:
-    """Whether the vote stands in another item."""
-    return db.session.scalar(_embedded(item_id).where(AgendaItem.vote_id == vote_id).limit(1)) is not None
-
-
-def people_here(meeting: Meeting) -> Mapping[int, int | None]:
-    """Whose votes are represented in the room: keys of members (assembly) or seats, each with a person's key.
-
-    The register of presence says it; who carries whose proxy is up to the rule of each vote.
-    """
-    return _people(meeting, list_here(meeting.id))
-
-
-def who_came(meeting: Meeting) -> Mapping[int, int | None]:
-    """The same of everybody who came, also of those who have left since."""
-    return _people(meeting, [line for line in list_attendance(meeting.id) if line.presence in CAME])
-
-
-def _people(meeting: Meeting, lines: Sequence[Attendance]) -> Mapping[int, int | None]:
-    found: dict[int, int | None] = {}
-    for line in lines:
-        if (key := vote_of(meeting.body_kind, line)) is not None:
-            found[key] = found.get(key) or line.user_id
-    return found
-
-
-def rules_of(body_id: int) -> Sequence[RuleProfile]:
-    """The rules by which the body can decide today, the one for ordinary decisions first."""
-    today = today_here()
-    usual = find_profile_for(ORDINARY, today, body_id=body_id)
-    first = usual.id if usual else None
-    return sorted(list_motion_rules(body_id, today), key=lambda each: (each.id != first, each.name))

@@ -31,7 +31,7 @@ from govern.database import Instant, at_this_instant, holds_text, in_year
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
-from govern.meetings.models import AgendaItem, Attendance, Correction, Meeting, Proposal
+from govern.meetings.models import AgendaItem, Attendance, Correction, ItemVote, Meeting, Proposal
 from govern.meetings.queries.access import hidden_items
 from govern.meetings.rules.access import CORRECTING_ROLES, may_release
 from govern.meetings.rules.lifecycle import CAME, SOON_DAYS, Duty, MinutesState, Presence
@@ -143,7 +143,8 @@ def items_of_vote(vote_id: int, actor: Actor | None = None, barred: Barred | Non
         .select_from(AgendaItem)
         .join(Meeting, Meeting.id == AgendaItem.meeting_id)
         .join(Body, Body.id == Meeting.body_id)
-        .where(AgendaItem.vote_id == vote_id)
+        .join(ItemVote, ItemVote.item_id == AgendaItem.id)
+        .where(ItemVote.vote_id == vote_id)
         .order_by(Meeting.starts_at, Meeting.id, AgendaItem.position)
     )
     if actor is not None:

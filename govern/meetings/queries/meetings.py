@@ -1,7 +1,7 @@
 """One meeting with its agenda, attendance and minutes."""
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any, NamedTuple
 
@@ -13,9 +13,8 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
-from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, Objection
+from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemVote, Meeting, Objection
 from govern.meetings.queries.access import SOURCE, closed_items, hidden_items
-from govern.meetings.rules.competition import check_released
 from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.people.accounts.queries.signed_in import has_left
 from govern.services.attachments.queries import Line as PaperLine
@@ -24,11 +23,35 @@ from govern.services.cluster.queries import get_cluster
 from govern.tasks.queries import STATES, tasks_of
 from govern.tasks.rules import TaskState
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.access import barred_for
-from govern.voting.votes.queries.electors import NO_NOTES, Notes
-from govern.voting.votes.queries.votes import Embedded, VoteDetail, list_embedded
+from govern.voting.votes.queries.access import Barred, barred_for
+from govern.voting.votes.queries.electors import Notes
+from govern.voting.votes.queries.votes import VoteDetail, list_embedded
+from govern.voting.votes.rules.lifecycle import VoteState
 
 # --- One meeting with its agenda, attendance and minutes.
+
+
+@dataclass(frozen=True, slots=True)
+class VoteLine:
+    """A vote under an item. ``notes``: who was recused from it, and who voted by proxy.
+
+    ``options``: who or what can be chosen; ``moved``: as in ItemVote; ``hidden``: the reader sees none of its words.
+    """
+
+    sheet: VoteDetail
+    notes: Notes
+    options: Sequence[str]
+    moved: bool
+    hidden: bool = False
+
+    @property
+    def vote(self) -> Vote:
+        return self.sheet.vote
+
+    @property
+    def in_room(self) -> bool:
+        """Whether it waits for the chair to close it."""
+        return self.vote.room is not None and self.sheet.state in {VoteState.OPEN, VoteState.CLOSED}
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,16 +59,14 @@ class ItemLine:
     """An item as pages show it. ``hidden``: the reader sees none of its words; ``closed``: not its title either.
 
     ``tasks``: rows ``(Task, owner)`` as they stand today; ``agreed``: the same as they were minuted, of which those in
-    ``cancelled`` (keys of tasks) need not be done any more. ``notes``: who was recused from its vote, and who voted by
-    proxy.
+    ``cancelled`` (keys of tasks) need not be done any more.
     """
 
     item: AgendaItem
-    vote: VoteDetail | None
+    votes: Sequence[VoteLine]
     hidden: bool
     tasks: Sequence[Row[Any]] = ()
     agreed: Sequence[ActionItem] = ()
-    notes: Notes = NO_NOTES
     cancelled: frozenset[int] = frozenset()
     papers: Sequence[PaperLine] = ()
     closed: bool = False
@@ -57,8 +78,18 @@ class ItemLine:
 
     @property
     def confidential(self) -> bool:
-        """Whether it stays with the body, by itself or by its vote."""
-        return self.item.confidential or (self.vote is not None and self.vote.confidential)
+        """Whether it stays with the body, by itself or by one of its votes."""
+        return self.item.confidential or any(each.vote.confidential for each in self.votes)
+
+    @property
+    def held(self) -> list[VoteLine]:
+        """Its votes but those that a later agenda has taken up."""
+        return [each for each in self.votes if not each.moved]
+
+    @property
+    def voted(self) -> bool:
+        """Whether one of them has opened."""
+        return any(each.sheet.opened for each in self.held)
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,12 +147,30 @@ def get_item_line(actor: Actor, item: AgendaItem) -> ItemLine:
 
 
 def _read_lines(actor: Actor, which: ColumnElement[bool], *, with_tasks: bool) -> list[ItemLine]:
-    found = _read_items(actor, which)
-    votes = list_embedded({item.vote_id for item in found if item.vote_id is not None})
+    barred = barred_for(actor)
+    found = _read_items(actor, barred, which)
+    votes = votes_by_item([item.id for item in found])
     tasks = tasks_by_item([item.id for item in found]) if with_tasks else {}
     return [
-        _line(actor, item, votes.get(item.vote_id or 0), tasks.get(item.id, ()), read) for item, read in found.items()
+        _line(item, [_as_read(actor, barred, each) for each in votes.get(item.id, ())], tasks.get(item.id, ()), read)
+        for item, read in found.items()
     ]
+
+
+def votes_by_item(item_ids: Collection[int]) -> dict[int, list[VoteLine]]:
+    """The votes under these items: as they were held, then as they are planned."""
+    statement = select(ItemVote).join(Vote, Vote.id == ItemVote.vote_id).where(ItemVote.item_id.in_(item_ids))
+    links = db.session.scalars(statement.order_by(Vote.opens_at.nulls_last(), ItemVote.position)).all()
+    votes = list_embedded({link.vote_id for link in links})
+    found: dict[int, list[VoteLine]] = {}
+    for link in links:
+        vote = votes[link.vote_id]
+        found.setdefault(link.item_id, []).append(VoteLine(vote.sheet, vote.notes, vote.options, link.moved))
+    return found
+
+
+def _as_read(actor: Actor, barred: Barred, line: VoteLine) -> VoteLine:
+    return replace(line, notes=line.notes.told_to(actor), hidden=barred.hides(line.vote.id))
 
 
 class Read(NamedTuple):
@@ -133,9 +182,8 @@ class Read(NamedTuple):
     closed: bool
 
 
-def _read_items(actor: Actor, which: ColumnElement[bool]) -> dict[AgendaItem, Read]:
+def _read_items(actor: Actor, barred: Barred, which: ColumnElement[bool]) -> dict[AgendaItem, Read]:
     """Agenda items by position, from one statement in which each agreed line stands beside each paper."""
-    barred = barred_for(actor)
     statement = (
         select(AgendaItem, ActionItem, STATES.c.state, hidden_items(actor, barred), closed_items(actor, barred))
         .select_from(AgendaItem)
@@ -154,16 +202,15 @@ def _read_items(actor: Actor, which: ColumnElement[bool]) -> dict[AgendaItem, Re
     return found
 
 
-def _line(actor: Actor, item: AgendaItem, vote: Embedded | None, tasks: Sequence[Row[Any]], read: Read) -> ItemLine:
+def _line(item: AgendaItem, votes: Sequence[VoteLine], tasks: Sequence[Row[Any]], read: Read) -> ItemLine:
     """Without its papers and tasks where it is hidden."""
     return ItemLine(
         item,
-        vote.sheet if vote else None,
+        votes,
         hidden=read.hidden,
         closed=read.closed,
         tasks=() if read.hidden else tasks,
         agreed=list(read.agreed),
-        notes=vote.notes.told_to(actor) if vote else NO_NOTES,
         cancelled=frozenset(line.task_id for line, state in read.agreed.items() if state is TaskState.CANCELLED),
         papers=() if read.hidden else read.papers,
     )
@@ -233,7 +280,7 @@ def get_minutes(actor: Actor, meeting: Meeting) -> Minutes:
     return Minutes(meeting, lines, attendance, corrections, objections)
 
 
-# --- Objections, and what of an agenda waits for a release.
+# --- Objections.
 
 
 def get_objection(objection_id: int) -> Objection:
@@ -249,9 +296,3 @@ def objections_of(item_ids: Collection[int]) -> dict[int, list[Objection]]:
         for row in db.session.scalars(statement):
             found.setdefault(row.item_id, []).append(row)
     return found
-
-
-def check_unheld(vote: Vote, _planned: object) -> None:
-    """No vote opens on an agenda item that waits for its release; RuleBrokenError names the item."""
-    statement = select(AgendaItem).join(Meeting, Meeting.id == AgendaItem.meeting_id)
-    check_released(db.session.scalars(statement.where(AgendaItem.vote_id == vote.id, Meeting.cancelled_at.is_(None))))

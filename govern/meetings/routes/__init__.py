@@ -4,4 +4,16 @@ from flask import Blueprint
 
 bp = Blueprint("meetings", __name__, url_prefix="/meetings")
 
-from govern.meetings.routes import agenda, attendance, meetings, minutes, planning, voting, words, writing  # noqa: E402 - they hang their views on bp
+from govern.meetings.routes import (  # noqa: E402 - they hang their views on bp
+    agenda,
+    attendance,
+    extracts,
+    meetings,
+    minutes,
+    planning,
+    projector,
+    proxies,
+    voting,
+    words,
+    writing,
+)

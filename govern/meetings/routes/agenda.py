@@ -6,20 +6,22 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.kernel.errors import InputError
 from govern.meetings.actions import agenda, competition
-from govern.meetings.actions.agenda import add_item, attach_vote, change_item, propose_item
+from govern.meetings.actions import proposals as proposal_actions
+from govern.meetings.actions.agenda import add_item, change_item
 from govern.meetings.actions.competition import release_item, take_back_objection
+from govern.meetings.actions.item_votes import attach_vote, detach_vote
 from govern.meetings.forms import ItemForm, LateItemForm, ProposalForm, ReasonForm, VoteForm
 from govern.meetings.models import AgendaItem, Meeting, Proposal
 from govern.meetings.queries.agenda import (
     get_proposal,
     is_confidential,
+    list_demands,
     list_latest,
     list_proposals,
     lock_item,
     reads_papers,
     why_fixed,
 )
-from govern.meetings.queries.attendance import list_free_votes
 from govern.meetings.queries.lists import find_prepared_meeting, readable_of
 from govern.meetings.queries.meetings import (
     get_attendee,
@@ -27,10 +29,11 @@ from govern.meetings.queries.meetings import (
     get_meeting,
     get_objection,
 )
+from govern.meetings.queries.votes import list_free_votes, words_to_vote
 from govern.meetings.routes import bp, words
 from govern.meetings.rules import access
 from govern.meetings.rules.access import chairs, may_manage, may_object, may_propose, may_read, may_release, proposes_to
-from govern.meetings.rules.competition import held_words, is_own_purchase
+from govern.meetings.rules.competition import held_sentences, held_words, is_own_purchase, sensitive_words
 from govern.meetings.rules.lifecycle import MeetingState
 from govern.meetings.rules.planning import check_prepared
 from govern.people.bodies.queries import get_body_by_id, list_bodies
@@ -48,7 +51,7 @@ from govern.web.pages import page
 def new_item(meeting: Meeting) -> Response | Redirect:
     """Add an item at the end of the agenda; in the meeting with who agreed to it."""
     late = LateItemForm() if meeting.state is MeetingState.HELD else None
-    form, agreed_by = _with_votes(late or ItemForm(), meeting), late and (late.agreed_by.data or "")
+    form, agreed_by = late or ItemForm(), late and (late.agreed_by.data or "")
     if late is None and not form.is_submitted():
         check_prepared(meeting.state)
     if submitted(
@@ -65,9 +68,9 @@ def new_item(meeting: Meeting) -> Response | Redirect:
 def edit_item(agenda_item: AgendaItem) -> Response | Redirect:
     """Change an item."""
     item = agenda_item
-    kept = {"title": item.title, "purpose": item.purpose, "kind": item.kind.value, "vote": item.vote_id or 0}
+    kept: dict[str, object] = {"title": item.title, "purpose": item.purpose, "kind": item.kind.value}
     kept |= {"minutes_planned": item.minutes_planned, "confidential": is_confidential(item)}
-    form = _with_votes(editing(ItemForm, data=kept), agenda_item.meeting, item.id)
+    form = editing(ItemForm, data=kept)
     if not form.is_submitted():
         check_prepared(agenda_item.state)
     if submitted(form, lambda: change_item(actor(), item, **form.values), _("The changes are saved.")):
@@ -95,9 +98,9 @@ def remove_item(agenda_item: AgendaItem) -> Redirect:
 @bp.route("/items/<int:agenda_item_id>/vote", methods=["GET", "POST"])
 @allow(may_manage, agenda_item=get_item)
 def edit_vote(agenda_item: AgendaItem) -> Response | Redirect:
-    """Embed a vote of the body in a decision item; its result then stands in the minutes by itself."""
+    """Put a vote of the body under an item; its result then stands in the minutes by itself."""
     form = VoteForm()
-    form.offer(list_free_votes(agenda_item.body_id, agenda_item.id))
+    form.offer(list_free_votes(agenda_item.meeting))
     if submitted(
         form,
         lambda: attach_vote(actor(), agenda_item, form.vote.data),
@@ -107,14 +110,18 @@ def edit_vote(agenda_item: AgendaItem) -> Response | Redirect:
     return page("meetings/edit_vote.html", form=form, meeting=agenda_item.meeting, agenda_item=agenda_item)
 
 
+@bp.post("/items/<int:agenda_item_id>/vote/remove")
+@allow(may_manage, agenda_item=get_item)
+def remove_vote(agenda_item: AgendaItem) -> Redirect:
+    """Take a vote that has not opened off the item."""
+    detach_vote(actor(), agenda_item, request.form.get("vote", 0, type=int))
+    flash_message(_("The vote is taken off the item. You find it under Voting."))
+    return _back(agenda_item)
+
+
 def _back(agenda_item: AgendaItem) -> Redirect:
     anchor = f"item-{agenda_item.id}"
     return redirect(url_for(".show", meeting_id=agenda_item.meeting.id, _anchor=anchor), code=303)
-
-
-def _with_votes(form: ItemForm, meeting: Meeting, item_id: int | None = None) -> ItemForm:
-    form.offer(list_free_votes(meeting.body_id, item_id))
-    return form
 
 
 # --- The competition guard: items that wait for a release, the statement read out, objections.
@@ -133,13 +140,15 @@ def release(agenda_item: AgendaItem) -> Response | Redirect:
         if not may_read(actor(), agenda_item):
             return redirect(url_for(".index"), code=303)
         return _to_item(agenda_item)
+    sentences = held_sentences(agenda_item, *words_to_vote(agenda_item.meeting_id).get(agenda_item.id, ()))
     return page(
         "meetings/release.html",
         form=form,
         meeting=agenda_item.meeting,
         item=agenda_item,
-        held=held_words(agenda_item),
-        own=is_own_purchase(agenda_item),
+        held=tuple(dict.fromkeys((*held_words(agenda_item), *sensitive_words(*sentences)))),
+        sentences=sentences,
+        own=is_own_purchase(agenda_item) and not sentences,
         words=words,
     )
 
@@ -188,13 +197,22 @@ def proposals() -> Response | Redirect:
 
     def act() -> None:
         given = {"title": form.title.data or "", "purpose": form.purpose.data or ""}
-        propose_item(actor(), get_body_by_id(form.body.data), **given)
+        proposal_actions.propose_item(actor(), get_body_by_id(form.body.data), **given, demands=form.demands.data)
 
     if form.validate_on_submit() and accepted(form, act):
         if not access.may_manage(actor()):
             flash_message(_("Your proposal was sent to the secretariat. You will get an answer by e-mail."))
         return redirect(url_for(".proposals"), code=303)
     return _show_proposals(form)
+
+
+@bp.post("/proposals/<int:proposal_id>/demand")
+@allow(access.may_demand, proposal=get_proposal)
+def join_demand(proposal: Proposal) -> Redirect:
+    """The own member demands an assembly for this item too."""
+    proposal_actions.join_demand(actor(), proposal)
+    flash_message(_("Your organisation now demands this assembly too."))
+    return redirect(url_for(".proposals", _anchor=f"proposal-{proposal.id}"), code=303)
 
 
 @bp.post("/proposals/<int:proposal_id>/take")
@@ -206,7 +224,7 @@ def take_over(proposal: Proposal) -> Response | Redirect:
         last = next(iter(list_latest(proposal.body_id)), None)
         return redirect(url_for(".new", after=last.id if last else None), code=303)
     form = ReasonForm()
-    meeting_id = attempt(form, lambda: agenda.take_over(actor(), proposal))
+    meeting_id = attempt(form, lambda: proposal_actions.take_over(actor(), proposal))
     if meeting_id is None:
         return _show_proposals(form)
     flash_message(_("The item is on the agenda."))
@@ -219,7 +237,7 @@ def turn_down(proposal: Proposal) -> Response | Redirect:
     """It goes on no agenda."""
     form = ReasonForm()
     if form.validate_on_submit():
-        attempt(form, lambda: agenda.turn_down(actor(), proposal, reason=form.reason.data or ""))
+        attempt(form, lambda: proposal_actions.turn_down(actor(), proposal, reason=form.reason.data or ""))
     if form.errors:
         return _show_proposals(form, proposal.id)
     flash_message(_("The person who proposed it gets your reason by e-mail."))
@@ -238,6 +256,8 @@ def _show_proposals(form: ProposalForm | ReasonForm, declining: int | None = Non
         proposals=proposals,
         readable=readable_of(actor(), [each.item_id for each in proposals if each.item_id is not None]),
         bodies={body.id: body.name for body in list_bodies()},
+        demands=list_demands(proposals),
+        demanding=actor().member_id if access.may_demand(actor()) else None,
         declining=declining,
         may_manage=may_manage,
     )

@@ -1,5 +1,6 @@
 """The register of presence: who is in the room, one press for each change."""
 
+from datetime import timedelta
 from enum import StrEnum
 from typing import Any, TypeVar
 
@@ -7,7 +8,9 @@ from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response as Redirect
 
+from govern.kernel import clock
 from govern.kernel.errors import InputError, NotFoundError
+from govern.meetings import signals
 from govern.meetings.actions import attendance as attendance_actions
 from govern.meetings.actions import minutes
 from govern.meetings.actions.attendance import add_attendee, end_meeting, mark, mark_rest, take_minutes
@@ -20,10 +23,13 @@ from govern.meetings.queries.meetings import (
     has_attendance_correction,
     list_with_movements,
 )
+from govern.meetings.queries.presence import Count, count_register
+from govern.meetings.queries.votes import second_call_after
 from govern.meetings.routes import bp, words
 from govern.meetings.rules import lifecycle
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.lifecycle import Duty, Mark, MinutesState, Presence
+from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
 from govern.tasks import queries as tasks
 from govern.web.access import actor, allow
@@ -57,6 +63,8 @@ def record_attendance(meeting: Meeting) -> Response | Redirect:
         if line.meeting_id != meeting.id:
             raise NotFoundError
         mark(actor(), line, _choice(Mark, made))
+        if wants_fragment() and request.form.get("seen", "").startswith(f"{meeting.changes - 1}-"):
+            return _row(meeting, line)  # the page has every other change
     if wants_fragment():
         return _register(meeting)
     return _back(meeting.id)
@@ -68,9 +76,8 @@ def see_register(meeting: Meeting) -> Response | Redirect:
     """The register, when it has changed since a page showed it (``seen``); nothing otherwise."""
     if not wants_fragment():
         return _back(meeting.id)
-    if request.args.get("seen") == str(meeting.changes):
-        return Response(status=204)
-    return _register(meeting)
+    shown = context(meeting)
+    return Response(status=204) if request.args.get("seen") == shown["mark"] else _register(meeting, shown)
 
 
 @bp.route("/<int:meeting_id>/attendance/people", methods=["GET", "POST"])
@@ -160,8 +167,33 @@ def _back(meeting_id: int) -> Redirect:
     return redirect(url_for(".edit_minutes", meeting_id=meeting_id, _anchor="register"), code=303)
 
 
-def _register(meeting: Meeting) -> Response:
-    return page("meetings/register.html", fragment="register", meeting=meeting, words=words, **context(meeting))
+def _register(meeting: Meeting, shown: dict[str, Any] | None = None) -> Response:
+    return page(
+        "meetings/register.html", fragment="register", meeting=meeting, words=words, **shown or context(meeting)
+    )
+
+
+def _row(meeting: Meeting, line: Attendance) -> Response:
+    """One line of the register, and beside it what its change has made of the quorum and the proxies."""
+    shown = context(meeting) | {"person": line, "pressed": True}
+    response = page("meetings/register_row.html", fragment="pressed", meeting=meeting, words=words, **shown)
+    response.headers["HX-Retarget"] = f"#attendee-{line.id}"
+    return response
+
+
+def _head(meeting: Meeting, count: Count) -> dict[str, Any]:
+    """What stands around the list; ``mark`` changes with all of it."""
+    wait, now = second_call_after(meeting), clock.now()
+    awaited = wait and meeting.second_call_at is None and lifecycle.runs(meeting, now)
+    second_call = meeting.starts_at + timedelta(minutes=wait) if awaited else None
+    is_due = second_call is not None and second_call <= now
+    return {
+        "count": count,
+        "second_call": second_call,
+        "second_call_due": is_due,
+        "fixed": meeting.minutes_state is not MinutesState.DRAFT and not has_attendance_correction(meeting.id),
+        "mark": f"{meeting.changes}-{count.mark}{is_due:d}",
+    }
 
 
 def _show_attendee(attendance: Attendance, form: NameForm) -> Response:
@@ -185,11 +217,9 @@ def context(meeting: Meeting) -> dict[str, Any]:
     Nobody's line moves by a press: a second press at the same place would meet somebody else.
     """
     people = list_with_movements(meeting.id)
-    voting = [one for one in people if vote_of(meeting.body_kind, one) is not None]
-    return {
-        "people": voting,
-        "guests": [one for one in people if one not in voting],
-        "fixed": meeting.minutes_state is not MinutesState.DRAFT and not has_attendance_correction(meeting.id),
+    return _head(meeting, count_register(meeting, people)) | {
+        "people": [one for one in people if vote_of(meeting.body_kind, one) is not None],
+        "guests": [one for one in people if vote_of(meeting.body_kind, one) is None],
         "minuted": any(one.duty is Duty.MINUTES for one in people),
-        "quorums": lifecycle.stored(meeting.quorum),
+        "takes_proxies": meeting.body_kind is BodyKind.ASSEMBLY and not meeting.is_over and signals.proxies.find(),
     }

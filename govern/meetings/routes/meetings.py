@@ -1,5 +1,8 @@
 """The list of meetings, a meeting's page, and the answers to its invitation."""
 
+from datetime import timedelta
+from typing import Any
+
 from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
@@ -24,11 +27,16 @@ from govern.meetings.queries.meetings import (
     list_item_lines,
     objections_of,
 )
+from govern.meetings.queries.presence import count_here
+from govern.meetings.queries.votes import find_open_vote
 from govern.meetings.routes import bp, words
+from govern.meetings.routes.ballots import steps_of
+from govern.meetings.routes.proxies import takes_proxies
 from govern.meetings.rules import lifecycle
 from govern.meetings.rules.access import (
     acts,
     may_approve,
+    may_give_proxy,
     may_manage,
     may_object,
     may_propose,
@@ -41,6 +49,9 @@ from govern.meetings.rules.planning import may_be_cancelled, took_place
 from govern.people.accounts.queries.people import get_user
 from govern.services.cluster.queries import get_cluster
 from govern.tasks import rules as task_rules
+from govern.voting.votes.queries.votes import get_vote_detail
+from govern.voting.votes.rules.access import may_see
+from govern.voting.votes.rules.lifecycle import Room
 from govern.web.access import actor, allow, find_actor, public
 from govern.web.forms import accepted, flash_message
 from govern.web.pages import page, wants_fragment
@@ -95,6 +106,7 @@ def reply_choices(meeting: Meeting, lines: list[Attendance], token: str = "") ->
         "token": token or reply_token(meeting.id, lines[0].user_id or 0),
         "lines": lines,
         "others": {key: others.values() for key, others in list_stand_ins(lines, day).items()},
+        "by_proxy": any(line.member_id for line in lines) and takes_proxies(meeting),
         "online": meeting.mode is not Mode.IN_PERSON,
         "on_site": meeting.mode is not Mode.ONLINE,
     }
@@ -131,19 +143,21 @@ def show(meeting: Meeting) -> Response:
     attendance = list_attendance(meeting.id)
     with_tasks = reads_minutes and meeting.state is MeetingState.HELD
     lines = list_item_lines(actor(), meeting.id, with_tasks=with_tasks)
+    forecasts = meeting.state is MeetingState.CALLED and may_approve(actor(), meeting)
     return page(
         "meetings/show.html",
         meeting=meeting,
         lines=lines,
         followed_up=words.followed_up(meeting, lines),
-        ballots={line.item.id: words.ballot_of(line) for line in lines},
-        quorums=lifecycle.stored(meeting.quorum),
-        runs=lifecycle.runs(meeting, clock.now()),
+        steps=steps_of(meeting, lines, in_room=False),
+        **_now(meeting),
+        second_call=meeting.second_call_after and meeting.starts_at + timedelta(minutes=meeting.second_call_after),
+        gives_proxy=may_give_proxy(actor(), meeting) and takes_proxies(meeting),
         arrives=arrives(meeting, clock.now()),
         planned=sum(line.item.minutes_planned for line in lines),
         attendance=attendance,
         reply=reply_choices(meeting, [line for line in attendance if line.user_id == actor().user_id]),
-        expected=words.expected_of(meeting),
+        expected=words.expected_of(meeting, attendance) if forecasts else None,
         objections=objections_of([line.item.id for line in lines]) if meeting.state is MeetingState.HELD else {},
         objects=may_object(actor(), meeting),
         me=actor().user_id,
@@ -167,21 +181,26 @@ def show(meeting: Meeting) -> Response:
 @bp.get("/<int:meeting_id>/now")
 @allow(may_read, meeting=get_meeting)
 def now(meeting: Meeting) -> Response | Redirect:
-    """Who is here and what is put to the vote, when that has changed since a page showed it (``seen``)."""
+    """The vote that is open on phones, for the chair the quorum too, when that has changed since it was ``seen``."""
     if not wants_fragment():
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
-    runs = lifecycle.runs(meeting, clock.now())
-    if runs and request.args.get("seen") == str(meeting.changes):
+    seen = request.args.get("seen")
+    if seen == str(meeting.changes) and lifecycle.runs(meeting, clock.now()) and not may_approve(actor(), meeting):
         return Response(status=204)
-    return page(
-        "meetings/now.html",
-        fragment="now",
-        meeting=meeting,
-        lines=list_item_lines(actor(), meeting.id),
-        quorums=lifecycle.stored(meeting.quorum),
-        runs=runs,
-        words=words,
-    )
+    shown = _now(meeting)
+    if shown["runs"] and seen == shown["mark"]:
+        return Response(status=204)
+    return page("meetings/now.html", fragment="now", meeting=meeting, words=words, **shown)
+
+
+def _now(meeting: Meeting) -> dict[str, Any]:
+    """Only the chair's and the secretariat's pages count the room: a thousand phones would count it each."""
+    if not lifecycle.runs(meeting, clock.now()):
+        return {"runs": False}
+    count, running = count_here(meeting) if may_approve(actor(), meeting) else None, find_open_vote(meeting.id)
+    on_phones = running and running.Vote.room is Room.PHONES and may_see(actor(), get_vote_detail(running.Vote.id))
+    mark = f"{meeting.changes}-{count.mark}" if count else str(meeting.changes)
+    return {"runs": True, "count": count, "on_phones": running if on_phones else None, "mark": mark}
 
 
 @bp.get("/items/<int:agenda_item_id>")

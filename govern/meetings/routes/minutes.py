@@ -13,6 +13,8 @@ from werkzeug.wrappers import Response as Answer
 from werkzeug.wrappers import Response as Redirect
 
 from govern.finance.invoices.queries.billing import sender_on
+from govern.kernel import clock
+from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import minutes as minutes_actions
 from govern.meetings.forms import YES, AddendumForm, AnswerForm, CorrectionForm, ListAnswerForm
 from govern.meetings.models import Attendance, Correction, Meeting
@@ -20,6 +22,7 @@ from govern.meetings.queries.attendance import vote_of
 from govern.meetings.queries.meetings import (
     ItemLine,
     Minutes,
+    VoteLine,
     get_correction,
     get_meeting,
     get_minutes,
@@ -31,10 +34,13 @@ from govern.meetings.queries.minutes import (
     count_unanswered,
     find_signatory,
     get_signing,
-    is_altered,
     list_deciding,
+    list_set_aside,
 )
+from govern.meetings.queries.seal import facts_of, is_altered, is_minuted
+from govern.meetings.queries.votes import day_of_meeting
 from govern.meetings.routes import bp, words
+from govern.meetings.routes.ballots import Ballot, ballot_of, first_sentence
 from govern.meetings.rules import minutes as minutes_rules
 from govern.meetings.rules.access import may_approve, may_ask_correction, may_manage, may_read_minutes
 from govern.meetings.rules.competition import sensitive_words
@@ -51,6 +57,7 @@ from govern.meetings.rules.minutes import (
     text_mark,
     who_presided,
 )
+from govern.meetings.rules.presence import Needed
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.tasks import rules as task_rules
@@ -73,12 +80,20 @@ def hints_of(meeting: Meeting, lines: Sequence[ItemLine], people: Sequence[Atten
     listed = [
         Listed(one.name, vote_of(meeting.body_kind, one), one.presence in CAME, one is presided) for one in people
     ]
-    voters = list_voters([line.vote.vote.id for line in lines if line.vote is not None and _held_there(meeting, line)])
+    voters = list_voters([each.vote.id for line in lines for each in line.held if _held_there(meeting, each)])
     items = [
         Told(line.item.position, line.item.minute, [task.due_on for task in line.agreed], _roll(line, voters))
         for line in lines
     ]
-    return [*(_said(hint) for hint in find_hints(listed, items)), *_spoken_of(lines)]
+    unused = [
+        _(
+            "Item %(item)s: a text by %(who)s is not in the minutes. You find it under “Earlier texts”.",
+            item=item,
+            who=who,
+        )
+        for item, who in list_set_aside([line.item for line in lines])
+    ]
+    return [*(_said(hint) for hint in find_hints(listed, items)), *_spoken_of(lines), *unused]
 
 
 def _spoken_of(lines: Sequence[ItemLine]) -> list[str]:
@@ -91,17 +106,17 @@ def _spoken_of(lines: Sequence[ItemLine]) -> list[str]:
     ]
 
 
-def _held_there(meeting: Meeting, line: ItemLine) -> bool:
+def _held_there(meeting: Meeting, line: VoteLine) -> bool:
     """A vote on the members' own pages while they met. One held in the room has counted who was there itself."""
-    vote = line.vote.vote if line.vote is not None else None
-    if vote is None or vote.room is not None or vote.opens_at is None:
+    vote = line.vote
+    if vote.room is not None or vote.opens_at is None:
         return False
     return meeting.starts_at - BEFORE <= vote.opens_at <= (meeting.ended_at or meeting.ends_at)
 
 
 def _roll(line: ItemLine, voters: Sequence[Voter]) -> dict[int, tuple[str, bool]]:
-    key = line.item.vote_id
-    return {voter.key: (voter.label, voter.took_part) for voter in voters if voter.vote_id == key}
+    keys = {each.vote.id for each in line.held}
+    return {voter.key: (voter.label, voter.took_part) for voter in voters if voter.vote_id in keys}
 
 
 def _said(hint: Hint) -> str:
@@ -160,11 +175,17 @@ def document_of(meeting: Meeting) -> dict[str, Any]:
     found = get_minutes(actor(), meeting)
     presided, closed = who_presided(found.attendance), {line.item.id for line in found.lines if line.closed}
     waits = meeting.minutes_state is MinutesState.APPROVED and meeting.signed_at is None
+    facts = facts_of(meeting, found.attendance)
+    called_on = clock.local_day(meeting.called_at, get_cluster().zone) if meeting.called_at else None
     return {
         "meeting": meeting,
+        "facts": facts,
+        "quorums": [words.took_part_words(Needed(*each)) for each in facts["quorum"]],
+        "notice_given": (day_of_meeting(meeting) - called_on).days if called_on else None,
+        "first_sentence": first_sentence,
         "minutes": found,
-        "ballots": {line.item.id: _ballot_of(meeting, line) for line in found.lines},
-        "groups": words.by_presence(meeting, found.attendance),
+        "ballots": {line.item.id: _ballots_of(meeting, line) for line in found.lines},
+        "groups": words.by_presence(meeting, found.attendance, {key for key, *_names in facts["represented"]}),
         "moves": words.moves(found),
         "presided": presided,
         "signing": waits,
@@ -175,12 +196,16 @@ def document_of(meeting: Meeting) -> dict[str, Any]:
     }
 
 
-def _ballot_of(meeting: Meeting, line: ItemLine) -> words.Ballot | None:
-    """An item that was not reached takes its vote along; the result stands in the minutes of the next meeting."""
-    ended = meeting.ended_at or meeting.ends_at
-    opened = line.vote.vote.opens_at if line.vote else None
-    moved_on = line.item.outcome is Outcome.NOT_REACHED and (opened is None or opened > ended)
-    return None if moved_on else words.ballot_of(line)
+def _ballots_of(meeting: Meeting, line: ItemLine) -> list[Ballot]:
+    """What was decided or failed for lack of quorum; until the approval also votes whose result is still to come."""
+    if meeting.minutes_version == 1:  # an item that was not reached took its vote along
+        ended = meeting.ended_at or meeting.ends_at
+        reached = line.item.outcome is not Outcome.NOT_REACHED
+        return [
+            ballot_of(each) for each in line.votes if reached or (each.vote.opens_at and each.vote.opens_at <= ended)
+        ]
+    awaited = meeting.approved_at is None and line.item.outcome is not Outcome.NOT_REACHED
+    return [ballot_of(each) for each in line.held if awaited or is_minuted(meeting, line, each)]
 
 
 def _may_sign(found: Minutes) -> bool:
@@ -213,9 +238,18 @@ def circulate(meeting: Meeting) -> Response | Redirect:
         form=form,
         until=last_day_for_corrections(today_here()),
         hints=hints_of(meeting, found.lines, found.attendance) if meeting.minutes_state == MinutesState.DRAFT else [],
+        lacking=None if form.errors else _lacking(meeting),
         words=words,
         **told,
     )
+
+
+def _lacking(meeting: Meeting) -> str:
+    try:
+        minutes_actions.check_complete(meeting)
+    except RuleBrokenError as refused:
+        return str(refused)
+    return ""
 
 
 # --- Corrections: asked for by people of the body, answered by the secretariat.
@@ -334,7 +368,7 @@ def add_to_minutes(meeting: Meeting) -> Answer:
 @allow(may_read_minutes, meeting=get_meeting)
 def print_minutes(meeting: Meeting) -> Response:
     """The minutes as a document to be printed, at every stage."""
-    return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **_on_paper(meeting)))
+    return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **on_paper(meeting)))
 
 
 @bp.get("/<int:meeting_id>/minutes.pdf")
@@ -342,10 +376,11 @@ def print_minutes(meeting: Meeting) -> Response:
 def minutes_pdf(meeting: Meeting) -> Answer:
     """The same as PDF."""
     instead = url_for(".print_minutes", meeting_id=meeting.id)
-    return send_pdf(Document(render_document(TEMPLATE, **_on_paper(meeting))), f"minutes-{meeting.id}", instead)
+    return send_pdf(Document(render_document(TEMPLATE, **on_paper(meeting))), f"minutes-{meeting.id}", instead)
 
 
-def _on_paper(meeting: Meeting) -> dict[str, Any]:
+def on_paper(meeting: Meeting) -> dict[str, Any]:
+    """What a document of the minutes needs, in the cluster's language."""
     language = get_cluster().locale
     with force_locale(language):
         return document_of(meeting) | {

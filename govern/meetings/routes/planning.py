@@ -18,14 +18,15 @@ from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_m
 from govern.meetings.forms import KINDS, CallForm, MeetingForm, ReasonForm, RecordForm
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.agenda import first_items, list_latest
-from govern.meetings.queries.attendance import list_participants
 from govern.meetings.queries.meetings import get_meeting, list_items
+from govern.meetings.queries.notice import Notice, plan_notice
+from govern.meetings.queries.votes import second_call_after, words_to_vote
 from govern.meetings.routes import bp
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.agenda_text import ItemText, agenda_text, read_agenda
-from govern.meetings.rules.competition import held_words
-from govern.meetings.rules.lifecycle import ItemKind, MeetingState, Mode, Participant
-from govern.meetings.rules.planning import NOTICE_DAYS, check_prepared, next_day, next_title, notice_days
+from govern.meetings.rules.competition import held_sentences, held_words
+from govern.meetings.rules.lifecycle import ItemKind, MeetingState, Mode
+from govern.meetings.rules.planning import check_prepared, next_day, next_title
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.services.attachments.forms import uploads
 from govern.services.attachments.rules import MOST_AT_ONCE
@@ -101,7 +102,8 @@ def _write(meeting: Meeting, form: MeetingForm) -> None:
         return
     known = [item.title for item in list_items(meeting.id)]
     items, left_out = read_agenda(form.agenda.data or "", _kinds(), known)
-    write_agenda(actor(), meeting, items, seen=form.seen.data or "")
+    for said in write_agenda(actor(), meeting, items, seen=form.seen.data or ""):
+        flash_message(str(said), kind="info")
     if left_out:
         flash_message(_("Left out, because it belongs to no item: %(lines)s", lines=" / ".join(left_out)), kind="info")
 
@@ -122,7 +124,7 @@ def _next(last: Meeting, latest: Sequence[Meeting]) -> dict[str, object]:
     was = clock.local_day(last.starts_at, zone)
     with translated_for():  # as the title was written, whoever plans
         months = get_locale().months["format"]["wide"]
-    notice = timedelta(days=NOTICE_DAYS[last.body_kind])
+    notice = timedelta(days=last.body.notice_days)
     days = [clock.local_day(one.starts_at, zone) for one in latest]
     if last.state is MeetingState.CANCELLED:  # a week later
         days = [was, was - timedelta(weeks=1)]
@@ -169,23 +171,18 @@ def call(meeting: Meeting) -> Response | Redirect:
     if submitted(
         form,
         lambda: call_meeting(actor(), meeting, short_notice=form.short_notice.data or ""),
-        _("The meeting is called. Everybody invited gets the notice."),
+        _("The meeting is called. The notice is on its way."),
     ):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
-    zone = current_user.cluster.zone
-    today, meets_on = clock.today(zone), clock.local_day(meeting.starts_at, zone)
-    given, asked = notice_days(meeting.body_kind, today, meets_on)
-    items = list_items(meeting.id)
-    participants = list_participants(actor(), meeting.body, max(today, meets_on))
+    items, notice, wait = list_items(meeting.id), plan_notice(actor(), meeting), second_call_after(meeting)
     return page(
         "meetings/call.html",
         form=form,
         meeting=meeting,
-        given=given,
-        asked=asked,
+        notice=notice,
         items=items,
-        participants=participants,
-        faults=list(_faults(meeting, items, participants)),
+        second_call=meeting.starts_at + timedelta(minutes=wait) if wait else None,
+        faults=list(_faults(meeting, items, notice)),
     )
 
 
@@ -203,20 +200,16 @@ def cancel(meeting: Meeting) -> Response | Redirect:
     return page("meetings/cancel.html", form=form, meeting=meeting)
 
 
-def _faults(
-    meeting: Meeting, items: Sequence[AgendaItem], participants: Sequence[Participant]
-) -> Iterator[tuple[str, str]]:
+def _faults(meeting: Meeting, items: Sequence[AgendaItem], notice: Notice) -> Iterator[tuple[str, str]]:
     """What has to be done before the notice, and where."""
     if not items:
         yield _("The agenda is empty. Add an item."), url_for(".new_item", meeting_id=meeting.id)
+    voted = words_to_vote(meeting.id)
     for item in items:
-        if not item.purpose.strip():
-            text = _("Say what item %(number)s is for.", number=item.position)
-            yield text, url_for(".edit_item", agenda_item_id=item.id)
-        if held_words(item):
+        if held_words(item) or held_sentences(item, *voted.get(item.id, ())):
             text = _("Item %(number)s needs a release.", number=item.position)
             yield text, url_for(".release", agenda_item_id=item.id)
-    if not participants:
+    if not notice.recipients:
         text = _("Nobody can be invited yet: nobody belongs to this body, or has accepted the invitation.")
         yield text, url_for("bodies.show", body_id=meeting.body_id)
 

@@ -1,170 +1,290 @@
 """A decision in the room: the words, the hands, the result; each step in the place of the one before."""
 
+from typing import Any
+
 from flask import Response, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Redirect
 
 from govern.kernel import clock
+from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import voting
-from govern.meetings.forms import HandsForm, MotionForm, NumbersForm, hands_form
-from govern.meetings.models import AgendaItem
-from govern.meetings.queries.attendance import people_here, rules_of
-from govern.meetings.queries.meetings import ItemLine, get_item, get_item_line
+from govern.meetings.forms import HAND, HandsForm, MotionForm, NumbersForm, OpeningForm, hands_form
+from govern.meetings.models import AgendaItem, Meeting
+from govern.meetings.queries.meetings import ItemLine, VoteLine, get_item, get_item_line, get_meeting
+from govern.meetings.queries.presence import quorum_of_vote
+from govern.meetings.queries.votes import find_open_vote, find_undecided, rules_of
 from govern.meetings.routes import bp, words
+from govern.meetings.routes.ballots import steps_of, waits_again
 from govern.meetings.rules.access import may_manage
+from govern.meetings.rules.competition import held_sentences, sensitive_words
 from govern.meetings.rules.lifecycle import runs
-from govern.voting.bylaws.queries import get_profile
-from govern.voting.votes.forms import RecusingForm
+from govern.meetings.rules.voting import next_words, purpose_named
+from govern.services.cluster.queries import today_here
+from govern.voting.bylaws.queries import find_profile_for, get_profile
+from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.roll import get_recusals
 from govern.voting.votes.queries.room import Voice, list_voices
-from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
+from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Room, VoteState
 from govern.voting.votes.rules.room import counts_heads
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message
+from govern.web.forms import PlainForm, attempt, flash_message, text_value
 from govern.web.pages import page, wants_fragment
 
-RUNNING = {VoteState.OPEN, VoteState.CLOSED}
+NEW = "new"
+"""In the place of the key of a vote: words that are typed now."""
 
 
 @bp.route("/items/<int:agenda_item_id>/ballot", methods=["GET", "POST"])
 @allow(may_manage, agenda_item=get_item)
 def ballot(agenda_item: AgendaItem) -> Response | Redirect:
-    """Show where the vote on the item stands, or open it: by a show of hands or on phones."""
+    """Show where a ``vote`` of the item stands, or open it: by a show of hands or on phones."""
+    line = get_item_line(actor(), agenda_item)
+    chosen = _chosen(line)
     if request.method != "POST":
-        return _show(agenda_item)
-    waiting = _vote_of(agenda_item)
-    room = Room.PHONES if request.form.get("room") == Room.PHONES else Room.HANDS
-    form = _motion_form(agenda_item) if waiting is None else RecusingForm(prefix=_prefix(agenda_item))
-    if form.validate_on_submit():
-        attempt(form, lambda: _open(agenda_item, form, room))
-    return _after(agenda_item, form)
+        return _counting(line, chosen) if chosen and chosen.in_room else _opening(line, chosen)
+    form = _opening_form(line, chosen)
+    if form.validate_on_submit() and not _doubts_rule(agenda_item, form):
+        attempt(form, lambda: _open(agenda_item, chosen, form))
+    if form.errors:
+        return _opening(get_item_line(actor(), agenda_item), chosen, form)
+    if not wants_fragment():
+        return redirect(url_for(".ballot", agenda_item_id=agenda_item.id), code=303)
+    line = get_item_line(actor(), agenda_item)
+    return _counting(line, next(each for each in line.held if each.in_room))
+
+
+@bp.post("/items/<int:agenda_item_id>/ballot/amendment")
+@allow(may_manage, agenda_item=get_item)
+def prepare_amendment(agenda_item: AgendaItem) -> Response | Redirect:
+    """Prepare the vote on the amendment ``number`` to the motion of ``vote``, and show its words."""
+    form, (key, number) = PlainForm(), (request.form.get(name, 0, type=int) for name in ("vote", "number"))
+    made = form.validate_on_submit() and attempt(
+        form, lambda: voting.prepare_amendment(actor(), agenda_item, get_vote(key), number)
+    )
+    if made and not wants_fragment():
+        return redirect(url_for(".ballot", agenda_item_id=agenda_item.id, vote=made.id), code=303)
+    line = get_item_line(actor(), agenda_item)
+    return _opening(line, next(each for each in line.held if each.vote is made)) if made else _page(line, form)
 
 
 @bp.post("/items/<int:agenda_item_id>/ballot/close")
 @allow(may_manage, agenda_item=get_item)
 def close_ballot(agenda_item: AgendaItem) -> Response | Redirect:
     """Close and count: the hands name by name, or by numbers alone. "Everybody else: For" only fills the list in."""
-    prefix, vote = _prefix(agenda_item), _vote_of(agenda_item)
-    numbers = NumbersForm(prefix=prefix) if f"{prefix}yes" in request.form else None
-    form = numbers or hands_form(_voices(agenda_item, vote), phones=_on_phones(vote))
+    line, prefix = get_item_line(actor(), agenda_item), _prefix(agenda_item)
+    chosen = _chosen(line)
+    if chosen is None or not chosen.in_room:
+        raise RuleBrokenError(_("This vote is already closed. Reload the page to see its result."))
+    voices = list_voices(chosen.vote)
+    form = NumbersForm(prefix=prefix) if f"{prefix}yes" in request.form else _sent_hands(chosen.vote, voices)
     if isinstance(form, HandsForm) and "others" in request.form:
         form.mark_others()
-        return _show(agenda_item, form)
-    if form.validate_on_submit():
-        attempt(form, lambda: _close(agenda_item, form))
-    return _after(agenda_item, form, closed=True)
+        return _counting(line, chosen, form)
+    if form.validate_on_submit() and not _misses_ballots(chosen.vote, voices, form):
+        hands = form.hands if isinstance(form, HandsForm) else None
+        numbers = form.numbers if isinstance(form, NumbersForm) else None
+        attempt(form, lambda: voting.close_vote(actor(), agenda_item, chosen.vote, hands=hands, numbers=numbers))
+    return _counting(line, chosen, form) if form.errors else _done(agenda_item, _("The vote is closed."))
 
 
-def _open(agenda_item: AgendaItem, form: RecusingForm, room: Room) -> object:
-    proposal = None
-    if isinstance(form, MotionForm):
-        proposal = voting.Proposal(
-            form.title.data or "", form.text.data or "", get_profile(form.rule.data), form.confidential.data
-        )
-    return voting.put_to_vote(actor(), agenda_item, room, proposal, form.recused())
+@bp.post("/items/<int:agenda_item_id>/ballot/withdraw")
+@allow(may_manage, agenda_item=get_item)
+def withdraw_ballot(agenda_item: AgendaItem) -> Response | Redirect:
+    """Stop the open ``vote`` without counting it; the item then offers the same vote again."""
+    voting.stop_vote(actor(), agenda_item, get_vote(request.form.get("vote", 0, type=int)))
+    return _done(agenda_item, _("This vote is withdrawn. No ballot is counted."))
 
 
-def _close(agenda_item: AgendaItem, form: FlaskForm) -> object:
-    if isinstance(form, NumbersForm):
-        return voting.close_vote(actor(), agenda_item, numbers=form.numbers)
-    return voting.close_vote(actor(), agenda_item, hands=form.hands if isinstance(form, HandsForm) else None)
+@bp.get("/items/<int:agenda_item_id>/ballot/count")
+@allow(may_manage, agenda_item=get_item)
+def count_ballots(agenda_item: AgendaItem) -> Response | Redirect:
+    """The one line that says how many have voted."""
+    if not wants_fragment():
+        return redirect(url_for(".ballot", agenda_item_id=agenda_item.id), code=303)
+    running = find_open_vote(agenda_item.meeting_id)
+    if running is None or running.AgendaItem is not agenda_item:
+        return Response(status=204)
+    shown = _turnout(running.Vote, list_voices(running.Vote))
+    return page("meetings/turnout.html", fragment="turnout", item=agenda_item, words=words, **shown)
 
 
-def _after(agenda_item: AgendaItem, form: FlaskForm, *, closed: bool = False) -> Response | Redirect:
-    """The next step in the place of this one; a refused one again with what was typed. ``closed``: the result."""
-    agenda_item = get_item(agenda_item.id)
-    if form.errors or wants_fragment():
-        return _show(agenda_item, form if form.errors else None, closed=closed)
-    item, vote = agenda_item, _vote_of(agenda_item)
-    if vote is not None and vote.state in RUNNING:
-        return redirect(url_for(".ballot", agenda_item_id=item.id), code=303)
-    flash_message(_("The vote is closed. The decision is shown in the item."))
+@bp.post("/items/<int:agenda_item_id>/take-up")
+@allow(may_manage, agenda_item=get_item)
+def take_up(agenda_item: AgendaItem) -> Redirect:
+    """The meeting is at this item now."""
+    voting.take_up(agenda_item)
+    return _to_item(agenda_item)
+
+
+@bp.post("/<int:meeting_id>/second-call")
+@allow(may_manage, meeting=get_meeting)
+def second_call(meeting: Meeting) -> Redirect:
+    """Open the meeting on second call."""
+    voting.open_second_call(actor(), meeting)
+    flash_message(_("The meeting is open on second call. Votes whose rule has none today keep their quorum."))
+    return redirect(url_for(".edit_minutes", meeting_id=meeting.id), code=303)
+
+
+def _chosen(line: ItemLine) -> VoteLine | None:
+    """The vote that the request names; else the open one or the next that waits. None for new words."""
+    asked = request.values.get("vote", "")
+    if asked == NEW:
+        return None
+    if not asked:
+        waiting = (each for each in line.held if each.sheet.state is VoteState.PREPARED or waits_again(line, each))
+        return next((each for each in line.held if each.in_room), None) or next(waiting, None)
+    found = next((each for each in line.held if str(each.vote.id) == asked), None)
+    if found is None:
+        raise RuleBrokenError(voting.CHANGED)
+    return found
+
+
+def _prefix(item: AgendaItem) -> str:
+    """Several items may be open on one page."""
+    return f"b{item.id}-"
+
+
+def _to_item(item: AgendaItem) -> Redirect:
     return redirect(url_for(".edit_minutes", meeting_id=item.meeting_id, _anchor=f"item-{item.id}"), code=303)
 
 
-def _show(agenda_item: AgendaItem, tried: FlaskForm | None = None, *, closed: bool = False) -> Response:
-    line, meeting = get_item_line(actor(), agenda_item), agenda_item.meeting
-    vote = _alive(line)
-    running = vote is not None and vote.state in RUNNING and vote.vote.room is not None
-    voices = _voices(agenda_item, vote) if running else []
-    return page(
-        "meetings/voting.html",
-        fragment="ballot",
-        form=tried,
-        line=line,
-        ballot=words.ballot_of(line),
-        meeting=meeting,
-        vote=vote,
-        asking=None if closed else _asking(agenda_item, vote, tried),
-        voices=voices,
-        hands=_hands(vote, voices, tried) if running else None,
-        numbers=_numbers(agenda_item, vote, tried) if running else None,
-        words=words,
-    )
+def _done(item: AgendaItem, said: str) -> Response | Redirect:
+    if wants_fragment():
+        return _page(get_item_line(actor(), item))
+    flash_message(said)
+    return _to_item(item)
 
 
-def _asking(agenda_item: AgendaItem, vote: VoteDetail | None, tried: FlaskForm | None) -> RecusingForm | None:
-    """The form that opens the vote: with the words, unless they stand in a vote that was prepared."""
-    if not runs(agenda_item.meeting, clock.now()) or (vote and vote.state is not VoteState.PREPARED):
-        return None
-    if isinstance(tried, RecusingForm):
-        return tried
-    return RecusingForm(formdata=None, prefix=_prefix(agenda_item)) if vote else _motion_form(agenda_item)
+def _page(line: ItemLine, form: FlaskForm | None = None, **step: Any) -> Response:
+    """One step of a vote; without one, all votes of the item."""
+    meeting = line.item.meeting
+    steps = {} if step else steps_of(meeting, [line], in_room=True)
+    shown: dict[str, Any] = {"line": line, "meeting": meeting, "steps": steps, "words": words}
+    return page("meetings/voting.html", fragment="ballot", form=form, in_room=True, **shown, **step)
 
 
-def _hands(vote: VoteDetail | None, voices: list[Voice], tried: FlaskForm | None) -> HandsForm:
-    if isinstance(tried, HandsForm):
-        return tried
-    form = hands_form(voices, phones=_on_phones(vote))
-    form.process(formdata=None)
+# --- Opening.
+
+
+def _opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | None = None) -> Response:
+    if not runs(line.item.meeting, clock.now()):
+        return _page(line, tried)
+    form = tried or _opening_form(line, chosen)
+    if isinstance(form, MotionForm):
+        texts = text_value(form.title), text_value(form.text)
+    else:
+        texts = (chosen.sheet.motion.title, chosen.sheet.text) if chosen else ("", "")
+    held = sensitive_words(*held_sentences(line.item, *texts))
+    return _page(line, tried, asking=form, vote=chosen.sheet if chosen else None, held=held)
+
+
+def _opening_form(line: ItemLine, chosen: VoteLine | None) -> OpeningForm:
+    """The form that opens a vote: with the words, unless they stand in one that the item holds."""
+    item = line.item
+    given: dict[str, Any] = {"prefix": _prefix(item), "recusals": _recused_before(item, chosen)}
+    if request.endpoint != "meetings.ballot":  # what was sent is another form
+        given["formdata"] = None
+    if chosen is not None:
+        return OpeningForm(**given)
+    decided = sum(each.vote.declared_at is not None and each.vote.annulled_at is None for each in line.held)
+    title, text = next_words(item.title, item.purpose, decided)
+    form = MotionForm(title=title, text=text, **given)
+    form.offer([(rule.id, rule.name) for rule in rules_of(item.body_id)])
     return form
 
 
-def _on_phones(vote: VoteDetail | None) -> bool:
-    return vote is not None and vote.vote.room is Room.PHONES
-
-
-def _numbers(agenda_item: AgendaItem, vote: VoteDetail | None, tried: FlaskForm | None) -> NumbersForm | None:
-    """The form for hands counted without names, where the rule allows it."""
-    if vote is None or not counts_heads(vote.rule, vote.vote.counting):
-        return None
-    return tried if isinstance(tried, NumbersForm) else NumbersForm(formdata=None, prefix=_prefix(agenda_item))
-
-
-def _vote_of(agenda_item: AgendaItem) -> VoteDetail | None:
-    """The vote of the item; None where none was prepared, or it was withdrawn."""
-    return _alive(get_item_line(actor(), agenda_item))
-
-
-def _alive(line: ItemLine) -> VoteDetail | None:
-    """The next call where there is one to open."""
-    if line.notes.further:
-        return get_vote_detail(line.notes.further)
-    return None if line.vote is None or line.vote.state is VoteState.WITHDRAWN else line.vote
-
-
-def _voices(agenda_item: AgendaItem, vote: VoteDetail | None) -> list[Voice]:
-    return list_voices(vote.vote, people_here(agenda_item.meeting)) if vote else []
-
-
-def _prefix(agenda_item: AgendaItem) -> str:
-    """Several items may be open on one page."""
-    return f"b{agenda_item.id}-"
-
-
-def _motion_form(agenda_item: AgendaItem) -> MotionForm:
-    item = agenda_item
-    given = {"title": item.title, "text": item.purpose or item.title, "recusals": _recused_before(item)}
-    form = MotionForm(prefix=_prefix(agenda_item), data=given)
-    form.offer([(rule.id, rule.name) for rule in rules_of(agenda_item.body_id)])
-    return form
-
-
-def _recused_before(item: AgendaItem) -> str:
-    """Who was recused from a vote on the item that was withdrawn, as lines of the form: one of them may be why."""
-    earlier = item.vote_id or item.earlier_vote_id
-    if earlier is None or get_vote_detail(earlier).state is not VoteState.WITHDRAWN:
+def _recused_before(item: AgendaItem, chosen: VoteLine | None) -> str:
+    """Who was recused from the vote that was withdrawn, as lines of the form: one of them may be why."""
+    if chosen is None:
+        earlier = find_undecided(item)
+    else:
+        follows_id = None if chosen.sheet.opened else chosen.vote.follows_id
+        earlier = get_vote(follows_id) if follows_id else chosen.vote
+    if earlier is None or earlier.opens_at is None or earlier.withdrawn_at is None or earlier.inquorate:
         return ""
-    return "\n".join(f"{each.label}: {each.ground}" for each in get_recusals(earlier).proposals)
+    return "\n".join(f"{each.label}: {each.ground}" for each in get_recusals(earlier.id).proposals)
+
+
+def _doubts_rule(item: AgendaItem, form: OpeningForm) -> bool:
+    """Ask once where the title speaks of statutes or a budget, and the body has another rule for that."""
+    if not isinstance(form, MotionForm) or (purpose := purpose_named(text_value(form.title))) is None:
+        return False
+    meant = find_profile_for(purpose, today_here(), body_id=item.body_id)
+    if meant is None or meant.id == form.rule.data or form.doubted.data == str(form.rule.data):
+        return False
+    form.doubted.data = str(form.rule.data)
+    form.form_errors.append(
+        _("This looks like a matter for the rule “%(rule)s”. Choose it, or press again to keep yours.", rule=meant.name)
+    )
+    return True
+
+
+def _open(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm) -> Vote:
+    question: voting.Proposal | Vote
+    if isinstance(form, MotionForm):
+        rule = get_profile(form.rule.data)
+        question = voting.Proposal(text_value(form.title), text_value(form.text), rule, form.confidential.data)
+    elif chosen is not None:
+        question = chosen.vote
+    room = Room.PHONES if request.form.get("room") == Room.PHONES else Room.HANDS
+    reasons = {"release": text_value(form.release), "miscount": text_value(form.miscount)}
+    return voting.put_to_vote(actor(), item, room, question, form.recused(), **reasons)
+
+
+# --- Counting.
+
+
+def _counting(line: ItemLine, chosen: VoteLine, tried: FlaskForm | None = None) -> Response:
+    """On phones the list of hands is drawn only when it is asked for: a full hall has a thousand names."""
+    vote, voices = chosen.vote, list_voices(chosen.vote)
+    hands = tried if isinstance(tried, HandsForm) else None
+    if hands is None and (vote.room is not Room.PHONES or "hands" in request.args):
+        hands = hands_form(voices, phones=vote.room is Room.PHONES)
+        hands.process(formdata=None)
+    numbers = None
+    if counts_heads(chosen.sheet.rule, vote.counting):
+        numbers = tried if isinstance(tried, NumbersForm) else NumbersForm(formdata=None, prefix=_prefix(line.item))
+    missing = _count_silent(voices, tried) if tried and vote.room is Room.PHONES else 0
+    shown = {"hands": hands, "numbers": numbers, "missing": missing} | _turnout(vote, voices)
+    return _page(line, tried, counting=True, vote=chosen.sheet, item=line.item, **shown)
+
+
+def _turnout(vote: Vote, voices: list[Voice]) -> dict[str, Any]:
+    return {"voices": voices, "quorums": quorum_of_vote(vote, voices)}
+
+
+def _sent_hands(vote: Vote, voices: list[Voice]) -> FlaskForm:
+    """No list is needed where all vote on their phones, or where too few are there to decide."""
+    listed = any(name.startswith(HAND) for name in request.form)
+    if "others" in request.form or (_has_quorum(vote, voices) and (listed or vote.room is not Room.PHONES)):
+        return hands_form(voices, phones=vote.room is Room.PHONES)
+    return PlainForm()
+
+
+def _has_quorum(vote: Vote, voices: list[Voice]) -> bool:
+    return all(needed.holds for needed in quorum_of_vote(vote, voices))
+
+
+def _count_silent(voices: list[Voice], form: FlaskForm) -> int:
+    marked = {key for key, choice in form.hands.items() if choice} if isinstance(form, HandsForm) else set()
+    return sum(not voice.voted and voice.elector.id not in marked for voice in voices)
+
+
+def _misses_ballots(vote: Vote, voices: list[Voice], form: FlaskForm) -> bool:
+    """Ask before a vote on phones closes with ballots missing; ``missing``: of so many the page has asked."""
+    if vote.room is not Room.PHONES or isinstance(form, NumbersForm) or not _has_quorum(vote, voices):
+        return False
+    silent = _count_silent(voices, form)
+    if silent <= request.form.get("missing", 0, type=int):
+        return False
+    form.form_errors.append(
+        _(
+            "%(silent)s of %(all)s have not voted. Wait, or press again to count without them.",
+            silent=silent,
+            all=len(voices),
+        )
+    )
+    return True

@@ -1,20 +1,15 @@
 """States, kinds and embedded votes in words."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
-from fractions import Fraction
-from json import loads
 from typing import Any
 
-from flask import url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_login import current_user
 from sqlalchemy import Row
 
-from govern.counting.motion import CriterionResult
-from govern.counting.numbers import readable
 from govern.counting.parameters import COLLEGE
 from govern.kernel import clock
 from govern.meetings.forms import KINDS, MODES
@@ -25,15 +20,20 @@ from govern.meetings.queries.meetings import (
     ItemLine,
     Minutes,
 )
-from govern.meetings.rules import lifecycle
-from govern.meetings.rules.access import may_manage
-from govern.meetings.rules.competition import held_words, is_own_purchase
+from govern.meetings.queries.presence import count_expected
+from govern.meetings.routes.ballots import takes_votes
+from govern.meetings.rules.competition import (
+    held_sentences,
+    held_words,
+    is_own_purchase,
+    names_no_subject,
+    sensitive_words,
+)
 from govern.meetings.rules.lifecycle import (
     CAME,
     PRESENCES,
     Answer,
     Duty,
-    ItemKind,
     Mark,
     MeetingState,
     MinutesState,
@@ -41,17 +41,14 @@ from govern.meetings.rules.lifecycle import (
     lasts,
     runs,
 )
+from govern.meetings.rules.presence import Needed
 from govern.voting.bylaws.rules.roll import BY_WEIGHT
-from govern.voting.votes.queries.votes import VoteDetail
-from govern.voting.votes.routes import words as vote_words
-from govern.voting.votes.rules.access import may_see
-from govern.voting.votes.rules.decisions import read_motion_result
-from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
+from govern.voting.votes.rules.lifecycle import VoteState
 from govern.web import formats
 from govern.web.access import actor
 
 # Templates get this module as ``words``, and take these from it too.
-__all__ = ["KINDS", "MODES", "held_words", "is_own_purchase"]
+__all__ = ["KINDS", "MODES", "is_own_purchase", "names_no_subject", "takes_votes", "vote_of"]
 
 STATES = {
     MeetingState.PREPARED: ("plain", lazy("Being prepared"), "pencil"),
@@ -85,7 +82,7 @@ def presses(person: Attendance) -> list[tuple[Mark, str]]:
     return [(mark, str(MARKS[mark])) for mark in (Mark.HERE, Mark.ONLINE)]
 
 
-def here_words(needed: lifecycle.Needed) -> str:
+def here_words(needed: Needed) -> str:
     """Who is in the room, and how many it takes."""
     here = _("%(here)s of %(all)s present", here=needed.here, all=needed.entitled)
     if needed.unit == BY_WEIGHT:
@@ -94,6 +91,22 @@ def here_words(needed: lifecycle.Needed) -> str:
         here = f"{needed.within.removeprefix(COLLEGE)}: {here}"
     least = _("quorum %(least)s", least=needed.least) if needed.least else _("no quorum needed")
     return f"{here}, {least}"
+
+
+def took_part_words(needed: Needed) -> str:
+    """The same as minutes say it."""
+    figures = {"here": needed.here, "all": needed.entitled}
+    if needed.unit == BY_WEIGHT:
+        said = _("%(here)s of %(all)s votes were present or represented.", **figures)
+    else:
+        said = _("Of %(all)s with a vote, %(here)s were present or represented.", **figures)
+    if not needed.least:
+        return str(said)
+    if needed.holds:
+        quorum = _("The quorum for ordinary decisions, %(least)s, was reached.", least=needed.least)
+    else:
+        quorum = _("The quorum for ordinary decisions, %(least)s, was not reached.", least=needed.least)
+    return f"{needed.within.removeprefix(COLLEGE)}: {said} {quorum}".removeprefix(": ")
 
 
 def state_tag(meeting: Meeting) -> tuple[str, str, str]:
@@ -119,64 +132,12 @@ TOLD = {
 }
 
 
-def expected_of(meeting: Meeting) -> tuple[str, bool] | None:
-    """ "4 of 9 said yes, 5 needed", and whether that is enough; None unless the meeting is called."""
-    needed = next(iter(lifecycle.stored(meeting.expected)), None)
-    if needed is None or meeting.state is not MeetingState.CALLED:
-        return None
+def expected_of(meeting: Meeting, attendance: Sequence[Attendance]) -> tuple[str, bool]:
+    """ "4 of 9 said yes, 5 needed", and whether that is enough."""
+    needed = count_expected(meeting, attendance).quorums[0]
     said = _("%(here)s of %(entitled)s said yes", here=needed.here, entitled=needed.entitled)
     least = _("%(least)s needed", least=needed.least)
     return (f"{said}, {least}" if needed.least else str(said)), needed.holds
-
-
-@dataclass(frozen=True, slots=True)
-class Ballot:
-    """A vote as an agenda item shows it.
-
-    ``bar``: the first criterion of a declared result; ``counted``: the page that says how it came about.
-    """
-
-    tag: tuple[str, str, str]
-    headline: str
-    sentence: str
-    counted: str | None
-    bar: vote_words.Bar | None
-    text: str
-    href: str | None
-    number: str | None
-    decision_href: str | None
-
-
-def ballot_of(line: ItemLine) -> Ballot | None:
-    """The embedded vote, in the words of the votes' own pages; nothing of its figures before it is declared."""
-    if line.vote is None or line.closed:
-        return None
-    vote, decision = line.vote, line.vote.decision
-    href = url_for("votes.show", vote_id=vote.vote.id) if may_see(actor(), vote) else None
-    text = "" if line.hidden else vote.text
-    if decision is None:
-        tag = vote_words.tag_of(vote.vote, None)
-        return Ballot(tag, _coming(vote), "", None, None, text, href, None, None)
-    counted, stored = url_for("votes.count", vote_id=vote.vote.id) if href else None, loads(decision.result)
-    if vote.vote.kind is VoteKind.OPTIONS:
-        tag, told = vote_words.tag_of(vote.vote, decision.outcome), vote_words.result_words(stored)
-        decided = vote_words.decision_href(decision.number)
-        return Ballot(tag, told, "", counted, None, text, href, decision.number, decided)
-    result = read_motion_result(vote.rule, stored)
-    criterion, found = vote.rule.criteria[0], result.criteria[0]
-    absent = max(found.base - found.yes - found.no - found.abstain, Fraction(0))
-    bar = vote_words.bar_of(criterion, found, absent)
-    return Ballot(
-        tag=vote_words.tag_of(vote.vote, decision.outcome),
-        headline=vote_words.headline(vote.rule, result),
-        sentence=_sentence(found),
-        counted=counted,
-        bar=bar,
-        text=text,
-        href=href,
-        number=decision.number,
-        decision_href=vote_words.decision_href(decision.number),
-    )
 
 
 def followed_up(meeting: Meeting, lines: Sequence[ItemLine]) -> dict[int, Sequence[Row[Any]]]:
@@ -187,47 +148,21 @@ def followed_up(meeting: Meeting, lines: Sequence[ItemLine]) -> dict[int, Sequen
     return {item.id: list_followed_up(actor(), meeting)} if item else {}
 
 
+def waiting_words(line: ItemLine) -> tuple[str, ...]:
+    """The words for which an item or one of its prepared votes waits to be released."""
+    prepared = [each.sheet for each in line.held if each.sheet.state is VoteState.PREPARED and not each.hidden]
+    sentences = held_sentences(line.item, *(words for sheet in prepared for words in (sheet.motion.title, sheet.text)))
+    return tuple(dict.fromkeys((*held_words(line.item), *sensitive_words(*sentences))))
+
+
 def is_under_way(meeting: Meeting) -> bool:
     """Whether the end can be noted now, or taken back."""
     return lasts(meeting, clock.now())
 
 
-def next_action(meeting: Meeting, line: ItemLine) -> str | None:
-    """What the secretariat can do now about the vote on an item, as the words of its button."""
-    if not may_manage(actor()) or line.item.kind is not ItemKind.DECISION:
-        return None
-    state = line.vote.state if line.vote else VoteState.WITHDRAWN
-    if line.vote is not None and line.vote.vote.room is not None and state in {VoteState.OPEN, VoteState.CLOSED}:
-        return str(_("Continue the vote"))  # also after the meeting: nobody else closes it
-    if not runs(meeting, clock.now()):
-        return None
-    if line.notes.further:
-        return str(_("Vote again"))
-    return str(_("Put to the vote")) if state in {VoteState.WITHDRAWN, VoteState.PREPARED} else None
-
-
-def may_embed(meeting: Meeting, line: ItemLine) -> bool:
-    """Whether a vote that exists already can be made part of the item."""
-    lacks = line.item.kind is ItemKind.DECISION and line.vote is None
-    return lacks and meeting.minutes_state is MinutesState.DRAFT and may_manage(actor())
-
-
-def _sentence(found: CriterionResult) -> str:
-    figures = {name: readable(getattr(found, name)) for name in ("yes", "no", "abstain")}
-    return str(_("%(yes)s for, %(no)s against, %(abstain)s abstained", **figures))
-
-
-def _coming(vote: VoteDetail) -> str:
-    """What can be said before the result is declared."""
-    if vote.vote.room is not None and vote.state in {VoteState.OPEN, VoteState.CLOSED}:
-        return str(_("The vote is open until the chair closes it."))
-    closes = formats.current().closing_text(vote.vote.closes_at) if vote.vote.closes_at else ""
-    said = {
-        VoteState.PREPARED: _("The vote is not open yet. The result will appear here."),
-        VoteState.OPEN: _("You can vote until %(at)s. The result will appear here.", at=closes),
-        VoteState.WITHDRAWN: _("The vote was withdrawn, so there is no result."),
-    }
-    return str(said.get(vote.state, _("The vote closed on %(at)s. The result is not declared yet.", at=closes)))
+def is_running(meeting: Meeting) -> bool:
+    """Whether people meet now."""
+    return runs(meeting, clock.now())
 
 
 @dataclass(frozen=True, slots=True)
@@ -256,11 +191,15 @@ def approve_label(window: Window) -> str:
     return str(_("Approve") if window.over else _("Approve (from %(day)s)", day=first))
 
 
-def by_presence(meeting: Meeting, lines: Sequence[Attendance]) -> list[tuple[str, list[Attendance]]]:
+def by_presence(
+    meeting: Meeting, lines: Sequence[Attendance], represented: Collection[int] = ()
+) -> list[tuple[str, list[Attendance]]]:
     """The attendance list in groups: present first, guests apart; groups without anybody are left out.
 
     Where nobody is known to have a vote, as of meetings that were recorded afterwards, nobody is called a guest.
+    Nobody of a ``represented`` member (by key) is called absent.
     """
+    lines = [line for line in lines if line.member_id not in represented]
     own = {line.id for line in lines if line.seat_id or vote_of(meeting.body_kind, line)}  # the assembly has its chair
     guests = [line for line in lines if own and line.id not in own and line.presence in CAME]
     order = (Presence.PRESENT, Presence.ONLINE, Presence.EXCUSED, Presence.ABSENT, Presence.INVITED)

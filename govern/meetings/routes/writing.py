@@ -22,6 +22,7 @@ from govern.meetings.queries.meetings import (
 )
 from govern.meetings.queries.minutes import get_version, list_to_approve, list_versions
 from govern.meetings.routes import attendance, bp, words
+from govern.meetings.routes.ballots import steps_of
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.lifecycle import MinutesState, Outcome
 from govern.meetings.rules.minutes import check_room, check_tasks, join_texts, text_mark
@@ -88,6 +89,19 @@ def save_typed(agenda_item: AgendaItem) -> Response | Redirect:
 def assign_task(agenda_item: AgendaItem) -> Response | Redirect:
     """Turn an action item into a task with an owner and a day; what was typed above it is saved with it."""
     return _save(agenda_item, _sent(agenda_item), with_task=True)
+
+
+@bp.get("/items/<int:agenda_item_id>/tasks/new")
+@allow(may_manage, agenda_item=get_item)
+def new_task(agenda_item: AgendaItem) -> Response | Redirect:
+    """The fields of a task, for the form of an item that was drawn without them."""
+    item = agenda_item
+    if not wants_fragment():
+        return redirect(
+            url_for(".edit_minutes", meeting_id=item.meeting_id, item=item.id, _anchor=f"item-{item.id}"), code=303
+        )
+    form = _task_form(item.id, _owners(item.meeting), fresh=True)
+    return page("meetings/task_fields.html", fragment="fields", item=item, task_form=form)
 
 
 @bp.post("/items/<int:agenda_item_id>/outcome")
@@ -175,14 +189,16 @@ def _save(agenda_item: AgendaItem, forms: ItemForms, *, with_task: bool) -> Resp
     return _written(agenda_item, forms, said)
 
 
-def _context(line: ItemLine, owners: Owners, tried: ItemForms | None = None) -> dict[str, object]:
-    """What the block of one item needs; ``tried`` are the forms that were refused."""
+def _context(line: ItemLine, owners: Owners | None, tried: ItemForms | None = None) -> dict[str, object]:
+    """What the block of one item needs; ``tried`` are the forms that were refused.
+
+    Without ``owners`` the form for a task is fetched when it is opened: each would list every member.
+    """
     own_minute = _minute_form(line.item.id, formdata=None, minute=line.item.minute)
     return {
         "line": line,
-        "ballot": words.ballot_of(line),
         "minute_form": tried.minute if tried else own_minute,
-        "task_form": tried.task if tried else _task_form(line.item.id, owners, fresh=True),
+        "task_form": tried.task if tried else owners and _task_form(line.item.id, owners, fresh=True),
     }
 
 
@@ -190,11 +206,20 @@ def _write(meeting: Meeting, tried: ItemForms | None = None, item_id: int | None
     check_room(meeting, clock.now())
     owners = tried.owners if tried else _owners(meeting)
     lines = list_item_lines(actor(), meeting.id)
+    keys = [line.item.id for line in lines]
+    current = meeting.current_item_id if meeting.current_item_id in keys else next(iter(keys), None)
+    opened = item_id or request.args.get("item", current, type=int)
     return page(
         "meetings/edit_minutes.html",
         form=tried.refused if tried else None,
         meeting=meeting,
-        blocks=[_context(line, owners, tried if line.item.id == item_id else None) for line in lines],
+        blocks=[
+            _context(line, owners if line.item.id == opened else None, tried if line.item.id == item_id else None)
+            for line in lines
+        ],
+        current=current,
+        opened=opened,
+        steps=steps_of(meeting, lines, in_room=True),
         words=words,
         to_approve=list_to_approve(meeting),
         **attendance.context(meeting),
@@ -204,14 +229,15 @@ def _write(meeting: Meeting, tried: ItemForms | None = None, item_id: int | None
 def _written(agenda_item: AgendaItem, forms: ItemForms, said: str) -> Response | Redirect:
     """The item's block for a swap; otherwise the whole screen again, at the item."""
     if wants_fragment():
-        tried = forms if forms.refused else None
+        tried, line = forms if forms.refused else None, get_item_line(actor(), agenda_item)
         return page(
             "meetings/item_block.html",
             fragment="item",
             form=forms.refused,
             meeting=agenda_item.meeting,
             said=None if tried else said,
-            block=_context(get_item_line(actor(), agenda_item), forms.owners, tried),
+            block=_context(line, forms.owners, tried),
+            steps=steps_of(agenda_item.meeting, [line], in_room=True),
             words=words,
         )
     if forms.refused:

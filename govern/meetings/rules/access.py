@@ -72,6 +72,16 @@ def may_propose(actor: Actor, *_: object) -> bool:
     return actor.is_staff or actor.capacity in {Capacity.MEMBER, Capacity.SEAT}
 
 
+def may_demand(actor: Actor, *_: object) -> bool:
+    """Delegates may demand an assembly for their member."""
+    return actor.capacity is Capacity.MEMBER and actor.has(Role.DELEGATE)
+
+
+def may_give_proxy(actor: Actor, meeting: Head) -> bool:
+    """Delegates, and the secretariat from a paper, may give a proxy for an assembly that is called."""
+    return (actor.is_staff or may_demand(actor)) and meeting.called and meeting.body_kind is BodyKind.ASSEMBLY
+
+
 def may_release(actor: Actor, *_: object) -> bool:
     """The secretariat and auditors may release an agenda item that speaks of prices or customers of competitors."""
     return actor.is_staff or actor.has(Role.AUDITOR)
@@ -83,7 +93,7 @@ def may_object(actor: Actor, meeting: Head) -> bool:
 
 
 def may_approve(actor: Actor, meeting: Head) -> bool:
-    """The secretariat and chairs may approve the minutes."""
+    """The secretariat and chairs may follow the quorum, show the meeting on a projector and approve the minutes."""
     return actor.is_staff or chairs(actor, meeting)
 
 

@@ -46,6 +46,10 @@ class Examined(Protocol):
     def released_at(self) -> datetime | None:
         """When these words were released; None while they were not."""
 
+    @property
+    def released_words(self) -> str:
+        """The sentences of its votes that were released, one a line."""
+
 
 @dataclass(frozen=True, slots=True)
 class _Lists:
@@ -56,11 +60,16 @@ class _Lists:
     together: Sequence[tuple[Phrases, Phrases]]
 
 
-def check_subject(title: str) -> None:
-    """An item says what it is about: competition law wants every subject named beforehand."""
+def names_no_subject(title: str) -> bool:
+    """Whether a title is one like "Any other business"."""
     name, lists = NUMBERING.sub("", title), _lists()
     head = _words(HEADS.split(name, maxsplit=1)[0])
-    if any(_at(lists.anything, _words(name))) or head in _at(lists.alone, head):
+    return any(_at(lists.anything, _words(name))) or head in _at(lists.alone, head)
+
+
+def check_subject(title: str) -> None:
+    """What somebody proposes for an agenda says what it is about."""
+    if names_no_subject(title):
         raise RuleBrokenError(
             _(
                 "“%(title)s” does not say what will be discussed. Name one subject, for example “%(example)s”. "
@@ -74,7 +83,7 @@ def check_subject(title: str) -> None:
 def sensitive_words(*texts: str) -> tuple[str, ...]:
     """Words about prices, discounts, market shares or customers of competitors, in the order in which they stand."""
     lists, found = _lists(), dict[str, None]()
-    for sentence in (part for text in texts for part in SENTENCES.split(text)):
+    for sentence in _sentences(*texts):
         words = _words(sentence)
         found |= dict.fromkeys(_found(lists.held, words))
         for one, other in lists.together:
@@ -88,23 +97,35 @@ def held_words(item: Examined) -> tuple[str, ...]:
     return () if item.released_at is not None else sensitive_words(item.title, item.purpose)
 
 
+def held_sentences(item: Examined, *texts: str) -> list[str]:
+    """The sentences of votes under an item that wait for a release: each is released once, as it is written."""
+    released = {*item.released_words.split("\n"), *(_sentences(item.title, item.purpose) if item.released_at else ())}
+    return [each for each in dict.fromkeys(_sentences(*texts)) if each not in released and sensitive_words(each)]
+
+
+def _sentences(*texts: str) -> Iterator[str]:
+    return (" ".join(part.split()) for text in texts for part in SENTENCES.split(text))
+
+
 def is_own_purchase(item: Examined) -> bool:
     """Whether an item seems to be about what the cluster itself buys or asks of its members."""
     return any(_found(_lists().own, _words(f"{item.title} {item.purpose}")))
 
 
-def check_released(items: Iterable[Examined]) -> None:
-    """No meeting is called and no vote is held on words that competitors may not settle among themselves."""
-    for item in items:
-        if words := held_words(item):
-            raise RuleBrokenError(
-                _(
-                    "Item %(position)s mentions “%(words)s”, which competitors must decide alone. The secretariat or "
-                    "the auditor must release it first, with a reason.",
-                    position=item.position,
-                    words="”, “".join(words),
-                )
+def check_released(item: Examined, *texts: str) -> None:
+    """No meeting is called and no vote is held on words that competitors may not settle among themselves.
+
+    ``texts``: titles and texts of the votes under the item.
+    """
+    if words := held_words(item) or sensitive_words(*held_sentences(item, *texts)):
+        raise RuleBrokenError(
+            _(
+                "Item %(position)s mentions “%(words)s”, which competitors must decide alone. The secretariat or "
+                "the auditor must release it first, with a reason.",
+                position=item.position,
+                words="”, “".join(words),
             )
+        )
 
 
 @lru_cache

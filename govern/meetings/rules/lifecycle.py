@@ -1,18 +1,13 @@
-"""The states of a meeting, its quorum, and when an item can be put to the vote. Pure."""
+"""The states of a meeting, and whether it runs. Pure."""
 
-from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
-from json import dumps, loads
-from typing import Literal, NamedTuple, Protocol
+from typing import Protocol
 
-from govern.counting.motion import count_motion_groups
-from govern.counting.rule import Rule
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.bodies.rules import BodyKind
-from govern.voting.bylaws.rules.roll import RollLine, groups
 
 # --- States, kinds and life of a meeting.
 
@@ -177,7 +172,7 @@ def state_of(meeting: Acts, now: datetime) -> MeetingState:
     return MeetingState.HELD if meeting.starts_at <= now else MeetingState.CALLED
 
 
-# --- When an agenda item can be put to the vote.
+# --- While people meet.
 
 
 class Running(Acts, Protocol):
@@ -194,18 +189,6 @@ class Running(Acts, Protocol):
     @property
     def minutes_state(self) -> MinutesState:
         """Where its minutes stand."""
-
-
-class Item(Protocol):
-    """What is decided about."""
-
-    @property
-    def kind(self) -> ItemKind:
-        """What it is for."""
-
-    @property
-    def held(self) -> bool:
-        """Whether its words wait for a release."""
 
 
 def runs(meeting: Running, now: datetime) -> bool:
@@ -225,70 +208,3 @@ def check_ending(meeting: Running, now: datetime, *, over: bool) -> None:
         raise RuleBrokenError(_("The meeting is not running. The minutes give the end that was planned."))
     if over and meeting.ended_at is not None:
         raise RuleBrokenError(_("The meeting has already ended."))
-
-
-def check_voting(meeting: Running, item: Item, now: datetime) -> None:
-    """RuleBrokenError, saying what to do, where the item cannot be put to the vote now."""
-    if not runs(meeting, now):
-        raise RuleBrokenError(
-            _(
-                "You can vote here only while the meeting is running. Prepare the vote under Voting, then add it "
-                "to this item."
-            )
-        )
-    if item.held:
-        raise RuleBrokenError(_("This item needs a release first, with a reason."))
-    if item.kind is not ItemKind.DECISION:
-        raise RuleBrokenError(_("Only decision items can be put to the vote."))
-
-
-# --- Whether enough of a body are in the room, as its rule counts them.
-
-
-class Needed(NamedTuple):
-    """One quorum: ``here`` of ``entitled`` are in the room, ``least`` are needed.
-
-    ``unit``: heads (members or seats) or weight (their votes); ``within``: a college, "" for all.
-    """
-
-    unit: Literal["heads", "weight"]
-    within: str
-    here: int
-    entitled: int
-    least: int
-
-    @property
-    def holds(self) -> bool:
-        """Whether enough are there."""
-        return self.here >= self.least
-
-
-def quorum_of(rule: Rule | None, roll: Iterable[RollLine], here: Collection[int]) -> list[Needed]:
-    """Each quorum of the rule with who is ``here`` (keys of members or seats); the first is always that of all heads.
-
-    Whoever has no vote today is awaited by no quorum. A rule without a quorum over all heads needs nobody there.
-    """
-    entitled = [line for line in roll if line.entitled]
-    present = [(line.seat_id or line.member_id) in here for line in entitled]
-    # Whoever is there stands in as an abstention: it counts for every quorum and says nothing.
-    counted = [
-        group._replace(vote="abstain") if is_here else group
-        for group, is_here in zip(groups(entitled), present, strict=True)
-    ]
-    found = [
-        Needed(each.count, each.within or "", int(each.took_part), int(each.entitled), each.least)
-        for each in (count_motion_groups(replace(rule, category_cap=None), counted).quorum if rule is not None else ())
-    ]
-    if not any((each.unit, each.within) == ("heads", "") for each in found):
-        found.insert(0, Needed("heads", "", sum(present), len(entitled), 0))
-    return sorted(found, key=lambda each: (each.unit, each.within) != ("heads", ""))
-
-
-def store(found: Sequence[Needed]) -> str:
-    """As a meeting keeps them."""
-    return dumps([list(each) for each in found])
-
-
-def stored(text: str) -> list[Needed]:
-    """What a meeting keeps."""
-    return [Needed(*each) for each in loads(text)]

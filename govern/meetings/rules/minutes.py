@@ -11,7 +11,7 @@ from typing import NamedTuple, Protocol, TypeVar
 from babel import Locale
 
 from govern.kernel.actor import Actor
-from govern.kernel.canonical import digest, sha256_hex
+from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.rules.access import chairs
@@ -30,7 +30,6 @@ from govern.meetings.rules.lifecycle import (
 
 # --- What minutes need before they are circulated, corrected and approved.
 
-FORMAT = "govern-minutes/1"
 ARRIVING = timedelta(hours=1)
 SENTENCE_END = re.compile(r"[.!?؟]\s+|\n+")
 LINK = re.compile(r"(?:\w+://(?P<host>[\w.-]+)|(?P<bare>[\w.-]+\.[a-z]{2,})/)\S*", re.IGNORECASE)
@@ -58,10 +57,6 @@ class Minuted(Protocol):
     @property
     def minute(self) -> str:
         """What was minuted."""
-
-    @property
-    def vote_id(self) -> int | None:
-        """The vote it embeds."""
 
     @property
     def outcome(self) -> Outcome | None:
@@ -115,12 +110,12 @@ def check_tasks(state: MeetingState, minutes: MinutesState) -> None:
 def check_circulating(meeting: Running, now: datetime, items: Sequence[Minuted], presences: Sequence[Presence]) -> None:
     """Minutes go out after the meeting, when every item and every person is accounted for.
 
-    A vote's result speaks for its item; one that was not reached needs no words.
+    ``items``: those without a vote, whose result would speak for them. One that was not reached needs no words.
     """
     check_minutable(state_of(meeting, now), meeting.minutes_state)
     if meeting.ended_at is None and now < meeting.ends_at:
         raise RuleBrokenError(_("The meeting is still running. Press “End the meeting” first."))
-    bare = [str(i.position) for i in items if not i.minute.strip() and i.vote_id is None and i.outcome is None]
+    bare = [str(i.position) for i in items if not i.minute.strip() and i.outcome is None]
     if bare:
         raise RuleBrokenError(
             _("Write the minutes of every item first, or mark it as not reached. Still empty: %(items)s.", items=bare)
@@ -257,11 +252,6 @@ def join_texts(theirs: str, own: str) -> str:
 def text_mark(text: str) -> str:
     """Tells one text from another: what a page holds of the text that it was opened with."""
     return sha256_hex(text.encode())[:16]
-
-
-def minutes_hash(content: Mapping[str, object]) -> str:
-    """Hash of the canonical content of the minutes."""
-    return digest({"format": FORMAT, **content})
 
 
 # --- How minutes end: who signs them, and what may still be said afterwards.

@@ -1,32 +1,17 @@
 """What a meeting needs before it is called, and when the body meets again. Pure."""
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from datetime import date, datetime, timedelta
-from typing import Protocol
 
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.rules.lifecycle import CAME, MeetingState, MinutesState, Presence
 from govern.meetings.rules.minutes import check_minutable
-from govern.people.bodies.rules import BodyKind
+from govern.voting.bylaws.rules.roll import days_between
+from govern.voting.bylaws.rules.terms import Terms
 
 # --- What a meeting needs before it is called, and when it is cancelled.
-
-NOTICE_DAYS: Mapping[BodyKind, int] = dict.fromkeys(BodyKind, 7)
-"""Full days between the call and the meeting, by kind of body; a shorter notice needs a reason for the record."""
-
-
-class Planned(Protocol):
-    """What of an agenda item the call looks at."""
-
-    @property
-    def position(self) -> int:
-        """Its number."""
-
-    @property
-    def purpose(self) -> str:
-        """What it is for."""
 
 
 def check_period(starts_at: datetime, ends_at: datetime) -> None:
@@ -50,31 +35,29 @@ def check_late_item(state: MeetingState, minutes: MinutesState, agreed_by: str) 
         raise InputError(_("Say who agreed to add this item. It was not in the notice."))
 
 
-def notice_days(kind: BodyKind, called_on: date, meets_on: date) -> tuple[int, int]:
-    """(days of notice given, days asked for), counted in the cluster's calendar."""
-    return (meets_on - called_on).days, NOTICE_DAYS[kind]
+def days_for_vote(terms: Terms, announced: date | None, today: date, holidays: Collection[date]) -> int:
+    """How many days from today must pass before a vote may open, if notice of it is given today at the latest."""
+    since = announced or today
+    first = since + timedelta(days=max(terms.notice_days, terms.consultation_days))
+    while days_between(since, first, terms, holidays) < terms.notice_days:
+        first += timedelta(days=1)
+    return (first - today).days
+
+
+def members_needed(members: int, percent: int) -> int:
+    """How many members it takes to demand an assembly."""
+    return max(-(-members * percent // 100), 1)
 
 
 def check_call(  # noqa: PLR0913 - all that a call rests on
-    state: MeetingState,
-    kind: BodyKind,
-    *,
-    called_on: date,
-    meets_on: date,
-    items: Sequence[Planned],
-    participants: int,
-    short_notice: str,
+    state: MeetingState, *, given: int, asked: int, items: int, participants: int, short_notice: str
 ) -> None:
-    """A call needs an agenda that says why, somebody to invite, and notice in time or a reason for less."""
+    """A call needs an agenda, somebody to invite, and the days of notice ``asked`` or a reason for fewer."""
     check_prepared(state)
-    given, asked = notice_days(kind, called_on, meets_on)
     if given < 0:
         raise RuleBrokenError(_("The day of the meeting has passed. Change the date first."))
     if not items:
         raise RuleBrokenError(_("The agenda is empty. Add at least one item before you call the meeting."))
-    bare = [str(item.position) for item in items if not item.purpose.strip()]
-    if bare:
-        raise RuleBrokenError(_("Say what each item is for. Nothing is written yet for: %(items)s.", items=bare))
     if not participants:
         raise RuleBrokenError(
             _("Nobody can be invited: all seats of this body are vacant, and no member has a delegate.")
@@ -94,16 +77,13 @@ def _check_notice(given: int, asked: int, reason: str) -> None:
         )
 
 
-def check_moving(  # noqa: PLR0913 - all that another day rests on
-    state: MeetingState, kind: BodyKind, *, today: date, was: date, now: date, short_notice: str
-) -> None:
+def check_moving(state: MeetingState, *, given: int, asked: int, same_day: bool, short_notice: str) -> None:
     """A called meeting moves until it begins; another day needs the notice of a call, or a reason for less."""
     if state is not MeetingState.CALLED:
         raise RuleBrokenError(_("This meeting can no longer be moved."))
-    given, asked = notice_days(kind, today, now)
     if given < 0:
         raise RuleBrokenError(_("This day has passed. Choose a later one."))
-    if was != now:
+    if not same_day:
         _check_notice(given, asked, short_notice)
 
 

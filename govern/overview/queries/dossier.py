@@ -12,11 +12,12 @@ from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_bytes, sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
+from govern.kernel.zips import pack
 from govern.meetings.queries.lists import items_of_vote
 from govern.overview import signals
 from govern.overview.queries.register import register_told
 from govern.overview.rules import DecisionState, state_of
-from govern.overview.rules.verification import FORMAT, REVIEWS, pack
+from govern.overview.rules.verification import FORMAT, REVIEWS
 from govern.overview.rules.vote_verification import ATTACHED, REGISTER, ROLL, SEALED
 from govern.reviews.queries import ReviewLine, lines_of, tell
 from govern.reviews.rules import Effect, SubjectEffect, effect_of, worst

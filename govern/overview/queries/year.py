@@ -36,7 +36,6 @@ from govern.kernel.actor import STAFF_ROLES, VOTING_ROLES, Role
 from govern.meetings.models import Meeting
 from govern.meetings.queries.lists import attendance
 from govern.meetings.rules.lifecycle import MinutesState
-from govern.meetings.rules.planning import NOTICE_DAYS
 from govern.overview import signals
 from govern.overview.rules import Topic, YearPart
 from govern.people.accounts.models import Appointment
@@ -134,7 +133,7 @@ def _assemblies(year: int) -> list[YearPart]:
 
 def _assembly(row: Meeting, zone: str) -> YearPart:
     on = clock.local_day(row.starts_at, zone)
-    notice = timedelta(days=NOTICE_DAYS[BodyKind.ASSEMBLY])
+    notice = timedelta(days=row.body.notice_days)
     due_on = on if row.called_at else on - notice
     done = row.minutes_state == MinutesState.APPROVED
     return YearPart(Topic.ASSEMBLY, due_on, done, on=on, key=row.id, title=row.title, count=bool(row.called_at))

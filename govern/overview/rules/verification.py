@@ -4,9 +4,7 @@ What it trusts: the signing key, unless a fingerprint is pinned or a witness (a 
 report says so plainly.
 """
 
-import io
 import json
-import zipfile
 from base64 import b64decode
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -21,6 +19,8 @@ from govern.counting.rule import parse_rule
 from govern.counting.versions import NOW
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError
+from govern.kernel.zips import unpack
+from govern.meetings.rules.seal import EXTRACT, EXTRACT_FILE, fits_seal, tell_extract
 from govern.overview.rules.vote_verification import (
     OPTIONS,
     ROLL,
@@ -40,62 +40,10 @@ from govern.services.audit.rules.merkle import extends, includes, leaf_hash
 from govern.voting.elections.rules import contest_to_dict
 from govern.voting.votes.rules.decisions import correction, count_of, recountable, steps_of
 
-# --- The canonical zip of an export: the same content always gives the same bytes. Pure.
-#
-# Names are sorted, times are fixed, everything is stored uncompressed, and nothing stands between or behind the
-# members; so a reader can build the file again from its content and find every byte that differs.
-
-FIXED_TIME = (1980, 1, 1, 0, 0, 0)
-REGULAR_FILE = 0o100644 << 16
-LARGEST = 512 * 1024 * 1024
-
-
-def pack(files: Mapping[str, bytes]) -> bytes:
-    """The archive holding ``files`` (name -> content)."""
-    buffer = io.BytesIO()
-    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_STORED) as archive:
-        for name in sorted(files):
-            member = zipfile.ZipInfo(name, FIXED_TIME)
-            member.external_attr = REGULAR_FILE
-            member.create_system = 3
-            archive.writestr(member, files[name])
-    return buffer.getvalue()
-
-
-def unpack(data: bytes) -> dict[str, bytes]:
-    """The files of an archive ``pack`` made; InputError naming the file where a byte differs from that."""
-    try:
-        with zipfile.ZipFile(io.BytesIO(data)) as archive:
-            members = archive.infolist()
-            if sum(member.file_size for member in members) > LARGEST:
-                raise InputError("The bundle is larger than 512 MiB; this is not an export of Govern.")
-            files = {member.filename: _content(archive, member) for member in members}
-            starts = [(member.header_offset, member.filename) for member in members]
-    except (zipfile.BadZipFile, NotImplementedError, EOFError, ValueError, RuntimeError) as error:
-        raise InputError(f"The bundle is damaged or no export of Govern: {error}.") from None
-    _check_bytes(data, pack(files), starts)
-    return files
-
-
-def _content(archive: zipfile.ZipFile, member: zipfile.ZipInfo) -> bytes:
-    try:
-        return archive.read(member)
-    except zipfile.BadZipFile:
-        raise InputError(f"{member.filename}: its content was altered (checksum).") from None
-
-
-def _check_bytes(data: bytes, canonical: bytes, starts: list[tuple[int, str]]) -> None:
-    if data == canonical:
-        return
-    shorter = min(len(data), len(canonical))
-    place = next((at for at in range(shorter) if data[at] != canonical[at]), shorter)
-    before = [name for start, name in sorted(starts) if start <= place]
-    name = before[-1] if before and place < _directory_of(canonical) else "the archive's directory"
-    raise InputError(f"{name}: byte {place} of the bundle was altered; it is not the canonical archive of its content.")
-
-
-def _directory_of(canonical: bytes) -> int:
-    return canonical.find(b"PK\x01\x02")
+UNVOUCHED = (
+    "Nobody outside vouches for the signing key: name its fingerprint with --key, or give a head kept earlier "
+    "with --witness. Until then the signer itself is taken on trust."
+)
 
 
 # --- Check the certificate of an exported decision: its signature, its hash in the log, what it says.
@@ -260,6 +208,10 @@ def verify(data: bytes, *, key: str | None = None, witness: Head | None = None) 
     report = Report()
     files = unpack(data)
     report.checked.append("Every byte of the archive is where it belongs.")
+    if EXTRACT_FILE in files and "manifest.json" not in files:
+        with _shape_of(EXTRACT_FILE):
+            _check_extract(report, files, key=key, witness=witness)
+        return report
     manifest = _load(files, "manifest.json")
     if not isinstance(manifest, Mapping) or manifest.get("format") != FORMAT:
         raise InputError(f"manifest.json: its format must be {FORMAT}.")
@@ -277,6 +229,27 @@ def verify(data: bytes, *, key: str | None = None, witness: Head | None = None) 
             report.faults.append(f"{folder}: it cannot be recounted: {error}")
     _check_trust(report, files, head, key=key, witness=witness)
     return report
+
+
+def _check_extract(report: Report, files: Mapping[str, bytes], *, key: str | None, witness: Head | None) -> None:
+    """An extract of minutes: its parts belong to their fingerprint, and the cluster's key has signed it."""
+    extract, told = _load(files, EXTRACT_FILE), _load(files, "signature.json")
+    if extract["format"] != EXTRACT:
+        raise InputError(f"{EXTRACT_FILE}: its format must be {EXTRACT}.")
+    signer = bytes.fromhex(told["public_key"])
+    with report.part(f"The extract is signed by the key {fingerprint(signer)}.", *tell_extract(extract)):
+        report.need(fits_seal(extract), f"{EXTRACT_FILE}: it is not what the sealed minutes say.")
+        holds = signs(signer, bytes.fromhex(told["signature"]), files[EXTRACT_FILE])
+        report.need(holds, f"signature.json: it does not sign {EXTRACT_FILE}.")
+    for named in filter(None, (key, witness.key_id if witness else None)):
+        with report.part("The signing key is the one you named."):
+            report.need(_is_key(named, signer), "signature.json: it is not signed by the key you named.")
+    if key is None and witness is None:
+        report.trust = UNVOUCHED
+
+
+def _is_key(named: str, public_key: bytes) -> bool:
+    return "".join(named.lower().split()).removeprefix("sha256:") in {sha256_hex(public_key), public_key.hex()}
 
 
 @contextmanager
@@ -472,16 +445,13 @@ def _check_trust(
 ) -> None:
     if key is not None:
         with report.part("The signing key is the one you named."):
-            pinned = "".join(key.lower().split()).removeprefix("sha256:") in {head.key_id, head.public_key.hex()}
+            pinned = _is_key(key, head.public_key)
             report.need(pinned, f"head.json: it is signed by {head.key_id}, not by the key you named.")
     if witness is not None:
         with _shape_of("heads.json"):
             _check_witness(report, files, head, witness)
     if key is None and witness is None:
-        report.trust = (
-            "Nobody outside vouches for the signing key: name its fingerprint with --key, or give a head kept earlier "
-            "with --witness. Until then the signer itself is taken on trust."
-        )
+        report.trust = UNVOUCHED
 
 
 def _check_witness(report: Report, files: Mapping[str, bytes], head: Head, witness: Head) -> None:

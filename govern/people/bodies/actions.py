@@ -46,6 +46,15 @@ def change_rules(actor: Actor, body: Body, *, most_seats: int, term_months: int,
     record(actor, "body.changed", "body", body.id, before=before, after=after)
 
 
+def change_calling(actor: Actor, body: Body, *, notice_days: int, demand_percent: int) -> None:
+    """How its meetings are called, as in Body; a notice that has gone out keeps the days that were asked of it."""
+    before = {"notice_days": body.notice_days, "demand_percent": body.demand_percent}
+    body.notice_days, body.demand_percent = notice_days, demand_percent
+    db.session.flush()
+    after = {"notice_days": notice_days, "demand_percent": demand_percent}
+    record(actor, "body.changed", "body", body.id, before=before, after=after)
+
+
 def renew_terms(actor: Actor, body: Body, *, document: str) -> list[str]:
     """Another term for everybody whose term ends soon and whom nobody follows, by ``document``; their names."""
     ending = queries.list_ending(body.id, today_here())

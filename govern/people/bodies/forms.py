@@ -42,6 +42,16 @@ class RulesForm(EditForm):
     )
 
 
+class CallingForm(EditForm):
+    """How the meetings of a body are called."""
+
+    notice_days = IntegerField(_l("Days of notice"), validators=[NumberRange(0, 366, _l("Enter 0 to 366 days."))])
+    demand_percent = IntegerField(
+        _l("Share of the members that can demand an assembly, in percent"),
+        validators=[NumberRange(0, 100, _l("Enter a number from 0 to 100."))],
+    )
+
+
 class RenewalForm(FlaskForm):
     """By which decision the same people have another term."""
 

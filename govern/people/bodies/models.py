@@ -15,6 +15,8 @@ class Body(Model):
 
     ``most_seats``: how many of its seats one member organisation may have, 0 for no limit. ``term_months``: how long a
     term of office lasts, 0 for no end; ``stays``: whether its holder then stays until somebody follows.
+    ``notice_days``: between the call of its meeting and that day. ``demand_percent``: the share of the members that can
+    demand an assembly, 0 for none.
     """
 
     __tablename__ = "body"
@@ -26,6 +28,8 @@ class Body(Model):
     most_seats: Mapped[int] = mapped_column(default=0, server_default="0")
     term_months: Mapped[int] = mapped_column(default=0, server_default="0")
     stays: Mapped[bool] = mapped_column(default=True, server_default=true())
+    notice_days: Mapped[int] = mapped_column(default=7, server_default="7")
+    demand_percent: Mapped[int] = mapped_column(default=20, server_default="20")
 
 
 @certified()

@@ -10,7 +10,7 @@ from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.routes.people import day_asked
 from govern.people.accounts.rules import may_read_person
 from govern.people.bodies import actions, queries, rules
-from govern.people.bodies.forms import KINDS, BodyForm, NewSeatForm, RenewalForm, RulesForm, SeatForm
+from govern.people.bodies.forms import KINDS, BodyForm, CallingForm, NewSeatForm, RenewalForm, RulesForm, SeatForm
 from govern.people.bodies.models import Body, Seat
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import get_member, list_colleges, list_roll
@@ -63,6 +63,21 @@ def limit(body: Body) -> Response | Redirect:
     actions.change_rules(actor(), body, most_seats=most, term_months=months, stays=form.stays.data)
     flash_message(_("Saved. Everybody keeps the present seat."))
     return redirect(url_for(".show", body_id=body.id), code=303)
+
+
+@bp.route("/<int:body_id>/notice", methods=["GET", "POST"])
+@allow(rules.may_change, body=queries.get_body_by_id)
+def notice(body: Body) -> Response | Redirect:
+    """Change the days of notice, and for the assembly how many members can demand one."""
+    form = editing(CallingForm, obj=body)
+
+    def act() -> None:
+        days, percent = form.notice_days.data or 0, form.demand_percent.data or 0
+        actions.change_calling(actor(), body, notice_days=days, demand_percent=percent)
+
+    if submitted(form, act, _("The changes are saved.")):
+        return redirect(url_for(".show", body_id=body.id), code=303)
+    return page("bodies/notice.html", form=form, body=body)
 
 
 @bp.post("/<int:body_id>/terms")

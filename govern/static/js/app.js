@@ -22,10 +22,16 @@
     const fold = event.target.closest("details[data-fold] > summary")?.parentElement;
     if (fold) folds.set(fold.id, !fold.open);
   });
+  // ---- a list that others change stays scrolled to where one has left it
+  const scrolled = new Map();
+  document.addEventListener("scroll", ({ target }) => {
+    if (target.matches?.("[data-scroll]")) scrolled.set(target.id, target.scrollTop);
+  }, true);
 
   // ---- things that need a script appear only when there is one
   const prepare = (root) => {
     all("details[data-fold]", root).forEach((node) => { node.open = folds.get(node.id) ?? matchMedia("(min-width: 76rem)").matches; });
+    all("[data-scroll]", root).forEach((node) => { node.scrollTop = scrolled.get(node.id) ?? 0; });
     all("[data-dismiss], [data-copy]", root).forEach((node) => { node.hidden = false; });
     all("form[data-keep]", root).forEach(restore);
     all("form", root).forEach(countSelected);
@@ -76,6 +82,7 @@
     const saves = marks(form).length > 0;
     texts(form).forEach((node) => {
       if (!(node.name in typed) || (node.value && !saves) || node.value === typed[node.name]) return;
+      node.closest("details.folded")?.setAttribute("open", "");
       if (!saves) { node.value = typed[node.name]; return; }
       whenReady(() => { // as if it was typed now: it saves itself, or shows both texts
         node.value = typed[node.name];

@@ -8,11 +8,13 @@ from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.voting.discussion.actions.amendments import follow_text, left_in_text, reopen_amendment, settle_by_vote
 from govern.voting.discussion.actions.comments import tell_departments
+from govern.voting.discussion.handlers import AMENDMENTS
 from govern.voting.discussion.queries import check_comments, check_discussed, export_discussion, pending_items
 from govern.voting.discussion.routes import bp
 from govern.voting.discussion.routes.comments import PAPERS, tell_discussion, tell_unanswered
 from govern.voting.votes.routes.ballots import Part
 from govern.voting.votes.signals import (
+    amendments,
     announced,
     annulled,
     before_opening,
@@ -30,6 +32,7 @@ def register(app: Flask) -> None:
     reworded.connect(app, follow_text)
     withdrawn.connect(app, reopen_amendment)
     before_opening.connect(app, check_discussed)
+    amendments.fill(app, AMENDMENTS)
     declared.connect(app, settle_by_vote)
     annulled.connect(app, left_in_text)
     title_links.fill(app, {"discussion": Part("discussion/link.html")})

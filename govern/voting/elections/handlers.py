@@ -1,6 +1,6 @@
 """What votes between options do in place of those on a motion."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -22,6 +22,7 @@ from govern.voting.elections.queries import (
     count_lines,
     get_contest,
     list_barred,
+    list_option_names,
     lot_of,
 )
 from govern.voting.elections.rules import ContestResult, check_bylaw, check_ready, contest_to_dict, question_of
@@ -51,6 +52,10 @@ class Options:
     def paper(self, vote: Vote) -> BallotPaper:
         """The options and how they can be marked."""
         return get_contest(vote.id).paper
+
+    def list_options(self, vote_ids: Collection[int]) -> dict[int, list[str]]:
+        """Those that stand; until the opening also those who have not answered yet."""
+        return list_option_names(vote_ids)
 
     def repeats(self, asked: ContestSheet, earlier_id: int) -> bool:
         """The same options that stand, seats and method."""

@@ -221,6 +221,17 @@ def get_contest(vote_id: int) -> ContestSheet:
     return ContestSheet(contest, options, reserved, electorate, counting)
 
 
+def list_option_names(vote_ids: Collection[int]) -> dict[int, list[str]]:
+    """By vote: the options that have not declined and are not barred, as they were entered."""
+    statement = select(ContestOption.vote_id, ContestOption.label).where(
+        ContestOption.vote_id.in_(vote_ids), ContestOption.standing != Standing.DECLINED, ContestOption.barred == ""
+    )
+    found: dict[int, list[str]] = {}
+    for vote_id, label in db.session.execute(statement.order_by(ContestOption.id)):
+        found.setdefault(vote_id, []).append(label)
+    return found
+
+
 def asks_the_same(sheet: ContestSheet, earlier_id: int) -> bool:
     """Whether an earlier vote asked just this: the same options that stand, seats and method."""
     earlier = db.session.get(Contest, earlier_id)

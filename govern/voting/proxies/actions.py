@@ -1,5 +1,6 @@
 """Giving, accepting, revoking and using proxies."""
 
+from collections.abc import Callable
 from functools import partial
 
 from flask_babel import gettext as _
@@ -7,24 +8,29 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import NotAllowedError, NotFoundError, RuleBrokenError
 from govern.people.accounts.models import User
+from govern.people.accounts.queries.people import get_user
+from govern.people.accounts.queries.terms import list_voting_posts
 from govern.people.interests.queries import check_confirmed
 from govern.people.members.queries.register import get_member
 from govern.services.audit.actions import record
+from govern.services.cluster.queries import today_here, translated_for
+from govern.services.notifications.actions.queue import link, queue_mail
 from govern.voting.bylaws.queries import get_profile, terms_of
 from govern.voting.bylaws.rules.roll import check_resolution, told_later
 from govern.voting.elections.actions import put_content
 from govern.voting.proxies import rules
 from govern.voting.proxies.queries import (
-    find_covered,
     find_elector,
     find_given,
+    find_meeting,
     find_meeting_of,
     is_recused,
     list_ballots_carried,
     list_carried,
+    list_for_meeting,
     list_possible_holders,
 )
 from govern.voting.secret_ballots.actions import put_sealed
@@ -32,7 +38,7 @@ from govern.voting.secret_ballots.queries import get_box
 from govern.voting.votes.actions import mails
 from govern.voting.votes.actions.casting import BallotSlot, put_ballot, until_stored
 from govern.voting.votes.models import Proxy, Vote
-from govern.voting.votes.queries.votes import get_vote_detail, lock_vote
+from govern.voting.votes.queries.votes import get_vote, get_vote_detail, lock_vote
 from govern.voting.votes.rules.ballots import PROXY, Content, check_rank
 from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_open, state_of
 
@@ -49,44 +55,106 @@ def grant_proxy(  # noqa: PLR0913 - the parts of a proxy
     own = actor.member_id == member_id or actor.is_staff
     if not (own and rules.may_grant(actor, get_vote_detail(vote.id))):
         raise NotAllowedError(_("Only the delegate of the member can give a proxy, until the vote closes."))
-    kept, member = rules.check_document(document), get_member(member_id)
     meeting_id = find_meeting_of(vote.id) if whole_meeting else None
     if whole_meeting and meeting_id is None:
         raise RuleBrokenError(_("This vote is not on the agenda of a meeting. Give the proxy for this vote only."))
-    if find_given(member_id, vote.id, meeting_id):
-        raise RuleBrokenError(_("%(name)s has already given a proxy. Revoke it first.", name=member.name))
+    proxy = _draft(actor, member_id, holder, document, None if meeting_id else vote.id, meeting_id)
+    _check(vote, member_id, holder.id, holder.name)
+    _store(actor, proxy, "vote", vote.id)
+    return proxy
+
+
+def grant_for_meeting(  # noqa: PLR0913 - the parts of a proxy
+    actor: Actor, meeting: rules.Gathering, *, member_id: int, holder: User, document: str, most: int
+) -> Proxy:
+    """Put a member's vote into ``holder``'s hands for a meeting, where one person carries at ``most`` so many.
+
+    What the secretariat enters from a paper counts at once: the holder has handed it in.
+    """
+    rules.check_ahead(meeting)
+    proxy = _draft(actor, member_id, holder, document, None, meeting.id)
+    given = list_for_meeting(meeting.id, today_here())
+    rules.check_cap(most, holder.name, [name for each, name in given if each.holder_id == holder.id])
+    proxy.accepted_at = clock.now() if actor.is_staff else None
+    _store(actor, proxy, "meeting", meeting.id)
+    return proxy
+
+
+def _draft(  # noqa: PLR0913, PLR0917 - the parts of a proxy
+    actor: Actor, member_id: int, holder: User, document: str, vote_id: int | None, meeting_id: int | None
+) -> Proxy:
+    kept = rules.check_document(document)
+    if find_given(member_id, vote_id, meeting_id):
+        name = get_member(member_id).name
+        raise RuleBrokenError(_("%(name)s has already given a proxy. Revoke it first.", name=name))
     if all(row[0] != holder.id for row in list_possible_holders(member_id)):
         raise RuleBrokenError(
             _("%(name)s cannot take a proxy. Choose a delegate or deputy of another member.", name=holder.name)
         )
-    _check(vote, member_id, holder.id, holder.name)
-    proxy = Proxy(
+    return Proxy(
         member_id=member_id,
         holder_id=holder.id,
         holder_name=holder.name,
-        vote_id=None if meeting_id else vote.id,
+        vote_id=vote_id,
         meeting_id=meeting_id,
         document=kept,
         granted_at=clock.now(),
         granted_by=actor.signature,
     )
+
+
+def _store(actor: Actor, proxy: Proxy, kind: str, key: int) -> None:
+    """Keep it and tell its holder; the member too, where it counts without an answer."""
     db.session.add(proxy)
     db.session.flush()
-    after = {"member": member.code, "holder": holder.name, "vote": proxy.vote_id, "meeting": meeting_id, "paper": kept}
-    record(actor, "proxy.granted", "vote", vote.id, after={"proxy": proxy.id, **after})
+    member = get_member(proxy.member_id)
+    after = {"proxy": proxy.id, "member": member.code, "holder": proxy.holder_name, "paper": proxy.document}
+    record(actor, "proxy.granted", kind, key, after=after | {"vote": proxy.vote_id, "meeting": proxy.meeting_id})
+    if proxy.accepted_at is not None:
+        record(actor, "proxy.accepted", "proxy", proxy.id)
+        _tell_member(proxy)
+        return
 
     def write() -> mails.Letter:
         said = _(
-            "%(member)s asks you to vote for it by proxy. Accept first; you keep your own vote.",
-            member=member.name,
+            "%(member)s asks you to vote for it by proxy. Accept first; you keep your own vote.", member=member.name
         )
-        if meeting_id:
+        if proxy.meeting_id:
             said += " " + _("The proxy is valid for all votes of the same meeting.")
         subject = _("%(member)s asks you to vote for it", member=member.name)
         return mails.Letter(subject, said, _("Accept or decline"), "/votes/proxies")
 
-    mails.tell(vote, [mails.reader(holder.id)], f"proxy-{proxy.id}", write)
-    return proxy
+    _tell_holder(proxy, f"proxy-{proxy.id}", write)
+
+
+def _tell_holder(proxy: Proxy, key: str, write: Callable[[], mails.Letter]) -> None:
+    if proxy.vote_id is not None:
+        mails.tell(get_vote(proxy.vote_id), [mails.reader(proxy.holder_id)], key, write)
+    elif meeting := find_meeting(proxy):
+        _tell_of_meeting(meeting, get_user(proxy.holder_id), key, write)
+
+
+def _tell_member(proxy: Proxy) -> None:
+    key, write = f"proxy-{proxy.id}-answer", partial(_answered, proxy)
+    if proxy.vote_id is not None:
+        mails.tell_elector(get_vote(proxy.vote_id), proxy.member_id, None, key, write)
+    elif meeting := find_meeting(proxy):
+        for post, user in list_voting_posts({proxy.member_id}, (), today_here()):
+            if post.role is Role.DELEGATE:
+                _tell_of_meeting(meeting, user, key, write)
+
+
+def _tell_of_meeting(meeting: rules.Gathering, user: User, key: str, write: Callable[[], mails.Letter]) -> None:
+    with translated_for(user):
+        letter = write()
+        queue_mail(
+            key=f"{key}:{user.id}",
+            to=user.email,
+            subject=f"{letter.subject}: {meeting.title}",
+            text=letter.said,
+            button=(_("Your proxies"), link("/votes/proxies", "")),
+            user_id=user.id,
+        )
 
 
 def _check(vote: Vote, member_id: int, holder_id: int, holder: str) -> None:
@@ -113,6 +181,7 @@ def answer_proxy(actor: Actor, proxy: Proxy, *, accept: bool) -> None:
         raise NotAllowedError(_("Only the person named in the proxy can answer it."))
     if proxy.accepted_at or proxy.declined_at or proxy.revoked_at:
         raise RuleBrokenError(_("This proxy has already been answered or revoked."))
+    rules.check_ahead(find_meeting(proxy))
     if accept:
         if proxy.vote_id is not None:
             vote = lock_vote(proxy.vote_id)
@@ -124,8 +193,7 @@ def answer_proxy(actor: Actor, proxy: Proxy, *, accept: bool) -> None:
         proxy.declined_at = clock.now()
     db.session.flush()
     record(actor, "proxy.accepted" if accept else "proxy.declined", "proxy", proxy.id)
-    if (covered := find_covered(proxy)) is not None:
-        mails.tell_elector(covered, proxy.member_id, None, f"proxy-{proxy.id}-answer", partial(_answered, proxy))
+    _tell_member(proxy)
 
 
 def _answered(proxy: Proxy) -> mails.Letter:
@@ -146,6 +214,7 @@ def revoke_proxy(actor: Actor, proxy: Proxy) -> None:
         raise NotAllowedError(_("Only the member's delegate can revoke its proxy."))
     if proxy.revoked_at or proxy.declined_at:
         raise RuleBrokenError(_("This proxy is no longer valid."))
+    rules.check_ahead(find_meeting(proxy))
     if proxy.vote_id is not None:
         vote = lock_vote(proxy.vote_id)
         if state_of(vote, clock.now()) not in rules.RUNNING:
@@ -153,9 +222,7 @@ def revoke_proxy(actor: Actor, proxy: Proxy) -> None:
     proxy.revoked_at = clock.now()
     db.session.flush()
     record(actor, "proxy.revoked", "proxy", proxy.id)
-    if (covered := find_covered(proxy)) is not None:
-        holder = [mails.reader(proxy.holder_id)]
-        mails.tell(covered, holder, f"proxy-{proxy.id}-revoked", partial(_revoked, get_member(proxy.member_id).name))
+    _tell_holder(proxy, f"proxy-{proxy.id}-revoked", partial(_revoked, get_member(proxy.member_id).name))
 
 
 def _revoked(member: str) -> mails.Letter:
@@ -218,7 +285,8 @@ def _check_casting(actor: Actor, vote_id: int, proxy: Proxy, kind: VoteKind, man
     lines = list_ballots_carried(actor, vote)
     own = next((line for line in lines if line.holds and line.proxy.id == proxy.id), None)
     if own is None:
-        raise NotAllowedError(_("This proxy is not for this vote."))
+        told = _("In a meeting a proxy counts only while its holder is present and the member is not.")
+        raise NotAllowedError(told if vote.room else _("This proxy is not for this vote."))
     rules.check_cap(terms_of(vote).proxies, actor.name, rules.carried_before(own, lines))
     check_confirmed(actor)
     if own.ballot is not None:

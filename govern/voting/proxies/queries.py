@@ -1,8 +1,8 @@
 """Proxies: who gave them, who carries them, in which votes they count."""
 
-from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from datetime import date
+from itertools import groupby
 from typing import Any, NamedTuple
 
 from sqlalchemy import (
@@ -26,7 +26,7 @@ from sqlalchemy.orm import aliased
 from govern.database import at_this_instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor, Role
-from govern.meetings.models import AgendaItem
+from govern.meetings.models import AgendaItem, ItemVote, Meeting
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import has_left, valid_on
 from govern.people.members.models import Member
@@ -34,9 +34,10 @@ from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries import terms_of
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.proxies import rules
+from govern.voting.votes import signals
 from govern.voting.votes.models import Ballot, BallotMandate, BallotReceipt, Elector, Motion, OptionBallot, Proxy, Vote
 from govern.voting.votes.queries.ballots import Exported, ballots_of
-from govern.voting.votes.queries.electors import cast_under, is_bound
+from govern.voting.votes.queries.electors import cast_under, is_bound, is_in_room
 from govern.voting.votes.queries.lists import running_votes
 from govern.voting.votes.queries.room import Carrier
 from govern.voting.votes.queries.votes import VoteDetail
@@ -51,16 +52,20 @@ def get_proxy(proxy_id: int) -> Proxy:
     return fetch(Proxy, proxy_id)
 
 
+def _agenda() -> Select[int]:
+    """Keys of the votes that stand under an agenda item, for a condition on its meeting."""
+    return select(ItemVote.vote_id).join(AgendaItem, AgendaItem.id == ItemVote.item_id).where(~ItemVote.moved)
+
+
 def covers(vote_id: Any) -> ColumnElement[bool]:
     """Condition: the proxy holds for this vote, by itself or through its meeting."""
-    on_agenda = exists().where(AgendaItem.meeting_id == Proxy.meeting_id, AgendaItem.vote_id == vote_id)
-    return or_(Proxy.vote_id == vote_id, on_agenda)
+    on_agenda = _agenda().where(AgendaItem.meeting_id == Proxy.meeting_id, ItemVote.vote_id == vote_id)
+    return or_(Proxy.vote_id == vote_id, on_agenda.correlate_except(ItemVote, AgendaItem).exists())
 
 
-def find_covered(proxy: Proxy) -> Vote | None:
-    """The vote the proxy is for, of a whole meeting the first; None once it has ended."""
-    statement = select(Vote).join(Proxy, _covers_still(Vote)).where(Proxy.id == proxy.id)
-    return db.session.scalar(statement.order_by(Vote.id).limit(1))
+def find_meeting(proxy: Proxy) -> Meeting | None:
+    """The meeting that the proxy is for, None where it is for one vote."""
+    return db.session.get(Meeting, proxy.meeting_id) if proxy.meeting_id else None
 
 
 def _covers_still(vote: type[Vote]) -> ColumnElement[bool]:
@@ -69,12 +74,12 @@ def _covers_still(vote: type[Vote]) -> ColumnElement[bool]:
     return and_(covers(vote.id), vote.withdrawn_at.is_(None), or_(ends.is_(None), ends > at_this_instant()))
 
 
-def alive() -> ColumnElement[bool]:
-    """Condition: neither declined nor revoked, and both members belong to the cluster.
+def alive(day: date | None = None) -> ColumnElement[bool]:
+    """Condition: neither declined nor revoked, and both members belong to the cluster on ``day`` (today).
 
     A proxy ends with the membership of whoever gave it, and with the last vote that its holder has beside it.
     """
-    day = today_here()
+    day = day or today_here()
     holds = exists().where(
         Appointment.user_id == Proxy.holder_id,
         Appointment.role.in_((Role.DELEGATE, Role.ALTERNATE)),
@@ -84,28 +89,21 @@ def alive() -> ColumnElement[bool]:
     return and_(Proxy.declined_at.is_(None), Proxy.revoked_at.is_(None), ~has_left(Proxy.member_id, day), holds)
 
 
-def carried_into(meeting_id: int, holders: Collection[int], most: int) -> frozenset[int]:
-    """Keys of members whose votes these people carry into the meeting, at most so many each."""
-    return frozenset(_carried(most, Proxy.meeting_id == meeting_id, Proxy.holder_id.in_(holders)))
+def list_for_meeting(meeting_id: int, day: date) -> Sequence[Row[Proxy, str]]:
+    """(Proxy, member's name) of those that stand for the meeting on ``day``: as they were accepted, then the others."""
+    statement = select(Proxy, Member.name).join(Member, Member.id == Proxy.member_id)
+    statement = statement.where(Proxy.meeting_id == meeting_id, alive(day))
+    return db.session.execute(statement.order_by(Proxy.accepted_at.nulls_last(), Proxy.id)).all()
 
 
-def carried_in(vote: Vote, holders: Collection[int]) -> dict[int, Carrier]:
-    """The members whose ballots these people may cast in a vote, as many for each as its rule allows."""
-    return _carried(
-        terms_of(vote).proxies, Proxy.holder_id.in_(holders), covers(vote.id), ~is_bound(Proxy.holder_id, vote.id)
-    )
-
-
-def _carried(most: int, *which: ColumnElement[bool]) -> dict[int, Carrier]:
-    """By member: who carries its vote; of each holder those that it accepted first."""
-    if not most:
-        return {}
-    statement = select(Proxy).where(*which, Proxy.accepted_at.is_not(None), alive())
-    found, carried = {}, Counter[int]()
-    for proxy in db.session.scalars(statement.order_by(Proxy.accepted_at, Proxy.id)):
-        carried[proxy.holder_id] += 1
-        if carried[proxy.holder_id] <= most:
-            found[proxy.member_id] = Carrier(proxy.id, proxy.holder_name)
+def carried_in(vote: Vote) -> dict[int, Carrier]:
+    """By member: who casts its ballot in a vote held in a meeting, as many for each holder as its rule allows."""
+    most, found = terms_of(vote).proxies, dict[int, Carrier]()
+    lines = _list_carried(vote, ~is_bound(Proxy.holder_id, vote.id)) if most else []
+    for _holder, of_one in groupby(lines, key=lambda line: line.proxy.holder_id):
+        own = list(of_one)
+        within = (line for line in own if line.holds and len(rules.carried_before(line, own)) < most)
+        found |= {line.member_id: Carrier(line.proxy.id, line.proxy.holder_name) for line in within}
     return found
 
 
@@ -118,7 +116,7 @@ def held_by(member_id: int, day: date) -> Select[*tuple[Any, ...]]:
 
 def find_meeting_of(vote_id: int) -> int | None:
     """The meeting on whose agenda the vote stands, or None."""
-    return db.session.scalar(select(AgendaItem.meeting_id).where(AgendaItem.vote_id == vote_id).limit(1))
+    return db.session.scalar(_agenda().with_only_columns(AgendaItem.meeting_id).where(ItemVote.vote_id == vote_id))
 
 
 def list_carried(user_id: int, vote_id: int) -> Sequence[Row[int, str]]:
@@ -141,7 +139,8 @@ def place_of(proxy_id: int) -> str:
 class Carried(NamedTuple):
     """A ballot that a person casts for another member. ``ballot``: the one that stands, of the vote's kind.
 
-    ``holds``: whether the proxy is for this vote and was not taken back.
+    ``holds``: whether the proxy is for this vote and was not taken back; in a meeting, while its holder is there and
+    the member is not.
     """
 
     proxy: Proxy
@@ -186,7 +185,18 @@ def list_ballots_carried(actor: Actor, vote: Vote) -> list[Carried]:
 
     What was cast under a proxy taken back since stands among them: it fills a place.
     """
-    cast_ballot, holds = ballots_of(vote), and_(alive(), covers(vote.id))
+    return _list_carried(vote, Proxy.holder_id == actor.user_id)
+
+
+def _needed_in_room() -> ColumnElement[bool]:
+    """Condition on Proxy and Elector: the holder is in the meeting, and nobody of the member is."""
+    here = signals.people_here.get().c
+    came = exists().where(here.vote_id == Elector.vote_id, here.user_id == Proxy.holder_id).correlate(Elector, Proxy)
+    return and_(came, ~is_in_room())
+
+
+def _list_carried(vote: Vote, whose: ColumnElement[bool]) -> list[Carried]:
+    cast_ballot, holds = ballots_of(vote), and_(alive(), covers(vote.id), *([_needed_in_room()] if vote.room else []))
     elector = and_(Elector.vote_id == vote.id, Elector.member_id == Proxy.member_id, Elector.kind == ElectorKind.MEMBER)
     statement = (
         select(Proxy, Elector, cast_ballot, BallotMandate, holds)
@@ -194,31 +204,34 @@ def list_ballots_carried(actor: Actor, vote: Vote) -> list[Carried]:
         .outerjoin(cast_ballot, cast_ballot.elector_id == Elector.id)
         .outerjoin(BallotMandate, BallotMandate.elector_id == Elector.id)
         .where(Elector.entitled.is_(True), Elector.recused.is_(False))
-        .where(Proxy.holder_id == actor.user_id, Proxy.accepted_at.is_not(None))
+        .where(whose, Proxy.accepted_at.is_not(None))
         .where(or_(holds, cast_ballot.proxy_id == Proxy.id))
-        .order_by(Proxy.accepted_at, Proxy.id)
+        .order_by(Proxy.holder_id, Proxy.accepted_at, Proxy.id)
     )
     rows = db.session.execute(statement, execution_options={"populate_existing": True})
     return [Carried(*row) for row in rows]
 
 
-def find_given(member_id: int, vote_id: int, meeting_id: int | None) -> Proxy | None:
-    """The proxy of a member that stands for this vote, or for any vote of the meeting where one is named; or None."""
-    on_agenda = select(AgendaItem.vote_id).where(AgendaItem.meeting_id == meeting_id, AgendaItem.vote_id.is_not(None))
-    same = covers(vote_id) if meeting_id is None else or_(covers(vote_id), Proxy.vote_id.in_(on_agenda))
+def find_given(member_id: int, vote_id: int | None, meeting_id: int | None) -> Proxy | None:
+    """The proxy of a member that stands for this vote, or for the meeting or any of its votes; or None."""
+    same = covers(vote_id)
+    if meeting_id is not None:
+        on_agenda = _agenda().where(AgendaItem.meeting_id == meeting_id)
+        same = or_(Proxy.meeting_id == meeting_id, Proxy.vote_id.in_(on_agenda))
     return db.session.scalar(select(Proxy).where(Proxy.member_id == member_id, alive(), same).limit(1))
 
 
-def list_proxies(actor: Actor) -> Sequence[Row[Proxy, Vote, str, str]]:
-    """(Proxy, Vote, name, title) the actor gave, carries or keeps the record of, newest first.
+def list_proxies(actor: Actor) -> Sequence[Row[Proxy, Vote, Meeting, str, str]]:
+    """(Proxy, Vote, Meeting, name, title) the actor gave, carries or keeps the record of, newest first.
 
-    Without vote and title where it is for a meeting.
+    Each has either a vote or a meeting.
     """
     statement = (
-        select(Proxy, Vote, Member.name, Motion.title)
+        select(Proxy, Vote, Meeting, Member.name, func.coalesce(Motion.title, Meeting.title).label("title"))
         .join(Member, Member.id == Proxy.member_id)
         .outerjoin(Vote, Vote.id == Proxy.vote_id)
         .outerjoin(Motion, Motion.id == Vote.motion_id)
+        .outerjoin(Meeting, Meeting.id == Proxy.meeting_id)
         .order_by(Proxy.id.desc())
         .limit(MOST_SHOWN)
     )
@@ -271,15 +284,19 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     if not rules.may_list_proxies(actor):
         return None
     now, covered = at_this_instant(), aliased(Vote)
+    ahead = and_(Meeting.cancelled_at.is_(None), func.coalesce(Meeting.ended_at, Meeting.ends_at) > now)
     waiting = (
-        _need("proxy", Proxy.id, Member.name, Vote.closes_at)
+        _need("proxy", Proxy.id, Member.name, func.coalesce(Vote.closes_at, Meeting.starts_at))
         .outerjoin(Vote, Vote.id == Proxy.vote_id)
-        .where(Proxy.accepted_at.is_(None), exists().where(_covers_still(covered)))
+        .outerjoin(Meeting, Meeting.id == Proxy.meeting_id)
+        .where(
+            Proxy.accepted_at.is_(None), or_(ahead, and_(Meeting.id.is_(None), exists().where(_covers_still(covered))))
+        )
     )
     counts = and_(Elector.entitled.is_(True), Elector.recused.is_(False), Vote.withdrawn_at.is_(None))
     # The frozen terms are canonical JSON: this one figure of them is read where it stands.
     known = and_(Vote.terms.contains('"proxies":'), ~Vote.terms.contains('"proxies":0,'))
-    allowed = and_(known, ~is_bound(Proxy.holder_id, Vote.id))
+    allowed = and_(known, ~is_bound(Proxy.holder_id, Vote.id), or_(Vote.room.is_(None), _needed_in_room()))
     cast_already = (
         exists().where(cast_ballot.elector_id == Elector.id) for cast_ballot in (Ballot, OptionBallot, BallotReceipt)
     )

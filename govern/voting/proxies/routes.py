@@ -141,6 +141,7 @@ def index() -> Response:
     """What the own member gave, what this person carries, and what waits for an answer."""
     me, now, found = actor(), clock.now(), list_proxies(actor())
     ended = {row.Proxy.id for row in found if row.Vote and state_of(row.Vote, now) not in rules.RUNNING}
+    ended |= {row.Proxy.id for row in found if row.Meeting and row.Meeting.is_over}
     rows = sorted(found, key=lambda row: row.Proxy.id in ended or not rules.waits(row.Proxy))
     carried = [row for row in rows if rules.is_holder(me, row.Proxy)]
     given = [row for row in rows if not rules.is_holder(me, row.Proxy)]

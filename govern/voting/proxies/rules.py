@@ -5,6 +5,7 @@ votes of one meeting, whatever they ask and however ballots are cast. The proxy 
 until it is revoked; both are possible until casting closes. The member's own ballot replaces the proxy's at any time,
 never the other way round; a ballot cast before a revocation stands until the member casts its own. Nobody carries more
 than the rule of the vote allows, ballots that stand after a revocation included. Whoever is recused carries nothing.
+In a meeting a proxy counts while its holder is there and nobody of the member is.
 """
 
 from collections.abc import Iterable, Sequence
@@ -45,6 +46,22 @@ class Written(Protocol):
     @property
     def revoked_at(self) -> datetime | None:
         """When it was taken back."""
+
+
+class Gathering(Protocol):
+    """A meeting, as proxies know it."""
+
+    @property
+    def id(self) -> int:
+        """Its key."""
+
+    @property
+    def title(self) -> str:
+        """What people know it by."""
+
+    @property
+    def is_over(self) -> bool:
+        """Whether it has ended, or was cancelled."""
 
 
 class Member(Protocol):
@@ -109,6 +126,12 @@ def check_document(document: str) -> str:
     if len(kept) > LONGEST_DOCUMENT:
         raise InputError(_("Shorten this to %(longest_document)s characters.", longest_document=LONGEST_DOCUMENT))
     return kept
+
+
+def check_ahead(meeting: Gathering | None) -> None:
+    """Who was represented in a meeting stands in its minutes: afterwards its proxies stay as they are."""
+    if meeting is not None and meeting.is_over:
+        raise RuleBrokenError(_("This meeting is over. Its proxies can no longer be changed."))
 
 
 def check_cap(cap: int, holder: str, carried: Sequence[str]) -> None:

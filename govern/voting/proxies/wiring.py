@@ -2,9 +2,10 @@
 
 from flask import Flask
 
-from govern.meetings.signals import carried_votes
+from govern.meetings.signals import Proxies, proxies
 from govern.overview.signals import exporting, member_leaving, pending
 from govern.voting.proxies import queries
+from govern.voting.proxies.actions import grant_for_meeting
 from govern.voting.proxies.routes import CARRIED, bp
 from govern.voting.votes.signals import carriers, voting_for_others
 
@@ -12,7 +13,7 @@ from govern.voting.votes.signals import carriers, voting_for_others
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     voting_for_others.fill(app, CARRIED)
-    carried_votes.connect(app, queries.carried_into)
+    proxies.fill(app, Proxies(queries.list_for_meeting, queries.list_possible_holders, grant_for_meeting))
     carriers.connect(app, queries.carried_in)
     member_leaving.connect(app, queries.held_by)
     pending.connect(app, queries.pending_items)

@@ -183,6 +183,11 @@ class Vote(Model):
         """Whether nobody can say how an elector voted: sealed ballots, or hands counted by numbers."""
         return self.secret or self.room is Room.NUMBERS
 
+    @property
+    def inquorate(self) -> bool:
+        """Whether it was closed in a meeting without quorum: it then ends as one withdrawn, without a decision."""
+        return self.room is not None and self.tallied_at is not None and self.withdrawn_at is not None
+
 
 class Elector(Model):
     """One line of the frozen roll. Those without a vote stand on it too, with the reason.

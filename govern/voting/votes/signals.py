@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
+
+from sqlalchemy import Subquery
 
 from govern.hooks import KeyedSlot, Signal, Slot
 from govern.kernel.actor import Actor
@@ -15,7 +17,7 @@ if TYPE_CHECKING:
     from govern.voting.votes.actions.motions import Rewording
     from govern.voting.votes.queries.counting import SecretTally
     from govern.voting.votes.queries.roll import Opening
-    from govern.voting.votes.queries.room import Carrier
+    from govern.voting.votes.queries.room import Amendments, Carrier
     from govern.voting.votes.queries.votes import Kind, SubjectLine, VoteDetail
     from govern.voting.votes.routes.ballots import Others, Pages, Part, Secret
     from govern.voting.votes.routes.wording import Notation
@@ -33,6 +35,8 @@ reworded: Signal[[Actor, Motion, Rewording], None] = Signal()
 """The text of a motion has a new version."""
 closed_to_others: Signal[[Vote], None] = Signal()
 """The words of a vote stay with its body from now on."""
+followed: Signal[[Actor, Vote, Vote], None] = Signal()
+"""A vote is prepared on the matter of the second one: to amend its text, or to ask again."""
 withdrawn: Signal[[Vote], None] = Signal()
 """A vote is withdrawn."""
 before_opening: Signal[[Vote, Opening], None] = Signal()
@@ -47,8 +51,12 @@ vote_kinds: KeyedSlot[VoteKind, Kind] = KeyedSlot()
 """Every kind of vote but motions."""
 secret_tally: Slot[SecretTally] = Slot()
 """Adds up secret votes."""
-carriers: Signal[[Vote, Collection[int]], Mapping[int, Carrier]] = Signal()
-"""Asks for the members whose votes some people may cast in a vote (both by key), as its rule allows."""
+people_here: Slot[Subquery] = Slot()
+"""``vote_id``, ``member_id``, ``seat_id`` and ``user_id`` of everybody who is now in the meeting that holds a vote."""
+carriers: Signal[[Vote], Mapping[int, Carrier]] = Signal()
+"""Asks who casts the ballots of absent members (by key) in a vote held in a meeting, as its rule allows."""
+amendments: Slot[Amendments] = Slot()
+"""The amendments that wait before a motion can be put to the vote."""
 voting_for_others: Slot[Others] = Slot()
 """Shows and casts the ballots that somebody holds for others."""
 kind_pages: KeyedSlot[VoteKind, Pages] = KeyedSlot()

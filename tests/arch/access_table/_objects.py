@@ -178,9 +178,9 @@ def _limit(staff):
 
 
 def _proposal(delegate):
-    """An item that a delegate proposes for the assembly."""
+    """An item for which a delegate demands an assembly."""
     given = {"title": "A wider door", "purpose": "Agree.", "by": "The first delegate", "user_id": delegate.user_id}
-    proposal = Proposal(body_id=1, at=clock.now(), **given)
+    proposal = Proposal(body_id=1, at=clock.now(), demands=True, **given)
     db.session.add(proposal)
     db.session.flush()
     return proposal

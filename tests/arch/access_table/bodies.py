@@ -20,5 +20,6 @@ TABLE = {
     "bodies.new_seat": ("may_change", STAFF),
     "bodies.renew": ("may_change", STAFF),
     "bodies.limit": ("may_change", STAFF),
+    "bodies.notice": ("may_change", STAFF),
     "bodies.edit_seat": ("may_change", STAFF),
 }

@@ -52,10 +52,10 @@ def contacts_of(members: Iterable[int], on: date) -> dict[int, list[Contact]]:
         if user is not None:
             people[member_id][Role(role)].append(Contact(user.id, user.name, user.email, user.locale or ""))
         else:
-            people[member_id][None] = [Contact(None, name, email) for email in _addresses(addresses)]
+            people[member_id][None] = [Contact(None, name, email) for email in addresses_in(addresses)]
     return {key: of[Role.DUES_CONTACT] or of[Role.DELEGATE] or of[None] for key, of in people.items()}
 
 
-def _addresses(written: str) -> list[str]:
+def addresses_in(written: str) -> list[str]:
     """Lists of members often have several addresses in the one field."""
     return [one for one in re.split(r"[\s,;]+", written) if re.fullmatch(r"[^@]+@[^@]+\.[^@]+", one)]

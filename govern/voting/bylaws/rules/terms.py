@@ -189,7 +189,7 @@ def days_of(count: int, terms: "Terms") -> Message:
 class SecondCall(Declared):
     """What follows a first call without quorum: the same text again, ``after_days`` later, with another quorum.
 
-    ``after_minutes``: later on the same day instead, in the meeting where the first call was held.
+    ``after_minutes``: so long after its start a meeting may be opened on second call instead.
     ``times``: how many further calls there may be. An empty ``quorum``: whoever takes part decides.
     """
 
@@ -199,7 +199,7 @@ class SecondCall(Declared):
     times: int = declare(Whole(most=10), _("How often"), default=1)
     after_minutes: int = declare(
         Whole(least=0, most=24 * 60),
-        _("Or minutes after it, in the same meeting"),
+        _("Or minutes after the start of the meeting"),
         default=0,
         hint=_("For a vote held in a meeting. The days above do not count then."),
         rare=True,
@@ -209,7 +209,7 @@ class SecondCall(Declared):
         """When the same text is put to the vote again, and what it needs then."""
         if self.after_minutes:
             wait = ngettext("%(num)s minute", "%(num)s minutes", self.after_minutes)
-            again = _("Without quorum the vote is repeated in the same meeting, %(wait)s after closing.", wait=wait)
+            again = _("Without quorum a meeting can be opened on second call, %(wait)s after its start.", wait=wait)
         else:
             figures = {"wait": days(self.after_days), "days": days(self.opening_days)}
             again = _("Without quorum the vote is repeated %(wait)s after closing, for %(days)s.", **figures)

@@ -9,16 +9,15 @@ from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.members.actions.applications import hand_on_application
 from govern.services.audit.actions import record
 from govern.services.audit.keys import signing_key
 from govern.services.audit.rules.heads import public_bytes
 from govern.services.cluster.actions import draw_number
 from govern.services.cluster.queries import get_cluster
 from govern.services.jobs.actions import do_each
-from govern.voting.bylaws.actions import hand_on_draft, settle_draft
+from govern.voting.bylaws.actions import settle_draft
 from govern.voting.bylaws.queries import get_profile, terms_of
-from govern.voting.bylaws.rules.roll import last_moment
+from govern.voting.bylaws.rules.roll import NO_QUORUM, last_moment
 from govern.voting.votes import signals
 from govern.voting.votes.actions.lifecycle import plan_next_call
 from govern.voting.votes.models import Ballot, BallotReason, Certificate, Decision, Recount, Vote
@@ -101,21 +100,18 @@ def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
     record(actor, "decision.declared", "decision", decision.id, after=after | {"vote": vote.id})
     _forget_replaced_reasons(vote)
     certify(actor, decision)
-    _settle_bylaw(decision, vote, plan_next_call(decision, vote))
+    if decision.outcome != NO_QUORUM or plan_next_call(vote) is None:
+        _settle_bylaw(decision, vote)
     profile, subjects = get_profile(vote.profile_id), subjects_of(vote.motion_id)
     signals.declared.send(decision, vote, profile, subjects)
     return decision
 
 
-def _settle_bylaw(decision: Decision, vote: Vote, further: Vote | None) -> None:
-    """The version of a by-law that the motion carries: in force, dropped, or waiting for the further call.
+def _settle_bylaw(decision: Decision, vote: Vote) -> None:
+    """The version of a by-law that the motion carries is in force, or dropped.
 
-    An application waits for it too. A vote that closes at 24:00 changes the by-law from the next day on.
+    A vote that closes at 24:00 changes the by-law from the next day on.
     """
-    if further is not None:
-        hand_on_draft(vote.motion_id, further.motion_id)
-        hand_on_application(vote.id, further.id)
-        return
     closed = clock.local_day(vote.closes_at or decision.decided_at, get_cluster().zone)
     settle_draft(vote.motion_id, decision.number, adopted_on=closed if decision.outcome == ADOPTED else None)
 

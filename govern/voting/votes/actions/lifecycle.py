@@ -19,17 +19,24 @@ from govern.kernel.messages import gettext as _
 from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.actions.applications import hand_on_application
+from govern.services.attachments.actions import carry_papers
 from govern.services.attachments.queries import tell_papers
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
 from govern.services.jobs.actions import do_each
-from govern.voting.bylaws.actions import ProfileDraft, carry_version, draft_version, renew_draft, settle_draft
+from govern.voting.bylaws.actions import (
+    ProfileDraft,
+    carry_version,
+    draft_version,
+    hand_on_draft,
+    renew_draft,
+    settle_draft,
+)
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_for, get_profile, terms_of, text_of_version
 from govern.voting.bylaws.rules import roll as roll_rules
 from govern.voting.bylaws.rules.roll import (
     FROZEN,
-    NO_QUORUM,
     Block,
     RollLine,
     block_of,
@@ -44,7 +51,6 @@ from govern.voting.votes.actions.recusals import tell_proposed, tell_recused
 from govern.voting.votes.models import (
     BallotMandate,
     Conflict,
-    Decision,
     Elector,
     Motion,
     RollBlock,
@@ -71,9 +77,8 @@ from govern.voting.votes.queries.votes import (
     subjects_of,
     votes_of,
 )
-from govern.voting.votes.rules.figures import told_subjects
+from govern.voting.votes.rules.figures import split, told_subjects
 from govern.voting.votes.rules.lifecycle import (
-    Room,
     SubjectDraft,
     VoteKind,
     VoteState,
@@ -81,6 +86,7 @@ from govern.voting.votes.rules.lifecycle import (
     check_withdrawing,
     state_of,
 )
+from govern.voting.votes.rules.room import InMeeting, minutes_to_second_call
 
 # --- Further calls of a vote without quorum, and what opening keeps beside the roll.
 
@@ -136,16 +142,16 @@ def _add_call(vote: Vote, earlier_id: int, call: int, text_hash: str) -> VoteCal
     return row
 
 
-def plan_next_call(decision: Decision, vote: Vote) -> Vote | None:
+def plan_next_call(vote: Vote) -> Vote | None:
     """After a call without quorum, prepare the next one where the frozen rule has one.
 
     The new vote stands on a motion of its own with the same words; the worker opens it when its time has come, with
-    the roll of that day, or the secretariat where people still meet. None where there is no further call.
+    the roll of that day. None where there is no further call, or where it is the second call of a meeting.
     """
     terms = terms_of(vote)
     made = find_call(vote.id)
     call = (made.call if made else 1) + 1
-    if decision.outcome != NO_QUORUM or terms.second_call is None or call > terms.second_call.times + 1:
+    if terms.second_call is None or call > terms.second_call.times + 1 or (vote.room and minutes_to_second_call(terms)):
         return None
     if vote.closes_at is None:
         raise AssertionError("a declared vote has a closing time")
@@ -170,7 +176,6 @@ def plan_next_call(decision: Decision, vote: Vote) -> Vote | None:
         electorate=vote.electorate,
         confidential=vote.confidential,
         follows_id=vote.id,
-        room=Room.HANDS if vote.room and terms.second_call.after_minutes else None,
         created_at=clock.now(),
     )
     db.session.add(further)
@@ -190,6 +195,8 @@ def plan_next_call(decision: Decision, vote: Vote) -> Vote | None:
         "subjects": told_subjects(subjects),
     }
     record(SYSTEM, "vote.call_planned", "vote", further.id, after=after)
+    hand_on_draft(vote.motion_id, further.motion_id)
+    hand_on_application(vote.id, further.id)
     tell_proposed(further)
     return further
 
@@ -221,6 +228,7 @@ def prepare_vote(
     if follows is not None:
         vote.follows_id = follows.id
         set_confidential(actor, vote, confidential=follows.confidential)
+        signals.followed.send(actor, vote, follows)
     if not at_once:
         tell_proposed(vote)
     return vote
@@ -271,22 +279,22 @@ def open_vote(
     *,
     closes_at: datetime,
     recusals: Mapping[str, str] | None = None,
-    room: Room | None = None,
+    held: InMeeting | None = None,
 ) -> Opening:
     """Freeze rule, text, roll, standing and weights now (the record date is today in the cluster's zone), and open.
 
-    ``closes_at``: the first instant that is too late; ``recusals``: elector code to ground; ``room``: how it is held
+    ``closes_at``: the first instant that is too late; ``recusals``: elector code to ground; ``held``: how it is held
     where people meet (actions.room). RuleBrokenError or InputError when the by-laws or the input do not allow it;
     nothing is written then.
     """
     vote = lock_vote(vote.id)
     lock_motion(vote.motion_id)
-    planned = plan_opening(vote, closes_at=closes_at, recusals=recusals or {})
+    planned = plan_opening(vote, closes_at=closes_at, recusals=recusals or {}, held=held)
     if vote.confidential:
         check_confidential(subjects_of(vote.motion_id))
     conflicts = list_conflicts(vote, planned.roll, planned.day)
     db.session.add_all(Conflict(vote_id=vote.id, member_id=key, ground=ground) for key, ground in conflicts.items())
-    vote.room = room
+    vote.room = held.room if held else None
     _freeze(vote, planned)
     db.session.flush()
     electors = [_elector(vote.id, line) for line in planned.roll]
@@ -302,7 +310,7 @@ def open_vote(
 def _freeze(vote: Vote, planned: Opening) -> None:
     profile, text = planned.profile, planned.motion.text
     vote.profile_id, vote.body_id, vote.counting = profile.id, profile.body_id, profile.counting
-    vote.rule = canonical_text(planned.rule.to_dict()) if planned.call > 1 else profile.rule
+    vote.rule = canonical_text(planned.rule.to_dict()) if planned.counted_as > 1 else profile.rule
     vote.rule_hash = sha256_hex(vote.rule.encode())
     vote.terms, vote.may_change = profile.terms, planned.terms.may_change
     vote.secret = planned.terms.secrecy == "secret"
@@ -332,7 +340,7 @@ def _opened(vote: Vote, planned: Opening, roll_hash: str) -> dict[str, object]:
         "version": planned.profile.version,
         "rule_hash": vote.rule_hash,
         "terms_hash": sha256_hex(vote.terms.encode()),
-        "call": planned.call,
+        "call": planned.counted_as,
         "text_hash": vote.text_hash,
         "roll_hash": roll_hash,
         "record_date": vote.record_date,
@@ -437,23 +445,37 @@ def repeat_proposal(
     later = db.select(Vote.id).where(Vote.motion_id.in_(db.select(Motion.id).where(Motion.follows_id == motion.id)))
     if any(get_vote_detail(key).state not in ENDED for key in (earlier.vote.id, *db.session.scalars(later))):
         raise RuleBrokenError(_("There is already a vote on this motion."))
-    subjects = subjects_of(motion.id)
-    again = draft_motion(actor, title=motion.title, text=motion.text, mover=mover, subjects=subjects, follows=motion)
+    words, subjects = split(motion.text)[0], subjects_of(motion.id)
+    again = draft_motion(actor, title=motion.title, text=words, mover=mover, subjects=subjects, follows=motion)
     renew_draft(actor, motion.id, again.id)
     vote = prepare_vote(actor, again, profile, follows=follows)
     hand_on_application(earlier.vote.id, vote.id)
     return vote
 
 
+def repeat_vote(actor: Actor, earlier: VoteDetail) -> Vote:
+    """Prepare the same vote as one that has ended: its words, figures, papers, options and rule, and its notice."""
+    vote = repeat_proposal(actor, earlier, earlier.profile, mover=earlier.motion.mover, follows=earlier.vote)
+    vote.kind, vote.electorate = earlier.vote.kind, earlier.vote.electorate
+    vote.announced_at = earlier.vote.announced_at
+    db.session.flush()
+    if kind := signals.vote_kinds.find(vote.kind):
+        kind.copy(earlier.vote.id, vote.id)
+    carry_papers(actor, "motion", earlier.motion.id, vote.motion_id)
+    return vote
+
+
 # --- What may happen to a vote beside opening and declaring: notice, extension, withdrawal.
 
 
-def announce_vote(actor: Actor, vote: Vote, *, expires_at: datetime | None = None, by_mail: bool = True) -> None:
+def announce_vote(
+    actor: Actor, vote: Vote, *, expires_at: datetime | None = None, by_mail: bool = True, with_agenda: bool = False
+) -> None:
     """Give notice: the words are open to discussion from now on, and everybody who will vote is told.
 
     ``expires_at``: the vote ends by itself when it has not opened until then. RuleBrokenError unless it is prepared,
     InputError for a text with faults.
-    ``by_mail``: False for a notice that went out on paper.
+    ``by_mail``: False for a notice that went out on paper. ``with_agenda``: the notice of a meeting tells the voters.
     """
     vote = lock_vote(vote.id)
     now = clock.now()
@@ -468,7 +490,7 @@ def announce_vote(actor: Actor, vote: Vote, *, expires_at: datetime | None = Non
     after = {"text_hash": sha256_hex(motion.text.encode()), "expires_at": expires_at}
     record(actor, "vote.announced", "vote", vote.id, after=after)
     signals.announced.send(vote, by_mail)
-    if not by_mail:
+    if with_agenda or not by_mail:
         return
 
     def write() -> mails.Letter:
@@ -483,26 +505,31 @@ def announce_vote(actor: Actor, vote: Vote, *, expires_at: datetime | None = Non
 def withdraw_vote(actor: Actor, vote: Vote, *, reason: str = "") -> None:
     """Take back a vote whose result nobody can know yet; RuleBrokenError afterwards. Its ballots are never counted.
 
-    Whoever had notice of it, or stands on its roll, is told why.
+    Whoever had notice of it, or stands on its roll, is told why; those who meet hear it in the room.
     """
     vote = lock_vote(vote.id)
     check_withdrawing(state_of(vote, clock.now()), sealed=is_sealed(vote))
-    vote.withdrawn_at = clock.now()
-    settle_draft(vote.motion_id, "", adopted_on=None)
-    signals.withdrawn.send(vote)
-    db.session.flush()
     why = reason.strip()
-    record(actor, "vote.withdrawn", "vote", vote.id, after={"reason": why})
+    end_undecided(actor, vote, why)
 
     def write() -> mails.Letter:
         said = _("This vote is withdrawn. No ballot is counted.")
         given = _("Reason: %(reason)s", reason=why)
         return mails.Letter(_("Vote withdrawn"), said, inside=given if why else "")
 
-    if vote.opens_at is not None:
+    if vote.opens_at is not None and vote.room is None:
         mails.tell_roll(vote, "withdrawn", write)
-    elif vote.announced_at is not None:
+    elif vote.opens_at is None and vote.announced_at is not None:
         mails.tell_expected(vote, "withdrawn", write)
+
+
+def end_undecided(actor: Actor, vote: Vote, reason: str) -> None:
+    """End a locked vote without a decision."""
+    vote.withdrawn_at = clock.now()
+    settle_draft(vote.motion_id, "", adopted_on=None)
+    signals.withdrawn.send(vote)
+    db.session.flush()
+    record(actor, "vote.withdrawn", "vote", vote.id, after={"reason": reason})
 
 
 def extend_vote(actor: Actor, vote: Vote, *, closes_at: datetime, reason: str) -> VoteExtension:

@@ -129,7 +129,12 @@ def annul_decision(actor: Actor, decision: Decision, *, reason: str) -> Annulmen
     vote = lock_vote(decision.vote_id)
     terms, sheet = terms_of(vote), get_vote_detail(vote.id)
     check_annulling(actor, terms.annulling, sheet, list_appeal_bodies(), annulled=vote.annulled_at is not None)
-    reason = reason.strip()
+    return annul(actor, decision, reason=reason)
+
+
+def annul(actor: Actor, decision: Decision, *, reason: str) -> Annulment:
+    """Annul the result of a locked vote, for a caller who has checked that this person may."""
+    vote, reason = get_vote(decision.vote_id), reason.strip()
     if not reason:
         raise InputError(_("Give the reason."))
     vote.annulled_at = clock.now()

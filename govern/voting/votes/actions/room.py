@@ -11,29 +11,33 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
+from govern.services.cluster.queries import in_cluster_language
 from govern.voting.bylaws.queries import get_profile, terms_of
+from govern.voting.bylaws.rules.roll import NO_QUORUM
 from govern.voting.votes.actions.casting import BallotSlot, put_ballot
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifecycle import open_vote
+from govern.voting.votes.actions.lifecycle import end_undecided, open_vote, plan_next_call
 from govern.voting.votes.models import Decision, HandCount, InRoom, Vote
+from govern.voting.votes.queries.counting import verdict_of
 from govern.voting.votes.queries.room import Voice, list_voices
-from govern.voting.votes.queries.votes import get_vote_detail, lock_vote
+from govern.voting.votes.queries.votes import get_vote, get_vote_detail, lock_vote
 from govern.voting.votes.rules.ballots import FIRST, PROXY
 from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind, VoteState, state_of
 from govern.voting.votes.rules.room import (
     LATEST,
     TICK,
     WAY_OUT,
+    InMeeting,
     Numbers,
     check_list,
     check_numbers,
-    check_terms_of_room,
     counts_heads,
+    why_not_in_room,
 )
 
 
 def open_in_room(
-    actor: Actor, vote: Vote, room: Room, *, called_at: datetime | None, recusals: Mapping[str, str] | None = None
+    actor: Actor, vote: Vote, held: InMeeting, *, called_at: datetime | None, recusals: Mapping[str, str] | None = None
 ) -> None:
     """Open a prepared motion for those who meet now; RuleBrokenError, saying how to proceed, where its rule forbids it.
 
@@ -42,14 +46,13 @@ def open_in_room(
     """
     vote = lock_vote(vote.id)
     terms = terms_of(get_profile(vote.profile_id))
-    if vote.kind is not VoteKind.MOTION:
-        raise RuleBrokenError(_("Only motions are decided by show of hands. Open this vote on its own page."))
-    check_terms_of_room(terms)
-    if vote.announced_at is None and not terms.consultation_days:
-        vote.announced_at = called_at
+    if why := why_not_in_room(terms, motion=vote.kind is VoteKind.MOTION):
+        raise RuleBrokenError(why)
+    if called_at is not None and not terms.consultation_days:
+        vote.announced_at = min(called_at, vote.announced_at or called_at)
     db.session.flush()
     try:
-        open_vote(actor, vote, closes_at=clock.now() + LATEST, recusals=recusals, room=room)
+        open_vote(actor, vote, closes_at=clock.now() + LATEST, recusals=recusals, held=held)
     except RuleBrokenError as refused:
         if not (terms.notice_days or terms.consultation_days):
             raise
@@ -59,14 +62,13 @@ def open_in_room(
 def close_in_room(
     actor: Actor,
     vote: Vote,
-    people: Mapping[int, int | None],
     *,
     hands: Mapping[int, Choice | None] | None = None,
     numbers: Numbers | None = None,
-) -> Decision:
-    """Close the vote now, keep who is in the room, and declare the result.
+) -> Decision | None:
+    """Close the vote now, keep who is in the room, and declare the result; without quorum there is none, nor a number.
 
-    ``people``: as for ``list_voices``. ``hands``: an answer (None: no hand) for each elector by key, or ``numbers``.
+    ``hands``: an answer (None: no hand) for each elector by key, or ``numbers``.
     Ballots that were cast stand. InputError where the list or the numbers do not fit those who are in the room.
     """
     vote = lock_vote(vote.id)
@@ -74,7 +76,7 @@ def close_in_room(
         raise RuleBrokenError(_("This vote is not held in a meeting. It closes by itself."))
     if state_of(vote, clock.now()) not in {VoteState.OPEN, VoteState.CLOSED}:
         raise RuleBrokenError(_("This vote is already closed. Reload the page to see its result."))
-    voices = list_voices(vote, people)
+    voices = list_voices(vote)
     closed = min(clock.now(), vote.closes_at)
     if numbers is not None:
         _keep_numbers(vote, voices, numbers)
@@ -89,7 +91,12 @@ def close_in_room(
     if numbers is not None:
         told |= {"yes": numbers.yes, "no": numbers.no, "abstain": numbers.abstain}
     record(actor, "vote.closed", "vote", vote.id, after=told)
-    return declare(actor, vote)
+    if verdict_of(vote).outcome != NO_QUORUM:
+        return declare(actor, vote)
+    if vote.follows_id is None or get_vote(vote.follows_id).opens_at is not None:  # an amendment waits with its motion
+        plan_next_call(vote)
+    end_undecided(actor, vote, in_cluster_language(_("There was no quorum.")))
+    return None
 
 
 def _raise_hands(

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cache
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Integer, Row, Select, and_, bindparam, func, or_, select
@@ -121,12 +122,12 @@ def casting_paper(cast: Cast, mine: ColumnElement[bool], vote_id: Any, user_id: 
     return behind_gates(statement, user_id)
 
 
-def _compiled(mine: ColumnElement[bool]) -> Compiled:
+@cache  # at the first ballot: who is in the room is handed in when the application starts
+def _paper(*, by_member: bool) -> Compiled:
+    holder = bindparam("holder", type_=Integer)
+    of_member = and_(Elector.member_id == holder, Elector.kind == ElectorKind.MEMBER)
+    mine = of_member if by_member else Elector.seat_id == holder
     return Compiled(casting_paper(Ballot, mine, bindparam("vote_id"), bindparam("user_id", type_=Integer)))
-
-
-_PAPER_OF_MEMBER = _compiled(and_(Elector.member_id == bindparam("holder"), Elector.kind == ElectorKind.MEMBER))
-_PAPER_OF_SEAT = _compiled(Elector.seat_id == bindparam("holder"))
 
 
 def find_voter(actor: Actor, vote_id: int, work: Work | None = None) -> Any:
@@ -137,7 +138,7 @@ def find_voter(actor: Actor, vote_id: int, work: Work | None = None) -> Any:
         "user_id": actor.user_id,
         "holder": actor.member_id if by_member else actor.seat_id,
     }
-    found = (_PAPER_OF_MEMBER if by_member else _PAPER_OF_SEAT).all(values, work)
+    found = _paper(by_member=by_member).all(values, work)
     return found[0] if found else None
 
 

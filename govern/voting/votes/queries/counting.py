@@ -87,7 +87,7 @@ def turnout_of(vote: Vote) -> Turnout:
     for block, took_part in db.session.execute(statement):
         # Whoever took part stands in as an abstention: it counts for every quorum and says nothing.
         parts = {"abstain": took_part or 0, None: block.electors - (took_part or 0)}
-        groups += [_group(block, vote, number) for vote, number in parts.items() if number]
+        groups += [group_of(block, vote, number) for vote, number in parts.items() if number]
     sums = Roll(groups).all
     return Turnout(
         heads=int(sums.took_part("heads")),
@@ -98,7 +98,8 @@ def turnout_of(vote: Vote) -> Turnout:
     )
 
 
-def _group(block: RollBlock, vote: str | None, number: int) -> Group:
+def group_of(block: RollBlock, vote: str | None, number: int) -> Group:
+    """So many electors of a block with this answer, as the counting engine reads them."""
     like = (block.kind.value, block.college, block.category, block.weight)
     return Group(*like, vote, block.recused, block.casting, number)  # type: ignore[arg-type]  # the choices are votes
 
@@ -124,7 +125,7 @@ def groups_of(vote: Vote) -> list[Group]:
     for block, rows in groupby(db.session.execute(statement), key=lambda row: row[0]):
         cast = {choice.value: number for _block, choice, number in rows if choice is not None}
         parts = cast | {None: block.electors - sum(cast.values())}
-        found = [_group(block, choice, number) for choice, number in parts.items() if number]
+        found = [group_of(block, choice, number) for choice, number in parts.items() if number]
         groups += found
         numbers += [block.number] * len(found)
     return with_room(vote, groups, numbers) if vote.room else groups

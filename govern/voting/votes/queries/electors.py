@@ -27,6 +27,7 @@ from govern.people.bodies.models import Seat
 from govern.people.interests.models import InterestConfirmation, InterestDuty
 from govern.services.audit.queries import Filters, list_entries, run
 from govern.voting.bylaws.rules.roll import ElectorKind
+from govern.voting.votes import signals
 from govern.voting.votes.models import (
     Ballot,
     BallotReceipt,
@@ -98,6 +99,26 @@ def _acts_for(user_id: Any, vote_id: Any, line: FromClause, *which: ColumnElemen
     )
 
 
+def is_in_room(user_id: Any = None) -> ColumnElement[bool]:
+    """Condition on Elector: somebody is there for it in the meeting that holds its vote.
+
+    ``user_id``: this person is, or somebody whom the register knows by name alone.
+    """
+    here = signals.people_here.get().c
+    stands_for = or_(
+        and_(Elector.kind == ElectorKind.MEMBER, here.member_id == Elector.member_id), here.seat_id == Elector.seat_id
+    )
+    person = () if user_id is None else (or_(here.user_id == user_id, here.user_id.is_(None)),)
+    return exists().where(here.vote_id == Elector.vote_id, stands_for, *person).correlate(Elector)
+
+
+def is_away(user_id: Any) -> ColumnElement[bool]:
+    """Condition on Elector: its vote is held in a meeting, and this person is not there for it."""
+    vote = _POSTS[2]
+    held_there = exists().where(vote.c.id == Elector.vote_id, vote.c.room.is_not(None)).correlate(Elector)
+    return and_(held_there, ~is_in_room(user_id))
+
+
 # --- What stands before every ballot, read with the rest: interests confirmed, nobody recused, who ranks before whom.
 #
 # A statement that casts takes ``gate_columns`` among its columns and runs ``behind_gates`` around it; rules.check_gates
@@ -114,6 +135,7 @@ def gate_columns(cast: Cast, user_id: Any) -> list[ColumnElement[Any]]:
         cast.rank.label("standing_rank"),
         cast.user_id.label("standing_user"),
         is_bound(user_id, Elector.vote_id).label("bound"),
+        is_away(user_id).label("away"),
     ]
 
 
@@ -130,18 +152,20 @@ def behind_gates(statement: Select[*tuple[Any, ...]], user_id: Any) -> Select[*t
 class Notes(NamedTuple):
     """Pairs by the name of the elector: ``recused`` with the ground, ``proxies`` with who carried the vote.
 
-    ``earlier``: the decision of the call before this one, which had no quorum; ``further``: the vote that waits in the
-    same meeting for one that has none.
+    ``earlier``: the decision of the call before this one, which had no quorum.
     """
 
     recused: tuple[tuple[str, str], ...] = ()
     proxies: tuple[tuple[str, str], ...] = ()
     earlier: str = ""
-    further: int | None = None
 
     def told_to(self, actor: Actor) -> "Notes":
         """Without the grounds of recusals where the reader may not know them."""
-        return self if reads_grounds(actor) else self._replace(recused=tuple((name, "") for name, _why in self.recused))
+        return self if reads_grounds(actor) else self.without_grounds()
+
+    def without_grounds(self) -> "Notes":
+        """As outsiders read them."""
+        return self._replace(recused=tuple((name, "") for name, _why in self.recused))
 
 
 NO_NOTES = Notes()
@@ -183,12 +207,9 @@ def list_notes(vote_ids: Collection[int]) -> dict[int, Notes]:
         .join(Proxy, Proxy.id == under.c.proxy_id)
     )
     earlier = select(VoteCall.vote_id, Decision.number).join(Decision, Decision.vote_id == VoteCall.earlier_id)
-    further = select(VoteCall.earlier_id, Vote.id).join(Vote, Vote.id == VoteCall.vote_id)
-    further = further.where(Vote.room.is_not(None), Vote.opens_at.is_(None), Vote.withdrawn_at.is_(None))
     grounds, holders = _by_vote(recused.where(Elector.vote_id.in_(vote_ids))), _by_vote(proxied)
     numbers = dict(db.session.execute(earlier.where(VoteCall.vote_id.in_(vote_ids))).all())
-    waiting = dict(db.session.execute(further.where(VoteCall.earlier_id.in_(vote_ids))).all())
-    return {key: Notes(grounds[key], holders[key], numbers.get(key, ""), waiting.get(key)) for key in vote_ids}
+    return {key: Notes(grounds[key], holders[key], numbers.get(key, "")) for key in vote_ids}
 
 
 def _by_vote(statement: Select[int, str, str]) -> defaultdict[int, tuple[tuple[str, str], ...]]:

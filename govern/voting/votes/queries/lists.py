@@ -47,7 +47,7 @@ from govern.voting.votes.models import (
     VoteExtension,
     VoteReminder,
 )
-from govern.voting.votes.queries.electors import TOOK_PART, own
+from govern.voting.votes.queries.electors import TOOK_PART, is_away, own
 from govern.voting.votes.rules.access import keeps_record, may_cast, may_manage, may_propose_declaring, sees_everything
 from govern.voting.votes.rules.lifecycle import ReminderStage, Room, VoteState
 
@@ -215,6 +215,7 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
             need("vote", Elector.label)
             .join(Elector, and_(Elector.vote_id == Vote.id, own(actor)))
             .where(in_state(VoteState.OPEN), Elector.entitled.is_(True), Elector.recused.is_(False), ~TOOK_PART)
+            .where(~is_away(actor.user_id))
         )
     if may_propose_declaring(actor):
         waiting.append(

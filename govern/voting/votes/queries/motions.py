@@ -113,6 +113,13 @@ def text_of(vote_id: Any) -> ScalarSelect[str]:
     return select(Vote.text).where(Vote.id == vote_id).scalar_subquery()
 
 
+def readable(text: str) -> str:
+    """Return a text, or a passage of it, as Markdown without any notation."""
+    for notation in signals.notations.all().values():
+        text = notation.readable(text)
+    return text
+
+
 def votes_taken_up(motion_id: int) -> Select[int]:
     """Keys of the votes that this motion takes up again, and of those they took up, as far back as it goes."""
     found = select(Motion.follows_id.label("id")).where(Motion.id == motion_id).cte(recursive=True)

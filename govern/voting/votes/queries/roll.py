@@ -47,6 +47,7 @@ from govern.voting.votes.queries.votes import (
 from govern.voting.votes.rules import recusals
 from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteKind, VoteState, check_opening, state_of
 from govern.voting.votes.rules.recusals import Holder, Proposal, Tie, by_code, settled
+from govern.voting.votes.rules.room import InMeeting, is_second_call, minutes_to_second_call
 
 # --- Recusals proposed from the register of interests, with what became of objections.
 
@@ -83,6 +84,11 @@ def list_conflicts(vote: Vote, roll: Sequence[RollLine], day: date) -> dict[int,
     return recusals.off_the_roll(roll, grounds, _held(roll, day)) if grounds else {}
 
 
+def has_conflicts(sheet: VoteDetail) -> bool:
+    """Whether anybody is tied today to what a prepared vote touches."""
+    return bool(_grounds(sheet.vote, today_here()))
+
+
 def _propose(
     vote: Vote,
     roll: Sequence[RollLine],
@@ -113,7 +119,7 @@ def _handed_on(sheet: VoteDetail, day: date) -> dict[Holder, str]:
     if sheet.opened:
         stored = db.session.scalars(select(Conflict).where(Conflict.vote_id == vote.id))
         off_roll = {conflict.member_id: conflict.ground for conflict in stored}
-        recused = [] if vote.withdrawn_at else _frozen(vote.id, {})
+        recused = [] if vote.withdrawn_at and not vote.inquorate else _frozen(vote.id, {})
     else:
         roll, grounds = _lines(sheet, day), _grounds(vote, day)
         off_roll = recusals.off_the_roll(roll, grounds, _held(roll, day))
@@ -187,6 +193,7 @@ class Opening:
     """What opening a vote now would freeze. ``day``: the record date, in the cluster's zone; ``call``: 1 = first.
 
     ``asked``: what a vote asks that is no motion, as its kind planned it (queries.votes).
+    ``second_call``: its meeting is held on second call, with the quorum that its rule has for that.
     """
 
     motion: Motion
@@ -197,11 +204,17 @@ class Opening:
     terms: Terms
     call: int = 1
     asked: Any = None
+    second_call: bool = False
+
+    @property
+    def counted_as(self) -> int:
+        """The call whose quorum holds."""
+        return 2 if self.second_call else self.call
 
     @property
     def rule(self) -> Rule:
         """The rule that would be frozen; a further call has its own quorum."""
-        return rule_of_call(parse_rule(loads(self.profile.rule)), self.terms, self.call)
+        return rule_of_call(parse_rule(loads(self.profile.rule)), self.terms, self.counted_as)
 
 
 def profile_for_opening(vote: Vote, day: date) -> RuleProfile:
@@ -219,11 +232,13 @@ def profile_for_opening(vote: Vote, day: date) -> RuleProfile:
     return found
 
 
-def plan_opening(vote: Vote, *, closes_at: datetime, recusals: Mapping[str, str]) -> Opening:
+def plan_opening(
+    vote: Vote, *, closes_at: datetime, recusals: Mapping[str, str], held: InMeeting | None = None
+) -> Opening:
     """What opening ``vote`` at this instant would freeze; RuleBrokenError or InputError where that is not allowed.
 
     ``closes_at``: the first instant that is too late; ``recusals``: elector code to ground, beside those that follow
-    from declared interests.
+    from declared interests; ``held``: how it is held, where people meet.
     """
     now, zone = clock.now(), get_cluster().zone
     check_opening(state_of(vote, now), now, closes_at)
@@ -242,8 +257,12 @@ def plan_opening(vote: Vote, *, closes_at: datetime, recusals: Mapping[str, str]
     asked = kind.plan(vote, profile) if kind else None
     if kind and earlier and not kind.repeats(asked, earlier.vote_id):
         earlier = None
+    if held and minutes_to_second_call(terms):  # which call it is, the meeting says
+        earlier = None
     call = roll_rules.call_number(terms, earlier, now, zone)
-    planned = Opening(motion, profile, day, closes_at, roll, terms, call, asked)
+    planned = Opening(
+        motion, profile, day, closes_at, roll, terms, call, asked, bool(held and is_second_call(terms, held.waited))
+    )
     cap = category_cap(day.year) if profile.counting == BY_WEIGHT else None
     check_roll(roll, planned.rule, cap)
     roll_rules.check_member_cap(roll, terms)

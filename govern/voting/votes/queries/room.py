@@ -1,21 +1,26 @@
 """Votes held in a meeting: who of the roll is in the room, and who can raise a hand."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections import Counter
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from sqlalchemy import func, select, true
+from sqlalchemy import exists, func, or_, select, true
 
+from govern.counting.electors import Group
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.actor import Actor
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import User
 from govern.people.interests.models import InterestConfirmation, InterestDuty
 from govern.people.interests.rules import is_due
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.votes import signals
-from govern.voting.votes.models import Ballot, BallotMandate, Elector, Vote
+from govern.voting.votes.models import BallotMandate, Conflict, Elector, Vote
+from govern.voting.votes.queries.ballots import list_blocks
+from govern.voting.votes.queries.counting import group_of
 from govern.voting.votes.queries.electors import TOOK_PART, is_bound
 
 
@@ -26,11 +31,33 @@ class Carrier(NamedTuple):
     holder: str
 
 
+class WaitingAmendment(NamedTuple):
+    """An amendment that is neither decided nor put to the vote yet."""
+
+    id: int
+    motion_id: int
+    organisation: str
+
+
+class Amendments(NamedTuple):
+    """What the discussion of motions adds to a meeting.
+
+    ``waiting``: those to these motions, in the order of voting; ``prepare``: the vote on the one with this key, to the
+    motion of this vote. ``propose`` and ``show``: endpoints, by ``vote_id`` and ``number``.
+    """
+
+    waiting: Callable[[Collection[int]], Sequence[WaitingAmendment]]
+    prepare: Callable[[Actor, int, int], Vote]
+    propose: str
+    show: str
+
+
 @dataclass(frozen=True, slots=True)
 class Voice:
-    """An elector with a vote that is in the room. ``trouble``: why no hand can be recorded for it, and the way out.
+    """An elector that counts in a vote held in a meeting: it is there, is represented, or voted before it left.
 
-    ``person``: who is there for it. ``voted``: it has cast its ballot itself. ``carrier``: who votes for it by proxy.
+    ``person``: who is there for it. ``voted``: its ballot is cast. ``carrier``: who votes for it by proxy.
+    ``trouble``: why no hand can be recorded for it, and the way out.
     """
 
     elector: Elector
@@ -50,25 +77,29 @@ class Voice:
         return not self.voted and not self.trouble
 
 
-def list_voices(vote: Vote, people: Mapping[int, int | None]) -> list[Voice]:
-    """Who is in the room with a vote, by name; the recused and those without a vote are left out.
+def list_voices(vote: Vote, *, with_people: bool = True) -> list[Voice]:
+    """Who counts in the room now, by name; the recused and those without a vote are left out.
 
-    ``people``: keys of the members (in the assembly) or seats that are represented there, with the person's key.
-    Two statements, one more where votes are carried.
+    Without ``with_people`` nothing is read of the persons: enough for a quorum.
     """
-    present = {key for key in people.values() if key is not None}
-    carried = {
-        key: held for found in signals.carriers.send(vote, present) for key, held in found.items() if key not in people
-    }
+    here = signals.people_here.get().c
+    lines = db.session.execute(select(here.member_id, here.seat_id, here.user_id).where(here.vote_id == vote.id)).all()
+    carried = {key: held for found in signals.carriers.send(vote) for key, held in found.items()}
     statement = (
-        select(Elector, Ballot.elector_id.is_not(None), BallotMandate.number)
-        .outerjoin(Ballot, Ballot.elector_id == Elector.id)
+        select(Elector, TOOK_PART, BallotMandate.number)
         .outerjoin(BallotMandate, BallotMandate.elector_id == Elector.id)
         .where(Elector.vote_id == vote.id, Elector.entitled.is_(True), Elector.recused.is_(False))
         .order_by(Elector.label, Elector.id)
     )
-    known, found = _people(vote, present), []
-    rows = [row for row in db.session.execute(statement) if _key(row[0]) in people or _key(row[0]) in carried]
+    roll = db.session.execute(statement).all()
+    by_seats = any(elector.kind is ElectorKind.SEAT for elector, _voted, _mandate in roll)
+    people: dict[int | None, int | None] = {}
+    for member_id, seat_id, person_id in lines:
+        key = seat_id if by_seats else member_id
+        people[key] = people.get(key) or person_id
+    known = _people(vote, [key for key in people.values() if key is not None]) if with_people else {}
+    found = []
+    rows = [row for row in roll if row[1] or _key(row[0]) in people or _key(row[0]) in carried]
     first: dict[int, Elector] = {}
     for elector, _voted, _mandate in sorted(rows, key=lambda row: not row[1]):
         first.setdefault(people.get(_key(elector)) or 0, elector)
@@ -85,6 +116,27 @@ def list_voices(vote: Vote, people: Mapping[int, int | None]) -> list[Voice]:
             trouble = _("Votes by a resolution of its own organ, on its own page.")
         found.append(Voice(elector, voted, person, trouble, carried.get(_key(elector))))
     return found
+
+
+def groups_in_room(vote: Vote, voices: Sequence[Voice]) -> list[Group]:
+    """The frozen roll added up, with these present; nothing here says how anybody voted."""
+    here = Counter(voice.elector.block for voice in voices)
+    return [
+        group_of(block, None, number)._replace(present=present)
+        for block in list_blocks(vote.id)
+        for present, number in ((True, here[block.number]), (False, block.electors - here[block.number]))
+        if number
+    ]
+
+
+def has_conflicted_listener(vote: Vote) -> bool:
+    """Whether somebody is in the room from whom a conflict of interest keeps the words of an opened vote."""
+    here = signals.people_here.get().c
+    own = or_(Elector.member_id == here.member_id, Elector.seat_id == here.seat_id)
+    recused = exists().where(Elector.vote_id == vote.id, Elector.recused.is_(True), own)
+    off_roll = exists().where(Conflict.vote_id == vote.id, Conflict.member_id == here.member_id)
+    kept = or_(recused, off_roll, is_bound(here.user_id, vote.id))
+    return db.session.scalar(select(here.vote_id).where(here.vote_id == vote.id, kept).limit(1)) is not None
 
 
 def _key(elector: Elector) -> int:

@@ -2,10 +2,12 @@
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
+from datetime import datetime
 from json import loads
 from typing import Any, Protocol
 
-from sqlalchemy import ColumnElement, Row, Select, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, or_, select
+from sqlalchemy.orm import aliased
 
 from govern.counting.rule import Rule, parse_rule
 from govern.counting.versions import NOW
@@ -22,6 +24,7 @@ from govern.voting.bylaws.queries import bylaw_of, terms_of
 from govern.voting.bylaws.rules.roll import NO_QUORUM, EarlierCall
 from govern.voting.bylaws.rules.sentences import Bylaw
 from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.votes import signals
 from govern.voting.votes.models import (
     Annulment,
     BallotMandate,
@@ -256,7 +259,7 @@ def bylaw_of_vote(sheet: VoteDetail) -> Bylaw:
 
 
 def find_earlier_call(motion: Motion, code: str, *, before: int | None = None) -> EarlierCall | None:
-    """The last declared vote on the same words under the same rule: on this motion or on one it follows.
+    """The last counted vote on the same words under the same rule: on this motion or on one it follows.
 
     ``before``: a vote that is not looked at. One changed character makes other words.
     """
@@ -267,7 +270,7 @@ def find_earlier_call(motion: Motion, code: str, *, before: int | None = None) -
         parent = db.session.scalars(select(Motion.follows_id).where(Motion.id == parent)).one()
     statement = (
         select(Vote.id, VoteCall.call, Decision.outcome, Vote.closes_at)
-        .join(Decision, Decision.vote_id == Vote.id)
+        .outerjoin(Decision, Decision.vote_id == Vote.id)
         .join(RuleProfile, RuleProfile.id == Vote.profile_id)
         .outerjoin(VoteCall, VoteCall.vote_id == Vote.id)
         .where(
@@ -276,12 +279,13 @@ def find_earlier_call(motion: Motion, code: str, *, before: int | None = None) -
             RuleProfile.code == code,
             Vote.id != (before or 0),
             Vote.annulled_at.is_(None),
+            or_(Decision.id.is_not(None), and_(Vote.withdrawn_at.is_not(None), Vote.tallied_at.is_not(None))),
         )
         .order_by(Vote.closes_at.desc(), Vote.id.desc())
         .limit(1)
     )
     row = db.session.execute(statement).one_or_none()
-    return EarlierCall(row.id, row.call or 1, row.outcome, row.closes_at) if row else None
+    return EarlierCall(row.id, row.call or 1, row.outcome or NO_QUORUM, row.closes_at) if row else None
 
 
 def find_call(vote_id: int) -> VoteCall | None:
@@ -294,11 +298,12 @@ def find_call_after(earlier_id: int) -> VoteCall | None:
     return db.session.scalar(select(VoteCall).where(VoteCall.earlier_id == earlier_id))
 
 
-def votes_to_repeat() -> Select[int]:
-    """Keys of votes that decided nothing until somebody asks again: withdrawn, expired, or without quorum."""
-    followed = select(VoteCall.vote_id).where(VoteCall.earlier_id == Decision.vote_id)
-    too_few = select(Decision.vote_id).where(Decision.outcome == NO_QUORUM, ~followed.exists())
-    return select(Vote.id).where(or_(in_state(VoteState.WITHDRAWN), Vote.id.in_(too_few)))
+def is_to_repeat() -> ColumnElement[bool]:
+    """Condition on Vote: it was withdrawn, expired or had no quorum, and nobody has asked again."""
+    again, its = aliased(Vote), aliased(Motion)
+    asked_again = exists().where(its.follows_id == Vote.motion_id, again.motion_id == its.id)
+    too_few = exists().where(Decision.vote_id == Vote.id, Decision.outcome == NO_QUORUM).correlate(Vote)
+    return and_(or_(in_state(VoteState.WITHDRAWN), too_few), ~asked_again)
 
 
 def list_waiting_calls() -> Sequence[VoteCall]:
@@ -368,10 +373,11 @@ MOST_OFFERED = 50
 
 @dataclass(frozen=True, slots=True)
 class Embedded:
-    """A vote inside another record."""
+    """A vote inside another record. ``options``: who or what can be chosen, where it is no motion."""
 
     sheet: VoteDetail
     notes: Notes
+    options: Sequence[str] = ()
 
 
 def list_embedded(vote_ids: Collection[int]) -> dict[int, Embedded]:
@@ -379,19 +385,23 @@ def list_embedded(vote_ids: Collection[int]) -> dict[int, Embedded]:
     if not vote_ids:
         return {}
     rows = db.session.execute(select_details().where(Vote.id.in_(vote_ids)).order_by(Vote.id)).all()
-    notes = list_notes(vote_ids)
-    return {row[0].id: Embedded(VoteDetail.of(row), notes[row[0].id]) for row in rows}
+    notes, options = list_notes(vote_ids), dict[int, list[str]]()
+    for name, kind in signals.vote_kinds.all().items():
+        if keys := [row.Vote.id for row in rows if row.Vote.kind is name]:
+            options |= kind.list_options(keys)
+    return {row[0].id: Embedded(VoteDetail.of(row), notes[row[0].id], options.get(row[0].id, ())) for row in rows}
 
 
-def list_votes_of_body(body_id: int, taken: Select[int | None]) -> Sequence[Row[int, str]]:
+def list_votes_of_body(body_id: int, taken: Select[int], since: datetime) -> Sequence[Row[int, str]]:
     """(vote key, title) of the votes of a body that were not withdrawn, newest first, at most fifty.
 
-    ``taken``: keys of those that are left out.
+    ``taken``: keys of those that are left out, as are all that closed before ``since``.
     """
     statement = (
         select(Vote.id, Motion.title)
         .join(Motion, Motion.id == Vote.motion_id)
         .where(Vote.body_id == body_id, ~in_state(VoteState.WITHDRAWN), Vote.id.not_in(taken))
+        .where(or_(Vote.closes_at.is_(None), Vote.closes_at >= since))
         .order_by(Vote.id.desc())
         .limit(MOST_OFFERED)
     )
@@ -423,6 +433,9 @@ class Kind(Protocol):
 
     def paper(self, vote: Vote) -> BallotPaper:
         """What its ballots can say."""
+
+    def list_options(self, vote_ids: Collection[int]) -> dict[int, list[str]]:
+        """The names of what can be chosen in each of these votes."""
 
     def repeats(self, asked: Any, earlier_id: int) -> bool:
         """Whether an earlier vote asked the same."""

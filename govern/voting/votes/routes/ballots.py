@@ -62,7 +62,7 @@ from govern.voting.votes.rules.access import (
     may_see_roll,
     sees_reasons,
 )
-from govern.voting.votes.rules.ballots import Content, may_replace, rank_of
+from govern.voting.votes.rules.ballots import AWAY, Content, may_replace, rank_of
 from govern.voting.votes.rules.lifecycle import TooLateError, VoteKind, VoteState, check_open
 from govern.voting.votes.rules.recusals import may_see_recusals
 from govern.web import formats
@@ -370,6 +370,8 @@ def _outranked(own: OwnElector) -> Locked | None:
     if own.gates.bound:
         cause = _("You also act for somebody with a conflict of interest. Another representative can vote.")
         return Locked(_("You cannot vote here"), cause)
+    if own.gates.away:
+        return Locked(_("You are not recorded as present"), str(AWAY))
     if may_replace(rank_of(actor()), own.gates.standing_rank, same_person=not by_another(own)):
         return None
     cause = _("The delegate or another deputy has already voted. You cannot change that vote.")

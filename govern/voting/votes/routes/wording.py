@@ -14,6 +14,7 @@ from govern import texts
 from govern.voting.votes import signals
 from govern.voting.votes.forms import PassageForm
 from govern.voting.votes.models import Motion
+from govern.voting.votes.queries.motions import readable as readable  # noqa: PLC0414 - routes find it here, mails there
 from govern.web.markdown import markdown
 
 
@@ -33,13 +34,6 @@ class Notation:
     changes: Callable[[str, int], Markup | None] = lambda _text, _motion_id: None
     form: Callable[[str], PassageForm | None] = lambda _passage: None
     editor: Callable[[Motion], str | None] = lambda _motion: None
-
-
-def readable(text: str) -> str:
-    """Return a text, or a passage of it, as Markdown without any notation."""
-    for notation in signals.notations.all().values():
-        text = notation.readable(text)
-    return text
 
 
 def motion_text(text: str, motion_id: int | None = None, level: int = 3) -> Markup:

@@ -20,7 +20,7 @@ from govern.counting.numbers import readable
 from govern.counting.rule import Criterion, Rule
 from govern.kernel import clock
 from govern.people.interests.rules import is_due
-from govern.voting.bylaws.rules.roll import told_later
+from govern.voting.bylaws.rules.roll import NO_QUORUM, told_later
 from govern.voting.votes.models import Elector, Vote
 from govern.voting.votes.queries.ballots import OwnElector
 from govern.voting.votes.queries.counting import Turnout
@@ -66,7 +66,7 @@ def tag_of(vote: Vote, outcome: str | None) -> tuple[str, str, str]:
     """Kind, word and icon for a vote in a list: its outcome while it stands, its state before it is declared."""
     now = clock.now()
     said = OUTCOMES[outcome] if outcome and vote.annulled_at is None else STAGES.get(stage_of(vote, now))
-    kind, word, icon = said or STATES[state_of(vote, now)]
+    kind, word, icon = OUTCOMES[NO_QUORUM] if vote.inquorate else said or STATES[state_of(vote, now)]
     return kind, str(word), icon
 
 
@@ -78,7 +78,7 @@ def stage_of_sheet(vote: VoteDetail) -> Stage:
 def stage_tag(vote: VoteDetail) -> tuple[str, str, str]:
     """Kind, word and icon of a vote's stage."""
     stage = stage_of_sheet(vote)
-    kind, word, icon = STAGES.get(stage) or STATES[vote.state]
+    kind, word, icon = OUTCOMES[NO_QUORUM] if vote.vote.inquorate else STAGES.get(stage) or STATES[vote.state]
     return kind, str(word), icon
 
 

@@ -326,6 +326,7 @@ def spread(taken: Sequence[int], answers: Mapping[str, int]) -> Iterator[tuple[i
 FIRST = 0
 PROXY = 1_000_000
 """The rank of ballots cast under a proxy: behind every representative of the member itself."""
+AWAY = _("Only those who take part in the meeting can vote. If you do, ask the secretariat to record you as present.")
 
 
 class Gates(Protocol):
@@ -342,6 +343,10 @@ class Gates(Protocol):
     @property
     def bound(self) -> bool:
         """Whether this person also acts for somebody who is recused from the vote."""
+
+    @property
+    def away(self) -> bool:
+        """Whether the vote is held in a meeting in which this person does not take part."""
 
     @property
     def standing_rank(self) -> int | None:
@@ -405,6 +410,8 @@ def check_gates(actor: Actor, paper: Gates, now: datetime) -> int:
                 "representative can."
             )
         )
+    if paper.away:
+        raise RuleBrokenError(AWAY)
     own = rank_of(actor)
     check_rank(own, paper.standing_rank, same_person=paper.standing_user == actor.user_id)
     return own

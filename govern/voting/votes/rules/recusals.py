@@ -6,6 +6,7 @@ make up at least a quarter of its amounts (of their number, where there are no a
 out of the whole budget. A proposal stands unless it is contested before opening and the chair lifts it.
 """
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
@@ -162,6 +163,7 @@ def by_code(
 
     Names and grounds may have colons in them: "Board: Lake Hospital: supplier", "M17 supplier: line L3".
     ``members``: names by key. A member's name stands for every seat with a vote that it fills.
+    A part of a name is enough where only one has it.
     """
     # In small letters a name stays as long as it is written; case folding makes two letters of one.
     codes: dict[str, list[str]] = {}
@@ -175,7 +177,9 @@ def by_code(
         named = [name for name in codes if whole.lower().startswith((f"{name}:", f"{name} "))]
         longest = max(named, key=len, default=None)
         if longest is None:
-            found[written] = ground
+            part = re.compile(rf"\b{re.escape(written.lower())}\b")
+            alike = {code for name in codes if written and part.search(name) for code in codes[name]}
+            found[alike.pop() if len(alike) == 1 else written] = ground
         else:
             found |= dict.fromkeys(codes[longest], whole[len(longest) + 1 :].strip())
     return found

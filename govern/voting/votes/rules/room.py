@@ -9,15 +9,16 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from govern.counting.rule import Rule
-from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.voting.bylaws.rules.roll import BY_HEADS
 from govern.voting.bylaws.rules.terms import Terms, days
+from govern.voting.votes.rules.lifecycle import Room
 
 LATEST = timedelta(hours=3)
 """Nobody casts a ballot so long after the opening, even when the chair forgot to close."""
-WAY_OUT = _("To decide today, choose another rule. Or prepare the vote under Voting and give notice there.")
+WAY_OUT = _("It cannot be decided today. Give notice of it under Voting, or put it on the next agenda.")
 TICK = timedelta(microseconds=1)
 
 
@@ -35,20 +36,36 @@ class Numbers:
         return self.yes + self.no + self.abstain
 
 
-def check_terms_of_room(terms: Terms) -> None:
-    """RuleBrokenError for a rule by which no vote can be decided during a meeting, with the way out."""
-    if terms.secrecy == "secret":
-        raise RuleBrokenError(
-            _("By this rule ballots are secret. Choose another rule, or open the vote on its own page.")
-        )
+@dataclass(frozen=True, slots=True)
+class InMeeting:
+    """How a vote is held where people meet. ``waited``: since the start of a meeting that is on second call."""
+
+    room: Room
+    waited: timedelta | None = None
+
+
+def minutes_to_second_call(terms: Terms) -> int:
+    """How long after its start a meeting may decide by this rule on second call; 0 where not on the same day."""
+    return terms.second_call.after_minutes if terms.second_call else 0
+
+
+def is_second_call(terms: Terms, waited: timedelta | None) -> bool:
+    """Whether the rule's quorum of the second call holds in a meeting; ``waited``: as in InMeeting."""
+    minutes = minutes_to_second_call(terms)
+    return waited is not None and minutes > 0 and waited >= timedelta(minutes=minutes)
+
+
+def why_not_in_room(terms: Terms, *, motion: bool) -> str:
+    """Why a vote is opened on its own page and not while people meet; "" where it can be held in the room."""
+    if not motion or terms.secrecy == "secret":
+        return _("Elections and secret votes are opened on their own page. The result then stands under this item.")
     if terms.least_days:
-        raise RuleBrokenError(
-            _(
-                "By this rule a vote is open at least %(days)s, so it cannot be decided in the meeting. Choose another "
-                "rule, or prepare the vote under Voting and open it there.",
-                days=days(terms.least_days),
-            )
+        return _(
+            "By its rule this vote is open at least %(days)s, so it cannot be decided in the meeting. Open it on its "
+            "own page.",
+            days=days(terms.least_days),
         )
+    return ""
 
 
 def counts_heads(rule: Rule, counting: str) -> bool:

@@ -1,0 +1,144 @@
+"""The votes under agenda items, and the rules by which a meeting decides."""
+
+from collections.abc import Sequence
+from datetime import date
+
+from sqlalchemy import Row, Select, or_, select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.meetings.models import AgendaItem, ItemVote, Meeting
+from govern.meetings.rules.competition import check_released
+from govern.services.cluster.queries import get_cluster, today_here
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.bylaws.queries import find_profile_for, list_in_force, list_motion_rules, terms_of
+from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.queries.lists import in_state
+from govern.voting.votes.queries.roll import Opening, has_conflicts
+from govern.voting.votes.queries.votes import VoteDetail, get_vote, is_to_repeat, list_votes_of_body
+from govern.voting.votes.rules.lifecycle import VoteState
+from govern.voting.votes.rules.room import minutes_to_second_call
+
+ORDINARY = "ordinary"
+
+
+def select_votes() -> Select[Vote, AgendaItem]:
+    """Every vote with the item that holds it, in the order of the agenda."""
+    return (
+        select(Vote, AgendaItem)
+        .join(ItemVote, ItemVote.vote_id == Vote.id)
+        .join(AgendaItem, AgendaItem.id == ItemVote.item_id)
+        .where(~ItemVote.moved)
+        .order_by(AgendaItem.position, ItemVote.position)
+    )
+
+
+def list_votes(item: AgendaItem) -> Sequence[Vote]:
+    """The votes that an item holds, in order."""
+    return db.session.scalars(select_votes().where(AgendaItem.id == item.id)).all()
+
+
+def list_held(meeting_id: int) -> Sequence[Row[Vote, AgendaItem]]:
+    """The votes that a meeting holds, in order, each with its item."""
+    return db.session.execute(select_votes().where(AgendaItem.meeting_id == meeting_id)).all()
+
+
+def list_prepared(meeting_id: int) -> Sequence[Row[Vote, AgendaItem, Motion]]:
+    """Those of them that have not opened, with their motions."""
+    statement = select_votes().add_columns(Motion).join(Motion, Motion.id == Vote.motion_id)
+    return db.session.execute(statement.where(AgendaItem.meeting_id == meeting_id, in_state(VoteState.PREPARED))).all()
+
+
+def words_to_vote(meeting_id: int) -> dict[int, list[str]]:
+    """By item: titles and texts of its prepared votes."""
+    found: dict[int, list[str]] = {}
+    for _vote, item, motion in list_prepared(meeting_id):
+        found.setdefault(item.id, []).extend((motion.title, motion.text))
+    return found
+
+
+def find_open_vote(meeting_id: int) -> Row[Vote, AgendaItem] | None:
+    """The vote that waits for the chair to close it; a room has one at a time."""
+    running = Vote.room.is_not(None), Vote.opens_at.is_not(None), Vote.tallied_at.is_(None), Vote.withdrawn_at.is_(None)
+    return db.session.execute(select_votes().where(AgendaItem.meeting_id == meeting_id, *running)).first()
+
+
+def find_link(vote_id: int) -> ItemVote | None:
+    """Where a vote stands on an agenda."""
+    return db.session.scalar(select(ItemVote).where(ItemVote.vote_id == vote_id, ~ItemVote.moved))
+
+
+def find_undecided(item: AgendaItem) -> Vote | None:
+    """The vote whose conflicts of interest new words keep: the last one if it decided nothing, or an earlier one."""
+    opened = sorted((vote for vote in list_votes(item) if vote.opens_at), key=lambda vote: (vote.opens_at, vote.id))
+    if opened:
+        return opened[-1] if opened[-1].withdrawn_at else None
+    return get_vote(item.earlier_vote_id) if item.earlier_vote_id else None
+
+
+def is_repeatable(vote: Vote) -> bool:
+    """Whether it decided nothing, and nobody has asked again."""
+    return db.session.scalar(select(Vote.id).where(Vote.id == vote.id, is_to_repeat())) is not None
+
+
+def _taken() -> Select[int]:
+    """Keys of the votes of other items, unless their meeting was cancelled or left them."""
+    statement = select_votes().with_only_columns(Vote.id).join(Meeting, Meeting.id == AgendaItem.meeting_id)
+    left = Vote.opens_at.is_(None) & (Meeting.ended_at.is_not(None) | Meeting.circulated_at.is_not(None))
+    kept = ~or_(Meeting.cancelled_at.is_not(None), AgendaItem.outcome.is_not(None), left)
+    return statement.where(kept).order_by(None).correlate(None)
+
+
+def is_taken(vote_id: int) -> bool:
+    """Whether the vote stands under an item that keeps it."""
+    return db.session.scalar(_taken().where(Vote.id == vote_id)) is not None
+
+
+def list_free_votes(meeting: Meeting) -> list[tuple[int, str]]:
+    """(key, title) of the votes that an item of this meeting may take."""
+    since = min(meeting.starts_at, clock.now())
+    return [(key, title) for key, title in list_votes_of_body(meeting.body_id, _taken(), since)]
+
+
+def is_for_all(sheet: VoteDetail) -> bool:
+    """Whether everybody invited may read the words of a prepared vote."""
+    return not sheet.confidential and not has_conflicts(sheet)
+
+
+def check_unheld(vote: Vote, planned: Opening) -> None:
+    """No vote opens under an agenda item while its words or the item's wait for a release."""
+    link = find_link(vote.id)
+    if link is not None and link.item.meeting.cancelled_at is None:
+        check_released(link.item, planned.motion.title, planned.motion.text)
+
+
+# --- The rules of the body that meets.
+
+
+def day_of_meeting(meeting: Meeting) -> date:
+    """In the cluster's calendar."""
+    return clock.local_day(meeting.starts_at, get_cluster().zone)
+
+
+def rules_of(body_id: int) -> Sequence[RuleProfile]:
+    """The rules by which the body can decide a motion today, the one for ordinary decisions first."""
+    today = today_here()
+    usual = find_profile_for(ORDINARY, today, body_id=body_id)
+    first = usual.id if usual else None
+    return sorted(list_motion_rules(body_id, today), key=lambda each: (each.id != first, each.name))
+
+
+def _list_rules(meeting: Meeting) -> list[RuleProfile]:
+    return [rule for rule in list_in_force(day_of_meeting(meeting)) if rule.body_id == meeting.body_id]
+
+
+def second_call_after(meeting: Meeting) -> int:
+    """Minutes from the start until it may be opened on second call, 0 for never: as announced, or as the rules say."""
+    if meeting.second_call_after is not None:
+        return meeting.second_call_after
+    return min(filter(None, (minutes_to_second_call(terms_of(rule)) for rule in _list_rules(meeting))), default=0)
+
+
+def most_proxies(meeting: Meeting) -> int:
+    """How many proxies one person may carry by the body's most generous rule; each vote counts by its own."""
+    return max((terms_of(rule).proxies for rule in _list_rules(meeting)), default=0)

@@ -1,0 +1,204 @@
+"""The votes under an item in words, and what the secretariat can do next about each."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from fractions import Fraction
+from json import loads
+from typing import Any, NamedTuple
+
+from flask import url_for
+from flask_babel import gettext as _
+
+from govern.counting.motion import CriterionResult
+from govern.counting.numbers import readable
+from govern.kernel import clock
+from govern.meetings.models import Meeting
+from govern.meetings.queries.meetings import ItemLine, VoteLine
+from govern.meetings.rules.access import may_manage
+from govern.meetings.rules.competition import names_no_subject
+from govern.meetings.rules.lifecycle import MinutesState, runs
+from govern.meetings.rules.voting import may_count_again
+from govern.voting.bylaws.rules.roll import NO_QUORUM
+from govern.voting.votes import signals
+from govern.voting.votes.queries.room import WaitingAmendment
+from govern.voting.votes.queries.votes import VoteDetail, terms_of_vote
+from govern.voting.votes.routes import words as vote_words
+from govern.voting.votes.rules.access import may_see
+from govern.voting.votes.rules.decisions import read_motion_result
+from govern.voting.votes.rules.lifecycle import VoteKind, VoteState
+from govern.voting.votes.rules.room import why_not_in_room
+from govern.web import formats
+from govern.web.access import actor
+
+
+@dataclass(frozen=True, slots=True)
+class Ballot:
+    """A vote as an agenda item shows it; ``text`` and ``options`` are empty where they are hidden from the reader.
+
+    ``options``: each with its figures once there are any. ``figures``: a sentence for each criterion of a motion;
+    ``bar``: the first of them. ``turnout``: what the quorum was counted from; ``counted``: the page that says how.
+    """
+
+    line: VoteLine
+    tag: tuple[str, str, str]
+    headline: str
+    text: str
+    options: Sequence[tuple[str, str]]
+    href: str | None
+    figures: Sequence[str] = ()
+    turnout: str = ""
+    bar: vote_words.Bar | None = None
+    counted: str | None = None
+    number: str | None = None
+    decision_href: str | None = None
+
+    @property
+    def title(self) -> str:
+        return self.line.sheet.motion.title
+
+
+def ballot_of(line: VoteLine) -> Ballot:
+    """The vote in the words of its own pages; nothing of its figures before it is declared."""
+    sheet, decision = line.sheet, line.sheet.decision
+    href = url_for("votes.show", vote_id=sheet.vote.id) if may_see(actor(), sheet) else None
+    tag, text = vote_words.tag_of(sheet.vote, decision.outcome if decision else None), "" if line.hidden else sheet.text
+    if decision is None:
+        return Ballot(line, tag, _coming(sheet), text, [(name, "") for name in line.options if not line.hidden], href)
+    stored = loads(decision.result)
+    ballot = Ballot(
+        line,
+        tag,
+        vote_words.result_words(stored),
+        text,
+        [(name, _figures_of(name, stored["count"])) for name in line.options if decision.outcome != NO_QUORUM],
+        href,
+        turnout=" ".join(map(_turnout, stored["quorum"])),
+        counted=url_for("votes.count", vote_id=sheet.vote.id) if href else None,
+        number=decision.number,
+        decision_href=vote_words.decision_href(decision.number),
+    )
+    if sheet.vote.kind is VoteKind.OPTIONS:
+        return ballot
+    result = read_motion_result(sheet.rule, stored)
+    first = result.criteria[0]
+    absent = max(first.base - first.yes - first.no - first.abstain, Fraction(0))
+    named = zip(sheet.rule.criteria, result.criteria, strict=True)
+    return replace(
+        ballot,
+        headline=vote_words.headline(sheet.rule, result),
+        figures=[_sentence(found, criterion.name if len(result.criteria) > 1 else "") for criterion, found in named],
+        bar=vote_words.bar_of(sheet.rule.criteria[0], first, absent),
+    )
+
+
+def first_sentence(ballot: Ballot) -> str:
+    """The figures as minutes of version 1 give them."""
+    decision, sheet = ballot.line.sheet.decision, ballot.line.sheet
+    if decision is None or sheet.vote.kind is VoteKind.OPTIONS:
+        return ""
+    return _sentence(read_motion_result(sheet.rule, loads(decision.result)).criteria[0], "")
+
+
+def _sentence(found: CriterionResult, name: str) -> str:
+    figures = {answer: readable(getattr(found, answer)) for answer in ("yes", "no", "abstain")}
+    said = str(_("%(yes)s for, %(no)s against, %(abstain)s abstained", **figures))
+    return f"{name}: {said}" if name else said
+
+
+def _turnout(quorum: Mapping[str, Any]) -> str:
+    took, of = (readable(Fraction(quorum[name])) for name in ("took_part", "entitled"))
+    if quorum["count"] == "heads":
+        said = _("Quorum: %(took)s of %(all)s took part.", took=took, all=of)
+    else:
+        said = _("Quorum: %(took)s of %(all)s votes took part.", took=took, all=of)
+    return f"{quorum['within'].partition(':')[2]}: {said}" if quorum.get("within") else str(said)
+
+
+def _figures_of(name: str, count: Mapping[str, Any]) -> str:
+    """What an option got: its total, that of each round, or against each other one."""
+    if "pairwise" in count:
+        pairs = count["pairwise"]
+        return "; ".join(f"{won} : {pairs[other][name]} ({other})" for other, won in pairs.get(name, {}).items())
+    rounds = [each["totals"] for each in count.get("rounds", ()) if "totals" in each]
+    totals = rounds or [each["votes"] for each in count.get("stages", ())] or [count.get("totals", {})]
+    return " \u2192 ".join(str(each[name]) for each in totals if name in each)
+
+
+def _coming(vote: VoteDetail) -> str:
+    """What can be said before the result is declared."""
+    if vote.vote.inquorate:
+        return str(_("There was no quorum, so nothing was decided."))
+    if vote.vote.room is not None and vote.state in {VoteState.OPEN, VoteState.CLOSED}:
+        return str(_("The vote is open until the chair closes it."))
+    closes = formats.current().closing_text(vote.vote.closes_at) if vote.vote.closes_at else ""
+    said = {
+        VoteState.PREPARED: _("The vote is not open yet. The result will appear here."),
+        VoteState.OPEN: _("You can vote until %(at)s. The result will appear here.", at=closes),
+        VoteState.WITHDRAWN: _("The vote was withdrawn, so there is no result."),
+    }
+    return str(said.get(vote.state, _("The vote closed on %(at)s. The result is not declared yet.", at=closes)))
+
+
+class Step(NamedTuple):
+    """A vote with what is done next about it in the room.
+
+    ``action``: the words of its button, "" for none; ``elsewhere``: why it opens on its own page; ``amendments``: those
+    that are decided first, each with its page; ``amend``: where one is proposed.
+    """
+
+    ballot: Ballot
+    action: str = ""
+    elsewhere: str = ""
+    amendments: Sequence[tuple[WaitingAmendment, str]] = ()
+    amend: str = ""
+
+
+def steps_of(meeting: Meeting, lines: Iterable[ItemLine], *, in_room: bool) -> dict[int, list[Step]]:
+    """By item, for each vote that it holds. ``in_room``: on the secretary's page, which alone has buttons."""
+    shown = [line for line in lines if not line.closed]
+    running, amending = in_room and runs(meeting, clock.now()), signals.amendments.find()
+    motions = [each.vote.motion_id for line in shown for each in line.held if not each.sheet.opened]
+    waiting = amending.waiting(motions) if amending and running and motions else ()
+    found: dict[int, list[Step]] = {}
+    for line in shown:
+        for each in line.held:
+            step = Step(ballot_of(each), _action(meeting, line, each, running=running) if in_room else "")
+            if step.action and not each.in_room and (why := _why_elsewhere(each.sheet)):
+                step = step._replace(action="", elsewhere=why)
+            if amending and running and each.sheet.state is VoteState.PREPARED and each.vote.kind is VoteKind.MOTION:
+                own = [one for one in waiting if one.motion_id == each.vote.motion_id]
+                step = step._replace(
+                    amendments=[(one, url_for(amending.show, vote_id=each.vote.id, number=one.id)) for one in own],
+                    amend=url_for(amending.propose, vote_id=each.vote.id) if each.sheet.announced else "",
+                )
+            found.setdefault(line.item.id, []).append(step)
+    return found
+
+
+def _why_elsewhere(sheet: VoteDetail) -> str:
+    return str(why_not_in_room(terms_of_vote(sheet), motion=sheet.vote.kind is VoteKind.MOTION))
+
+
+def _action(meeting: Meeting, line: ItemLine, each: VoteLine, *, running: bool) -> str:
+    if each.in_room:
+        return str(_("Continue the vote"))  # also after the meeting: nobody else closes it
+    if not running:
+        return ""
+    if each.sheet.state is VoteState.PREPARED:
+        return str(_("Put to the vote"))
+    if waits_again(line, each):
+        return str(_("Vote again"))
+    recount = meeting.current_item_id == line.item.id and may_count_again(each.vote, [one.vote for one in line.held])
+    return str(_("Miscounted?")) if recount else ""
+
+
+def waits_again(line: ItemLine, each: VoteLine) -> bool:
+    """Whether a vote ended undecided, and the item holds no repeat of it."""
+    repeated = any(other.sheet.motion.follows_id == each.vote.motion_id for other in line.votes)
+    return each.sheet.state is VoteState.WITHDRAWN and not repeated
+
+
+def takes_votes(meeting: Meeting, line: ItemLine) -> bool:
+    """Whether the reader can put another vote under the item."""
+    writable = meeting.minutes_state is MinutesState.DRAFT and meeting.cancelled_at is None
+    return writable and may_manage(actor()) and not names_no_subject(line.item.title)

@@ -1,0 +1,29 @@
+"""What a meeting asks about the amendments to its motions."""
+
+from collections.abc import Collection
+
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel.actor import Actor
+from govern.voting.discussion.actions.amendments import put_amendment_to_vote
+from govern.voting.discussion.models import Amendment
+from govern.voting.discussion.queries import get_amendment, get_forum
+from govern.voting.discussion.rules import AmendmentState, furthest_first
+from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.room import Amendments, WaitingAmendment
+
+
+def _list_waiting(motion_ids: Collection[int]) -> list[WaitingAmendment]:
+    statement = select(Amendment).where(Amendment.motion_id.in_(motion_ids), Amendment.state == AmendmentState.PROPOSED)
+    found = {each.id: each for each in db.session.scalars(statement)}
+    in_turn = (found[each.id] for each in furthest_first(found.values()))
+    return [WaitingAmendment(each.id, each.motion_id, each.organisation) for each in in_turn]
+
+
+def _prepare(actor: Actor, vote_id: int, number: int) -> Vote:
+    forum = get_forum(vote_id)
+    return put_amendment_to_vote(actor, forum, get_amendment(forum.motion.id, number))
+
+
+AMENDMENTS = Amendments(_list_waiting, _prepare, propose="discussion.index", show="discussion.amendment")
