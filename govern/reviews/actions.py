@@ -144,6 +144,7 @@ def _deem(review_id: int, deemed: list[int]) -> None:
     db.session.flush()
     record(SYSTEM, "review.deemed", "review", review.id, after={"ended_at": review.ends_at})
     mails.deemed(queries.get_line(review.id))
+    signals.ended.send(review)
     deemed.append(review.id)
 
 
@@ -182,6 +183,7 @@ def answer(  # noqa: PLR0913 - the parts of an answer
     record(actor, ANSWERED, "review", review.id, before={"state": state}, after=after)
     if objected or had_objected:
         _tell_objection(actor, review)
+    signals.ended.send(review)
     return None
 
 

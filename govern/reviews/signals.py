@@ -7,10 +7,13 @@ from typing import TYPE_CHECKING
 
 from govern.hooks import Signal
 from govern.kernel.actor import Actor
+from govern.reviews.models import Review
 
 if TYPE_CHECKING:
     from govern.reviews.queries import ReviewLine
 
+ended: Signal[[Review], None] = Signal()
+"""A department has answered, or its silence is recorded as consent."""
 objected: Signal[[Actor, ReviewLine], object] = Signal()
 """A department has objected, or corrected its objection: the line says which."""
 share_limits: Signal[[ReviewLine], Sequence[tuple[str, str]]] = Signal()

@@ -5,12 +5,13 @@ from flask_babel import gettext as _
 
 from govern.overview.signals import member_leaving, pending
 from govern.people.members.signals import standing_changed
+from govern.reviews.signals import ended
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
 from govern.standards.actions.editions import enter_adopted
 from govern.standards.actions.evidence import follow_agreements
-from govern.standards.actions.reminders import plan_reminders, remind_members, tell_board
+from govern.standards.actions.reminders import follow_review, plan_reminders, remind_members, tell_board
 from govern.standards.queries.editions import CHANGED, check_editions, inspect
 from govern.standards.queries.pending import held_by, pending_items
 from govern.standards.routes import bp
@@ -37,6 +38,7 @@ def register(app: Flask) -> None:
     slow_jobs.fill(app, {"standards.remind_members": remind_members})
     jobs.fill(app, {"standards.tell_board": tell_board})
     standing_changed.connect(app, follow_agreements)
+    ended.connect(app, follow_review)
     member_leaving.connect(app, held_by)
     before_notice.connect(app, inspect)
     notations.fill(app, {"standards": NOTATION})

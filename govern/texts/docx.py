@@ -26,6 +26,8 @@ _PART = re.compile(r"word/(document|styles|numbering|footnotes|endnotes|comments
 _SIGNS = {"tab": " ", "ptab": " ", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 _SYMBOLS = {"F0A3": "≤", "F0B3": "≥", "F0B1": "±", "F0B0": "°", "F06D": "µ", "F0B4": "\u00d7"}
 """Of the font Symbol, those that change what a figure means."""
+_FIGURES = "0123456789+-\u2212"
+_RAISED, _LOWERED = str.maketrans(_FIGURES, "⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻⁻"), str.maketrans(_FIGURES, "₀₁₂₃₄₅₆₇₈₉₊₋₋")
 _ROMAN = ((100, "c"), (90, "xc"), (50, "l"), (40, "xl"), (10, "x"), (9, "ix"), (5, "v"), (4, "iv"), (1, "i"))
 _OFF = {"0", "false", "off"}
 Element = Any
@@ -253,7 +255,17 @@ class _Document:
             self.asides.append(Aside(Why.DELETED, self._words(element).strip()))
             return ""
         inner = "" if tag in {"pPr", "rPr", "txbxContent"} else self._words(element)
+        if tag == "r" and not inner.strip().strip(_FIGURES):
+            inner = inner.translate(_shift_of(element))
         return _SYMBOLS.get(_get(element, name="char").upper(), "\ufffd") if tag == "sym" else _SIGNS.get(tag, inner)
+
+
+def _shift_of(run: Element) -> dict[int, int]:
+    """Ten to the power of three is not 103."""
+    align, position = _get(run, "rPr/vertAlign"), _get(run, "rPr/position").strip("0")
+    if align == "subscript" or position.startswith("-"):
+        return _LOWERED
+    return _RAISED if align == "superscript" or position else {}
 
 
 def _is_on(element: Element, path: str) -> bool:

@@ -166,6 +166,25 @@ def _packed(parts):
     return out.getvalue()
 
 
+@pytest.mark.parametrize(
+    ("look", "read"),
+    [('vertAlign val="superscript"', "10³"), ('position val="8"', "10³"), ('vertAlign val="subscript"', "10₃")],
+)
+def test_a_raised_figure_makes_no_other_number(look, read):
+    runs = f"<r><t>Water must have fewer than 10</t></r><r><rPr><{look}/></rPr><t>3</t></r>"
+    assert read_file(_packed({"word/document.xml": f"<document><p>{runs}</p></document>"})).text.endswith(read)
+
+
+@pytest.mark.parametrize(
+    "narrowing", ["This does not apply to small ones.", "2. O disposto no número anterior não se aplica aos pequenos."]
+)
+def test_an_exception_below_a_clause_stays_with_it(narrowing):
+    first, second = read_clauses(
+        read_standard(f"1. Hotels must have a nurse.\n\n{narrowing}\n\n3. All must call.").text
+    )
+    assert (first.words, second.words) == (f"Hotels must have a nurse. {narrowing}", "All must call.")
+
+
 def _damaged(content, chance):
     at = chance.randrange(len(content))
     return chance.choice([content[:at], content[:at] + chance.randbytes(4) + content[at + 4 :]])

@@ -31,6 +31,8 @@ def test_a_file_shows_nothing_until_it_is_accepted_and_the_verdict_can_be_taken_
     assert state(world, "lumen", "C-05") == "unproven"
     assert mails(world["people"]["lumen"]) == ["Evidence returned: Log"]
     assert "March is missing" in lumen.get(piece).text
+    staff.post(f"{piece}/verdict", data={"verdict": "accepted"})
+    assert mails(world["people"]["lumen"])[1:] == ["Evidence accepted: Log"]
 
 
 def test_no_member_grants_itself_an_exception_or_that_a_clause_does_not_apply(world):

@@ -11,6 +11,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.services.jobs.actions import run_due
 from govern.standards.actions.reminders import plan_reminders
 from govern.standards.models import Standard
+from govern.standards.queries.editions import history_of, list_courses
 from tests import factories as make
 from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, mails, say, staff_of, state
 
@@ -135,6 +136,16 @@ def shown(world):
 def test_answer_and_evidence_follow_a_clause_that_gets_another_number(shown):
     new_edition(shown, CARE.replace("C-05", "C-14"))
     assert state(shown, "lumen", "C-14") == "shown"
+
+
+def test_the_address_of_a_clause_follows_it_and_a_code_that_is_used_again_has_no_history_of_another(world):
+    new_edition(world, CARE.replace("C-01 MUST The licence is shown at the entrance.", "").replace("C-05", "C-01"))
+    courses = list_courses(TODAY)
+    for code in ("C-01", "C-05"):
+        assert [(each.clause.code, each.holds) for each in history_of(courses, code)] == [
+            ("C-05", False),
+            ("C-01", True),
+        ]
 
 
 @pytest.mark.parametrize("proof", ["Proof: a sworn report", "Judged by: no gap\nProof: the log"])

@@ -103,6 +103,11 @@ def test_a_new_edition_shows_first_what_changes(demo_app):
     for address in (vote, f"{vote}/discussion", f"{vote}/versions"):
         page = client.get(address).text
         assert re.findall(r'data-change="([^"]*)"', page) == ["C-01", "C-07", "C-09"], address
+        assert re.findall(r"C-\d+", page.partition('class="changed-codes"')[2].partition("</p>")[0]) == [
+            "C-09",
+            "C-01",
+            "C-07",
+        ]
         assert "C-07 refers to C-09" in page
     assert [vote in client.get(f"/standards/CARE/{code}").text for code in ("C-09", "C-02")] == [True, False]
 

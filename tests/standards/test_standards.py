@@ -14,6 +14,7 @@ from govern.people.members.models import Member
 from govern.reviews.models import Review
 from govern.reviews.rules import Answer, Ground
 from govern.services.cluster.queries import today_here
+from govern.services.jobs.models import Job
 from govern.standards.actions.editions import draft_edition, move_edition
 from govern.standards.models import Standard, StandardReviewer
 from govern.standards.queries.editions import CHANGED, get_by_code, in_force, list_courses
@@ -276,6 +277,7 @@ def test_a_standard_that_was_voted_without_a_draft_stands_among_the_others(house
 
     first, courses = vote("safe-1.0")
     assert courses == [("SAFE", "1.0")]
+    assert db.session.scalar(db.select(Job.id).filter_by(kind="standards.follow_commitments"))  # for Home, at once
     _again, courses = vote("safe-1.0", follows=first)
     assert courses == [("SAFE", "1.0")]  # other words for the same edition
     _next, courses = vote("safe-1.1", follows=first)

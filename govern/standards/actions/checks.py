@@ -22,13 +22,14 @@ def check_evidence(actor: Actor, evidence_id: int, verdict: Verdict, note: str =
         raise RuleBrokenError(_("%(by)s has already ended it.", by=piece.ended_by))
     if piece.partner_id is not None and piece.confirmed_at is None:
         raise RuleBrokenError(_("The other member has not confirmed this agreement yet."))
+    was_returned = piece.verdict is Verdict.RETURNED
     _note(actor, piece, verdict, note)
     record(actor, f"evidence.{verdict}", "evidence", piece.id, after={"note": piece.check_note})
-    if verdict is Verdict.RETURNED:
-        key, page = f"evidence-returned:{piece.id}:{piece.checked_at}", f"/standards/evidence/{piece.id}"
-        tell_member(piece.member_id, key, page, partial(_returned, piece, piece.check_note))
+    if verdict is Verdict.RETURNED or was_returned:
+        key, page = f"evidence-{verdict}:{piece.id}:{piece.checked_at}", f"/standards/evidence/{piece.id}"
+        tell_member(piece.member_id, key, page, partial(_checked, piece, piece.check_note))
         if piece.partner_id is not None:  # the note may speak of files that the other side does not read
-            tell_member(piece.partner_id, key, page, partial(_returned, piece, ""))
+            tell_member(piece.partner_id, key, page, partial(_checked, piece, ""))
 
 
 def check_request(actor: Actor, answer: Answer, verdict: Verdict, note: str = "") -> None:
@@ -55,9 +56,13 @@ def _note(actor: Actor, checked: Checked, verdict: Verdict, note: str) -> None:
     checked.checked_at, checked.checked_by = clock.now(), actor.signature
 
 
-def _returned(piece: Evidence, note: str) -> Said:
-    text = _("%(by)s has not accepted it.", by=piece.checked_by) + f"\n\n{note}".rstrip()
-    return _("Evidence returned: %(title)s", title=piece.title), text, _("See the evidence")
+def _checked(piece: Evidence, note: str) -> Said:
+    subject = _("Evidence returned: %(title)s", title=piece.title)
+    text = _("%(by)s has not accepted it.", by=piece.checked_by)
+    if piece.verdict is Verdict.ACCEPTED:
+        subject = _("Evidence accepted: %(title)s", title=piece.title)
+        text = _("%(by)s has accepted it after all.", by=piece.checked_by)
+    return subject, f"{text}\n\n{note}".rstrip(), _("See the evidence")
 
 
 def _decided(answer: Answer) -> Said:

@@ -21,6 +21,7 @@ from govern.people.members.queries.register import list_categories
 from govern.services.audit.actions import record
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_department_by_id, in_cluster_language, today_here
+from govern.standards.actions.reminders import count_soon
 from govern.standards.models import Edition, Instrument, SourceChange, Standard, StandardReviewer
 from govern.standards.queries.editions import (
     CHANGED,
@@ -232,6 +233,7 @@ def enter_adopted(decision: Decision, vote: Vote, _profile: RuleProfile, subject
     subject = next((each for each in subjects if each.kind == "standard"), None)
     if subject is None or decision.outcome not in TAKES_EFFECT:
         return
+    count_soon(f"decision:{decision.id}")
     code, label = parts_of(subject.code)
     there = [each for each in list_courses(today_here()) if (each.standard.code, each.edition.label) == (code, label)]
     if any(each.vote is not None and each.vote.id == vote.id for each in there):

@@ -11,9 +11,11 @@ from flask_babel import ngettext
 from sqlalchemy import delete, func, select
 
 from govern.extensions import db
+from govern.kernel import clock
 from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
+from govern.reviews.models import Review
 from govern.services.cluster.queries import find_cluster, today_here, translated_for
 from govern.services.jobs.actions import Finish, enqueue
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
@@ -34,12 +36,21 @@ def plan_reminders(_arguments: object = None) -> None:
     """Daily job: queue the members in small groups, and then the board."""
     if find_cluster() is None:  # not founded yet: the worker runs before that as well
         return
-    today = today_here()
-    members = [member.id for member in list_parties(today)]
+    run, members = clock.now().isoformat(), [member.id for member in list_parties(today_here())]
     db.session.execute(delete(Waiting).where(Waiting.member_id.not_in(members)))
     for at in range(0, len(members), AT_ONCE):
-        enqueue(f"commitments:{today}:{at}", "standards.remind_members", {"members": members[at : at + AT_ONCE]})
-    enqueue(f"commitments:{today}:board", "standards.tell_board", {})
+        enqueue(f"commitments:{run}:{at}", "standards.remind_members", {"members": members[at : at + AT_ONCE]})
+    enqueue(f"commitments:{run}:board", "standards.tell_board", {})
+
+
+def count_soon(key: str) -> None:
+    """An edition may have come into force: Home shall not wait for the night to say so."""
+    enqueue(f"commitments:{key}", "standards.follow_commitments", {})
+
+
+def follow_review(review: Review) -> None:
+    if review.subject_kind == "standard":
+        count_soon(f"review:{review.id}:{review.answer}")
 
 
 def remind_members(arguments: Mapping[str, Any]) -> Finish:

@@ -339,16 +339,34 @@ class Saying:
 
 
 def history_of(courses: Sequence[Course], code: str) -> list[Saying]:
-    """What each edition that came or will come into force says under ``code``, the oldest first."""
-    now = {each.edition.id for each in in_force(today_here(), courses)}
+    """What each edition that came or will come into force says in the clause with this code, the oldest first.
+
+    It is the clause that has the code today, or had it last; it is followed under its other codes too.
+    """
+    now, held = {each.edition.id for each in in_force(today_here(), courses)}, list_held(courses)
+    named = {at: one for at, each in enumerate(held) for one in each.clauses if one.code == code}
+    if not named:
+        return []
+    start = max(named, key=lambda at: (held[at].edition.id in now, at))
+    clauses = {start: named[start]}
+    for others in (range(start - 1, -1, -1), range(start + 1, len(held))):
+        last = start
+        for at in others:
+            if same := _same_clause(clauses[last], held[last].clauses, held[at].clauses):
+                clauses[at], last = same, at
     found: list[Saying] = []
-    for each in list_held(courses):
-        clause = next((one for one in each.clauses if one.code == code), None)
-        if clause is None:
-            continue
+    for at, clause in sorted(clauses.items()):
         parts = texts.diff_words(found[-1].clause.words if found else "", clause.words)
-        found.append(Saying(each, clause, parts, each.edition.id in now))
+        found.append(Saying(held[at], clause, parts, held[at].edition.id in now))
     return found
+
+
+def _same_clause(clause: Clause, beside: Sequence[Clause], others: Sequence[Clause]) -> Clause | None:
+    """The one with its words; else the one with its code, unless that only moved there."""
+    worded = [each for each in others if each.words == clause.words]
+    moved = {each.words for each in beside}
+    coded = [each for each in others if each.code == clause.code and (each in worded or each.words not in moved)]
+    return next(iter([each for each in coded if each in worded] or worded or coded), None)
 
 
 def list_proposed(courses: Sequence[Course], clause: Clause) -> list[Course]:

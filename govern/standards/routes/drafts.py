@@ -25,6 +25,8 @@ from govern.standards.rules.blocks import Block, Kind, read_blocks
 from govern.standards.rules.levels import Level
 from govern.standards.rules.reading import free_code
 from govern.voting.votes.models import Vote
+from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.rules import figures
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, editing, flash_message, run_and_flash, submitted, text_value
 from govern.web.pages import page
@@ -94,13 +96,14 @@ def _chosen(form: StandardForm) -> dict[str, Any]:
 @bp.post("/<string:standard_id>/drafts")
 @allow(rules.may_draft, standard=get_by_code)
 def draft(standard: Standard) -> Redirect:
-    """Go on with the draft there is, or begin a new edition with the text in force."""
+    """Go on with the draft there is, or begin a new edition with the text in force, or else the last one moved."""
     courses = [each for each in queries.list_courses(today_here()) if each.standard.id == standard.id]
     begun = next((each.edition.id for each in courses if each.is_draft and each.vote is None), None)
     if begun is None:
         held = queries.in_force(today_here(), courses)
         label = rules.next_code(each.edition.label for each in courses) or "1.0"
-        begun = actions.draft_edition(actor(), standard, label=label, text=held[0].text if held else "").id
+        moved = (figures.split(get_motion(each.vote.motion_id).text)[0] for each in reversed(courses) if each.vote)
+        begun = actions.draft_edition(actor(), standard, label=label, text=held[0].text if held else next(moved, "")).id
     return redirect(url_for(".edition", draft_id=begun), code=303)
 
 

@@ -132,6 +132,7 @@ def clause(standard_id: str, code: str) -> Response:
         "standards/clause.html",
         versions=versions,
         said=said,
+        asked=code,
         proposed=list_proposed(courses, said.clause),
         is_turned=said.clause in turned_round(read_blocks(said.held.text)),
         binds=[names.get(each, each) for each in said.clause.binds],

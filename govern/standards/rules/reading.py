@@ -39,6 +39,12 @@ _TERM = re.compile(r"(\*\*|__)(?P<term>[^*_]+?)\s*(?::\s*\1|\1\s*:|\1(?=\s+means
 _DEFINITIONS = re.compile(r"(?i)\b(?:definitions|glossary|definições|glossário)(?: (?:and|e) \w+)?\W*$")
 _DEFINES = re.compile(r"(?i)\bshall mean\b|\bto be interpreted as described\b")
 _CHOICE = re.compile(r"(?i)\b(?:one (?:or more )?of|either|uma? d[oa]s)\b[^.]{0,80}$|\b(?:or|ou)\W*$")
+_QUALIFIES = re.compile(
+    r"(?i)except\b|unless\b|provided that\b|excep?tua|exce[pt]+o\b|salvo\b"
+    r"|(?:however, )?(?:this|that|it|the above|o disposto n|ist?s?o|est[ae]|tal)[^.]{0,60}?"
+    r"(?:does not apply|do not apply|applies only|only applies|não se aplica|só se aplica|não é aplicável)"
+)
+"""How a paragraph begins that narrows the clause above it."""
 _LAST_SENTENCE = re.compile(r"(.*[a-zà-ÿ)]{3}[.!?])\s+([A-ZÀ-Ý].*)", re.DOTALL)
 
 
@@ -148,11 +154,20 @@ class _Reader:
                 self._add(blocks.heading(each.text, each.rank))
             elif each.is_stored or each.text.startswith(CODES):
                 self._add(_stored(each.text))
+            elif (above := self._narrowed_by(each)) is not None:
+                written = "\n".join([above.written, *each.lines()]).strip()
+                self.found[-1] = blocks.clause_block(above.worded(written, above.lead))
             else:
                 lead = lead if each.marker else ""
                 self._propose(each, _code(number, each, label), "" if _is_sentence(each) else lead)
             last = each
         return self.found
+
+    def _narrowed_by(self, paragraph: Paragraph) -> Clause | None:
+        """The clause to which an exception belongs, so that whoever answers it reads both."""
+        above = self.found[-1].clause if self.found else None
+        narrows = _QUALIFIES.match(texts.plain(without_marker(paragraph.text))) and not levels_in(paragraph.text)
+        return above if above and above.written and narrows else None
 
     def _add(self, block: Block, name: str | None = None) -> None:
         self.found.append(block)
