@@ -24,6 +24,7 @@ from govern.people.interests.actions import declare as declare_interest
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place
+from govern.services.audit.models import AuditEntry
 from govern.tasks.actions import remind_of_tasks
 from govern.voting.bylaws.queries import find_profile_for
 from govern.voting.votes.actions.declaring import declare
@@ -74,7 +75,15 @@ def plant_matters(staff, own_id, seat_id):
         *(f"/decisions/{one.number}{page}" for one in decisions for page in ("", "/dossier.pdf", "/certificate.pdf")),
         f"/search?q={decisions[1].number}",
         *(f"/votes/{votes[1].id}/{page}" for page in ("discussion", "recusals", "annulment")),
+        _entry("meeting.planned", held[1].id),
+        _entry("agenda_item.added", items[2].id),
     ]
+
+
+def _entry(action, key):
+    """Its page in the log; left to the walk, chance would choose which entries are opened."""
+    entries = db.session.scalars(select(AuditEntry).where(AuditEntry.action == action))
+    return next(f"/audit/{entry.id}" for entry in entries if str(entry.object_id) == str(key))
 
 
 def _off_the_roll(staff, member_id):

@@ -307,7 +307,7 @@ def _agenda_lines(item: AgendaItem, votes: Sequence[VoteLine], for_all: Collecti
     """Words that are closed, or that a conflict of interest may hide from somebody, stay on the agenda's page."""
     if item.confidential:
         return f"{item.position}. {item.title}"
-    guarded = item.earlier_vote_id is not None or any(each.vote.id not in for_all for each in votes)
+    guarded = item.earlier_vote_id is not None or votes  # somebody may still be recused when a vote opens
     told = [
         "" if guarded else item.purpose,
         _("Nothing is decided under this item.") if names_no_subject(item.title) else "",

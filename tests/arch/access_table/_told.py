@@ -85,8 +85,8 @@ TOLD = {
         "a task of the board from it", BOARD | INVITED, search=BOARD, exports=BOARD | INVITED, mails=INVITED
     ),
     # A closed item of the assembly, which departments and observers follow.
-    "Ivytitle": Told("what it is called", MEMBERS, search=MEMBERS, exports=MEMBERS, mails=INVITED),
-    "Ivy(?:purpose|paper|minute|task)": Told("what it says", MEMBERS, search=MEMBERS, exports=MEMBERS),
+    "Ivytitle": Told("what it is called", MEMBERS, KEEPS, search=MEMBERS, exports=MEMBERS, mails=INVITED),
+    "Ivy(?:purpose|paper|minute|task)": Told("what it says", MEMBERS, KEEPS, search=MEMBERS, exports=MEMBERS),
     # An item of the board from which the seat is recused, without quorum and carried to the next agenda.
     "Thyme(?:purpose|paper|minute)": Told("what it says", UNTOUCHED, search=UNTOUCHED, exports=UNTOUCHED),
     "Thymetask": Told(
@@ -98,6 +98,6 @@ TOLD = {
     ),
     "Rushground": Told("why the seat is recused", MEMBERS, exports=MEMBERS, mails={"seat"}),
     # The assembly met by video, and its minutes are out. The mails stand in the data file of who got them.
-    "Nettlepass": Told("the password of the call", exports=INVITED, mails=INVITED),
+    "Nettlepass": Told("the password of the call", log=KEEPS, exports=INVITED, mails=INVITED),
 }
 """A pattern -> whose eyes it is for."""
