@@ -11,7 +11,7 @@ from govern.budgets.models import Booking, Budget, Limit, Notice, Order, Stateme
 from govern.budgets.queries.limits import breaches_of, list_limits
 from govern.budgets.queries.plans import Line, list_lines, read_years, year_of
 from govern.budgets.queries.spending import ORDER, TREASURER, Place, get_place, list_usage
-from govern.budgets.queries.statements import Account, Claim, list_claims, was_told
+from govern.budgets.queries.statements import Claim, get_account, list_claims, was_told
 from govern.budgets.rules.limits import kind_of, list_kinds, read_share
 from govern.budgets.rules.spending import Usage
 from govern.extensions import db
@@ -341,21 +341,24 @@ def _limit_values(limit: Limit) -> dict[str, object]:
 # --- Tell a department what became of its money. What was told stays as it was.
 
 
-def send_statement(actor: Actor, account: Account, *, until: date, chosen: Collection[int]) -> Statement:
-    """Tell the department of the ``chosen`` costs up to a day; the others come back in the next statement."""
+def send_statement(actor: Actor, department_id: int, *, until: date, chosen: Collection[int]) -> Statement:
+    """Tell the department of the ``chosen`` costs up to a day; the others come back in the next statement.
+
+    Every correction that is due goes with them, or alone.
+    """
     db.session.scalars(select(Budget).with_for_update()).all()  # one statement at a time: shares follow each other
-    claims = list_claims(account.department_id, until, chosen)
-    if not claims:
+    account, claims = get_account(department_id), list_claims(department_id, until, chosen)
+    if not claims and not account.corrections:
         raise InputError(_("Choose at least one cost."))
-    charged = {(claim.cost.Booking.year, claim.line.code) for claim in claims}  # their shares make up for a cut
     content = {
         "department": account.department.name,
         "from": min([last.to_on for last, _used in account.statements[-1:]] or [c.cost.booked_on for c in claims]),
         "to": until,
+        "agreed": sum(account.agreed.values()),
         "promised": account.promised,
         "paid": account.paid,
         "before": account.told,
-        "cut": sum(minor for place, minor in account.cut.items() if place not in charged),
+        "corrections": [each._asdict() for each in account.corrections],
         "costs": [_statement_values(claim) for claim in claims],
     }
     given = {"department_id": account.department_id, "to_on": until, "content": canonical_text(content)}

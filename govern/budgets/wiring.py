@@ -9,7 +9,7 @@ from govern.budgets.queries.checks import check_spending
 from govern.budgets.queries.limits import check_opening, check_subjects
 from govern.budgets.queries.plans import list_planned
 from govern.budgets.routes import bp
-from govern.budgets.routes.spending import PROOF_HOLDER
+from govern.budgets.routes.spending import PROOF_HOLDER, list_warnings
 from govern.budgets.routes.wording import NOTATION, tell_kept
 from govern.budgets.rules import may_read
 from govern.finance.ledger.queries.balances import Uses
@@ -36,6 +36,7 @@ def register(app: Flask) -> None:
     share_limits.connect(app, tell_kept)
     budget_lines.fill(app, list_planned)
     holders.fill(app, {"proof": PROOF_HOLDER})
-    cost_uses.fill(app, Uses(spending.offer_lines, follow_entry, spending.list_links))
+    cost_uses.fill(app, Uses(spending.offer_lines, follow_entry, spending.list_links, list_warnings))
     pending.connect(app, spending.pending_items)
+    pending.connect(app, spending.pending_overspent)
     checks.connect(app, check_spending)

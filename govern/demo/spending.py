@@ -5,7 +5,7 @@ from pathlib import Path
 from govern.budgets.actions import place_order, send_statement
 from govern.budgets.models import Booking
 from govern.budgets.queries.spending import get_place
-from govern.budgets.queries.statements import get_account, list_claims
+from govern.budgets.queries.statements import list_claims
 from govern.budgets.rules.spending import PROOFS, proof_key
 from govern.demo.books import GRANT, treasurer
 from govern.demo.founding import World
@@ -80,9 +80,9 @@ def _promise(world: World) -> None:
 
 
 def _claim(world: World) -> None:
-    account, today = get_account(world.departments["tourism"].id), today_here()
-    chosen = [claim.cost.id for claim in list_claims(account.department_id, today)]
-    send_statement(treasurer(world), account, until=today, chosen=chosen)
+    tourism, today = world.departments["tourism"].id, today_here()
+    chosen = [claim.cost.id for claim in list_claims(tourism, today)]
+    send_statement(treasurer(world), tourism, until=today, chosen=chosen)
 
 
 def _receive(world: World) -> None:

@@ -32,6 +32,8 @@ DELIMITERS = (";", "\t", "|", ",")
 TITLES, FIRST_CHARACTERS = 60, 20_000
 """Rows that may stand above the headings, and how far into a file its delimiter is looked for."""
 ZIP, OLD_EXCEL = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
+OPEN_DOCUMENT = b"mimetypeapplication/vnd.oasis.opendocument"
+"""The name and the text of the first part of such a file, which is never compressed."""
 Cell = str | date
 _SUMS = (
     "total, totals, sum, subtotal, sub total, grand total, summe, gesamt, gesamtsumme, zwischensumme, insgesamt, "
@@ -143,8 +145,18 @@ def _table_in(content: bytes, understood: Understood, written: Written, *, carel
         raise InputError(_("This is an old Excel file (.xls). Save it as .xlsx or .csv and try again."))
     if not content.startswith(ZIP):
         return _csv_rows(*_way_of(content, understood, written), careless=careless)
-    tables = _xlsx_tables(content, written)
-    return max(tables, key=lambda table: _headings_in(table, understood)[0])
+    best, sheets = read_workbook(content, understood, written)
+    return sheets.get(best, [])
+
+
+def read_workbook(
+    content: bytes, understood: Understood, written: Written = AS_FOUND
+) -> tuple[str, dict[str, list[Row]]]:
+    """The name of the sheet of an XLSX file that is understood best, and the rows of each one that holds something."""
+    if OPEN_DOCUMENT in content[:100]:
+        raise InputError(_("This is an OpenDocument file (.ods). Save it as .xlsx or .csv and try again."))
+    sheets = {name: rows for name, rows in _xlsx_tables(content, written).items() if rows}
+    return max(sheets, key=lambda name: _headings_in(sheets[name], understood)[0], default=""), sheets
 
 
 def _filled(table: Iterable[Sequence[Cell]]) -> list[Row]:
@@ -262,7 +274,7 @@ def _lines(text: str) -> Iterator[str]:
         yield line
 
 
-def _xlsx_tables(content: bytes, written: Written) -> list[list[Row]]:
+def _xlsx_tables(content: bytes, written: Written) -> dict[str, list[Row]]:
     import zlib  # noqa: PLC0415 - only for spreadsheets
     from zipfile import BadZipFile  # noqa: PLC0415 - as above
 
@@ -290,12 +302,12 @@ def _xlsx_tables(content: bytes, written: Written) -> list[list[Row]]:
         raise InputError(_("The file is not a readable XLSX file. Save it again, or save it as CSV.")) from None
 
 
-def _book_tables(content: bytes, written: Written) -> list[list[Row]]:
+def _book_tables(content: bytes, written: Written) -> dict[str, list[Row]]:
     from openpyxl import load_workbook  # noqa: PLC0415 - heavy, and most files are CSV
 
     trimmed = trim_workbook(content, LARGEST_UNPACKED, _check_size)
     with closing(load_workbook(trimmed, read_only=True, data_only=True, keep_links=False)) as book:
-        return [_sheet_rows(sheet, written) for sheet in book.worksheets] or [[]]
+        return {sheet.title: _sheet_rows(sheet, written) for sheet in book.worksheets}
 
 
 def _sheet_rows(sheet: Any, written: Written) -> list[Row]:

@@ -17,13 +17,16 @@ from govern.kernel.errors import InputError
 K = TypeVar("K", bound=Hashable)
 WITH_COMMA = re.compile(r"-?(?:[1-9]\d{0,2}(?:[. ]\d{3})+(?:,\d+)?|\d+,\d+)")
 """2.100, 2 100,50 and 12,5, where the comma begins the decimals."""
+GROUPED = re.compile(r"-?[1-9](?:\d{0,2}(?:[, ]\d{3})+|\d?(?:,\d\d)+,\d{3})(?:\.\d+)?")
+"""2,100, 2 100.50 and 1,25,000: in thousands or in lakhs."""
 
 
 def plain_number(text: str) -> str:
-    """A number as formulas have it, 2100.50 for "2.100,50" where the reader's language writes it so; all else stays."""
-    if get_decimal_symbol(get_locale()) != "," or not WITH_COMMA.fullmatch(text):
-        return text
-    return re.sub(r"[. ]", "", text).replace(",", ".")
+    """A number as formulas have it: 125000 for "1,25,000", and 2100.50 for "2.100,50" where the reader's language
+    writes it so; all else stays."""
+    if get_decimal_symbol(get_locale()) == "," and WITH_COMMA.fullmatch(text):
+        return re.sub(r"[. ]", "", text).replace(",", ".")
+    return re.sub(r"[, ]", "", text) if GROUPED.fullmatch(text) else text
 
 
 def read_amounts(typed: Mapping[K, str], currency: str, decimal: str = "") -> tuple[dict[K, int], dict[K, str]]:

@@ -8,12 +8,14 @@ from types import SimpleNamespace
 
 import lxml.html
 import pytest
+from openpyxl import Workbook
 from werkzeug.datastructures import MultiDict
 
 from govern.budgets.actions import add_limit, save_draft
 from govern.budgets.queries.plans import find_draft
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.actor import Role
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.queries.people import list_targets
 from govern.reviews.actions import start_reviews
@@ -371,3 +373,41 @@ def test_the_department_reads_which_part_it_pays_and_what_its_agreement_allows(a
     assert "Department of Tourism: 50 % of line L2 (" in said
     assert "Public money: 43.75 % of all lines (" in said
     assert "Department of Health:" not in said
+
+
+def test_a_workbook_names_its_sheets_and_another_one_can_be_read(house):
+    book, file, client = Workbook(), io.BytesIO(), house.client
+    for name, rows in {
+        "Capital": [("Van", 900)],
+        "Running": [("Rent", 70), ("Post", 5)],
+        "Log": [("x", 1)] * 301,
+    }.items():
+        sheet = book.create_sheet(name)
+        for row in [("Title", "Amount"), *rows]:
+            sheet.append(row)
+    book.save(file)
+    first = sent_back(client, client.get("/budgets/2027/draft"), file=(io.BytesIO(file.getvalue()), "b.xlsx"))
+    second = sent_back(client, first, sheet="Running")
+    for page, read, other in ((first, "Capital", "Running"), (second, "Running", "Capital")):
+        assert lxml.html.fromstring(page.text).xpath("//button[@name='sheet']/@value") == [other]
+        assert (f"“{read}”" in page.text, "Log (too large" in page.text) == (True, True)
+    assert sent_back(client, second).status_code == 303
+    assert [each.own_minor for each in subjects_of(find_draft(2027).id)] == [70_00, 5_00]
+
+
+def test_the_treasurer_sees_where_a_draft_stands_and_is_led_only_to_what_opens(app, house):
+    client = app.test_client().as_user(factories.officer(Role.TREASURER).id, "office")
+    rule = house.rule.code
+    db.session.commit()
+
+    def notice(reader):
+        (found,) = lxml.html.fromstring(reader.get("/budgets/2027").text).xpath("//p[starts-with(@id, 'undecided')]")
+        (link,) = found.xpath("a/@href")
+        assert reader.get(link).status_code == 200
+        return "secretariat" in found.text, link
+
+    client.post("/budgets/2027/draft", data=typed(house, {"L1": (100, 0, 0)}))
+    assert notice(client) == (False, "/budgets/2027/draft?motion=1")
+    sent_back(client, client.get("/budgets/2027/draft"), profile=rule, propose="1")
+    assert notice(client) == (True, "/budgets/2027/draft?motion=1")
+    assert notice(house.client) == (True, "/votes/1")

@@ -10,6 +10,7 @@ from govern.budgets.queries.spending import list_usage, offer_lines
 from govern.budgets.queries.statements import get_account
 from govern.extensions import db
 from govern.kernel import clock
+from govern.reviews.models import Review
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.budgets import line
@@ -201,3 +202,29 @@ def test_a_line_cut_below_what_is_spent_is_told_and_its_payer_owes_no_more_than_
     booked(client, "300", "line:2026-L6", invoice="2")
     client.post(f"/budgets/departments/{tourism}/next", data={"cost": "3"})
     assert re.search(r"Used in all\D*([\d,.]+)", client.get("/budgets/statements/2").text)[1] == "2,100.00"
+
+
+@pytest.mark.usefixtures("free")
+def test_entry_cost_home_and_review_warn_of_what_is_amiss(app, house):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+
+    def warnings():
+        pages = ("/ledger/entries/1", "/budgets/costs/1")
+        (count,) = {client.get(page).text.count('href="/budgets/lines/2026-L2"') for page in pages}
+        return count, "Over budget: L2" in client.get("/").text
+
+    booked(client, "3000", "line:2026-L2")
+    order(client, amount="1000")
+    assert warnings() == (0, False)
+    booked(client, "3000", "line:2026-L2")
+    assert warnings() == (1, False)  # booked twice
+    story.change(line("L2", 3_000, {tourism: 3_500}), line("L6", 100, {tourism: 100}))
+    assert warnings() == (2, True)
+    liaison = browse(app, house, "tourism")
+    reviews = db.session.execute(
+        db.select(Review.subject_code, Review.id).filter_by(department_id=tourism).order_by(Review.id)
+    ).all()
+    said = {code: "already spent or ordered" in liaison.get(f"/reviews/{key}").text for code, key in reviews}
+    assert said == {"L2": True, "L6": False}
+    client.post("/budgets/orders/1/end")
+    assert warnings() == (1, False)

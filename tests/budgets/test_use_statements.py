@@ -1,6 +1,7 @@
 """What a department has used, owes and paid: each cost once, exact shares, the proofs its agreement asks for."""
 
 import io
+import json
 import re
 
 import pytest
@@ -8,6 +9,7 @@ from pypdf import PdfReader
 
 from govern.budgets.actions import add_limit
 from govern.budgets.queries.checks import check_spending
+from govern.budgets.queries.statements import get_account
 from govern.extensions import db
 from govern.finance.ledger.actions import add_fund, record_promise
 from govern.finance.ledger.rules import FundKind
@@ -106,8 +108,13 @@ def test_what_is_owed_is_what_was_used_less_what_was_paid(app, house):
     booked(client, "7.00", **own)
     text = browse(app, house, "tourism").get(f"/budgets/departments/{tourism}").text
     assert "7.00 were paid from its fund" in text
-    figures = re.findall(r"(Promised|Used|Paid|Still owed)\W.*?(\d+\.\d\d)", text, re.S)
-    assert figures[:4] == [("Promised", "100.00"), ("Used", "50.00"), ("Paid", "30.00"), ("Still owed", "20.00")]
+    assert re.findall(r"(Agreed|Promised|Used|Paid|Still owed)\W.*?([\d,]+\.\d\d)", text, re.S)[:5] == [
+        ("Agreed", "26,000.00"),
+        ("Used", "50.00"),
+        ("Paid", "30.00"),
+        ("Still owed", "20.00"),
+        ("Promised", "100.00"),
+    ]
 
 
 def test_a_reversal_of_what_was_told_lowers_the_next_statement(app, house):
@@ -206,3 +213,33 @@ def test_what_was_paid_on_a_held_line_keeps_its_mark_in_the_statement(app, house
     booked(client, "10.00", "line:2026-L9", invoice="2")
     client.post(f"/budgets/departments/{tourism}/next", data={"cost": ["1", "3"]})
     assert client.get("/budgets/statements/1").text.count("Paid during a review or objection") == 1
+
+
+@pytest.mark.parametrize("alone", [True, False])
+def test_a_changed_line_is_corrected_in_a_row_of_its_own_and_once(app, house, alone):
+    client, tourism = browse(app, house, "treasurer"), house["departments"]["tourism"]
+    page = f"/budgets/departments/{tourism}"
+    booked(client, "5000", "line:2026-L2", invoice="1")
+    client.post(f"{page}/next", data={"cost": "1"})
+    story.change(line("L2", 2_000, {tourism: 2_000}))
+    assert "takes back EUR 500.00" in " ".join(client.get(page).text.split())
+    assert "500.00" in client.get(f"{page}/next").text
+    if alone:
+        assert client.post(f"{page}/next").status_code == 303
+        assert client.post(f"{page}/next").status_code == 422
+    booked(client, "1000", "line:2026-L2", invoice="2")
+    client.post(f"{page}/next", data={"cost": "3"})
+    account = get_account(tourism)
+    assert [minor for _statement, minor in account.statements] == [2_500_00, -500_00, *[0] * alone]
+    assert (account.told, account.used, account.corrections) == (2_000_00, 2_000_00, [])
+    assert [cost["share"] for cost in json.loads(account.statements[-1][0].content)["costs"]] == [0]
+    text = client.get("/budgets/statements/2").text
+    assert 'id="corrections"' in text
+    assert re.findall(r"(Agreed|Promised|Used in all)\D*([\d,.]+)", text) == [
+        ("Agreed", "10,000.00"),
+        ("Used in all", "2,000.00"),
+    ]
+    assert check_spending().faults == []
+    story.change(line("L2", 18_000, {tourism: 18_000}))
+    with on_day(2 * FREE + 1):
+        assert [each.minor for each in get_account(tourism).corrections] == [1_000_00]

@@ -121,3 +121,17 @@ def test_what_cannot_work_is_not_offered(app, at_d, currency, offered):
         "/e-invoice" in client.get(f"/dues/invoices/{invoice_id}").text,
     )
     assert found == (offered,) * 3
+
+
+def test_rows_say_what_was_credited_and_pages_name_the_tax_and_who_bills(app, at_d):
+    member, invoice = bill("INR", 50_000_00, GST)
+    cancel_invoice(SYSTEM, invoice, reason="Left", on=TODAY, amount_minor=11_800_00)
+    contact, treasurer = factories.delegate(member, role=Role.DUES_CONTACT).id, factories.officer(Role.TREASURER).id
+    staff, page, own = factories.staff().id, f"/dues/invoices/{invoice.id}", f"member:{member.id}"
+    payer, reader, keeper = browse(app, contact, own), browse(app, treasurer, "office"), browse(app, staff)
+    assert "Credited 11,800.00" in payer.get("/dues/mine").text
+    assert reader.get("/dues/").text.count("Credited 11,800.00") == 2
+    assert reader.get("/dues/export.csv").text.count(",11800.00,0.00") == 1
+    assert ["GST 18 %" in payer.get(address).text for address in (page, "/dues/mine")] == [True, True]
+    for address in ("/bank/", "/dues/years/2027"):
+        assert ['id="who-keeps"' in client.get(address).text for client in (reader, keeper)] == [True, False]

@@ -43,7 +43,13 @@ def test_an_empty_amount_is_asked_for_without_a_way_to_write_it(lite_app):
         ("pt_PT", "2.5", "2.5"),
         ("pt_PT", "max(beds, 10)", "max(beds, 10)"),
         ("pt_PT", "", ""),
-        ("en", "2,100", "2,100"),
+        ("en", "2,100", "2100"),
+        ("en", "1,25,000", "125000"),
+        ("en", "1,00,00,000.50", "10000000.50"),
+        ("pt_PT", "1,25,000", "125000"),
+        ("en", "12,50", "12,50"),
+        ("en", "0,125", "0,125"),
+        ("en", "min(1,250)", "min(1,250)"),
     ],
 )
 def test_a_number_of_a_tariff_is_read_as_its_reader_writes_it(lite_app, language, text, number):

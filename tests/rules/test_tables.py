@@ -244,3 +244,11 @@ def test_empty_lines_and_columns_of_a_text_are_none_either():
 def test_a_table_that_would_fill_the_memory_is_refused(make, told):
     with pytest.raises(InputError, match=told):
         read_sheet(make())
+
+
+def test_an_open_document_is_told_how_to_be_saved():
+    file = io.BytesIO()
+    with zipfile.ZipFile(file, "w") as archive:
+        archive.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+    with pytest.raises(InputError, match=r"\.ods.*Save it as \.xlsx"):
+        read_sheet(file.getvalue())

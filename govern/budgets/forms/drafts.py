@@ -1,6 +1,7 @@
 """What stands beside the grid of a draft: the words of the motion, a sheet, and the rule to vote by."""
 
 from collections.abc import Sequence
+from functools import cached_property
 
 from flask import request
 from flask_babel import lazy_gettext as _l
@@ -25,14 +26,26 @@ class DraftForm(EditForm):
     taken = HiddenField()
     profile = SelectField(_l("Rule"), default="")
 
+    @cached_property
+    def workbook(self) -> dict[str, str]:
+        """The cells of each sheet of the last file by name, where it had several; the page keeps them."""
+        sent = zip(request.form.getlist("sheet-name"), request.form.getlist("sheet-cells"), strict=False)
+        return {} if self.file.data else dict(sent)
+
+    @property
+    def sheet(self) -> str:
+        """The name of the one that stands in ``cells``; "" where somebody changed them."""
+        words = text_value(self.cells).split()
+        return next((name for name, cells in self.workbook.items() if words and cells.split() == words), "")
+
     def offer(self, rules: Sequence[tuple[str, str]]) -> "DraftForm":
         """Fill the list of rules (code, name)."""
         self.profile.choices = [SelectChoice("", _l("Choose a rule")), *(SelectChoice(*rule) for rule in rules)]
         return self
 
     def chosen(self) -> dict[str, str]:
-        """Return the roles that were given to the columns of the sheet; none for a new file."""
-        sent = {} if self.file.data else request.form
+        """Return the roles that were given to the columns of the sheet; none for a new one."""
+        sent = {} if self.file.data or "sheet" in request.form else request.form
         return {key: role for key, role in sent.items() if key.startswith("column-")}
 
     def fingerprint(self, roles: dict[str, str]) -> str:
@@ -42,5 +55,7 @@ class DraftForm(EditForm):
         """Return the file or the cells that were sent and do not stand in the grid yet."""
         if self.file.data:
             return bytes(self.file.data.read())
+        if cells := self.workbook.get(request.form.get("sheet", "")):
+            return cells.encode()
         is_new = "read" in request.form or self.taken.data != self.fingerprint(self.chosen())
         return (self.cells.data or "").encode() if text_value(self.cells) and is_new else None

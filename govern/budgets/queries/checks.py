@@ -40,6 +40,6 @@ def check_spending() -> Finding:
     for statement in db.session.scalars(select(Statement).order_by(Statement.id)):
         logged = said.get(statement.id, {"content": "", "shares": []})
         kept = sorted(logged["shares"], key=lambda share: int(share["leg_id"]))
-        if (digest(statement.content), shares.get(statement.id)) != (logged["content"], kept):
+        if (digest(statement.content), shares.get(statement.id, [])) != (logged["content"], kept):
             faults.append(f"Statement of use {statement.id} is not what was sent.")
     return Finding("budgets: orders, costs and statements as in the audit log", len(bookings) + len(orders), faults)

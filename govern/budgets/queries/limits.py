@@ -7,7 +7,7 @@ from fractions import Fraction
 from sqlalchemy import select
 
 from govern.budgets.models import Budget, Limit
-from govern.budgets.queries.plans import lines_of, list_open, list_planned, year_of
+from govern.budgets.queries.plans import list_open, list_planned, year_of
 from govern.budgets.rules.limits import AgreedLimit, Costed, Use, find_breaches, kind_of, measure
 from govern.database import fetch
 from govern.extensions import db
@@ -55,17 +55,10 @@ def overlaid(*layers: Iterable[Costed]) -> list[Costed]:
     return list({line.code: line for layer in layers for line in layer}.values())
 
 
-def measure_reviewed(line: ReviewLine) -> list[Use]:
+def measure_reviewed(line: ReviewLine, year: int, decided: Sequence[SubjectDraft]) -> list[Use]:
     """The closest limit of the line under review, and those of the year's whole budget where it has several lines."""
-    budget = db.session.scalar(
-        select(Budget).join(Vote, Vote.motion_id == Budget.motion_id).where(Vote.id == line.vote_id)
-    )
-    if budget is None:
-        return []
-    lines = overlaid(list_planned(budget.year, today_here()), lines_of(budget.motion_id))
-    own = [
-        use for use in measure(lines, list_limits(budget.year)) if use.limit.payer in {None, line.review.department_id}
-    ]
+    lines = overlaid(list_planned(year, today_here()), decided)
+    own = [use for use in measure(lines, list_limits(year)) if use.limit.payer in {None, line.review.department_id}]
     on_line = sorted((use for use in own if use.code == line.review.subject_code), key=lambda use: not use.is_broken)
     return on_line[:1] + [use for use in own if not use.code and len(lines) > 1]
 

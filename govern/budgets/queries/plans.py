@@ -4,8 +4,9 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
+from typing import Any
 
-from sqlalchemy import Select, func, or_, select
+from sqlalchemy import Row, Select, func, or_, select
 
 from govern.budgets.models import Budget
 from govern.budgets.rules.spending import part_of
@@ -39,6 +40,23 @@ def find_begun(year: int) -> Motion | None:
     adopted = select(Decision.id).join(Vote).join(Budget, Budget.motion_id == Vote.motion_id)
     adopted = adopted.where(Budget.year == year, took_effect())
     return db.session.scalars(_latest_motion(year).where(or_(~_OPENED, ~adopted.exists()))).first()
+
+
+def list_undecided(year: int) -> Sequence[Row[*tuple[Any, ...]]]:
+    """The motions of a year's budget that are still to be decided: motion_id, vote_id if any, and whether it opened."""
+    statement = (
+        select(Motion.id.label("motion_id"), Vote.id.label("vote_id"), Vote.opens_at.is_not(None).label("opened"))
+        .add_columns((~_OPENED.correlate(Motion)).label("editable"))
+        .join_from(Motion, Budget, Budget.motion_id == Motion.id)
+        .outerjoin(Vote, (Vote.motion_id == Motion.id) & Vote.withdrawn_at.is_(None))
+        .where(Budget.year == year, Vote.declared_at.is_(None))
+    )
+    return [row for row in db.session.execute(statement.order_by(Motion.id)) if row.vote_id or row.editable]
+
+
+def find_budget(vote_id: int) -> Budget | None:
+    """The budget that a vote is about."""
+    return db.session.scalar(select(Budget).join(Vote, Vote.motion_id == Budget.motion_id).where(Vote.id == vote_id))
 
 
 def _latest_motion(year: int) -> Select[Motion]:
@@ -96,6 +114,10 @@ class Line:
         """What a payer bears of ``spent``; until a change is agreed, no more than before it."""
         return min(part_of(spent, each.minor, each.shares.get(payer, 0)) for each in (self, self.agreed or self))
 
+    def agreed_share(self, payer: int) -> int:
+        """The most that a payer bears as things are agreed today."""
+        return min(each.shares.get(payer, 0) for each in (self, self.agreed or self)) if self.usable else 0
+
     @property
     def held_until(self) -> datetime | None:
         """The last instant of the review that holds it, where one does and its end is known."""
@@ -146,6 +168,23 @@ def read_years(
             line = replace(line, agreed=old if old.is_free else old.agreed)
         lines[year][one.code] = line
     return {year: list(each.values()) for year, each in lines.items()}
+
+
+def select_adopted(day: date) -> Select[*tuple[Any, ...]]:
+    """Select year, code and minor of the lines that ``list_planned`` gives, for the year of ``day`` and later ones."""
+    shares = select(func.coalesce(func.sum(SubjectShare.minor), 0)).where(SubjectShare.subject_id == Subject.id)
+    age = func.row_number().over(partition_by=(Budget.year, Subject.code), order_by=Decision.id.desc())
+    lines = (
+        select(
+            Budget.year, Subject.code, (Subject.own_minor + shares.scalar_subquery()).label("minor"), age.label("age")
+        )
+        .join_from(Subject, Budget, Budget.motion_id == Subject.motion_id)
+        .join(Vote, Vote.motion_id == Subject.motion_id)
+        .join(Decision, Decision.vote_id == Vote.id)
+        .where(Budget.year >= day.year, Subject.kind == BUDGET_LINE, untouched(day))
+        .subquery()
+    )
+    return select(lines.c.year, lines.c.code, lines.c.minor).where(lines.c.age == 1)
 
 
 def lines_of(motion_id: int) -> list[SubjectDraft]:

@@ -4,10 +4,10 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from sqlalchemy import Date, Row, Select, String, cast, func, literal, null, select
+from sqlalchemy import Date, Row, ScalarSelect, Select, String, cast, func, literal, null, select, union_all
 
 from govern.budgets.models import Booking, Notice, Order
-from govern.budgets.queries.plans import Line, list_lines, read_years
+from govern.budgets.queries.plans import Line, list_lines, read_years, select_adopted
 from govern.budgets.rules.spending import Bill, Usage
 from govern.database import Instant, fetch
 from govern.extensions import db
@@ -53,15 +53,15 @@ def get_place(line_id: str) -> Place:
     raise NotFoundError
 
 
+def _billed() -> ScalarSelect[Any]:
+    """What was billed of an Order."""
+    billed = select(func.coalesce(func.sum(COSTS.c.minor), 0)).join(Booking, Booking.leg_id == COSTS.c.id)
+    return billed.where(Booking.order_id == Order.id).scalar_subquery()
+
+
 def list_orders(year: int, code: str = "") -> list[Ordered]:
     """The orders on the lines of a year, or on one of them, in the order in which they were recorded."""
-    billed = (
-        select(func.coalesce(func.sum(COSTS.c.minor), 0))
-        .join(Booking, Booking.leg_id == COSTS.c.id)
-        .where(Booking.order_id == Order.id)
-        .scalar_subquery()
-    )
-    statement = select(Order, billed).where(Order.year == year).order_by(Order.id)
+    statement = select(Order, _billed()).where(Order.year == year).order_by(Order.id)
     if code:
         statement = statement.where(Order.line == code)
     return [Ordered(order, int(minor)) for order, minor in db.session.execute(statement)]
@@ -113,6 +113,11 @@ def list_costs(place: Place) -> Sequence[Row[*tuple[Any, ...]]]:
     """The bookings of a line, by day."""
     statement = select_costs().where(Booking.year == place.year, Booking.line == place.line.code)
     return db.session.execute(statement).all()
+
+
+def list_costs_in(entry_id: int) -> Sequence[Row[*tuple[Any, ...]]]:
+    """The costs of an entry that have a line."""
+    return db.session.execute(select_costs().where(COSTS.c.entry_id == entry_id)).all()
 
 
 def get_order(order_id: int) -> Order:
@@ -208,3 +213,31 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
         .join(COSTS, COSTS.c.id == Notice.leg_id)
         .where(Notice.department_id == receiver, Notice.noted_by == "")
     )
+
+
+def pending_overspent(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+    """For the treasurer: the lines of a year ("overspent") that are used beyond what was last adopted for them."""
+    if not actor.has(Role.TREASURER):
+        return None
+    adopted = select_adopted(today_here()).subquery()
+    spent = select(Booking.year, Booking.line, COSTS.c.minor).join(COSTS, COSTS.c.id == Booking.leg_id)
+    ordered = select(Order.year, Order.line, Order.minor - _billed()).where(
+        Order.ended_on.is_(None), Order.minor > _billed()
+    )
+    used = union_all(spent, ordered).subquery()
+    over = (
+        select(adopted.c.year, adopted.c.code)
+        .join(used, (used.c.year == adopted.c.year) & (used.c.line == adopted.c.code))
+        .group_by(adopted.c.year, adopted.c.code, adopted.c.minor)
+        .having(func.sum(used.c.minor) > adopted.c.minor)
+        .subquery()
+    )
+    columns: list[Any] = [
+        cast(literal("overspent"), String).label("kind"),
+        over.c.year.label("object_id"),
+        func.aggregate_strings(over.c.code, ", ").label("title"),
+        cast(over.c.year, String).label("detail"),
+        cast(null(), Instant).label("due_at"),
+        cast(null(), Date).label("due_on"),
+    ]
+    return select(*columns).group_by(over.c.year)

@@ -4,12 +4,13 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Any
+from json import loads
+from typing import Any, NamedTuple
 
 from sqlalchemy import Row, func, select
 
 from govern.budgets.models import Booking, Limit, Statement, StatementBooking
-from govern.budgets.queries.plans import Line, read_years
+from govern.budgets.queries.plans import Line, list_years, read_years
 from govern.budgets.queries.spending import find_twice, get_cost, select_costs
 from govern.budgets.rules.limits import kind_of, same_cost
 from govern.budgets.rules.spending import PROOFS, USUAL, proof_key
@@ -26,20 +27,30 @@ from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_department_by_id, today_here
 
 
+class Correction(NamedTuple):
+    """What a changed line adds to the share of costs that a department was told of; below 0 what it takes back."""
+
+    year: int
+    code: str
+    title: str
+    minor: int
+
+
 @dataclass(frozen=True, slots=True)
 class Account:
-    """What a department promised and paid, and what was used of its money, in minor units; its statements by day.
+    """What a department agreed, promised and paid, in minor units; its statements by day, with what each charged.
 
-    ``paid``: as the books say; ``marked``: what was ticked as received beyond that. ``cut``: by year and line, what its
-    statements charged beyond its share of today. ``stray``: costs paid from its funds for no line that it shares.
+    ``agreed``: its shares of the budget by year. ``paid``: as the books say; ``marked``: what was ticked as received
+    beyond that. ``corrections``: for its next statement. ``stray``: costs paid from its funds for no line it shares.
     """
 
     department: Department
+    agreed: Mapping[int, int]
     promised: int
     paid: int
     marked: int
     stray: int
-    cut: Mapping[tuple[int, str], int]
+    corrections: Sequence[Correction]
     statements: Sequence[tuple[Statement, int]]
 
     @property
@@ -49,7 +60,8 @@ class Account:
 
     @property
     def used(self) -> int:
-        return self.told - sum(self.cut.values())
+        """The same once the corrections are made."""
+        return self.told + sum(each.minor for each in self.corrections)
 
     @property
     def department_id(self) -> int:
@@ -81,28 +93,62 @@ def get_account(department_id: int) -> Account:
     """The account of a department, or NotFoundError."""
     department = get_department_by_id(department_id)
     promises = db.session.scalars(select(Promise).where(Promise.department_id == department_id)).all()
-    minor = select(func.coalesce(func.sum(StatementBooking.minor), 0))
-    told = select(Statement, minor.where(StatementBooking.statement_id == Statement.id).scalar_subquery())
-    rows = db.session.execute(told.where(Statement.department_id == department_id).order_by(Statement.id)).all()
-    paid, (costs, shares) = paid_by(department_id, list_payments()), _told_before(department_id)
+    paid, statements = paid_by(department_id, list_payments()), _list_statements(department_id)
     own = select(Booking.year, Booking.line, func.sum(COSTS.c.minor)).select_from(COSTS)
     own = own.join(Fund, Fund.code == COSTS.c.fund_code).outerjoin(Booking, Booking.leg_id == COSTS.c.id)
     drawn = db.session.execute(
         own.where(Fund.department_id == department_id).group_by(Booking.year, Booking.line)
     ).all()
-    years = {year for year, _code in costs} | {year for year, _code, _minor in drawn if year}
-    found = read_years(years, today_here())
-    lines = {(year, each.code): each for year in found for each in found[year] if department_id in each.shares}
-    due = {place: lines[place].part_of(costs[place], department_id) if place in lines else 0 for place in shares}
+    lines = _read_lines(list_years())
+    shared = {place: line for place, line in lines.items() if department_id in line.shares}
+    agreed = Counter[int]()
+    for (year, _code), line in shared.items():
+        agreed[year] += line.agreed_share(department_id)
     return Account(
         department,
+        agreed=dict(sorted((+agreed).items())),
         promised=sum(one.amount_minor for one in promises),
         paid=paid,
         marked=max(0, sum(one.amount_minor for one in promises if one.delivered_on) - paid),
-        stray=sum(int(minor) for year, code, minor in drawn if (year, code) not in lines),
-        cut={place: shares[place] - due[place] for place in shares if shares[place] > due[place]},
-        statements=[(statement, int(used)) for statement, used in rows],
+        stray=sum(int(minor) for year, code, minor in drawn if (year, code) not in shared),
+        corrections=_corrections(department_id, lines, [statement for statement, _minor in statements]),
+        statements=statements,
     )
+
+
+def _list_statements(department: int) -> list[tuple[Statement, int]]:
+    """Each with what it charged: the shares of its costs, and its corrections."""
+    minor = select(func.coalesce(func.sum(StatementBooking.minor), 0))
+    told = select(Statement, minor.where(StatementBooking.statement_id == Statement.id).scalar_subquery())
+    rows = db.session.execute(told.where(Statement.department_id == department).order_by(Statement.id))
+    return [(one, int(shares) + sum(each.minor for each in _corrections_in(one))) for one, shares in rows]
+
+
+def _corrections_in(statement: Statement) -> list[Correction]:
+    return [Correction(**each) for each in loads(statement.content).get("corrections", ())]
+
+
+def _read_lines(years: Collection[int]) -> dict[tuple[int, str], Line]:
+    return {(year, line.code): line for year, some in read_years(years, today_here()).items() for line in some}
+
+
+def list_corrections(department: int) -> list[Correction]:
+    """What its next statement corrects, because lines were changed after it was told of their costs."""
+    sent = [statement for statement, _minor in _list_statements(department)]
+    return _corrections(department, _read_lines(list_years()), sent) if sent else []
+
+
+def _corrections(department: int, lines: Mapping[tuple[int, str], Line], sent: Sequence[Statement]) -> list[Correction]:
+    costs, shares = _told_before(department)
+    for statement in sent:
+        for each in _corrections_in(statement):
+            shares[each.year, each.code] += each.minor
+    found = []
+    for place, minor in sorted(costs.items()):
+        line = lines.get(place)
+        if difference := (line.part_of(minor, department) if line else 0) - shares[place]:
+            found.append(Correction(*place, line.title if line else "", difference))
+    return found
 
 
 def get_statement(statement_id: int) -> Statement:
@@ -113,7 +159,7 @@ def get_statement(statement_id: int) -> Statement:
 def list_claims(department: int, until: date, chosen: Collection[int] | None = None) -> list[Claim]:
     """What the department is told next: every cost on its lines up to a day, or the ``chosen`` ones.
 
-    Shares follow what it was told before, so that they sum up to its share of the line to the minor unit.
+    Shares follow the costs it was told of before, so that they sum up to its share of the line to the minor unit.
     """
     known = select(StatementBooking.leg_id).where(StatementBooking.department_id == department)
     rows = db.session.execute(select_costs().where(Booking.leg_id.not_in(known), COSTS.c.booked_on <= until)).all()
@@ -129,7 +175,7 @@ def list_claims(department: int, until: date, chosen: Collection[int] | None = N
         untold[part] += row.minor
     rows = [row for part, row in zip(parts, rows, strict=True) if part[1:] in lines and untold[part]]
     rows = [row for row in rows if chosen is None or row.id in chosen]
-    total, told = _told_before(department)
+    total, _shares = _told_before(department)
     papers = {paper.on_id: paper for paper in papers_of("proof", *(proof_key(r.id, p) for r in rows for p in PROOFS))}
     agreed = select(Limit).where(Limit.department_id == department).order_by(Limit.from_year, Limit.id)
     asked = db.session.scalars(agreed).all()
@@ -148,10 +194,9 @@ def list_claims(department: int, until: date, chosen: Collection[int] | None = N
     found.sort(key=lambda claim: claim.doubtful)  # what is told first takes its share first
     for at, claim in enumerate(found):
         place = claim.cost.Booking.year, claim.line.code
+        before = claim.line.part_of(total[place], department)
         total[place] += claim.cost.minor
-        share = claim.line.part_of(total[place], department) - told[place]
-        told[place] += share
-        found[at] = replace(claim, minor=share)
+        found[at] = replace(claim, minor=claim.line.part_of(total[place], department) - before)
     return found
 
 

@@ -18,7 +18,7 @@ from govern.budgets.queries.spending import list_usage
 from govern.budgets.routes import YEAR, bp
 from govern.budgets.rules import columns
 from govern.budgets.rules.limits import AgreedLimit, list_kinds, total
-from govern.budgets.rules.sheets import Reading, Setting, as_text, find_rows, read_budget
+from govern.budgets.rules.sheets import Reading, Rows, Setting, as_text, find_rows, find_sheets, fit_rows, read_budget
 from govern.database import start_writing
 from govern.kernel import clock, messages
 from govern.kernel.errors import InputError, NotFoundError
@@ -27,6 +27,7 @@ from govern.services.attachments.queries import LARGEST_KEY
 from govern.services.cluster.actions import add_payer
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import in_cluster_language, list_payers, today_here
+from govern.tables.sheet import ZIP
 from govern.voting.bylaws.queries import find_profile_for, terms_of
 from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.models import Motion, Vote
@@ -215,7 +216,7 @@ def _preview(desk: Desk, form: DraftForm, content: bytes) -> Response:
     names = {column_of(each.id): {each.name, each.code} for each in desk.payers if column_of(each.id) in desk.columns}
     setting = Setting(desk.year, currency, names, {line.title for line in known})
     try:
-        rows = find_rows(content, setting)
+        rows = _rows_in(form, content, setting)
     except InputError as refused:
         return _page(desk, form, desk.typed(), Reading(faults=list(refused.faults)))
     form.cells.data, form.cells.raw_data = as_text(rows), None
@@ -238,6 +239,14 @@ def _preview(desk: Desk, form: DraftForm, content: bytes) -> Response:
     return _page(
         desk, form, desk.grid(sheet_rows(reading.lines, known, list_kinds(desk.limits), currency), "."), reading
     )
+
+
+def _rows_in(form: DraftForm, content: bytes, setting: Setting) -> Rows:
+    """The rows to read; the other sheets of a workbook stay in the form."""
+    if not content.startswith(ZIP):
+        return find_rows(content, setting)
+    best, form.workbook = find_sheets(content, setting)
+    return fit_rows(best)
 
 
 def _add_payers(new: Sequence[columns.Column]) -> dict[str, str]:

@@ -9,7 +9,7 @@ from flask_login import current_user
 from werkzeug.wrappers import Response as File
 
 from govern.budgets import rules
-from govern.budgets.queries.plans import list_planned, list_years, read_years
+from govern.budgets.queries.plans import list_planned, list_undecided, list_years, read_years
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.routes import YEAR, bp
 from govern.budgets.routes.wording import paid_of
@@ -19,6 +19,7 @@ from govern.kernel.actor import Role
 from govern.kernel.currency import major_text
 from govern.services.cluster.queries import list_payers, today_here
 from govern.services.files.routes import send_table
+from govern.voting.votes.rules.access import may_manage as may_manage_votes
 from govern.web.access import actor, allow
 from govern.web.pages import page
 from govern.web.sheets import Cell
@@ -58,6 +59,8 @@ def _plan_page(year: int, years: Sequence[int]) -> Response:
         payers=paid_of(lines, list_payers(ended=True)),
         name_of_kind=name_of_kind,
         may_manage=rules.may_manage(actor()),
+        undecided=list_undecided(year) if rules.may_manage(actor()) else [],
+        opens_votes=may_manage_votes(actor()),
         currency=current_user.cluster.currency,
         usage=list_usage(year, lines),
         reads_usage=not actor().has(Role.LIAISON),

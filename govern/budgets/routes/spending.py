@@ -1,5 +1,6 @@
 """What was spent: orders, costs, payments on held lines, and the statements of departments."""
 
+from collections.abc import Sequence
 from datetime import date
 from json import loads
 from typing import Any
@@ -14,8 +15,17 @@ from govern.budgets.actions import send_statement, why_held
 from govern.budgets.forms import PROOF_NAMES, CostForm, OrderForm
 from govern.budgets.models import Booking, Order, Statement
 from govern.budgets.queries import spending
+from govern.budgets.queries.plans import read_years
 from govern.budgets.queries.spending import Held, Place, find_notice, get_held
-from govern.budgets.queries.statements import Account, get_account, get_proof, get_statement, list_claims, was_told
+from govern.budgets.queries.statements import (
+    Account,
+    get_account,
+    get_proof,
+    get_statement,
+    list_claims,
+    list_corrections,
+    was_told,
+)
 from govern.budgets.routes import bp
 from govern.budgets.rules import may_read_account, may_read_held
 from govern.budgets.rules.spending import PROOFS, proof_key
@@ -24,9 +34,11 @@ from govern.finance.ledger.forms import offer_use
 from govern.finance.ledger.rules import Use, may_read_books
 from govern.services.attachments.queries import list_papers, papers_of
 from govern.services.attachments.rules import Holder
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.models import Department
+from govern.services.cluster.queries import get_cluster, get_department_by_id, today_here
 from govern.services.files.queries import content_of, get_file
 from govern.services.files.routes import send_pdf, why_no_pdf
+from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
 from govern.web.documents import render_document, render_print
@@ -108,7 +120,36 @@ def _cost(cost: Row[Any], form: CostForm) -> Response:
     papers = list_papers("proof", list(keys.values()))
     proofs = [(PROOF_NAMES[proof], key, papers.get(key, [])) for proof, key in keys.items()]
     form.use.choices = offer_use(spending.offer_lines() if manages else [])
-    return page("budgets/cost.html", form=form, cost=cost, manages=manages, proofs=proofs)
+    warnings = _warnings([cost] if cost.Booking else [])
+    return page("budgets/cost.html", form=form, cost=cost, manages=manages, proofs=proofs, warnings=warnings)
+
+
+def list_warnings(entry_id: int) -> list[tuple[str, str]]:
+    """What is amiss with the costs of an entry, as (sentence, path of the line)."""
+    return _warnings(spending.list_costs_in(entry_id))
+
+
+def _warnings(costs: Sequence[Row[Any]]) -> list[tuple[str, str]]:
+    if not (costs := [each for each in costs if each.minor > 0]):
+        return []
+    twice, found = spending.find_twice(), []
+    years = read_years({each.Booking.year for each in costs}, today_here())
+    usage = {year: spending.list_usage(year, lines) for year, lines in years.items()}
+    for each in costs:
+        year, code = each.Booking.year, each.Booking.line
+        if (used := usage[year].get(code)) is None:
+            continue
+        path = url_for("budgets.line", line_id=f"{year}-{code}")
+        if each.id in twice:
+            said = _(
+                "The invoice %(number)s is booked twice. If it is the same bill, reverse one entry.",
+                number=each.Booking.invoice,
+            )
+            found.append((said, path))
+        if used.over:
+            over = formats.current().money(used.over, each.currency)
+            found.append((_("The line %(code)s is %(amount)s over budget.", code=code, amount=over), path))
+    return list(dict.fromkeys(found))
 
 
 @bp.post("/costs/<int:cost_id>")
@@ -143,7 +184,7 @@ TEMPLATE = "budgets/statement.html"
 @bp.get("/departments/<int:department_id>")
 @allow(may_read_account, department=get_account)
 def account(department: Account) -> Response:
-    """Promised, paid, used and owed, with every statement."""
+    """Agreed, paid, used and owed, with every statement."""
     manages = rules.may_manage(actor())
     return page("budgets/account.html", account=department, manages=manages, currency=get_cluster().currency)
 
@@ -156,18 +197,25 @@ def next_statement(department_id: int) -> Response:
 
 
 def _next(department_id: int, form: PlainForm) -> Response:
-    claims = list_claims(department_id, today_here())
-    return page("budgets/next_statement.html", form=form, claims=claims, department_id=department_id, names=PROOF_NAMES)
+    return page(
+        "budgets/next_statement.html",
+        form=form,
+        claims=list_claims(department_id, today_here()),
+        corrections=list_corrections(department_id),
+        department_id=department_id,
+        names=PROOF_NAMES,
+        currency=get_cluster().currency,
+    )
 
 
 @bp.post("/departments/<int:department_id>/next")
-@allow(rules.may_manage, department=get_account)
-def send(department: Account) -> Response:
+@allow(rules.may_manage, department=get_department_by_id)
+def send(department: Department) -> Response:
     """Tell it of those that were chosen."""
-    form, key = PlainForm(), department.department_id
+    form, key = PlainForm(), department.id
     chosen = {int(cost) for cost in request.form.getlist("cost") if cost.isdecimal()}
     if form.validate_on_submit() and attempt(
-        form, lambda: send_statement(actor(), department, until=today_here(), chosen=chosen)
+        form, lambda: send_statement(actor(), key, until=today_here(), chosen=chosen)
     ):
         flash_message(_("The statement is sent. Costs you left out are proposed again next time."))
         return redirect(url_for(".account", department_id=key), code=303)

@@ -10,7 +10,16 @@ from markupsafe import Markup
 
 from govern.budgets.forms.grid import Grid, payers_of, read_grid, typed_rows, written_rows
 from govern.budgets.queries.limits import list_limits, measure_reviewed, overlaid
-from govern.budgets.queries.plans import Line, find_editable, find_standing, list_codes, read_years, year_of
+from govern.budgets.queries.plans import (
+    Line,
+    find_budget,
+    find_editable,
+    find_standing,
+    lines_of,
+    list_codes,
+    read_years,
+    year_of,
+)
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.rules.limits import AgreedLimit, Costed, list_kinds, measure, name_of_kind, total
 from govern.kernel.errors import InputError
@@ -153,6 +162,13 @@ NOTATION = Notation(readable=readable, draw=draw, form=_form, editor=_editor)
 
 
 def tell_kept(line: ReviewLine) -> list[tuple[str, str]]:
-    """For the department that reviews a line: what is paid of it and of all lines, beside what is allowed."""
-    currency = get_cluster().currency
-    return [("bad" if use.is_broken else "ok", use.say(currency)) for use in measure_reviewed(line)]
+    """For the department that reviews a line: whether it is cut below its use; what is paid beside what is allowed."""
+    if (budget := find_budget(line.vote_id)) is None:
+        return []
+    year, decided, currency = budget.year, lines_of(budget.motion_id), get_cluster().currency
+    before = read_years({year}, today_here(), reviewed=False, before=budget.motion_id)[year]
+    is_cut = line.review.subject_code in _cut(year, decided, {each.code: each for each in before})
+    cut = [("warn", _("This is less than is already spent or ordered."))] if is_cut else []
+    return cut + [
+        ("bad" if use.is_broken else "ok", use.say(currency)) for use in measure_reviewed(line, year, decided)
+    ]

@@ -35,10 +35,12 @@ from govern.kernel.currency import Money, exponent
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.overview.rules.costs import action_named
-from govern.tables.headings import UndecidedError
-from govern.tables.sheet import ZIP, LeftOut, Written, read_rows
+from govern.tables.headings import UndecidedError, Understood
+from govern.tables.sheet import ZIP, LeftOut, Row, Written, read_rows, read_workbook
 
 MOST_ROWS, MOST_COLUMNS, LONGEST_FIGURE = 300, 30, 40
+MOST_SHEETS, LONGEST_WORKBOOK = 50, 100_000
+"""How many sheets of a workbook are kept to choose from, and how many bytes of them together."""
 Rows = Sequence[tuple[int, Cells]]
 
 
@@ -79,13 +81,36 @@ class Reading:
 
 def find_rows(content: bytes, setting: Setting) -> Rows:
     """Return the rows of pasted cells, a CSV or an XLSX file, all of one width; InputError for what is none."""
-    known = known_headings(setting.payers)
     written = Written(delimiter="\t" if b"\t" in content and not content.startswith(ZIP) else "", percents=True)
+    return fit_rows(read_rows(content, _understood(setting), written, careless=True))
 
-    def understood(cells: Cells) -> int:
-        return len({role_of(cell, known, setting.year) for cell in cells if cell} - {UNDECIDED})
 
-    found = read_rows(content, understood, written, careless=True)
+def find_sheets(content: bytes, setting: Setting) -> tuple[Sequence[Row], dict[str, str]]:
+    """Return the sheet of a workbook that looks most like a budget, and where it has several, all of them by name.
+
+    Those are pasted cells; "" for one that is too large.
+    """
+    best, sheets = read_workbook(content, _understood(setting), Written(percents=True))
+    if not sheets:
+        raise InputError(_("The file is empty."))
+    if len(sheets) == 1:
+        return sheets[best], {}
+    texts, room = dict.fromkeys(sheets, ""), LONGEST_WORKBOOK
+    for name in sorted(sheets, key=lambda name: name != best)[:MOST_SHEETS]:
+        with suppress(InputError):
+            text = as_text(fit_rows(sheets[name]))
+            if (size := len(text.encode())) <= room:
+                texts[name], room = text, room - size
+    return sheets[best], texts
+
+
+def _understood(setting: Setting) -> Understood:
+    known = known_headings(setting.payers)
+    return lambda cells: len({role_of(cell, known, setting.year) for cell in cells if cell} - {UNDECIDED})
+
+
+def fit_rows(found: Sequence[Row]) -> Rows:
+    """Return the rows as texts, all of one width; InputError where they are too many for a budget."""
     width = max(at for _row, cells in found for at, cell in enumerate(cells, 1) if cell)
     if len(found) > MOST_ROWS or width > MOST_COLUMNS:
         told = {"rows": MOST_ROWS, "columns": MOST_COLUMNS}

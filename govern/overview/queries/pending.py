@@ -212,6 +212,7 @@ BADGES = {
     "minutes": "meetings",
     "held": "meetings",
     "held_cost": "budgets",
+    "overspent": "budgets",
     "proposal": "meetings",
     "signature": "meetings",
     "invoice": "dues",

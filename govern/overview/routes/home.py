@@ -215,6 +215,7 @@ KINDS = {
     "held_cost": Kind(
         lazy("Paid while on hold: %(title)s"), "budgets.held", "cost_id", "triangle-alert", lazy("See the payment")
     ),
+    "overspent": Kind(lazy("Over budget: %(title)s"), "budgets.show", "year", "triangle-alert", lazy("See the budget")),
     "proposal": Kind(
         lazy("Proposed for an agenda: %(title)s"), "meetings.proposals", "", "message-square", lazy("Add to an agenda")
     ),

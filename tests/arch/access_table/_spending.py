@@ -5,7 +5,6 @@ from sqlalchemy import select
 from govern.budgets.actions import place_order, send_statement
 from govern.budgets.models import Booking, Budget
 from govern.budgets.queries.spending import get_place
-from govern.budgets.queries.statements import get_account
 from govern.extensions import db
 from govern.finance.ledger.actions import book_by_hand
 from govern.finance.ledger.rules import LegDraft, Use
@@ -20,8 +19,8 @@ def spending(staff):
         db.session.merge(Budget(motion_id=motion, year=year))
     db.session.flush()
     order = place_order(staff, get_place(f"{year}-L1"), what="A hinge", supplier="Door Makers", minor=100)
-    held, account = _paid(staff, f"{year}-L6"), get_account(1)
-    told = send_statement(staff, account, until=today_here(), chosen=[held])
+    held = _paid(staff, f"{year}-L6")
+    told = send_statement(staff, 1, until=today_here(), chosen=[held])
     return {
         "use_statement": told.id,
         "budget_line": f"{year}-L3",

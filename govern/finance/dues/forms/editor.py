@@ -155,6 +155,8 @@ class _Walk:
             typed = self.sent.get(name, "").strip()
             if spot.kind == "categories":
                 holder[key] = self.sent.getlist(name)
+            elif key == "values":  # commas stand between them
+                holder[key] = typed
             elif holder.get(key) != typed:  # what nobody touched is a number already
                 holder[key] = plain_number(typed)
 

@@ -24,6 +24,7 @@ from govern.finance.invoices.queries import (
     may_open_invoice,
     remainder_of,
 )
+from govern.finance.invoices.queries.papers import tax_name_of
 from govern.finance.invoices.rules import NOTES, has_e_invoice, lines_of, name_of, reference_of
 from govern.finance.ledger.rules import may_read_books
 from govern.kernel.currency import major_text
@@ -58,6 +59,7 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         e_invoice=has_e_invoice(invoice.currency),
         sending=find_sending(invoice),
         invoice=invoice,
+        tax_name=tax_name_of(invoice),
         row=next(row for row in rows if row.id == invoice.id),
         card=card,
         unprintable=list_unprintable([get_cluster().name, card.member.name, card.member.address]),

@@ -23,6 +23,7 @@ from govern.finance.dues.rules.standing import MOVED, Standing
 from govern.finance.invoices.handlers import payment_code
 from govern.finance.invoices.queries import find_live_invoice
 from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.papers import tax_name_of
 from govern.finance.invoices.rules import lines_of, payment_address, reference_of
 from govern.finance.ledger.routes.reports import day_of
 from govern.kernel.currency import major_text
@@ -102,6 +103,7 @@ def mine() -> Response:
     today, member_id = today_here(), actor().pays_for or 0
     share, standing = find_share(member_id, today.year), standing_of(member_id, today)
     invoices = list_invoices(actor(), InvoiceFilter(member_id=member_id), on=today)
+    invoice = find_live_invoice(member_id, today.year)
     return page(
         "dues/mine.html",
         card=get_card(member_id),
@@ -111,7 +113,8 @@ def mine() -> Response:
         payment=next_payment(standing, invoices, today),
         payments=list_payments(actor(), member_id),
         share=share,
-        invoice=find_live_invoice(member_id, today.year),
+        invoice=invoice,
+        tax_name=tax_name_of(invoice) if invoice else "",
         merged=standing is MOVED,
         lines=lines_of(share.assessment.computation) if share else [],
         currency=get_cluster().currency,
@@ -133,6 +136,8 @@ INVOICE_HEAD = (
     "open",
     "currency",
     "state",
+    "credited",
+    "written off",
 )
 ITEM_HEAD = ("member", "name", "invoice", "text", "part", "due", "amount", "open", "days late", "currency")
 
@@ -144,7 +149,8 @@ def _amount(minor: int, currency: str) -> Decimal:
 def _invoice(row: InvoiceRow) -> list[Cell]:
     amounts = (_amount(minor, row.currency) for minor in (row.amount_minor, row.paid_minor, row.open_minor))
     texts = (row.number, row.member_code, row.member_name, row.category_name, row.text)
-    return [*texts, row.issued_on, row.due_on, *amounts, row.currency, row.state.value]
+    lowered = (_amount(minor if row.live else 0, row.currency) for minor in (row.credited_minor, row.written_off_minor))
+    return [*texts, row.issued_on, row.due_on, *amounts, row.currency, row.state.value, *lowered]
 
 
 def _invoices() -> tuple[str, Sequence[str], list[list[Cell]]]:

@@ -140,6 +140,15 @@ def papers_of(invoices: Sequence[Invoice]) -> list[InvoiceDocument]:
     return papers
 
 
+def tax_name_of(invoice: Invoice) -> str:
+    """What its paper calls the tax, such as GST; "" without tax."""
+    if not invoice.tax_rate:
+        return ""
+    senders, answered = list_billings(), invoice.cancels_id or invoice.corrects_id
+    original = db.session.get_one(Invoice, answered) if answered else invoice
+    return _as_taxed(invoice, sender_of(senders, invoice.issued_on), sender_of(senders, original.issued_on)).tax_name
+
+
 def _as_taxed(invoice: Invoice, sender: Sender, then: Sender) -> Sender:
     """Return the sender with the tax that is frozen on the invoice. ``then``: as it was for what a note answers."""
     if invoice.tax_rate:

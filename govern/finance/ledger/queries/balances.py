@@ -247,12 +247,14 @@ COSTS: FromClause = (
 class Uses:
     """``offer``: what a cost can be for, as (key, name); ``follow``: told of an entry with its legs as they were given.
 
-    It is asked about entries that name a use and about reversals. ``links``: (name, path) for the page of an entry.
+    It is asked about entries that name a use and about reversals. ``links``: (name, path) for the page of an entry;
+    ``warnings``: (sentence, path) of what is amiss with its costs.
     """
 
     offer: Callable[[], Sequence[tuple[str, str]]]
     follow: Callable[[Actor, Entry, Sequence[LegDraft]], None]
     links: Callable[[int], Sequence[tuple[str, str]]]
+    warnings: Callable[[int], Sequence[tuple[str, str]]]
 
 
 def offer_uses() -> list[tuple[str, str]]:
@@ -265,6 +267,12 @@ def links_of(entry: Entry) -> list[tuple[str, str]]:
     """(name, path) of what the costs of an entry were for."""
     uses = signals.cost_uses.find()
     return list(uses.links(entry.id)) if uses else []
+
+
+def warnings_of(entry: Entry) -> list[tuple[str, str]]:
+    """(sentence, path) of what is amiss with the costs of an entry."""
+    uses = signals.cost_uses.find()
+    return list(uses.warnings(entry.id)) if uses else []
 
 
 def select_legs_of(entry_id: Any) -> Any:

@@ -24,6 +24,7 @@ from govern.finance.ledger.queries.balances import (
     list_legs,
     run,
     select_legs,
+    warnings_of,
 )
 from govern.finance.ledger.queries.closing import closed_through
 from govern.finance.ledger.queries.reports import Span, balance_sheets, year_balance
@@ -196,6 +197,7 @@ def show(entry: Entry) -> Response:
         proof=signals.entry_proof.get()(entry.id) or _behind(entry),
         keeps=rules.may_manage_books(actor()),
         uses=links_of(entry) if is_cost else [],
+        warnings=warnings_of(entry) if is_cost else [],
     )
 
 
