@@ -41,7 +41,7 @@ from govern.voting.secret_ballots import wiring as secret_ballots
 from govern.voting.secret_ballots.actions import destroy_remains
 from govern.voting.votes import wiring as votes
 from govern.voting.votes.actions.declaring import declare_due
-from govern.voting.votes.actions.lifecycle import open_due_calls
+from govern.voting.votes.actions.lifecycle import end_complete_votes, open_due_calls
 from govern.voting.votes.actions.reminders import remind_due
 from govern.web import styleguide
 from govern.web.shell import Frame
@@ -99,6 +99,7 @@ PERIODIC: tuple[Callable[[], object], ...] = (
     plan_daily,
     run_chains,
     destroy_remains,
+    end_complete_votes,
     declare_due,
     open_due_calls,
     record_deemings,

@@ -4,7 +4,7 @@ Format `govern-ballots/1`. Options are numbers inside the engine: their place in
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from fractions import Fraction
 from functools import partial
 from math import lcm
@@ -15,7 +15,7 @@ from govern.counting.document import Node
 from govern.counting.errors import Faults, refuse
 from govern.counting.numbers import InexactNumber, NumberFormatError, kind_of, parse_number, shorten
 from govern.counting.pb import Budget, read_amount
-from govern.counting.rankings import Papers, Rankings, Weight, letter_of, marks_of
+from govern.counting.rankings import Papers, Rankings, Weight, letter_of, marks_of, ranking_of
 from govern.counting.versions import FIRST, NOW
 
 FORMAT = "govern-ballots/1"
@@ -23,6 +23,8 @@ MOST_OPTIONS = 10_000
 LARGEST_DENOMINATOR = 10**30
 DESCRIPTIVE = ("title", "note", "source")
 KINDS = ("ranking", "approve", "scores")
+CONDITIONS = ("majority", "repeat_tie", "for_and_against", "limits", "withdrawn", "counted")
+MAJORITIES = ("valid", "all")
 PLAIN = frozenset({int, str})
 
 Marks = tuple[int, ...]
@@ -37,11 +39,33 @@ class Reserved:
     options: frozenset[int]
 
 
+@dataclass(frozen=True, slots=True)
+class Limit:
+    """At most `seats` of these options can be elected: they act for the organisation `name`."""
+
+    name: str
+    seats: int
+    options: frozenset[int]
+
+
+@dataclass(frozen=True, slots=True)
+class Counted:
+    """Hands or papers that were added up in the room. `valid`: those that are not blank; `marks`: by option."""
+
+    marks: Mapping[int, int] = field(default_factory=dict)
+    valid: int = 0
+    blank: int = 0
+    invalid: int = 0
+    tellers: tuple[str, ...] = ()
+
+
 @dataclass(slots=True)
 class Ballots:
     """An election read whole. `seats` None: the file does not say. `tie_order`: the published lot, first wins.
 
     `budget` and `costs` (by option): projects in minor units, for equal shares. `version`: by which count.
+    `majority`: of which ballots more than half are needed, "" for none. `repeat_tie`: a tie leads to a further ballot,
+    not to the lot. `for_and_against`: one option stands, and `against` is the weight of the ballots that reject it.
     """
 
     file: str
@@ -57,6 +81,12 @@ class Ballots:
     approvals: Papers[Marks] = field(default_factory=Papers)
     scores: Papers[Scores] = field(default_factory=Papers)
     version: int = NOW
+    majority: str = ""
+    repeat_tie: bool = False
+    for_and_against: bool = False
+    against: Weight = 0
+    limits: tuple[Limit, ...] = ()
+    counted: Counted | None = None
 
     @property
     def standing(self) -> tuple[int, ...]:
@@ -70,7 +100,24 @@ class Ballots:
     def total(self) -> Fraction:
         """Return the weight of all papers, blank ones included."""
         papers: tuple[Papers[Any], ...] = (self.rankings, self.approvals, self.scores)
-        return Fraction(sum(sum(each.weights.values()) for each in papers))
+        counted = self.counted.valid + self.counted.blank if self.counted else 0
+        return Fraction(sum(sum(each.weights.values()) for each in papers) + self.against + counted)
+
+    def blank(self) -> Fraction:
+        """Return the weight of the papers that mark nothing."""
+        empty = self.rankings.weights.get("", 0) + self.approvals.weights.get((), 0) + self.scores.weights.get((), 0)
+        return Fraction(empty + (self.counted.blank if self.counted else 0))
+
+    def without(self, options: Iterable[int]) -> "Ballots":
+        """Return the election with these withdrawn too; rankings go on to the next option that stands."""
+        gone = self.withdrawn.union(options)
+        if not any(letter_of(option) in paper for option in gone for paper in self.rankings.weights):
+            return replace(self, withdrawn=gone)
+        rankings = Rankings()
+        for paper, weight, place in self.rankings.piles():
+            ranks = ([option for option in rank if option not in gone] for rank in ranking_of(paper))
+            rankings.add(marks_of([rank for rank in ranks if rank]), weight, place)
+        return replace(self, withdrawn=gone, rankings=rankings)
 
 
 def parse_ballots(data: dict[str, Any], file: str = "ballots.json", version: int = NOW) -> Ballots:
@@ -82,7 +129,8 @@ def parse_ballots(data: dict[str, Any], file: str = "ballots.json", version: int
     node = Node(data, "", faults)
     node.choice("format", (FORMAT,))
     faults.check()
-    node.only(("format", "seats", "options", "reserved", "tie_order", "budget", "costs", "ballots", *DESCRIPTIVE))
+    known = ("format", "seats", "options", "reserved", "tie_order", "budget", "costs", "ballots")
+    node.only((*known, *CONDITIONS, *DESCRIPTIVE))
     options = _options(node, str if version == FIRST else partial(normalize, "NFC"))
     numbers = {name: number for number, name in enumerate(options)}
     ballots = Ballots(
@@ -96,6 +144,7 @@ def parse_ballots(data: dict[str, Any], file: str = "ballots.json", version: int
     ballots.reserved = tuple(_reserved(inner, numbers) for inner in node.nodes("reserved", []))
     if "budget" in data or "costs" in data:
         ballots.budget, ballots.costs = _money(node, options)
+    _read_conditions(node, ballots, numbers)
     reader = _Papers(ballots, numbers, faults)
     for inner in node.nodes("ballots", plain=reader.read_plain):
         reader.read(inner)
@@ -146,6 +195,43 @@ def _reserved(node: Node, numbers: Mapping[str, int]) -> Reserved:
     node.only(("seats", "options"))
     options = _named(node.items("options"), numbers, f"{node.where}.options", node.faults)
     return Reserved(node.whole("seats"), frozenset(options))
+
+
+def _read_conditions(node: Node, ballots: Ballots, numbers: Mapping[str, int]) -> None:
+    ballots.majority = node.choice("majority", MAJORITIES, "")
+    ballots.repeat_tie = node.flag("repeat_tie", default=False)
+    ballots.for_and_against = node.flag("for_and_against", default=False)
+    if ballots.for_and_against and len(ballots.options) != 1:
+        node.note("for_and_against", f"is asked of {len(ballots.options)} options", "Use it where one option stands.")
+    ballots.withdrawn = frozenset(_named(node.items("withdrawn", []), numbers, "withdrawn", node.faults))
+    if ballots.withdrawn and not ballots.standing:
+        node.note("withdrawn", "names every option", "Leave at least one.")
+    ballots.limits = tuple(_limit(inner, numbers) for inner in node.nodes("limits", []))
+    if inner := node.inner("counted", None):
+        ballots.counted = _counted(inner, numbers)
+
+
+def _limit(node: Node, numbers: Mapping[str, int]) -> Limit:
+    node.only(("name", "seats", "options"))
+    options = _named(node.items("options"), numbers, f"{node.where}.options", node.faults)
+    return Limit(node.name("name"), node.whole("seats", least=0), frozenset(options))
+
+
+def _counted(node: Node, numbers: Mapping[str, int]) -> Counted:
+    node.only(("marks", "valid", "blank", "invalid", "tellers"))
+    valid, marks = node.whole("valid", least=0), dict[int, int]()
+    if inner := node.inner("marks"):
+        for name in inner.data:
+            number, given = _number_of(name, numbers), inner.whole(name, least=0)
+            if number is None:
+                inner.note(name, "is not an option", "Use a name from options.")
+            elif given > valid:
+                inner.note(name, f"has {given} marks on {valid} valid ballots", "Count again.")
+            else:
+                marks[number] = given
+    listed = {f"tellers[{at}]": name for at, name in enumerate(node.items("tellers", []))}
+    tellers = tuple(Node(listed, node.where, node.faults).name(place) for place in listed)
+    return Counted(marks, valid, node.whole("blank", 0, least=0), node.whole("invalid", 0, least=0), tellers)
 
 
 def _money(node: Node, options: tuple[str, ...]) -> tuple[int, tuple[int, ...]]:
@@ -241,6 +327,12 @@ class _Papers:
 
     def read(self, node: Node) -> None:
         """Read any other paper, noting faults."""
+        if self.ballots.for_and_against and "against" in node.data:
+            node.only(("count", "weight", "against"))
+            if not _named(node.items("against"), self.numbers, f"{node.where}.against", self.faults):
+                node.note("against", "names nobody", "Name the option, or write a blank ballot with approve.")
+            self.ballots.against += self._weight(node)
+            return
         node.only(("count", "weight", *KINDS))
         kinds = [key for key in KINDS if key in node.data]
         if len(kinds) != 1:

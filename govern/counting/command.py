@@ -13,6 +13,7 @@ from govern.counting.document import MISREAD, read_bytes
 from govern.counting.electors import parse_groups
 from govern.counting.errors import CountingError, Faults, refuse
 from govern.counting.irv import count_irv
+from govern.counting.limits import count_within_limits
 from govern.counting.motion import MotionResult, count_motion_groups
 from govern.counting.numbers import shorten
 from govern.counting.pb import Budget, read_pb
@@ -20,7 +21,7 @@ from govern.counting.pieces import read_json
 from govern.counting.ranked_pairs import count_ranked_pairs
 from govern.counting.result import CountResult, only_papers
 from govern.counting.shares import Utility, count_equal_shares
-from govern.counting.single import count_approval, count_plurality, count_score
+from govern.counting.single import count_approval, count_for_and_against, count_plurality, count_score
 from govern.counting.stv_meek import count_stv_meek
 from govern.counting.stv_scottish import count_stv_scottish
 from govern.counting.ties import joined
@@ -63,6 +64,7 @@ PAIRED = {"schulze": count_schulze, "ranked-pairs": count_ranked_pairs}
 DEFAULTS = Options()
 # Score says so itself, beside what else is wrong with its papers.
 KNOWS_RESERVED = ("plurality", "approval", "score")
+MARKING = ("plurality", "approval")
 METHODS = ("motion", *COUNTERS, *PAIRED, "equal-shares")
 CHOICES = {"strength": ("winning", "margin"), "utility": ("cost", "count"), "completion": ("none", "add1")}
 
@@ -125,15 +127,35 @@ def _count_motion(file: str) -> MotionResult:
 
 def count_ballots(ballots: Ballots, method: str, seats: int, options: Options = DEFAULTS) -> CountResult:
     """Count ballots already read, by any method but `motion`; raise `CountingError` with every fault."""
+    if ballots.for_and_against and method != "equal-shares":
+        return count_for_and_against(ballots, seats, method)
+    _check_conditions(ballots, method)
     if method == "equal-shares":
         only_papers(ballots, method, "approve")
         return _shares(budget_of(ballots), ballots.tie_order, options, ballots.version)
     if ballots.reserved and method not in KNOWS_RESERVED:
         wrong = f"is not counted by {method}"
         raise refuse(ballots.file, "reserved", wrong, "Use approval or plurality for reserved seats.")
-    if method in PAIRED:
-        return PAIRED[method](ballots, seats, "margin" if options.strength == "margin" else "winning")
-    return COUNTERS[method](ballots, seats)
+
+    def count(standing: Ballots) -> CountResult:
+        if method in PAIRED:
+            return PAIRED[method](standing, seats, "margin" if options.strength == "margin" else "winning")
+        return COUNTERS[method](standing, seats)
+
+    return count(ballots.without(())) if method in KNOWS_RESERVED else count_within_limits(ballots, count)
+
+
+def _check_conditions(ballots: Ballots, method: str) -> None:
+    """Refuse what a file asks for and `method` cannot hold."""
+    asked: dict[str, object] = {}
+    if method not in MARKING:
+        asked |= {"majority": ballots.majority, "repeat_tie": ballots.repeat_tie, "counted": ballots.counted}
+    if method == "equal-shares":
+        asked |= {"for_and_against": ballots.for_and_against, "limits": ballots.limits, "withdrawn": ballots.withdrawn}
+    faults = Faults(ballots.file)
+    for key in filter(asked.get, asked):
+        faults.add(key, f"is not counted by {method}", "Use approval or plurality.")
+    faults.check()
 
 
 def _shares(budget: Budget, order: tuple[int, ...], options: Options, version: int = NOW) -> CountResult:

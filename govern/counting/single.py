@@ -1,12 +1,16 @@
-"""Plurality, approval and score: the highest totals win, with seats that only some options may fill."""
+"""Plurality, approval and score: the highest totals win, with seats that only some options may fill.
+
+Where the file asks for a majority, or for a tie to be repeated, the count also says what the further ballot is.
+"""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 
 from govern.counting.ballots import Ballots, Reserved
 from govern.counting.errors import Faults, refuse
-from govern.counting.numbers import readable
+from govern.counting.limits import Limits, tell_passed_over
+from govern.counting.numbers import exact, readable
 from govern.counting.phrases import many
 from govern.counting.rankings import Weight, ranking_of
 from govern.counting.result import CountResult, named, only_papers, tell_vacant, totals_by_name
@@ -25,19 +29,32 @@ def count_plurality(ballots: Ballots, seats: int) -> CountResult:
         _one_mark(totals, first, weight, ballots.rankings.told(place), faults)
     for marks, weight, place in ballots.approvals.piles():
         _one_mark(totals, marks, weight, ballots.approvals.told(place), faults)
+    if ballots.counted and (marked := sum(ballots.counted.marks.values())) > ballots.counted.valid:
+        faults.add(
+            "counted", f"has {marked} marks on {ballots.counted.valid} valid ballots", "Plurality reads one each."
+        )
     faults.check()
     return _seat("plurality", ballots, totals, seats, "votes")
 
 
 def count_approval(ballots: Ballots, seats: int) -> CountResult:
     """Count a mark for every option a paper approves."""
-    only_papers(ballots, "approval", "approve")
+    return _seat("approval", ballots, _marks(ballots, "approval"), seats, "marks")
+
+
+def count_for_and_against(ballots: Ballots, seats: int, method: str) -> CountResult:
+    """Count the ballots on the one option that stands, which is the same by every method."""
+    return _seat(method, ballots, _marks(ballots, method), seats, "votes")
+
+
+def _marks(ballots: Ballots, method: str) -> dict[int, Weight]:
+    only_papers(ballots, method, "approve")
     totals = _zero(ballots)
     for marks, weight in ballots.approvals.weights.items():
         for option in marks:
             if option in totals:
                 totals[option] += weight
-    return _seat("approval", ballots, totals, seats, "marks")
+    return totals
 
 
 def count_score(ballots: Ballots, seats: int) -> CountResult:
@@ -50,12 +67,15 @@ def count_score(ballots: Ballots, seats: int) -> CountResult:
     totals = _zero(ballots)
     for scores, weight in ballots.scores.weights.items():
         for option, score in scores:
-            totals[option] += score * weight
+            if option in totals:
+                totals[option] += score * weight
     return _seat("score", ballots, totals, seats, "points")
 
 
 def _zero(ballots: Ballots) -> dict[int, Weight]:
-    return dict.fromkeys(ballots.standing, 0)
+    """Return the totals before any ballot is read: nothing, or what was counted in the room."""
+    marks = ballots.counted.marks if ballots.counted else {}
+    return {option: marks.get(option, 0) for option in ballots.standing}
 
 
 def _one_mark(totals: dict[int, Weight], marks: tuple[int, ...], weight: Weight, where: str, faults: Faults) -> None:
@@ -137,12 +157,13 @@ class _Level:
     won: list[int]
     ties: list[tuple[int, ...]]
     steps: list[str]
+    passed: list[int]
 
 
 def _seat_level(places: _Seats, level: Sequence[int], ballots: Ballots, reached: str) -> _Level:
     able = [option for option in level if places.fits([option])]
     seated = places.most(able)
-    found = _Level([], [], [])
+    found = _Level([], [], [], [])
     if len(seated) == len(able):
         found.won = _by_order(able, ballots.tie_order)
     else:
@@ -150,6 +171,27 @@ def _seat_level(places: _Seats, level: Sequence[int], ballots: Ballots, reached:
             _settle(places, tied, found, ballots, reached)
     for option in [*found.won, *(each for tied in found.ties for each in places.most(tied))]:
         places.sit(option)
+    return found
+
+
+def _seat_within(places: _Seats, limits: Limits, level: Sequence[int], ballots: Ballots, reached: str) -> _Level:
+    """Seat a level as far as the limits allow; colleagues with the same total are tied for their last seat."""
+    able = [option for option in _by_order(level, ballots.tie_order) if places.fits([option])]
+    admitted, refused = limits.admit(able)
+    found = _seat_level(places, sorted(admitted), ballots, reached)
+    limits.take(option for place in places.sitting for option in place if option in admitted)
+    for option, rivals in refused.items():
+        tied = {option, *rivals}
+        if rivals and not tied <= set(ballots.tie_order):
+            joining = [each for each in found.ties if tied.intersection(each)]
+            found.ties = [each for each in found.ties if each not in joining] + [tuple(sorted(tied.union(*joining)))]
+            found.won = [each for each in found.won if each not in tied]
+            names = joined(ballots.names(sorted(tied)))
+            found.steps.append(_("Tie between %(names)s, who cannot all sit for their organisation.", names=names))
+        elif not rivals or tied.intersection(found.won):
+            found.passed.append(option)
+    if found.passed:
+        found.steps.append(tell_passed_over(ballots.names(found.passed)))
     return found
 
 
@@ -186,24 +228,77 @@ def _by_order(options: Sequence[int], order: tuple[int, ...]) -> list[int]:
 def _seat(method: str, ballots: Ballots, sums: dict[int, Weight], seats: int, unit: str) -> CountResult:
     totals = {option: Fraction(total) for option, total in sums.items()}
     _check_reserved(ballots, seats)
-    places = _Seats(seats, ballots.reserved, totals)
+    if ballots.repeat_tie:
+        ballots = replace(ballots, tie_order=())
+    places, limits, base = _Seats(seats, ballots.reserved, totals), Limits(ballots.limits), _base(ballots)
+    passed: list[int] = []
     winners: list[int] = []
     ties: list[tuple[int, ...]] = []
     steps: list[str] = [_("Ballots: %(papers)s. Seats: %(seats)s.", papers=readable(ballots.total()), seats=seats)]
+    figures = {"totals": totals_by_name(ballots.options, totals)} | _tell_ballots(ballots, totals, steps)
     for total in sorted(set(totals.values()), reverse=True):
         reached = many(total, unit)
         level = [option for option, each in totals.items() if each == total]
         if total == 0 and ballots.version != FIRST:
             steps.append(_("%(names)s: %(reached)s. Not elected.", names=joined(ballots.names(level)), reached=reached))
             break
-        found = _seat_level(places, level, ballots, reached)
+        if base and 2 * total <= base:
+            steps.append(_("%(names)s: %(reached)s. Not elected.", names=joined(ballots.names(level)), reached=reached))
+            continue
+        found = _seat_within(places, limits, level, ballots, reached)
+        passed += found.passed
         steps += [_level(ballots, level, found.won, reached), *found.steps]
         winners += found.won
         ties += found.ties
-    tell_vacant(seats - sum(len(place) for place in places.sitting), steps)
-    figures: dict[str, object] = {"totals": totals_by_name(ballots.options, totals)}
+    if passed:
+        figures["passed_over"] = ballots.names(passed)
+    tied = {option for each in ties for option in each}
+    others = {option: totals[option] for option in sorted(totals.keys() - tied - set(winners))}
+    best = _best(places, limits, others) if ballots.majority and not ballots.for_and_against else []
+    if best or (tied and ballots.repeat_tie):
+        left, names = seats - len(winners), ballots.names(sorted(tied.union(best)))
+        figures["further"] = {"for": "majority" if best else "tie", "seats": left, "options": names}
+        steps.append(_("A further ballot follows: %(names)s. Seats: %(seats)s.", names=joined(names), seats=left))
+    else:
+        tell_vacant(seats - sum(len(place) for place in places.sitting), steps)
     outcome = Outcome(tuple(winners), tuple(ties), tuple(steps), figures)
     return named(method, seats, ballots.options, outcome, ballots.version)
+
+
+def _base(ballots: Ballots) -> Fraction:
+    """Return the ballots of which an option needs more than half, 0 where the highest totals win without that."""
+    if ballots.majority == "all":
+        return ballots.total()
+    return ballots.total() - ballots.blank() if ballots.majority or ballots.for_and_against else Fraction(0)
+
+
+def _tell_ballots(ballots: Ballots, totals: dict[int, Fraction], steps: list[str]) -> dict[str, object]:
+    """Say what the totals are measured against and who added them up; return the same as figures."""
+    figures: dict[str, object] = {}
+    valid, counted = ballots.total() - ballots.blank(), ballots.counted
+    if counted or ballots.majority or ballots.for_and_against:
+        invalid = counted.invalid if counted else 0
+        figures["ballots"] = {"valid": exact(valid), "blank": exact(ballots.blank()), "invalid": str(invalid)}
+    if counted and counted.tellers:
+        figures["tellers"] = list(counted.tellers)
+        steps.append(_("Counted on paper by %(names)s.", names=joined(counted.tellers)))
+    if ballots.for_and_against:
+        figures["against"] = exact(against := valid - sum(totals.values()))
+        steps.append(_("Against: %(votes)s.", votes=readable(against)))
+    if base := _base(ballots):
+        figures["half_of"] = exact(base)
+        steps.append(_("Needed: more than half of %(base)s.", base=readable(base)))
+    return figures
+
+
+def _best(places: _Seats, limits: Limits, totals: dict[int, Fraction]) -> list[int]:
+    """Return who would be in a run-off: two for each open seat, and whoever has as much as one of them."""
+    able = [option for option in totals if limits.has_room(option) and places.fits([option])]
+    able.sort(key=lambda option: -totals[option])
+    first = places.most(limits.admit(able)[0])
+    second = places.most([option for option in able if option not in first])
+    reached = {totals[option] for option in (*first, *second)}
+    return [option for option in able if totals[option] in reached]
 
 
 def _level(ballots: Ballots, level: Sequence[int], won: Sequence[int], reached: str) -> str:

@@ -58,7 +58,7 @@ from govern.tasks.models import Goal, Task
 from govern.tasks.rules import TO_DO, TaskState
 from govern.voting.votes.models import Decision, Elector, Subject, Vote
 from govern.voting.votes.queries.electors import TOOK_PART
-from govern.voting.votes.rules.lifecycle import Room
+from govern.voting.votes.rules.lifecycle import BY_NUMBERS
 
 # --- Who belongs to the cluster and who runs it: lists that are counted.
 
@@ -343,7 +343,8 @@ def _votes(day: date) -> Select[*tuple[Any, ...]]:
         .join(Vote, Vote.id == Elector.vote_id)
         .where(Elector.member_id.is_not(None), Elector.seat_id.is_(None), Elector.recused.is_(False))
         .where(or_(Elector.entitled, Elector.reason.contains(SUSPENDED)))  # who lost its vote by not paying missed it
-        .where(Vote.withdrawn_at.is_(None), Vote.room.is_distinct_from(Room.NUMBERS), in_the_year(Vote.closes_at, day))
+        .where(Vote.withdrawn_at.is_(None), in_the_year(Vote.closes_at, day))
+        .where(*(Vote.room.is_distinct_from(room) for room in BY_NUMBERS))
         .group_by(Elector.member_id)
     )
 

@@ -91,12 +91,13 @@ def follow_matter(actor: Actor, vote: Vote, earlier: Vote) -> None:
 
 
 def note_withdrawal(vote: Vote) -> None:
-    """Phones hear that a vote is gone. That on an amendment leaves its item: the amendment waits there again."""
+    """Phones hear that a vote is gone. One on an amendment leaves its item, as does the run-off of a miscount."""
     link = find_link(vote.id)
     if link is None or link.item.meeting.minutes_state is not MinutesState.DRAFT:
         return
     link.item.meeting.changes += 1
-    if vote.follows_id is not None and state_of(get_vote(vote.follows_id), clock.now()) is VoteState.PREPARED:
+    first = get_vote(vote.follows_id) if vote.follows_id else None
+    if first and (state_of(first, clock.now()) is VoteState.PREPARED or (first.annulled_at and not vote.opens_at)):
         db.session.delete(link)
 
 

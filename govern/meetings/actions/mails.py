@@ -64,6 +64,7 @@ def circulated(meeting: Meeting, body: str, people: Sequence[Participant], lines
 def _decided(lines: Sequence[ItemLine]) -> str:
     """The first decisions with their numbers, "" without any."""
     words = {"adopted": _("adopted"), "rejected": _("rejected"), "no_quorum": _("no quorum"), "tied": _("tied")}
+    words["further_ballot"] = _("further ballot")
     made = [
         each.sheet.decision for line in lines for each in line.held if each.sheet.decision and not each.vote.annulled_at
     ]

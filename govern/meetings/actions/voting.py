@@ -26,6 +26,9 @@ from govern.meetings.rules.voting import check_voting, may_count_again
 from govern.people.members.rules.admission import SUBJECT
 from govern.services.audit.actions import record
 from govern.voting.bylaws.models import RuleProfile
+from govern.voting.elections.actions import enter_count
+from govern.voting.elections.rules import RoomCount
+from govern.voting.secret_ballots.queries import get_key_ring
 from govern.voting.votes import signals
 from govern.voting.votes.actions.lifecycle import prepare_vote, repeat_vote, withdraw_vote
 from govern.voting.votes.actions.motions import draft_motion
@@ -79,12 +82,15 @@ def put_to_vote(  # noqa: PLR0913 - what is said when a vote opens
 
     ``recusals``: name or code of an elector to the ground. ``release``: why competitors may vote on these words.
     ``miscount``: why a result that was just declared is annulled and its vote repeated.
+    The repeat of a secret vote stays prepared where its key holders must set their passphrases again.
     """
     meeting = _lock(item)
     note_outcome(actor, item, None)  # it is reached now, whatever was noted before
     vote = _draft(actor, item, question) if isinstance(question, Proposal) else _ready(actor, item, question, miscount)
     if release.strip():
         release_item(actor, item, reason=release)
+    if vote is not question and room is Room.PHONES and get_key_ring(vote.id).unready:
+        return vote
     held = InMeeting(room, clock.now() - meeting.starts_at if meeting.second_call_at else None)
     open_in_room(actor, vote, held, called_at=None if item.agreed_by else meeting.called_at, recusals=recusals)
     take_up(item)
@@ -100,22 +106,25 @@ def prepare_amendment(actor: Actor, item: AgendaItem, vote: Vote, number: int) -
     return amendments.prepare(actor, vote.id, number)
 
 
-def close_vote(
+def close_vote(  # noqa: PLR0913 - the ways to count
     actor: Actor,
     item: AgendaItem,
     vote: Vote,
     *,
     hands: Mapping[int, Choice | None] | None = None,
     numbers: Numbers | None = None,
+    counted: RoomCount | None = None,
 ) -> Decision | None:
     """Close the vote as the chair says, count who is in the room, and declare the result; None without quorum.
 
-    ``hands``: by key of the elector, None for no hand; or ``numbers`` alone.
+    ``hands``: by key of the elector, None for no hand; or ``numbers`` alone; of an election what was ``counted``.
     """
     db.session.refresh(item.meeting, with_for_update=True)  # nobody comes or goes while we count
     if vote not in list_votes(item):
         raise RuleBrokenError(CHANGED)
     changed(item.meeting)
+    if counted is not None:
+        enter_count(actor, vote, counted)
     return close_in_room(actor, vote, hands=hands, numbers=numbers)
 
 

@@ -51,7 +51,8 @@ class VoteLine:
     @property
     def in_room(self) -> bool:
         """Whether it waits for the chair to close it."""
-        return self.vote.room is not None and self.sheet.state in {VoteState.OPEN, VoteState.CLOSED}
+        running = self.sheet.state in {VoteState.OPEN, VoteState.CLOSED} and self.vote.tallied_at is None
+        return self.vote.room is not None and running
 
 
 @dataclass(frozen=True, slots=True)

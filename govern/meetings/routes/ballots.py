@@ -19,6 +19,7 @@ from govern.meetings.rules.competition import names_no_subject
 from govern.meetings.rules.lifecycle import MinutesState, runs
 from govern.meetings.rules.voting import may_count_again
 from govern.voting.bylaws.rules.roll import NO_QUORUM
+from govern.voting.elections.routes.words import remarks
 from govern.voting.votes import signals
 from govern.voting.votes.queries.room import WaitingAmendment
 from govern.voting.votes.queries.votes import VoteDetail, terms_of_vote
@@ -51,6 +52,7 @@ class Ballot:
     counted: str | None = None
     number: str | None = None
     decision_href: str | None = None
+    remarks: Sequence[str] = ()
 
     @property
     def title(self) -> str:
@@ -78,7 +80,7 @@ def ballot_of(line: VoteLine) -> Ballot:
         decision_href=vote_words.decision_href(decision.number),
     )
     if sheet.vote.kind is VoteKind.OPTIONS:
-        return ballot
+        return replace(ballot, remarks=remarks(stored["count"]) if decision.outcome != NO_QUORUM else ())
     result = read_motion_result(sheet.rule, stored)
     first = result.criteria[0]
     absent = max(first.base - first.yes - first.no - first.abstain, Fraction(0))
@@ -115,7 +117,11 @@ def _turnout(quorum: Mapping[str, Any]) -> str:
 
 
 def _figures_of(name: str, count: Mapping[str, Any]) -> str:
-    """What an option got: its total, that of each round, or against each other one."""
+    """What an option got: its total, that of each round, or against each other one; or that it withdrew."""
+    return _got(name, count) or ("" if "selected" in count else str(_("Has withdrawn")))
+
+
+def _got(name: str, count: Mapping[str, Any]) -> str:
     if "pairwise" in count:
         pairs = count["pairwise"]
         return "; ".join(f"{won} : {pairs[other][name]} ({other})" for other, won in pairs.get(name, {}).items())
@@ -128,6 +134,8 @@ def _coming(vote: VoteDetail) -> str:
     """What can be said before the result is declared."""
     if vote.vote.inquorate:
         return str(_("There was no quorum, so nothing was decided."))
+    if vote.vote.room is not None and vote.vote.secret and vote.state is VoteState.CLOSED:
+        return str(_("The ballots are not open yet"))
     if vote.vote.room is not None and vote.state in {VoteState.OPEN, VoteState.CLOSED}:
         return str(_("The vote is open until the chair closes it."))
     closes = formats.current().closing_text(vote.vote.closes_at) if vote.vote.closes_at else ""

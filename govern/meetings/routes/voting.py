@@ -23,11 +23,17 @@ from govern.meetings.rules.lifecycle import runs
 from govern.meetings.rules.voting import next_words, purpose_named
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries import find_profile_for, get_profile
+from govern.voting.elections.forms import CountForm, count_form
+from govern.voting.elections.queries import get_contest
+from govern.voting.elections.rules import is_added_up
+from govern.voting.secret_ballots.forms import CeremonyForm
+from govern.voting.secret_ballots.queries import key_ring_of
+from govern.voting.secret_ballots.routes import give_passphrase
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.roll import get_recusals
-from govern.voting.votes.queries.room import Voice, list_voices
-from govern.voting.votes.queries.votes import get_vote
-from govern.voting.votes.rules.lifecycle import Room, VoteState
+from govern.voting.votes.queries.room import Voice, list_voices, waits_for_key
+from govern.voting.votes.queries.votes import get_vote, terms_of_vote
+from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState
 from govern.voting.votes.rules.room import counts_heads
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, attempt, flash_message, text_value
@@ -40,10 +46,12 @@ NEW = "new"
 @bp.route("/items/<int:agenda_item_id>/ballot", methods=["GET", "POST"])
 @allow(may_manage, agenda_item=get_item)
 def ballot(agenda_item: AgendaItem) -> Response | Redirect:
-    """Show where a ``vote`` of the item stands, or open it: by a show of hands or on phones."""
+    """Show where a ``vote`` of the item stands, or open it: by a show of hands, on phones or on paper."""
     line = get_item_line(actor(), agenda_item)
     chosen = _chosen(line)
     if request.method != "POST":
+        if "waiting" in request.args:  # the page asks whether the key holders are done
+            return Response(status=204) if chosen and chosen.in_room else _page(line)
         return _counting(line, chosen) if chosen and chosen.in_room else _opening(line, chosen)
     form = _opening_form(line, chosen)
     if form.validate_on_submit() and not _doubts_rule(agenda_item, form):
@@ -53,7 +61,8 @@ def ballot(agenda_item: AgendaItem) -> Response | Redirect:
     if not wants_fragment():
         return redirect(url_for(".ballot", agenda_item_id=agenda_item.id), code=303)
     line = get_item_line(actor(), agenda_item)
-    return _counting(line, next(each for each in line.held if each.in_room))
+    opened = next((each for each in line.held if each.in_room), None)
+    return _counting(line, opened) if opened else _page(line)
 
 
 @bp.post("/items/<int:agenda_item_id>/ballot/amendment")
@@ -78,6 +87,8 @@ def close_ballot(agenda_item: AgendaItem) -> Response | Redirect:
     chosen = _chosen(line)
     if chosen is None or not chosen.in_room:
         raise RuleBrokenError(_("This vote is already closed. Reload the page to see its result."))
+    if chosen.vote.kind is VoteKind.OPTIONS:
+        return _close_election(line, chosen)
     voices = list_voices(chosen.vote)
     form = NumbersForm(prefix=prefix) if f"{prefix}yes" in request.form else _sent_hands(chosen.vote, voices)
     if isinstance(form, HandsForm) and "others" in request.form:
@@ -178,7 +189,10 @@ def _opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | None 
     else:
         texts = (chosen.sheet.motion.title, chosen.sheet.text) if chosen else ("", "")
     held = sensitive_words(*held_sentences(line.item, *texts))
-    return _page(line, tried, asking=form, vote=chosen.sheet if chosen else None, held=held)
+    secret = chosen is not None and terms_of_vote(chosen.sheet).secrecy == "secret"
+    shown: dict[str, Any] = {"options": chosen.options if chosen else (), "held": held}
+    ring = key_ring_of(chosen.sheet) if chosen and secret else None
+    return _page(line, tried, asking=form, vote=chosen.sheet if chosen else None, ring=ring, **shown)
 
 
 def _opening_form(line: ItemLine, chosen: VoteLine | None) -> OpeningForm:
@@ -229,7 +243,7 @@ def _open(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm) -> Vote:
         question = voting.Proposal(text_value(form.title), text_value(form.text), rule, form.confidential.data)
     elif chosen is not None:
         question = chosen.vote
-    room = Room.PHONES if request.form.get("room") == Room.PHONES else Room.HANDS
+    room = next((each for each in (Room.PHONES, Room.PAPER) if each == request.form.get("room")), Room.HANDS)
     reasons = {"release": text_value(form.release), "miscount": text_value(form.miscount)}
     return voting.put_to_vote(actor(), item, room, question, form.recused(), **reasons)
 
@@ -239,6 +253,8 @@ def _open(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm) -> Vote:
 
 def _counting(line: ItemLine, chosen: VoteLine, tried: FlaskForm | None = None) -> Response:
     """On phones the list of hands is drawn only when it is asked for: a full hall has a thousand names."""
+    if chosen.vote.kind is VoteKind.OPTIONS:
+        return _counting_election(line, chosen, tried)
     vote, voices = chosen.vote, list_voices(chosen.vote)
     hands = tried if isinstance(tried, HandsForm) else None
     if hands is None and (vote.room is not Room.PHONES or "hands" in request.args):
@@ -275,7 +291,7 @@ def _count_silent(voices: list[Voice], form: FlaskForm) -> int:
 
 def _misses_ballots(vote: Vote, voices: list[Voice], form: FlaskForm) -> bool:
     """Ask before a vote on phones closes with ballots missing; ``missing``: of so many the page has asked."""
-    if vote.room is not Room.PHONES or isinstance(form, NumbersForm) or not _has_quorum(vote, voices):
+    if vote.room is not Room.PHONES or isinstance(form, NumbersForm | CountForm) or not _has_quorum(vote, voices):
         return False
     silent = _count_silent(voices, form)
     if silent <= request.form.get("missing", 0, type=int):
@@ -288,3 +304,49 @@ def _misses_ballots(vote: Vote, voices: list[Voice], form: FlaskForm) -> bool:
         )
     )
     return True
+
+
+# --- Elections.
+
+
+def _close_election(line: ItemLine, chosen: VoteLine) -> Response | Redirect:
+    """Close with what was counted; a secret one stays in sight until its key holders have opened the ballots."""
+    item, vote = line.item, chosen.vote
+    form: FlaskForm
+    if waits_for_key(vote):
+        form = ceremony = CeremonyForm(prefix=_prefix(item))
+        if form.validate_on_submit():
+            attempt(form, lambda: give_passphrase(ceremony, vote.id))
+    else:
+        voices = list_voices(vote)
+        by_numbers = f"{_prefix(item)}blank" in request.form or vote.room is not Room.PHONES
+        form = _count_form(item, vote) if by_numbers and _has_quorum(vote, voices) else PlainForm()
+        if form.validate_on_submit() and not _misses_ballots(vote, voices, form):
+            counted = form.count if isinstance(form, CountForm) else None
+            attempt(form, lambda: voting.close_vote(actor(), item, vote, counted=counted))
+    line = get_item_line(actor(), get_item(item.id))
+    running = next((each for each in line.held if each.in_room), None)
+    if running is None:
+        return _done(line.item, _("The vote is closed."))
+    if form.errors or wants_fragment():
+        return _counting_election(line, running, form if form.errors else None)
+    return redirect(url_for(".ballot", agenda_item_id=line.item.id), code=303)
+
+
+def _count_form(item: AgendaItem, vote: Vote, **given: Any) -> CountForm:
+    return count_form(get_contest(vote.id), on_paper=vote.room is Room.PAPER, prefix=_prefix(item), **given)
+
+
+def _counting_election(line: ItemLine, chosen: VoteLine, tried: FlaskForm | None) -> Response:
+    item, vote = line.item, chosen.vote
+    shown: dict[str, Any] = {"counting": True, "vote": chosen.sheet, "item": item}
+    if waits_for_key(vote):
+        ring = key_ring_of(chosen.sheet)
+        holds = any(each.holder.user_id == actor().user_id and not each.holder.given_at for each in ring.holders)
+        ceremony = tried if isinstance(tried, CeremonyForm) else CeremonyForm(formdata=None, prefix=_prefix(item))
+        return _page(line, tried, ring=ring, ceremony=ceremony if holds else None, **shown)
+    voices, numbers = list_voices(vote), None
+    if not vote.secret and is_added_up(get_contest(vote.id).frozen):
+        numbers = tried if isinstance(tried, CountForm) else _count_form(item, vote, formdata=None)
+    missing = _count_silent(voices, tried) if tried and vote.room is Room.PHONES else 0
+    return _page(line, tried, numbers=numbers, missing=missing, **shown, **_turnout(vote, voices))

@@ -70,7 +70,11 @@ def check_voting(meeting: Running, item: Examined, now: datetime) -> None:
 
 def may_count_again(vote: Held, others: Sequence[Held]) -> bool:
     """A miscounted show of hands is repeated before another vote opens; an amendment has changed its motion by then."""
-    if vote.room not in {Room.HANDS, Room.NUMBERS} or vote.declared_at is None or vote.annulled_at is not None:
+    if (
+        vote.room not in {Room.HANDS, Room.NUMBERS, Room.PAPER}
+        or vote.declared_at is None
+        or vote.annulled_at is not None
+    ):
         return False
     amends = any(other.id == vote.follows_id and other.opens_at is None for other in others)
     return not amends and not any(other.opens_at and other.opens_at > vote.declared_at for other in others)

@@ -26,6 +26,7 @@ from govern.overview.rules.vote_verification import (
     ROLL,
     SEALED,
     answer_faults,
+    closing_of,
     faults_of,
     is_unnamed,
     opened_by,
@@ -374,18 +375,17 @@ def _compare(report: Report, folder: str, decision: Mapping[str, Any], recount: 
 
 def _check_contest(report: Report, files: Mapping[str, bytes], folder: str, decision: Mapping[str, Any]) -> None:
     """A decision between options: its question, its lot, its ballots and its count."""
-    told: dict[str, Mapping[str, Any]] = {"contest.frozen": {}, "vote.opened": {}}
-    last: dict[str, str] = {}
-    for entry in _logged(files):
+    logged, last = list(_logged(files)), dict[str, str]()
+    for entry in logged:
         after = entry["with"]["after"] or {}
         if entry["object"] != ["vote", str(decision["vote"])]:
             continue
-        if entry["action"] in told:
-            told[entry["action"]] = after
         if entry["action"] in {"marks.cast", "marks.replaced"}:
             last[after["elector"]] = after["commitment"]
-    report.faults.extend(faults_of(files, folder, decision, told))
-    _compare(report, folder, decision, lambda count: recounted(files, folder, count))
+    report.faults.extend(faults_of(files, folder, decision, logged))
+    _compare(
+        report, folder, decision, lambda count: recounted(files, folder, count, closing_of(logged, decision["vote"]))
+    )
     ballots = _load(files, f"{folder}ballots.json")["ballots"]
     opened = {ballot["elector"]: opened_by(ballot, decision["vote"]) for ballot in ballots}
     report.need(opened == last, f"{folder}ballots.json: it does not open the commitments in the log.")

@@ -258,24 +258,33 @@ def _entered(act: Mapping[str, Any]) -> Entered:
 OPTIONS = "options.json"
 
 
-def faults_of(
-    files: Files, folder: str, decision: Mapping[str, Any], logged: Mapping[str, Mapping[str, Any]]
-) -> Iterator[str]:
-    """What does not hold, naming the file; ``logged``: what the log says of ``contest.frozen`` and ``vote.opened``."""
+def faults_of(files: Files, folder: str, decision: Mapping[str, Any], entries: Logged) -> Iterator[str]:
+    """What does not hold, naming the file; ``entries``: those of the audit log."""
+    about = list(_about(entries, "vote", decision["vote"]))
+    logged = {"contest.frozen": {}, "vote.opened": {}} | dict(about)
     frozen, contest = json.loads(files[folder + OPTIONS]), json.loads(files[f"{folder}contest.json"])
     if sha256_hex(files[folder + OPTIONS]) != logged["contest.frozen"].get("frozen_hash"):
         yield f"{folder}{OPTIONS}: it is not what was frozen when the vote opened."
     yield from _lot_faults(folder, frozen, contest, decision, logged)
-    yield from _ballot_faults(folder, frozen, json.loads(files[f"{folder}vote.json"]), contest, _cast(files, folder)[0])
+    vote = json.loads(files[f"{folder}vote.json"])
+    withdrawn = [left["option"] for action, left in about if action == "nomination.withdrawn"]
+    head = head_of(frozen, vote.get("title", ""), contest["tie_order"], withdrawn, logged.get("contest.counted"))
+    if canonical_bytes({**vote, "ballots": []}) != canonical_bytes({**head, "ballots": []}):
+        yield f"{folder}vote.json: its options, seats or tie order are not those frozen, or its totals not those logged."
+    yield from _ballot_faults(folder, frozen, vote, contest, _cast(files, folder)[0])
 
 
-def recounted(files: Files, folder: str, count: int) -> dict[str, object]:
-    """The result that vote.json gives by the count of that number."""
+def recounted(files: Files, folder: str, count: int, closed: Mapping[str, Any]) -> dict[str, object]:
+    """The result that vote.json gives by the count of that number; ``closed``: as ``closing_of`` gives it."""
     frozen, contest = json.loads(files[folder + OPTIONS]), json.loads(files[f"{folder}contest.json"])
     # The names are those that were frozen, whatever a later count thinks of them.
     ballots = parse_ballots(json.loads(files[f"{folder}vote.json"]), f"{folder}vote.json", FIRST)
     ballots.version = count
-    quorum = _quorum(json.loads(files[f"{folder}rule.json"]), contest["blocks"], _cast(files, folder)[1])
+    took_part = _cast(files, folder)[1]
+    if closed:
+        blocks, roll = {_like(block): block["number"] for block in contest["blocks"]}, json.loads(files[folder + ROLL])
+        took_part = [{"block": blocks[_like(one)]} for one in roll["electors"] if one["code"] in closed["present"]]
+    quorum = _quorum(json.loads(files[f"{folder}rule.json"]), contest["blocks"], took_part)
     return conclude(frozen, count_contest(frozen, ballots), quorum).to_dict()
 
 
@@ -309,10 +318,7 @@ def _lot_faults(
 def _ballot_faults(
     folder: str, frozen: Mapping[str, Any], vote: Mapping[str, Any], contest: Mapping[str, Any], ballots: Any
 ) -> Iterator[str]:
-    """vote.json holds the frozen question with the lot, and the ballots of ballots.json without their names."""
-    head = head_of(frozen, vote.get("title", ""), contest["tie_order"])
-    if canonical_bytes({**vote, "ballots": []}) != canonical_bytes({**head, "ballots": []}):
-        yield f"{folder}vote.json: its options, seats or tie order are not those frozen."
+    """vote.json holds the ballots of ballots.json without their names."""
     paper, labels = paper_of(frozen), labels_of(frozen)
     weights = {block["number"]: block["weight"] for block in contest["blocks"]}
     cast: Counter[bytes] = Counter()

@@ -1,6 +1,7 @@
 """Prepare votes between options, cast ballots in them, and give seats to the elected."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import asdict, replace
 from datetime import date
 from functools import partial
 from secrets import token_hex
@@ -10,46 +11,62 @@ from sqlalchemy import delete
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor, Capacity, Role
+from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.mails import appointed as tell_appointed
 from govern.people.accounts.actions.people import appoint
-from govern.people.accounts.queries.people import get_user
-from govern.people.bodies.queries import get_body_by_id
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.people import get_user, list_seat_holders
+from govern.people.bodies.queries import get_body_by_id, list_seats
 from govern.people.members.queries.register import list_colleges
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import in_cluster_language
+from govern.services.cluster.queries import in_cluster_language, today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import get_profile, terms_of
 from govern.voting.elections.models import Contest, ContestOption, ContestReserve
-from govern.voting.elections.queries import Place, find_option_paper, get_contest, plan_seats
+from govern.voting.elections.queries import (
+    Place,
+    elected_of,
+    find_option_paper,
+    find_successor,
+    get_contest,
+    plan_seats,
+)
 from govern.voting.elections.rules import (
     Asked,
     ContestDraft,
+    Method,
     OptionDraft,
     Order,
+    RoomCount,
     Standing,
     check_answer,
     check_bylaw,
     check_contest,
     check_ready,
+    check_room_count,
     commitment_of,
     draw,
+    further_conditions,
+    is_added_up,
     noticed,
     plain_label,
     seed_of,
+    vacancies,
 )
 from govern.voting.votes.actions import mails
 from govern.voting.votes.actions.casting import BallotSlot, check_paper, replace_ballot, until_stored
 from govern.voting.votes.actions.lifecycle import prepare_vote
+from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Decision, Motion, OptionBallot, Vote
 from govern.voting.votes.queries.roll import Opening
-from govern.voting.votes.queries.votes import lock_vote
+from govern.voting.votes.queries.room import list_voices
+from govern.voting.votes.queries.votes import get_motion, lock_vote
 from govern.voting.votes.rules import ballots, lifecycle
-from govern.voting.votes.rules.ballots import Content
-from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, check_open, state_of
+from govern.voting.votes.rules.ballots import ON_PAPER, Content
+from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState, check_open, state_of
 
 # --- Preparing votes between options, and nominations.
 
@@ -78,9 +95,11 @@ def revise_contest(actor: Actor, vote: Vote, draft: ContestDraft) -> None:
     Notice of it is taken back where it asks for something else.
     """
     _check_prepared(vote)
+    sheet = get_contest(vote.id)
+    if sheet.contest.follows:
+        raise RuleBrokenError(_("This ballot follows from the one before and cannot be changed."))
     check_contest(draft, _colleges())
     check_bylaw(draft, terms_of(get_profile(vote.profile_id)))
-    sheet = get_contest(vote.id)
     before = sheet.draft
     for name, value in _values(draft).items():
         setattr(sheet.contest, name, value)
@@ -103,6 +122,27 @@ def answer_nomination(actor: Actor, option: ContestOption, standing: Standing, *
     db.session.flush()
     after = {"option": option.label, "standing": standing, "note": note.strip()}
     record(actor, f"nomination.{standing}", "vote", vote.id, before=before, after=after)
+
+
+def withdraw_candidate(actor: Actor, option: ContestOption) -> None:
+    """A candidate leaves an open election: its marks elect nobody, and rankings go on to the next name."""
+    vote = lock_vote(option.vote_id)
+    check_open(state_of(vote, clock.now()))
+    sheet = get_contest(vote.id)
+    if sheet.contest.asked is not Asked.PERSONS or option not in sheet.standing:
+        raise RuleBrokenError(_("%(name)s is not a candidate in this vote.", name=option.label))
+    if sheet.standing == [option]:
+        raise RuleBrokenError(_("Nobody else stands. The secretariat must withdraw the vote."))
+    option.standing, option.answered_at = Standing.WITHDRAWN, clock.now()
+    db.session.flush()
+    record(actor, "nomination.withdrawn", "vote", vote.id, after={"option": option.label})
+
+    def write() -> mails.Letter:
+        said = _("%(name)s has withdrawn and cannot be elected.", name=option.label)
+        return mails.Letter(_("A candidate has withdrawn"), _("The vote goes on with the others."), inside=said)
+
+    if vote.room is None:
+        mails.tell_roll(vote, f"withdrew-{option.id}", write)
 
 
 def _check_prepared(vote: Vote) -> None:
@@ -157,7 +197,7 @@ def _audit_values(draft: ContestDraft) -> dict[str, object]:
     return told | {"electorate": draft.electorate, "options": [_label(option) for option in draft.options]}
 
 
-ASKED = ("asked", "method", "seats", "most", "top", "order_rule", "budget_minor", "body_id")
+ASKED = ("asked", "method", "seats", "most", "top", "order_rule", "budget_minor", "body_id", "follows")
 
 
 OFFERED = ("label", "detail", "sponsor", "college", "cost_minor", "user_id", "standing", "answered_at")
@@ -172,6 +212,40 @@ def copy_contest(old: int, new: int) -> None:
     for option in sheet.standing:
         db.session.add(ContestOption(vote_id=new, **_kept(option, OFFERED)))
         db.session.flush()
+
+
+def prepare_further(vote: Vote, count: Mapping[str, Any]) -> Vote:
+    """Prepare the run-off or the repeat that a stored count asks for; the notice of the first ballot holds for it."""
+    sheet, motion, asked = get_contest(vote.id), get_motion(vote.motion_id), count["further"]
+    conditions = further_conditions(sheet.frozen, count["winners"], asked["for"])
+    number = conditions["ballot"]
+    title = _ballot_title(motion.title.removesuffix(_ballot_title("", number - 1)), number)
+    again = draft_motion(SYSTEM, title=title, text=vote.text, mover=motion.mover, subjects=[], follows=motion)
+    further = prepare_vote(SYSTEM, again, get_profile(vote.profile_id), follows=vote)
+    further.kind, further.electorate, further.announced_at = (
+        vote.kind,
+        vote.electorate,
+        vote.announced_at or clock.now(),
+    )
+    won = [option.college for option in sheet.options if option.label in count["winners"]]
+    left = vacancies(sheet.contest.seats, sheet.reserved, won)
+    draft = replace(
+        sheet.draft,
+        options=[option for option in sheet.draft.options if option.label in asked["options"]],
+        seats=asked["seats"],
+        most=asked["seats"] if sheet.contest.method is Method.APPROVAL else None,
+        reserved={college: seats for college, seats in left.items() if college},
+    )
+    db.session.add(Contest(vote_id=further.id, follows=canonical_text(conditions), **_values(draft)))
+    db.session.flush()
+    _add_reserves(further.id, draft)
+    _enter_options(further.id, draft, sheet.options)
+    record(SYSTEM, "contest.prepared", "vote", further.id, after=_audit_values(draft) | {"follows": vote.id})
+    return further
+
+
+def _ballot_title(title: str, number: int) -> str:
+    return in_cluster_language(_("%(title)s, ballot %(number)s", title=title, number=number))
 
 
 def _kept(row: object, names: Iterable[str]) -> dict[str, Any]:
@@ -193,6 +267,7 @@ def freeze_contest(actor: Actor, vote: Vote, planned: Opening, roll_hash: str) -
         if option.id in planned.asked.barred:
             _bar(actor, vote, option, planned.asked.barred[option.id])
     check_ready([(option.label, option.standing) for option in sheet.able])
+    sheet = replace(sheet, conditions=planned.asked.conditions)
     contest, standing = sheet.contest, sheet.standing
     for number, option in enumerate(standing, 1):
         option.number = number
@@ -245,6 +320,8 @@ def _check(actor: Actor, vote_id: int, mandate: str) -> BallotSlot:
     # The clock is read behind the lock: a ballot that waited for it beyond the closing time is too late.
     now = clock.now()
     check_open(state_of(paper, now))
+    if paper.room is Room.PAPER:
+        raise RuleBrokenError(ON_PAPER)
     if paper.secret:
         raise RuleBrokenError(_("This vote is secret. Cast your ballot on its page."))
     return check_paper(actor, paper, now, mandate)
@@ -264,6 +341,45 @@ def put_content(actor: Actor, vote_id: int, content: Content, slot: BallotSlot) 
     action = "marks.replaced" if slot.replaces else "marks.cast"
     record(actor, action, "vote", vote_id, after=slot.audit_values(committed))
     return receipt
+
+
+def enter_count(actor: Actor, vote: Vote, count: RoomCount) -> None:
+    """Keep the hands or papers of those in the room who cast no ballot on a phone; the vote is then to be closed."""
+    vote = lock_vote(vote.id)
+    sheet = get_contest(vote.id)
+    if vote.room is None or vote.secret or vote.tallied_at or not is_added_up(sheet.frozen):
+        raise RuleBrokenError(_("This vote cannot be counted by numbers."))
+    voters = sum(voice.can_raise for voice in list_voices(vote))
+    check_room_count(sheet.frozen, count, voters, on_paper=vote.room is Room.PAPER)
+    counted = asdict(count) | {"tellers": [plain_label(name) for name in count.tellers]}
+    sheet.contest.counted = canonical_text(counted)
+    if vote.room is not Room.PAPER:
+        vote.room = Room.NUMBERS
+    db.session.flush()
+    record(actor, "contest.counted", "vote", vote.id, after=counted)
+
+
+def list_seated(decision: Decision, body_id: int) -> list[tuple[Appointment, User]]:
+    """Who holds a seat by this decision, or will."""
+    held = list_seat_holders([seat.id for seat in list_seats(body_id)], today_here(), coming=True)
+    return [(post, user) for post, user in held if post.document.endswith(f" {decision.number}")]  # in any language
+
+
+def decline_seat(actor: Actor, decision: Decision, label: str, *, move_up: bool) -> str:
+    """Enter that somebody elected declines; the result stays as certified. Returns who moves up, "" for nobody."""
+    vote = lock_vote(decision.vote_id)
+    sheet = get_contest(vote.id)
+    elected = elected_of(decision, sheet)
+    if vote.annulled_at is not None or label not in elected:
+        raise RuleBrokenError(_("%(name)s has no seat to decline.", name=label))
+    option = next(each for each in sheet.options if each.label == label)
+    if any(user.id == option.user_id for _post, user in list_seated(decision, sheet.contest.body_id or 0)):
+        raise RuleBrokenError(_("%(name)s has taken the seat. End the appointment under People.", name=label))
+    option.successor = find_successor(vote, sheet, label, elected) if move_up else ""
+    option.declined_at = clock.now()
+    db.session.flush()
+    record(actor, "elected.declined", "decision", decision.id, after={"name": label, "successor": option.successor})
+    return option.successor
 
 
 def seat_elected(actor: Actor, decision: Decision, *, on: date) -> list[Place]:

@@ -5,15 +5,17 @@ from typing import Any
 
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
 from wtforms import FieldList, Form, FormField, IntegerField, RadioField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length, Optional
+from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.voting.bylaws.rules.terms import ELECTIONS
 from govern.voting.elections.queries import ContestSheet
-from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft, Order
+from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft, Order, RoomCount
+from govern.voting.votes.rules.ballots import ContentKind
 from govern.web.amounts import minor_typed
 from govern.web.forms import EditForm, sent_or
 
@@ -192,3 +194,43 @@ def contest_data(sheet: ContestSheet, currency: str) -> dict[str, Any]:
     ]
     reserved = {f"{RESERVE}{college}": seats for college, seats in draft.reserved.items()}
     return kept | chosen | reserved | {"body": str(draft.body_id or ""), "budget": budget, "options": rows}
+
+
+def _number(label: Any) -> IntegerField:
+    return IntegerField(label, validators=[InputRequired(_l("Give a number, 0 for nobody.")), NumberRange(0, 10**6)])
+
+
+class CountForm(FlaskForm):
+    """Hands or papers of an election, added up. Made by ``count_form``; ``names``: the options by their fields."""
+
+    names: Mapping[str, str]
+
+    @property
+    def asked(self) -> list[Any]:
+        return [field for field in self if field.short_name != "csrf_token"]
+
+    @property
+    def count(self) -> RoomCount:
+        """What the action takes; where a ballot has one mark, the marks are the valid ballots."""
+        given = self.data
+        marks = {label: given[name] for name, label in self.names.items()}
+        valid = given.get("valid", sum(marks.values()) + given.get("against", 0))
+        tellers = [given[name] for name in ("teller", "second_teller") if name in given]
+        return RoomCount(marks, valid, given["blank"], given.get("invalid", 0), tellers)
+
+
+def count_form(sheet: ContestSheet, *, on_paper: bool, **given: Any) -> CountForm:
+    """A number for each option on the ballot, and for the ballots that elect nobody."""
+    names = {f"marks{number}": label for number, label in enumerate(sheet.paper.labels, 1)}
+    fields: dict[str, Any] = {name: _number(label) for name, label in names.items()}
+    if sheet.paper.kind is ContentKind.CHOICE:
+        fields = {"marks1": _number(_l("For")), "against": _number(_l("Against"))}
+    elif sheet.paper.limit > 1:
+        fields["valid"] = _number(_l("Ballots with at least one mark"))
+    fields["blank"] = _number(_l("Blank") if on_paper else _l("Abstain"))
+    if on_paper:
+        fields["invalid"] = _number(_l("Invalid"))
+        for name, label in {"teller": _l("First teller"), "second_teller": _l("Second teller")}.items():
+            fields[name] = StringField(label, [InputRequired(_l("Give the name.")), Length(max=LONGEST_TITLE)])
+    form: CountForm = type("CountFormHere", (CountForm,), fields | {"names": names})(**given)
+    return form

@@ -17,6 +17,8 @@ class Contest(Model):
 
     ``frozen``: canonical JSON, by which ballots are read and counted; ``seed``, ``tie_order`` and ``shown_order`` (JSON
     lists of option numbers) are drawn at opening. ``budget_minor``: minor units of the cluster's currency.
+    ``follows``: of a further ballot, the conditions that the ballot before left to it (JSON). ``counted``: hands or
+    papers added up in the room (JSON, as in the ballots file).
     """
 
     __tablename__ = "contest"
@@ -37,6 +39,8 @@ class Contest(Model):
     seed: Mapped[str] = mapped_column(default="")
     tie_order: Mapped[str] = mapped_column(default="[]")
     shown_order: Mapped[str] = mapped_column(default="[]")
+    follows: Mapped[str] = mapped_column(default="", server_default="")
+    counted: Mapped[str] = mapped_column(default="", server_default="")
 
 
 @certified()
@@ -44,6 +48,7 @@ class ContestOption(Model):
     """A person, proposal or project that can be chosen. ``number`` is given at opening to those that stand.
 
     ``barred``: why a candidate could not stand when the vote opened, and the way out; the by-law asks it.
+    ``declined_at``: when it declined the seat it was elected to; ``successor``: who moved up for it.
     """
 
     __tablename__ = "contest_option"
@@ -61,6 +66,8 @@ class ContestOption(Model):
     standing: Mapped[Standing] = mapped_column(choice_type(Standing))
     answered_at: Mapped[datetime | None] = mapped_column(Instant)
     barred: Mapped[str] = mapped_column(default="", server_default="")
+    declined_at: Mapped[datetime | None] = mapped_column(Instant)
+    successor: Mapped[str] = mapped_column(default="", server_default="")
 
 
 @certified()

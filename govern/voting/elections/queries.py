@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from fractions import Fraction
 from functools import cached_property
@@ -26,18 +26,21 @@ from govern.kernel.messages import gettext as _
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.accounts.queries.signed_in import valid_on
-from govern.people.accounts.queries.terms import Duty, list_acting, list_members_of
+from govern.people.accounts.queries.terms import Duty, list_acting, list_members_of, sitting
 from govern.people.bodies.models import Seat
-from govern.people.bodies.queries import list_seats
+from govern.people.bodies.queries import get_body_by_id, list_seats
 from govern.people.bodies.rules import SOON
+from govern.people.members.models import Member
 from govern.people.members.queries.register import list_colleges
 from govern.services.audit.queries import read_afterwards
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import members_on, terms_of
+from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.elections.models import Contest, ContestOption, ContestReserve
 from govern.voting.elections.rules import (
     Asked,
+    Conditions,
     ContestDraft,
     ContestResult,
     Frozen,
@@ -47,6 +50,7 @@ from govern.voting.elections.rules import (
     conclude,
     count_contest,
     draw,
+    first_conditions,
     freeze,
     head_of,
     labels_of,
@@ -56,13 +60,13 @@ from govern.voting.elections.rules import (
     shown_groups,
 )
 from govern.voting.secret_ballots.queries import opened_piles
-from govern.voting.votes.models import Decision, Elector, Motion, OptionBallot, Proxy, RollBlock, Vote
+from govern.voting.votes.models import Decision, Elector, InRoom, Motion, OptionBallot, Proxy, RollBlock, Vote
 from govern.voting.votes.queries.ballots import MOST_SHOWN, casting_paper
 from govern.voting.votes.queries.counting import Turnout, turnout_of
 from govern.voting.votes.queries.electors import own
 from govern.voting.votes.queries.lists import in_state, running_votes
-from govern.voting.votes.rules.ballots import BallotPaper, Content, is_blank, numbers_of, parse
-from govern.voting.votes.rules.lifecycle import VoteState, check_closed, receipt, state_of
+from govern.voting.votes.rules.ballots import BallotPaper, Content, ContentKind, is_blank, numbers_of, parse
+from govern.voting.votes.rules.lifecycle import Choice, VoteState, check_closed, receipt, state_of
 
 # --- Self-checks that ``govern check`` runs over votes between options.
 
@@ -134,6 +138,7 @@ class ContestSheet:
     """A contest with everything that is entered for it. ``reserved``: college code to seats.
 
     ``barred``: option key to why that candidate could not stand today; empty where nobody asked.
+    ``conditions``: those that opening would freeze today, see ``under``.
     """
 
     contest: Contest
@@ -142,6 +147,30 @@ class ContestSheet:
     electorate: str
     counting: str
     barred: Mapping[int, str] = field(default_factory=dict)
+    conditions: Conditions = field(default_factory=dict)
+
+    def under(self, terms: Terms) -> "ContestSheet":
+        """An unopened contest with the conditions of its by-law and body, or with those that a ballot left to it."""
+        if self.contest.frozen:
+            return self
+        if self.contest.follows:
+            return replace(self, conditions=loads(self.contest.follows))
+        return replace(self, conditions=first_conditions(self.draft, terms, list_limits(self)))
+
+    @property
+    def withdrawn(self) -> list[str]:
+        """The names of those who withdrew while the vote was open."""
+        return [option.label for option in self.options if option.standing is Standing.WITHDRAWN]
+
+    @property
+    def declined(self) -> list[ContestOption]:
+        """Those who declined the seat they were elected to."""
+        return [option for option in self.options if option.declined_at]
+
+    def head(self, title: str = "") -> dict[str, object]:
+        """The ballots file up to its ballots."""
+        counted = loads(self.contest.counted or "{}")
+        return head_of(self.frozen, title, loads(self.contest.tie_order), self.withdrawn, counted)
 
     @property
     def draft(self) -> ContestDraft:
@@ -154,7 +183,7 @@ class ContestSheet:
         if self.contest.frozen:
             stored: Frozen = loads(self.contest.frozen)
             return stored
-        return freeze(self._draft(self.standing), self.counting)
+        return freeze(self._draft(self.standing), self.counting, self.conditions)
 
     @property
     def standing(self) -> list[ContestOption]:
@@ -173,9 +202,10 @@ class ContestSheet:
 
     @property
     def shown(self) -> list[dict[str, Any]]:
-        """The frozen options in the order in which the ballot shows them."""
+        """The frozen options in the order in which the ballot shows them, without those who withdrew."""
         by_number = {option["number"]: option for option in self.frozen["options"]}
-        return [by_number[number] for number in loads(self.contest.shown_order) or by_number]
+        shown, withdrawn = loads(self.contest.shown_order) or by_number, self.withdrawn
+        return [by_number[number] for number in shown if by_number[number]["label"] not in withdrawn]
 
     @property
     def tie_order(self) -> list[str]:
@@ -235,7 +265,42 @@ def list_option_names(vote_ids: Collection[int]) -> dict[int, list[str]]:
 def asks_the_same(sheet: ContestSheet, earlier_id: int) -> bool:
     """Whether an earlier vote asked just this: the same options that stand, seats and method."""
     earlier = db.session.get(Contest, earlier_id)
-    return earlier is not None and earlier.frozen_hash == sha256_hex(canonical_text(sheet.frozen).encode())
+    if earlier is None or not earlier.frozen:
+        return False
+    now, before = ({**each, "format": "", "conditions": {}} for each in (sheet.frozen, loads(earlier.frozen)))
+    return now == before
+
+
+def list_limits(sheet: ContestSheet) -> list[dict[str, Any]]:
+    """For each organisation with candidates, how many more seats the body lets it have, as a ballots file says it.
+
+    A seat counts unless it is vacant or its term ends soon; whoever sits in such a one needs no other.
+    """
+    body_id, today = sheet.contest.body_id, today_here()
+    most = get_body_by_id(body_id).most_seats if body_id else 0
+    if not body_id or not most:
+        return []
+    held = list_seat_holders([seat.id for seat in list_seats(body_id)], today, coming=True)
+    staying = {post.seat_id: user.id for post, user in held if not _ends_soon(post, today)}
+    sits = sitting(today).subquery()
+    taken = Counter(db.session.scalars(select(sits.c.member_id).where(sits.c.seat_id.in_(staying))))
+    labels = {one.user_id: one.label for one in sheet.able if one.user_id and one.user_id not in staying.values()}
+    theirs: dict[int | None, set[str]] = {}
+    for user_id, member_id in list_members_of(labels, today):
+        theirs.setdefault(member_id, set()).add(labels[user_id])
+    members = db.session.execute(select(Member.id, Member.name).where(Member.id.in_(theirs)).order_by(Member.code))
+    return [{"name": name, "seats": max(most - taken[key], 0), "options": sorted(theirs[key])} for key, name in members]
+
+
+def _ends_soon(post: Appointment, day: date) -> bool:
+    last = post.valid_to or post.term_to
+    return last is not None and last <= day + SOON
+
+
+def find_further(vote: Vote) -> Vote | None:
+    """The further ballot that was prepared after this one."""
+    statement = select(Vote).join(Contest, Contest.vote_id == Vote.id).where(Contest.follows != "")
+    return db.session.scalar(statement.where(Vote.follows_id == vote.id).order_by(Vote.id).limit(1))
 
 
 def lot_of(contest: Contest) -> dict[str, Any]:
@@ -341,6 +406,7 @@ class Tally:
     """
 
     result: ContestResult
+    cast: int
     blank: int
     turnout: Turnout
     colleges: Mapping[str, tuple[int, Mapping[int, int]]]
@@ -367,8 +433,7 @@ def piles_of(vote: Vote) -> Iterator[Pile]:
 
 def _paperless(vote: Vote, sheet: ContestSheet) -> Ballots:
     """The election as the counting engine takes it, still without its ballots."""
-    head = head_of(sheet.frozen, "", loads(sheet.contest.tie_order))
-    return parse_ballots(head | {"ballots": []}, f"vote {vote.id}", FIRST)  # whose names were taken as they are
+    return parse_ballots(sheet.head() | {"ballots": []}, f"vote {vote.id}", FIRST)  # whose names were taken as they are
 
 
 def _names(value: object) -> list[object]:
@@ -377,7 +442,11 @@ def _names(value: object) -> list[object]:
 
 def _add(ballots: Ballots, content: Content, weight: int) -> None:
     (kind, value), *_none = content.items()
-    if isinstance(value, dict):
+    if value == Choice.NO:
+        ballots.against += weight
+    elif kind == ContentKind.CHOICE:
+        ballots.approvals.add((0,) if value == Choice.YES else (), weight, 0)
+    elif isinstance(value, dict):
         scores = tuple((int(number) - 1, Fraction(score)) for number, score in sorted(value.items(), key=_by_number))
         ballots.scores.add(scores, weight, 0)
     elif kind == "ranking":
@@ -394,17 +463,32 @@ def _by_number(item: tuple[str, object]) -> int:
 def tally_of(vote: Vote, sheet: ContestSheet | None = None, count: int = NOW) -> Tally:
     """The count by the frozen method, from the ballots now; RuleBrokenError before closing."""
     sheet = sheet or get_contest(vote.id)
-    ballots, sizes, marks, blank = _paperless(vote, sheet), Counter[str](), dict[str, Counter[int]](), 0
+    ballots, sizes, marks = _paperless(vote, sheet), Counter[str](), dict[str, Counter[int]]()
+    cast = blank = 0
     for content, weight, college, number in piles_of(vote):
         _add(ballots, content, weight * number)
+        cast += number
         blank += number if is_blank(content) else 0
-        if college is not None:
+        if college is not None and ContentKind.CHOICE not in content:
             sizes[college] += number
             marks.setdefault(college, Counter()).update(dict.fromkeys(_first_or_marked(content), number))
     ballots.version = count
-    turnout, shown = turnout_of(vote), shown_groups(sizes)
+    turnout, shown = turnout_of(vote, InRoom if vote.room else None), shown_groups(sizes)
     result = conclude(sheet.frozen, count_contest(sheet.frozen, ballots), turnout.quorums)
-    return Tally(result, blank, turnout, {group: (sizes[group], marks[group]) for group in sorted(shown)})
+    if counted := ballots.counted:
+        cast, blank = cast + counted.valid + counted.blank + counted.invalid, blank + counted.blank
+    return Tally(result, cast, blank, turnout, {group: (sizes[group], marks[group]) for group in sorted(shown)})
+
+
+def find_successor(vote: Vote, sheet: ContestSheet, leaving: str, elected: Collection[str]) -> str:
+    """Who the same ballots elect when one more of those elected is left out; "" where nobody has what is needed."""
+    ballots = _paperless(vote, sheet)
+    for content, weight, _college, number in piles_of(vote):
+        _add(ballots, content, weight * number)
+    ballots.version, ballots.repeat_tie = NOW, False
+    left = ballots.without(map(ballots.options.index, [leaving, *(option.label for option in sheet.declined)]))
+    winners = count_contest(sheet.frozen, left).winners if left.standing else ()
+    return next((name for name in winners if name not in elected), "")
 
 
 def contest_result_of(vote: Vote, count: int = NOW) -> ContestResult:
@@ -416,7 +500,7 @@ def count_lines(vote: Vote) -> Iterator[bytes]:
     """The vote as a ``govern-ballots/1`` file, a pile to a line; RuleBrokenError before closing."""
     check_closed(state_of(vote, clock.now()))
     sheet, title = get_contest(vote.id), db.session.scalars(select(Motion.title).where(Motion.id == vote.motion_id))
-    head = canonical_bytes(head_of(sheet.frozen, title.one(), loads(sheet.contest.tie_order)))
+    head = canonical_bytes(sheet.head(title.one()))
     yield head[:-1] + b',"ballots":['
     labels = labels_of(sheet.frozen)
     before = b"\n"
@@ -448,7 +532,9 @@ def held_by(member_id: int, day: date) -> Select[*tuple[Any, ...]]:
 def list_candidacies(user_id: int) -> list[Duty]:
     """Return a duty for each election in which the person stands."""
     stands = exists().where(
-        ContestOption.vote_id == Vote.id, ContestOption.user_id == user_id, ContestOption.standing != Standing.DECLINED
+        ContestOption.vote_id == Vote.id,
+        ContestOption.user_id == user_id,
+        ContestOption.standing.in_((Standing.NOMINATED, Standing.ACCEPTED)),
     )
     votes = db.session.execute(running_votes("candidate", stands).order_by(Vote.id))
     return [Duty(_('Is a candidate in the election "%(title)s".', title=vote.title)) for vote in votes]
@@ -499,11 +585,14 @@ class Place:
 
 
 def elected_of(decision: Decision, sheet: ContestSheet) -> list[str]:
-    """The names of those elected, in order of election; empty when the vote elected nobody to seats."""
+    """The names of those elected, in order of election, or who moved up for them; none where it elected nobody."""
     if decision.outcome != "elected" or sheet.contest.asked is not Asked.PERSONS:
         return []
     winners: list[str] = loads(decision.result)["count"]["winners"]
-    return winners
+    moved_up = {option.label: option.successor for option in sheet.declined}
+    while any(name in moved_up for name in winners):
+        winners = [moved_up.get(name, name) for name in winners]
+    return [name for name in winners if name]
 
 
 def plan_seats(decision: Decision, sheet: ContestSheet, on: date) -> list[Place]:

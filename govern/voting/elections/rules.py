@@ -16,8 +16,18 @@ from govern.kernel.canonical import digest, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import Message, ngettext
 from govern.kernel.messages import gettext as _
-from govern.voting.bylaws.rules.terms import HELD, METHODS, Terms, method_faults, reserved_words
+from govern.voting.bylaws.rules.terms import (
+    HELD,
+    METHODS,
+    REPEATED_TIE,
+    Terms,
+    further_faults,
+    majority_words,
+    method_faults,
+    reserved_words,
+)
 from govern.voting.votes.rules.ballots import BallotPaper, Content, ContentKind
+from govern.voting.votes.rules.lifecycle import Choice
 
 # --- Votes between options: what may be prepared, what is frozen at opening, the lot, and what a count means. Pure.
 #
@@ -27,9 +37,11 @@ MOST_OPTIONS = 500
 MOST_SEATS = 100
 HIGHEST_SCORE = 100
 LONGEST_LABEL = 200
+TELLERS = 2
 SMALLEST_GROUP = 5
 """Figures by college are shown for groups of at least this many ballots, so that nobody's ballot shows through."""
 FORMAT = "govern-contest/1"
+WITH_CONDITIONS = "govern-contest/2"
 
 
 class Asked(StrEnum):
@@ -60,6 +72,7 @@ class Standing(StrEnum):
     NOMINATED = "nominated"
     ACCEPTED = "accepted"
     DECLINED = "declined"
+    WITHDRAWN = "withdrawn"
 
 
 class Order(StrEnum):
@@ -211,9 +224,13 @@ def _reserve_faults(draft: ContestDraft, colleges: Collection[str]) -> list[str]
 
 
 def check_bylaw(draft: ContestDraft, terms: Terms) -> None:
-    """RuleBrokenError unless the election is held as its by-law says; a by-law for motions leaves it open."""
-    if terms.method == "motion":
-        return
+    """RuleBrokenError unless the election is held as its by-law says; a by-law for motions leaves the method open."""
+    faults = [] if draft.asked is Asked.PROJECTS else further_faults(draft.method, terms)
+    if faults := faults + ([] if terms.method == "motion" else _bylaw_faults(draft, terms)):
+        raise RuleBrokenError(*faults, _("Change the vote, or choose another rule."))
+
+
+def _bylaw_faults(draft: ContestDraft, terms: Terms) -> list[str]:
     faults: list[str] = []
     if draft.method != terms.method:
         faults.append(_("By its rule the method is: %(method)s.", method=METHODS[terms.method]))
@@ -224,15 +241,14 @@ def check_bylaw(draft: ContestDraft, terms: Terms) -> None:
         for college, seats in terms.reserved
         if draft.reserved.get(college, 0) != seats
     ]
-    if faults:
-        raise RuleBrokenError(*faults, _("Change the vote, or choose another rule."))
+    return faults
 
 
 def check_answer(standing: Standing, *, prepared: bool) -> None:
     """A nomination is answered before the vote opens; until then the answer can be changed."""
     if not prepared:
         raise RuleBrokenError(_("Nominations are closed: this vote has opened or was withdrawn."))
-    if standing is Standing.NOMINATED:
+    if standing not in {Standing.ACCEPTED, Standing.DECLINED}:
         raise InputError(_("Accept or decline the nomination."))
 
 
@@ -289,7 +305,7 @@ def shown_groups(sizes: Mapping[str, int]) -> set[str]:
 
 # --- From a frozen contest and its ballots to a verdict: one code for the page, the decision and who verifies. Pure.
 #
-# A frozen contest is the object made by ``freeze`` (format ``govern-contest/1``); all a count needs stands in it.
+# A frozen contest is the object made by ``freeze`` (``govern-contest/1``, ``/2`` with conditions); all a count needs stands in it.
 
 HUNDREDTHS = 2
 Frozen = Mapping[str, Any]
@@ -297,7 +313,7 @@ Frozen = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class ContestResult:
-    """A count and what it means. ``outcome``: elected, chosen, selected, vacant, tied or no_quorum.
+    """A count and what it means. ``outcome``: elected, chosen, selected, further_ballot, vacant, tied or no_quorum.
 
     ``vacant``: seats nobody was elected to, by the college they are reserved for ("" for any).
     """
@@ -317,8 +333,49 @@ class ContestResult:
         }
 
 
-def freeze(draft: ContestDraft, counting: str) -> dict[str, object]:
+Conditions = Mapping[str, Any]
+"""The keys of a ballots file that statutes add to the method; ``ballot`` beside them: 2 for the second, and so on."""
+
+
+def first_conditions(draft: ContestDraft, terms: Terms, limits: Sequence[Mapping[str, Any]]) -> Conditions:
+    """What by-law and body ask of a first ballot."""
+    if draft.asked is Asked.PROJECTS:
+        return {}
+    asked = {"majority": terms.majority != "none" and terms.majority, "repeat_tie": terms.repeat_tie, "limits": limits}
+    return {name: value for name, value in asked.items() if value}
+
+
+def further_conditions(frozen: Frozen, winners: Collection[str], why: str) -> Conditions:
+    """What a ballot leaves to the next: the most votes win, a tie is repeated once, the winners' seats count."""
+    before = conditions_of(frozen)
+    limits = [
+        limit | {"seats": limit["seats"] - sum(name in winners for name in limit["options"])}
+        for limit in before.get("limits", ())
+    ]
+    repeats = {"repeat_tie": True} if before.get("repeat_tie") and why != "tie" else {}
+    return {"ballot": before.get("ballot", 1) + 1, "limits": limits} | repeats
+
+
+def conditions_of(frozen: Frozen) -> Conditions:
+    found: Conditions = frozen.get("conditions", {})
+    return found
+
+
+def _as_they_bind(conditions: Conditions, draft: ContestDraft) -> dict[str, Any]:
+    """The conditions for those who stand, without limits that nobody could exceed."""
+    labels = [option.label for option in draft.options]
+    limits = [
+        limit | {"options": theirs}
+        for limit in conditions.get("limits", ())
+        if min(len(theirs := [name for name in limit["options"] if name in labels]), draft.seats) > limit["seats"]
+    ]
+    alone = draft.asked is Asked.PERSONS and len(labels) == 1
+    return {name: value for name, value in {**conditions, "limits": limits, "for_and_against": alone}.items() if value}
+
+
+def freeze(draft: ContestDraft, counting: str, conditions: Conditions | None = None) -> dict[str, object]:
     """What is frozen at opening. ``draft.options``: those that stand, which are numbered from 1 on in this order."""
+    binding = _as_they_bind(conditions or {}, draft)
     return {
         "format": FORMAT,
         "asked": draft.asked.value,
@@ -343,11 +400,13 @@ def freeze(draft: ContestDraft, counting: str) -> dict[str, object]:
             for number, option in enumerate(draft.options, 1)
         ],
         "budget_minor": draft.budget_minor,
-    }
+    } | ({"format": WITH_CONDITIONS, "conditions": binding} if binding else {})
 
 
 def paper_of(frozen: Frozen) -> BallotPaper:
     """The ballot paper."""
+    if conditions_of(frozen).get("for_and_against"):
+        return BallotPaper(ContentKind.CHOICE, labels_of(frozen))
     method = Method(frozen["method"])
     most = 1 if method is Method.PLURALITY else frozen["most"]
     return BallotPaper(content_kind(method), labels_of(frozen), most, frozen["top"], frozen["equal"])
@@ -358,7 +417,13 @@ def labels_of(frozen: Frozen) -> tuple[str, ...]:
     return tuple(option["label"] for option in frozen["options"])
 
 
-def head_of(frozen: Frozen, title: str, tie_order: Sequence[int]) -> dict[str, object]:
+def head_of(
+    frozen: Frozen,
+    title: str,
+    tie_order: Sequence[int],
+    withdrawn: Collection[str] = (),
+    counted: Mapping[str, Any] | None = None,
+) -> dict[str, object]:
     """A ballots file (``govern-ballots/1``) up to its ballots, which are to be added last."""
     labels = labels_of(frozen)
     head: dict[str, object] = {
@@ -368,6 +433,11 @@ def head_of(frozen: Frozen, title: str, tie_order: Sequence[int]) -> dict[str, o
         "options": list(labels),
         "tie_order": [labels[number - 1] for number in tie_order],
     }
+    head |= {name: value for name, value in conditions_of(frozen).items() if name != "ballot"}
+    if withdrawn:
+        head["withdrawn"] = [label for label in labels if label in withdrawn]
+    if counted:
+        head["counted"] = counted
     if frozen["reserved"]:
         colleges = {option["label"]: option["college"] for option in frozen["options"]}
         head["reserved"] = [
@@ -384,6 +454,8 @@ def head_of(frozen: Frozen, title: str, tie_order: Sequence[int]) -> dict[str, o
 def named(content: Content, labels: Sequence[str]) -> dict[str, object]:
     """A content as a ballots file says it: by names."""
     (kind, value), *_none = content.items()
+    if kind == ContentKind.CHOICE:
+        return {"against" if value == Choice.NO else "approve": [] if value == Choice.ABSTAIN else list(labels)}
     if isinstance(value, dict):
         return {kind: {labels[int(number) - 1]: score for number, score in value.items()}}
     if kind == "ranking":
@@ -400,7 +472,7 @@ def conclude(frozen: Frozen, count: CountResult, quorum: Sequence[QuorumResult])
     """What the count means: without quorum nothing, with an open tie nothing final."""
     colleges = {option["label"]: option["college"] for option in frozen["options"]}
     vacant: Mapping[str, int] = {}
-    if frozen["asked"] == Asked.PERSONS and not count.ties:
+    if frozen["asked"] == Asked.PERSONS and not count.ties and "further" not in count.figures:
         reserved = {each["college"]: each["seats"] for each in frozen["reserved"]}
         vacant = vacancies(frozen["seats"], reserved, [colleges[name] for name in count.winners])
     return ContestResult(_outcome(frozen, count, quorum), count, tuple(quorum), vacant)
@@ -409,7 +481,10 @@ def conclude(frozen: Frozen, count: CountResult, quorum: Sequence[QuorumResult])
 def _outcome(frozen: Frozen, count: CountResult, quorum: Sequence[QuorumResult]) -> str:
     if not all(each.holds for each in quorum):
         return "no_quorum"
-    if count.ties:
+    further = "further" in count.figures
+    if further and not count.winners:
+        return "further_ballot"
+    if count.ties and not further:
         return "tied"
     if not count.winners:
         return "vacant"
@@ -430,8 +505,34 @@ def question_of(frozen: Frozen, rule: Rule, noun: str) -> list[str]:
     said += places_words(frozen["asked"], frozen["seats"])
     said += [_("Method: %(method)s.", method=METHODS[frozen["method"]]), HELD[frozen["method"]]]
     said += reserved_words([(each["college"], each["seats"]) for each in frozen["reserved"]], None)
-    said.append(_("A tie is decided by a lot, drawn and published when the vote opens."))
-    return said
+    return [*said, *conditions_words(frozen)]
+
+
+def conditions_words(frozen: Frozen) -> list[Message]:
+    """What is needed to be elected, the limits, and what a tie leads to."""
+    conditions, said = conditions_of(frozen), list[Message]()
+    if conditions.get("for_and_against"):
+        said.append(_("One person stands, and needs more votes for than against."))
+        if conditions.get("majority") == "all":
+            said.append(majority_words("all")[0])
+    else:
+        said += majority_words(conditions.get("majority", "none"))
+        lot = _("A tie is decided by a lot, drawn and published when the vote opens.")
+        said.append(REPEATED_TIE if conditions.get("repeat_tie") else lot)
+    return said + limits_words(frozen)
+
+
+def limits_words(frozen: Frozen) -> list[Message]:
+    """Who cannot all be elected, because they act for one organisation."""
+    return [
+        _(
+            "Seats that %(name)s can still get: %(seats)s. Its candidates: %(names)s.",
+            name=limit["name"],
+            seats=limit["seats"],
+            names="; ".join(limit["options"]),
+        )
+        for limit in conditions_of(frozen).get("limits", ())
+    ]
 
 
 def places_words(asked: str, seats: int) -> list[Message]:
@@ -466,3 +567,50 @@ def contest_to_dict(frozen: Frozen, result: Mapping[str, Any], lot: Mapping[str,
             "tie_order": [labels[number] for number in lot["tie_order"]],
         },
     }
+
+
+# --- Hands or papers that are added up in the room.
+
+
+@dataclass(frozen=True, slots=True)
+class RoomCount:
+    """``marks``: by name of the option; ``valid``: the ballots that are not blank; ``tellers``: who counted papers."""
+
+    marks: Mapping[str, int]
+    valid: int
+    blank: int = 0
+    invalid: int = 0
+    tellers: Sequence[str] = ()
+
+
+def is_added_up(frozen: Frozen) -> bool:
+    """Whether totals alone give the result, so that hands or papers can be counted by numbers."""
+    totals = frozen["method"] in {Method.PLURALITY, Method.APPROVAL} or paper_of(frozen).kind is ContentKind.CHOICE
+    return totals and frozen["counting"] == "heads"
+
+
+def check_room_count(frozen: Frozen, count: RoomCount, voters: int, *, on_paper: bool) -> None:
+    """InputError where the numbers cannot be those of ``voters`` people in the room."""
+    paper, faults = paper_of(frozen), list[str]()
+    marks, cast = sum(count.marks.values()), count.valid + count.blank + count.invalid
+    if min(count.valid, count.blank, count.invalid, *count.marks.values()) < 0:
+        faults.append(_("Enter numbers from 0 on."))
+    if cast > voters:
+        faults.append(
+            _(
+                "You counted %(counted)s ballots, but %(voters)s in the room can cast one. Count again, or correct "
+                "who is in the room.",
+                counted=cast,
+                voters=voters,
+            )
+        )
+    least = 0 if paper.kind is ContentKind.CHOICE else count.valid
+    if max(count.marks.values()) > count.valid or not least <= marks <= count.valid * paper.limit:
+        faults.append(
+            _("These %(marks)s marks cannot stand on %(valid)s ballots. Count again.", marks=marks, valid=count.valid)
+        )
+    tellers = {plain_label(name).casefold() for name in count.tellers} - {""}
+    if on_paper and (len(tellers) < TELLERS or tellers & {label.casefold() for label in paper.labels}):
+        faults.append(_("Name two tellers who are no candidates."))
+    if faults:
+        raise InputError(faults)

@@ -39,8 +39,8 @@ from govern.voting.votes.actions import mails
 from govern.voting.votes.actions.casting import BallotSlot, put_ballot, until_stored
 from govern.voting.votes.models import Proxy, Vote
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail, lock_vote
-from govern.voting.votes.rules.ballots import PROXY, Content, check_rank
-from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_open, state_of
+from govern.voting.votes.rules.ballots import ON_PAPER, PROXY, Content, check_rank
+from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind, check_open, state_of
 
 
 def grant_proxy(  # noqa: PLR0913 - the parts of a proxy
@@ -271,6 +271,8 @@ def _check_casting(actor: Actor, vote_id: int, proxy: Proxy, kind: VoteKind, man
         raise NotFoundError
     now = clock.now()
     check_open(state_of(vote, now))
+    if vote.room is Room.PAPER:
+        raise RuleBrokenError(ON_PAPER)
     _check_holder(actor, proxy)
     elector = find_elector(proxy.member_id, vote_id)
     if elector is None:

@@ -16,6 +16,7 @@ from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, Rul
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.queries.people import get_user
 from govern.services.audit.actions import record
+from govern.voting.bylaws.queries import terms_of
 from govern.voting.secret_ballots import rules as secrecy
 from govern.voting.secret_ballots.models import BallotBox, KeyHolder, OpenedBallot, SealedBallot
 from govern.voting.secret_ballots.queries import (
@@ -29,11 +30,12 @@ from govern.voting.secret_ballots.queries import (
     list_undestroyed,
 )
 from govern.voting.votes.actions.casting import BallotSlot, check_paper, replace_ballot, until_stored
+from govern.voting.votes.actions.room import declare_unsealed
 from govern.voting.votes.models import BallotReceipt, Vote
 from govern.voting.votes.queries.votes import get_vote, lock_vote
 from govern.voting.votes.rules import ballots
 from govern.voting.votes.rules.ballots import MOTION, BallotPaper, Content
-from govern.voting.votes.rules.lifecycle import VoteState, check_open, state_of
+from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, check_open, state_of
 from govern.voting.votes.signals import vote_kinds
 
 # --- Secret votes: who holds the key, sealing a ballot, opening all of them, and what must leave the disk afterwards.
@@ -87,6 +89,31 @@ def name_holders(actor: Actor, vote: Vote, user_ids: Sequence[int], *, needed: i
         vote.id,
         after={"holders": [user.name for user in users], "needed": needed},
     )
+
+
+def hand_on_key(actor: Actor, vote: Vote, earlier: Vote) -> None:
+    """For votes' signal followed: the holders are named once for all ballots of an election, with their passphrases.
+
+    Each ballot has a key of its own. Passphrases are set anew where the earlier ballots were never opened.
+    """
+    box = find_box(earlier.id)
+    if (
+        box is None
+        or earlier.kind is VoteKind.MOTION
+        or earlier.opens_at is None
+        or vote.profile_id != earlier.profile_id
+    ):
+        return
+    before = [line.holder for line in list_holders(earlier.id)]
+    name_holders(actor, vote, [holder.user_id for holder in before], needed=box.needed)
+    for line, holder in zip(list_holders(vote.id), before, strict=True):
+        if holder.salt and earlier.withdrawn_at is None:
+            line.holder.salt, line.holder.public_key, line.holder.ready_at = (
+                holder.salt,
+                holder.public_key,
+                holder.ready_at,
+            )
+    db.session.flush()
 
 
 def set_passphrase(actor: Actor, vote: Vote, locked: Locked) -> None:
@@ -190,6 +217,7 @@ def give_share(actor: Actor, vote: Vote, private: bytes) -> bool:
     if len(given) < box.needed:
         return False
     _open_box(actor, vote, box, sharing.combine(given, sealing.KEY_BYTES))
+    declare_unsealed(vote)
     return True
 
 
@@ -245,11 +273,18 @@ def _read(vote: Vote, private: bytes) -> tuple[list[str], int]:
 
 
 def forget(vote_id: int) -> None:
-    """Delete sealed ballots and every part of the key; SQLite overwrites what it frees."""
+    """Delete sealed ballots and every part of the key; SQLite overwrites what it frees.
+
+    What the passphrases were mixed with stays until it is known whether a further ballot needs them.
+    """
+    vote = get_vote(vote_id)
+    undecided = vote.kind is VoteKind.OPTIONS and vote.declared_at is None and vote.withdrawn_at is None
     if db.engine.dialect.name == "sqlite":
         db.session.connection().exec_driver_sql("PRAGMA secure_delete=ON")
     db.session.execute(delete(SealedBallot).where(SealedBallot.vote_id == vote_id))
-    emptied = {"salt": "", "public_key": "", "share": "", "given": ""}
+    emptied = {"share": "", "given": ""}
+    if not (undecided and terms_of(vote).has_further_ballots):
+        emptied |= {"salt": "", "public_key": ""}
     db.session.execute(update(KeyHolder).where(KeyHolder.vote_id == vote_id).values(**emptied))
 
 

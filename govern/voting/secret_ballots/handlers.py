@@ -18,7 +18,7 @@ BALLOTS = SecretTally(secret_groups, secret_electors, unsealed_votes)
 
 def check_secret(vote: Vote, planned: Opening) -> None:
     """For votes' before_opening: all electors count alike, and everybody who holds the key has a passphrase."""
-    if planned.terms.secrecy != "secret":
+    if not planned.sealed:
         return
     check_alike(planned.roll, planned.rule, between_options=vote.kind is VoteKind.OPTIONS)
     holders = list_holders(vote.id)

@@ -66,6 +66,11 @@ class KeyRing:
         return [line.holder.user_id for line in self.holders]
 
     @property
+    def unready(self) -> list[str]:
+        """The names of those who have set no passphrase."""
+        return [line.name for line in self.holders if line.holder.ready_at is None]
+
+    @property
     def given(self) -> int:
         """How many have given their part since closing."""
         return sum(line.holder.given_at is not None for line in self.holders)
@@ -255,8 +260,9 @@ def check_boxes() -> Finding:
     counting = select(BallotBox).join(Vote, Vote.id == BallotBox.vote_id).where(Vote.withdrawn_at.is_(None))
     boxes = db.session.scalars(counting.order_by(BallotBox.vote_id)).all()
     receipts, sealed, opened = (_numbers(model) for model in (BallotReceipt, SealedBallot, OpenedBallot))
-    part = or_(*(column != "" for column in (KeyHolder.salt, KeyHolder.public_key, KeyHolder.share, KeyHolder.given)))
-    keys = set(db.session.scalars(select(KeyHolder.vote_id).where(part)))
+    mixed = and_(or_(KeyHolder.salt != "", KeyHolder.public_key != ""), Vote.declared_at.is_not(None))
+    part = or_(KeyHolder.share != "", KeyHolder.given != "", mixed)
+    keys = set(db.session.scalars(select(KeyHolder.vote_id).join(Vote, Vote.id == KeyHolder.vote_id).where(part)))
     logged = {int(vote_id): after for vote_id, after in read_afterwards(("sealed_ballots.opened",))}
     faults = []
     for box in boxes:

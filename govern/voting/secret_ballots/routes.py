@@ -184,12 +184,13 @@ def ceremony(vote: KeyRing) -> Response:
 def open_ballots(vote: KeyRing) -> Response | Redirect:
     """Use the holder's part of the key; the last one that is needed opens the ballots."""
     form, vote_id = CeremonyForm(), vote.vote.id
-    if not form.validate_on_submit() or attempt(form, lambda: _give(form, vote_id)) is None:
+    if not form.validate_on_submit() or attempt(form, lambda: give_passphrase(form, vote_id)) is None:
         return _ceremony_page(get_key_ring(vote_id), form)
     return redirect(url_for("secret_ballots.ceremony", vote_id=vote_id), code=303)
 
 
-def _give(form: CeremonyForm, vote_id: int) -> bool:
+def give_passphrase(form: CeremonyForm, vote_id: int) -> bool:
+    """Use the reader's part of the key; returns whether the ballots are open."""
     me, salt = actor(), salt_of(actor(), vote_id)
     if not salt:
         raise NotFoundError

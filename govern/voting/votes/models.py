@@ -10,7 +10,7 @@ from govern.extensions import Model
 from govern.services.audit.models import certified
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.votes.rules.decisions import ActKind
-from govern.voting.votes.rules.lifecycle import Choice, ReminderStage, Room, VoteKind
+from govern.voting.votes.rules.lifecycle import BY_NUMBERS, Choice, ReminderStage, Room, VoteKind
 
 # --- Motions, rule profiles, votes with their frozen rule and roll, contests, ballots, decisions.
 
@@ -180,8 +180,8 @@ class Vote(Model):
 
     @property
     def unnamed(self) -> bool:
-        """Whether nobody can say how an elector voted: sealed ballots, or hands counted by numbers."""
-        return self.secret or self.room is Room.NUMBERS
+        """Whether nobody can say how an elector voted: sealed ballots, or hands and papers counted by numbers."""
+        return self.secret or self.room in BY_NUMBERS
 
     @property
     def inquorate(self) -> bool:

@@ -79,15 +79,21 @@ ANNULLED = {
 ELECTIONS = {
     "plurality": _("Plurality: one mark, most marks win"),
     "approval": _("Approval: several marks, most marks win"),
-    "score": _("Score: points for each, most points win"),
-    "irv": _("Instant run-off: ranked, one seat"),
     "stv-scottish": _("Single transferable vote, Scottish rules: ranked, several seats"),
+    "irv": _("Instant run-off: ranked, one seat"),
+    "score": _("Score: points for each, most points win"),
     "stv-meek": _("Single transferable vote, Meek: ranked, several seats"),
     "schulze": _("Schulze: ranked, every pair compared, one seat"),
     "ranked-pairs": _("Ranked pairs: ranked, every pair compared, one seat"),
     "equal-shares": _("Equal shares: projects within a budget"),
 }
-"""The methods of ``govern count`` for elections."""
+"""The methods of ``govern count`` for elections, the three usual ones first."""
+MAJORITIES = {
+    "none": _("the most votes"),
+    "valid": _("more than half of the ballots that are not blank"),
+    "all": _("more than half of the ballots, blank ones included"),
+}
+REPEATED_TIE = _("A tie is put to the vote once more. Then the lot decides.")
 METHODS = {"motion": _("Yes or no; each election sets its own")} | ELECTIONS
 _RANKED = _(
     "Ballots rank the names. What one does not need for a seat, and the ballots of those who drop out, go on to the "
@@ -243,6 +249,16 @@ def reserved_words(reserved: Sequence[tuple[str, int]], _of: Any) -> list[Messag
     ]
 
 
+def majority_words(majority: str, _of: Any = None) -> list[Message]:
+    """What is needed to be elected, and what follows without it."""
+    if majority == "none":
+        return []
+    return [
+        _("To win needs %(needed)s.", needed=MAJORITIES[majority]),
+        _("Seats that stay open go to a run-off between the best, two for each seat. There the most votes win."),
+    ]
+
+
 class Reserved(Kind):
     """Seats by the college that alone may fill them."""
 
@@ -353,6 +369,15 @@ class Terms(Declared):
         default=True,
         part="ballot",
     )
+    ends_early: bool = declare(
+        Flag(),
+        _("The vote ends when all have voted"),
+        lambda ends, _of: _("The vote ends when all have voted, none of them by proxy.") if ends else None,
+        default=False,
+        hint=_("Only where a ballot cannot be changed, and not before the least days have passed."),
+        part="ballot",
+        rare=True,
+    )
     voters_stand: bool = declare(
         Flag(),
         _("Only persons whose members may all vote themselves can be elected"),
@@ -379,6 +404,23 @@ class Terms(Declared):
     reserved: tuple[tuple[str, int], ...] = declare(
         Reserved(), _("Reserved seats"), reserved_words, default=(), part="election"
     )
+    majority: str = declare(
+        Choice(MAJORITIES),
+        _("Needed to be elected"),
+        majority_words,
+        default="none",
+        hint=_("Without more than half a run-off is prepared."),
+        part="election",
+        rare=True,
+    )
+    repeat_tie: bool = declare(
+        Flag(),
+        _("A tie is put to the vote once more before the lot"),
+        lambda again, _of: REPEATED_TIE if again else None,
+        default=False,
+        part="election",
+        rare=True,
+    )
     declaring: Declaring = declare(
         Choice(DECLARING), _("The result is declared"), lambda who, _of: DECLARED[who], default="clock", part="after"
     )
@@ -396,6 +438,11 @@ class Terms(Declared):
         default=0,
         part="after",
     )
+
+    @property
+    def has_further_ballots(self) -> bool:
+        """Whether an election may need more than one ballot."""
+        return self.majority != "none" or self.repeat_tie
 
     def to_dict(self) -> dict[str, object]:
         """The stored document, which ``parse_terms`` reads back to an equal value."""
@@ -427,6 +474,8 @@ def check_terms(terms: Terms) -> None:
         faults.append(_("Who can vote: choose all in good standing, or name a college, a category or a class."))
     if terms.member_cap is not None and not 0 < terms.member_cap <= 1:
         faults.append(_("The limit for one member is a share above 0 and at most 1."))
+    if terms.ends_early and terms.may_change:
+        faults.append(_("A vote ends when all have voted only if ballots cannot be changed. Untick one of the two."))
     if terms.second_call and terms.second_call.after_minutes and terms.second_call.after_days:
         faults.append(_("A vote is repeated days or minutes after the first. Enter 0 for one of them."))
     if faults:
@@ -494,9 +543,17 @@ def method_faults(method: str, seats: int, *, reserved: bool) -> list[str]:
     return faults
 
 
+def further_faults(method: str, terms: Terms) -> list[str]:
+    """Why the method cannot hold the run-off or the repeat that the by-law asks for."""
+    if not terms.has_further_ballots or method in RESERVING:
+        return []
+    return [_("This rule has a run-off or repeats a tie. That needs the method plurality or approval.")]
+
+
 def check_method(terms: Terms) -> None:
     """InputError for a by-law no election could be held by: its method cannot fill its seats."""
-    if terms.method != "motion" and (faults := method_faults(terms.method, terms.seats, reserved=bool(terms.reserved))):
+    faults = method_faults(terms.method, terms.seats, reserved=bool(terms.reserved))
+    if terms.method != "motion" and (faults := faults + further_faults(terms.method, terms)):
         raise InputError(faults)
 
 

@@ -14,7 +14,14 @@ from govern.people.members.queries.register import list_colleges
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_in_force
-from govern.voting.elections.actions import answer_nomination, prepare_contest, revise_contest, seat_elected
+from govern.voting.elections.actions import (
+    answer_nomination,
+    decline_seat,
+    prepare_contest,
+    revise_contest,
+    seat_elected,
+    withdraw_candidate,
+)
 from govern.voting.elections.forms import ContestForm, contest_data, contest_form
 from govern.voting.elections.models import ContestOption
 from govern.voting.elections.queries import get_contest, get_nomination, list_barred, list_nominable, plan_seats
@@ -73,11 +80,14 @@ def _kept(vote: VoteDetail) -> dict[str, Any]:
 @bp.route("/nominations/<int:option_id>", methods=["GET", "POST"])
 @allow(may_answer_nomination, option=get_nomination)
 def nomination(option: ContestOption) -> Response | Redirect:
-    """Ask somebody who is nominated to accept or decline."""
+    """Ask somebody who is nominated to accept or decline; while the vote is open, a candidate can withdraw."""
     if request.method == "POST":
         given = request.form.get("standing", "")
         standing = Standing(given) if given in set(Standing) else Standing.NOMINATED
-        answer_nomination(actor(), option, standing, note=request.form.get("note", "")[:200])
+        if standing is Standing.WITHDRAWN:
+            withdraw_candidate(actor(), option)
+        else:
+            answer_nomination(actor(), option, standing, note=request.form.get("note", "")[:200])
         flash_message(_("The answer is recorded."))
         target = url_for("votes.show", vote_id=option.vote_id) if may_manage(actor()) else url_for("votes.index")
         return redirect(target, code=303)
@@ -95,13 +105,19 @@ def seats(vote: VoteDetail) -> Response | Redirect:
     if vote.decision is None:
         raise NotFoundError
     if request.method == "POST":
-        seat_elected(actor(), vote.decision, on=today_here())
-        flash_message(_("The seats are assigned."))
+        if "declines" not in request.form:
+            seat_elected(actor(), vote.decision, on=today_here())
+            flash_message(_("The seats are assigned."))
+        elif name := decline_seat(actor(), vote.decision, request.form["declines"], move_up="move_up" in request.form):
+            flash_message(_("%(name)s moves up.", name=name))
+        else:
+            flash_message(_("Nobody moves up. Prepare a by-election for this seat."), kind="warn")
         return redirect(url_for(".seats", vote_id=vote.vote.id), code=303)
     sheet = get_contest(vote.vote.id)
     today = today_here()
     places = plan_seats(vote.decision, sheet, today)
-    return page("elections/seats.html", vote=vote, places=places, today=today, body_id=sheet.contest.body_id)
+    shown: dict[str, Any] = {"body_id": sheet.contest.body_id, "declined": sheet.declined}
+    return page("elections/seats.html", vote=vote, places=places, today=today, **shown)
 
 
 def _tell_vacant(vote_id: int) -> None:
@@ -126,7 +142,7 @@ def _people() -> dict[int, str]:
 def _form(data: dict[str, Any] | None = None) -> ContestForm:
     rows = sum(name.endswith("-label") for name in request.form)
     return contest_form(
-        profiles=offered_rules(),
+        profiles=offered_rules(elections=True),
         colleges=[(college.code, f"{college.code} {college.name}") for college in list_colleges()],
         bodies=[(str(body.id), body.name) for body in list_bodies() if body.kind is not BodyKind.ASSEMBLY],
         people=_people(),

@@ -10,17 +10,24 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from werkzeug.wrappers import Response as Redirect
 
-from govern.kernel.errors import InputError, NotAllowedError, NotFoundError
+from govern.kernel.errors import InputError, NotAllowedError, NotFoundError, RuleBrokenError
 from govern.voting.bylaws.rules.roll import check_resolution, told_later
 from govern.voting.elections.actions import cast_content
-from govern.voting.elections.queries import ContestSheet, content_of, get_contest, list_named_contents, tally_of
+from govern.voting.elections.queries import (
+    ContestSheet,
+    content_of,
+    find_further,
+    get_contest,
+    list_named_contents,
+    tally_of,
+)
 from govern.voting.elections.routes import bp
 from govern.voting.elections.routes import words as contest_words
 from govern.voting.secret_ballots.actions import seal_ballot
 from govern.voting.votes.forms import MarksForm
 from govern.voting.votes.queries.ballots import MOST_SHOWN, OwnElector, find_own_elector
 from govern.voting.votes.queries.counting import turnout_of
-from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_extensions
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_extensions, terms_of_vote
 from govern.voting.votes.routes import words
 from govern.voting.votes.routes.ballots import (
     COUNTED,
@@ -37,8 +44,8 @@ from govern.voting.votes.routes.ballots import (
     waiting,
 )
 from govern.voting.votes.rules.access import may_cast, may_declare, may_see, may_see_ballots
-from govern.voting.votes.rules.ballots import Content, ContentKind, numbers_of, read_fields
-from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, check_elector, check_open
+from govern.voting.votes.rules.ballots import ON_PAPER, Content, ContentKind, numbers_of, read_fields
+from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState, check_elector, check_open
 from govern.web.access import actor, allow
 from govern.web.forms import flash_message
 from govern.web.pages import page
@@ -53,6 +60,7 @@ def show_contest(vote: VoteDetail) -> Response:
         return _result(vote, own, sheet)
     if vote.state is VoteState.OPEN:
         return _ballot(vote, own, sheet, None, [])
+    sheet = sheet.under(terms_of_vote(vote))
     return page("elections/prepared.html", own=own, **waiting(vote), **_shown(vote, sheet), **_texts(vote, own))
 
 
@@ -66,7 +74,7 @@ def written(vote: VoteDetail) -> list[tuple[str, str]]:
 
 
 def certified(document: Mapping[str, Any]) -> dict[str, Any]:
-    """What the tables of figures want, out of a certificate alone; no contest in one that is older than them."""
+    """What the tables of figures want, out of a certificate, and who has declined since; no contest in an older one."""
     contest = document.get("contest")
     if not contest:
         return {"contest": None}
@@ -77,6 +85,7 @@ def certified(document: Mapping[str, Any]) -> dict[str, Any]:
         "paper": {"labels": [option["label"] for option in contest["options"]]},
         "sheet": SimpleNamespace(frozen=contest),
         "say": contest_words,
+        "declined": get_contest(document["vote"]).declined,
     }
 
 
@@ -157,6 +166,8 @@ def _open_contest(vote_id: int) -> _Open:
     if not may_see(actor(), vote):
         raise NotAllowedError
     check_open(vote.state)
+    if vote.vote.room is Room.PAPER:
+        raise RuleBrokenError(ON_PAPER)
     if key := request.values.get("proxy", ""):
         carried = find_other(vote, key)
         line = OwnElector(carried.elector, None, recused=False, ground="", mandate=carried.mandate)
@@ -176,6 +187,9 @@ def _open_contest(vote_id: int) -> _Open:
 def _read(at: _Open, fields: Fields) -> tuple[Content, str]:
     """What the ballot says, and the resolution it names; InputError with what is wrong or missing."""
     content, mandate = read_fields(at.sheet.paper, fields), "".join(fields.get("mandate", ()))
+    for name in (at.sheet.paper.labels[number - 1] for number in numbers_of(content)):
+        if name in at.sheet.withdrawn:
+            raise InputError(_("%(name)s has withdrawn and cannot be elected.", name=name))
     if at.own.elector is not None and at.own.mandate is not None:
         check_resolution(at.own.elector.code, mandate, at.own.mandate.number)
     return content, mandate
@@ -202,7 +216,7 @@ def _ballot_again(at: _Open, fields: Fields | None, faults: list[str]) -> Respon
 def _sent(fields: Fields) -> list[tuple[str, str]]:
     """What the ballot holds, for hidden fields."""
     ours = ("rank-", "score-")
-    kept = {"mark", "proxy", "mandate", "alone"}
+    kept = {"mark", "choice", "proxy", "mandate", "alone"}
     return [(n, v) for n, values in fields.items() if n in kept or n.startswith(ours) for v in values if v]
 
 
@@ -216,6 +230,7 @@ def _ballot(
         "elections/ballot.html",
         form=_form(own, fields, faults),
         own=own,
+        me=actor().user_id,
         cast=cast,
         receipt=own.ballot if secret else None,
         said=contest_words.said(content, sheet.paper.labels) if content is not None else [],
@@ -234,6 +249,8 @@ def _ballot(
 
 def _given(sheet: ContestSheet, content: Content | None, fields: Fields | None) -> dict[int, str]:
     """What stands in the ballot for each option: what was sent, else what was cast, else nothing."""
+    if sheet.paper.kind is ContentKind.CHOICE:
+        return {1: "".join(fields.get("choice", ())) if fields else str((content or {}).get("choice", ""))}
     if fields is not None:
         marked = {int(number): "1" for number in fields.get("mark", ()) if number.isdecimal()}
         prefixes = ("rank-", "score-")
@@ -251,7 +268,7 @@ def _given(sheet: ContestSheet, content: Content | None, fields: Fields | None) 
 
 def _result(vote: VoteDetail, own: OwnElector, sheet: ContestSheet) -> Response:
     tally, may_count = tally_of(vote.vote, sheet, vote.count), may_see_ballots(actor(), vote)
-    named = may_count and not vote.vote.secret
+    named = may_count and not vote.vote.unnamed
     result, size = tally.result, MOST_SHOWN
     lines = list_named_contents(vote.vote, limit=size + 1) if named else []
     told = [(elector, loads(text) if text else None, holder) for elector, text, holder in lines[:size]]
@@ -262,7 +279,10 @@ def _result(vote: VoteDetail, own: OwnElector, sheet: ContestSheet) -> Response:
         own=own,
         result=result,
         figures=result.count.figures,
+        cast=tally.cast,
         blank=tally.blank,
+        declined=sheet.declined,
+        further=find_further(vote.vote) if "further" in result.count.figures else None,
         headline=contest_words.headline(result),
         outcome=words.tag_of(vote.vote, result.outcome),
         colleges=tally.colleges,
@@ -294,5 +314,6 @@ def _shown(vote: VoteDetail, sheet: ContestSheet) -> dict[str, Any]:
         "asks": contest_words.asks(sheet.paper),
         "say": contest_words,
         "rule": contest_words.rules_of(sheet) + quorum,
+        "on_paper": ON_PAPER if vote.vote.room is Room.PAPER else "",
         "note": words.secrecy_words(secret=vote.vote.secret),
     }

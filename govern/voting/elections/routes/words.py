@@ -11,12 +11,15 @@ from flask_babel import ngettext
 from govern.people.bodies.queries import get_body_by_id
 from govern.voting.bylaws.rules.terms import ELECTIONS, reserved_words
 from govern.voting.elections.queries import ContestSheet
-from govern.voting.elections.rules import ContestResult, Method, Standing, places_words
+from govern.voting.elections.rules import ContestResult, Method, Standing, conditions_words, places_words
+from govern.voting.votes.routes.words import VOTED
 from govern.voting.votes.rules.ballots import BallotPaper, Content, ContentKind
+from govern.voting.votes.rules.lifecycle import Choice
 
 STANDINGS = {
     Standing.NOMINATED: ("warn", lazy("Not answered"), "hourglass"),
     Standing.ACCEPTED: ("ok", lazy("Accepted"), "circle-check"),
+    Standing.WITHDRAWN: ("mute", lazy("Has withdrawn"), "undo-2"),
     Standing.DECLINED: ("mute", lazy("Declined"), "circle-x"),
 }
 
@@ -28,6 +31,8 @@ def method_name(method: str) -> str:
 
 def asks(paper: BallotPaper) -> str:
     """What the ballot asks for, with its limit."""
+    if paper.kind is ContentKind.CHOICE:
+        return str(_("Do you elect %(name)s?", name=paper.labels[0]))
     if paper.kind is ContentKind.APPROVE:
         return str(ngettext("Mark one option.", "Mark up to %(num)s options.", paper.limit))
     if paper.kind is ContentKind.SCORES:
@@ -47,7 +52,7 @@ def said(content: Content, labels: Sequence[str]) -> list[str]:
         lines = [(score, labels[int(number) - 1]) for number, score in value.items()]
         return [f"{label}: {score}" for score, label in sorted(lines, key=lambda line: -line[0])]
     if not isinstance(value, list):
-        return [str(value)]
+        return [f"{labels[0]}: {VOTED[Choice(str(value))][1]}"]
     if kind == "ranking":
         return [_joined(rank, labels) for rank in value]
     return [labels[number - 1] for number in value]
@@ -71,6 +76,7 @@ def headline(result: ContestResult) -> str:
         "elected": _("Elected: %(names)s", names=names),
         "chosen": _("Chosen: %(names)s", names=names),
         "selected": _("Selected: %(names)s", names=names),
+        "further_ballot": _("No result yet: a further ballot follows"),
         "vacant": _("Nobody was elected") if result.vacant else _("Nothing was chosen"),
         "tied": _("Tied: %(names)s", names=" / ".join("; ".join(tied) for tied in result.count.ties)),
         "no_quorum": _("No quorum: nothing is decided"),
@@ -122,8 +128,28 @@ def rules_of(sheet: ContestSheet) -> list[str]:
     if paper.kind is ContentKind.APPROVE and paper.labels:
         lines.append(str(ngettext("A ballot marks one option.", "A ballot marks up to %(num)s options.", paper.limit)))
     lines.append(str(_("An empty ballot is a blank vote: it counts for the turnout.")))
-    lines.append(str(_("A tie is decided by a lot, drawn and published when the vote opens.")))
-    return lines
+    return lines + list(map(str, conditions_words(sheet.frozen)))
+
+
+def remarks(figures: Mapping[str, Any]) -> list[str]:
+    """What a count says beside the totals: the ballots, the majority, the limit, the tellers, the further ballot."""
+    said = []
+    if ballots := figures.get("ballots"):
+        said.append(_("Ballots: %(valid)s valid, %(blank)s blank, %(invalid)s invalid.", **ballots))
+    if "against" in figures:
+        said.append(_("Against: %(votes)s.", votes=figures["against"]))
+    if "half_of" in figures:
+        said.append(_("Needed: more than half of %(base)s.", base=figures["half_of"]))
+    if names := figures.get("passed_over"):
+        said.append(
+            _("Over the limit of seats for one organisation, so not elected: %(names)s.", names="; ".join(names))
+        )
+    if names := figures.get("tellers"):
+        said.append(_("Counted on paper by %(names)s.", names="; ".join(names)))
+    if further := figures.get("further"):
+        names = "; ".join(further["options"])
+        said.append(_("A further ballot follows: %(names)s. Seats: %(seats)s.", names=names, seats=further["seats"]))
+    return said
 
 
 def stage_rows(figures: dict[str, Any], names: Sequence[str]) -> list[dict[str, Any]]:

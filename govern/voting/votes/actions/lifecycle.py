@@ -40,6 +40,7 @@ from govern.voting.bylaws.rules.roll import (
     Block,
     RollLine,
     block_of,
+    days_between,
     later,
     next_call_at,
     title_of_call,
@@ -59,7 +60,7 @@ from govern.voting.votes.models import (
     VoteCall,
     VoteExtension,
 )
-from govern.voting.votes.queries.lists import is_sealed
+from govern.voting.votes.queries.lists import is_sealed, list_complete
 from govern.voting.votes.queries.motions import check_wording, judge, rule_for_bylaws
 from govern.voting.votes.queries.roll import Opening, holidays_between, list_conflicts, plan_opening
 from govern.voting.votes.queries.votes import (
@@ -313,7 +314,7 @@ def _freeze(vote: Vote, planned: Opening) -> None:
     vote.rule = canonical_text(planned.rule.to_dict()) if planned.counted_as > 1 else profile.rule
     vote.rule_hash = sha256_hex(vote.rule.encode())
     vote.terms, vote.may_change = profile.terms, planned.terms.may_change
-    vote.secret = planned.terms.secrecy == "secret"
+    vote.secret = planned.sealed
     vote.text, vote.text_hash = text, sha256_hex(text.encode())
     vote.record_date, vote.opens_at, vote.closes_at = planned.day, clock.now(), planned.closes_at
 
@@ -551,6 +552,26 @@ def extend_vote(actor: Actor, vote: Vote, *, closes_at: datetime, reason: str) -
     record(actor, "vote.extended", "vote", vote.id, before={"closes_at": extension.closed_at}, after=told)
     _tell_of_extension(vote, extension)
     return extension
+
+
+def end_complete_votes() -> int:
+    """End each vote in which all have voted, where its rule says so; for the worker. Returns how many."""
+    return do_each("vote to end", [vote.id for vote in list_complete() if _was_open_enough(vote)], _end_early)
+
+
+def _was_open_enough(vote: Vote) -> bool:
+    """Only days that are over count."""
+    terms, last = terms_of(vote), today_here() - timedelta(days=1)
+    first = vote.record_date or last
+    return not terms.least_days or days_between(first, last, terms, holidays_between(first, last)) >= terms.least_days
+
+
+def _end_early(vote_id: int) -> None:
+    vote = lock_vote(vote_id)
+    if state_of(vote, now := clock.now()) is VoteState.OPEN:
+        before, vote.closes_at = vote.closes_at, now
+        db.session.flush()
+        record(SYSTEM, "vote.ended_early", "vote", vote.id, before={"closes_at": before}, after={"closes_at": now})
 
 
 def check_extension(vote: Vote, *, closes_at: datetime, reason: str) -> datetime:

@@ -7,7 +7,7 @@ from sqlalchemy import insert
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor
+from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.audit.actions import record
@@ -18,8 +18,9 @@ from govern.voting.votes.actions.casting import BallotSlot, put_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import end_undecided, open_vote, plan_next_call
 from govern.voting.votes.models import Decision, HandCount, InRoom, Vote
-from govern.voting.votes.queries.counting import verdict_of
-from govern.voting.votes.queries.room import Voice, list_voices
+from govern.voting.votes.queries.counting import turnout_of, verdict_of
+from govern.voting.votes.queries.lists import is_sealed
+from govern.voting.votes.queries.room import Voice, list_voices, waits_for_key
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail, lock_vote
 from govern.voting.votes.rules.ballots import FIRST, PROXY
 from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind, VoteState, state_of
@@ -31,23 +32,22 @@ from govern.voting.votes.rules.room import (
     Numbers,
     check_list,
     check_numbers,
+    check_room,
     counts_heads,
-    why_not_in_room,
 )
 
 
 def open_in_room(
     actor: Actor, vote: Vote, held: InMeeting, *, called_at: datetime | None, recusals: Mapping[str, str] | None = None
 ) -> None:
-    """Open a prepared motion for those who meet now; RuleBrokenError, saying how to proceed, where its rule forbids it.
+    """Open a prepared vote for those who meet now; RuleBrokenError, saying how to proceed, where its rule forbids it.
 
     ``called_at``: when the meeting was called with this item, which gives notice where only notice is asked for.
     ``recusals``: who leaves the room for it, by code or name, with the ground; beside those that follow from interests.
     """
     vote = lock_vote(vote.id)
     terms = terms_of(get_profile(vote.profile_id))
-    if why := why_not_in_room(terms, motion=vote.kind is VoteKind.MOTION):
-        raise RuleBrokenError(why)
+    check_room(terms, held.room, motion=vote.kind is VoteKind.MOTION)
     if called_at is not None and not terms.consultation_days:
         vote.announced_at = min(called_at, vote.announced_at or called_at)
     db.session.flush()
@@ -69,15 +69,18 @@ def close_in_room(
     """Close the vote now, keep who is in the room, and declare the result; without quorum there is none, nor a number.
 
     ``hands``: an answer (None: no hand) for each elector by key, or ``numbers``.
+    A secret one is declared once its ballots are opened: None until then.
     Ballots that were cast stand. InputError where the list or the numbers do not fit those who are in the room.
     """
     vote = lock_vote(vote.id)
     if vote.room is None or vote.closes_at is None or vote.opens_at is None:
         raise RuleBrokenError(_("This vote is not held in a meeting. It closes by itself."))
-    if state_of(vote, clock.now()) not in {VoteState.OPEN, VoteState.CLOSED}:
+    if state_of(vote, clock.now()) not in {VoteState.OPEN, VoteState.CLOSED} or waits_for_key(vote):
         raise RuleBrokenError(_("This vote is already closed. Reload the page to see its result."))
     voices = list_voices(vote)
     closed = min(clock.now(), vote.closes_at)
+    if vote.kind is not VoteKind.MOTION and (hands or numbers):
+        raise RuleBrokenError(_("This is an election. Vote on its own page."))
     if numbers is not None:
         _keep_numbers(vote, voices, numbers)
     else:
@@ -85,18 +88,31 @@ def close_in_room(
     present = [{"elector_id": v.elector.id, "vote_id": vote.id, "block": v.elector.block} for v in voices]
     if present:
         db.session.execute(insert(InRoom), present)
-    vote.closes_at, vote.tallied_at = closed, clock.now()
+    vote.closes_at = closed
     db.session.flush()
     told = {"held": vote.room, "closes_at": closed, "present": sorted(voice.elector.code for voice in voices)}
     if numbers is not None:
         told |= {"yes": numbers.yes, "no": numbers.no, "abstain": numbers.abstain}
     record(actor, "vote.closed", "vote", vote.id, after=told)
-    if verdict_of(vote).outcome != NO_QUORUM:
+    if voices and is_sealed(vote) and all(quorum.holds for quorum in turnout_of(vote, InRoom).quorums):
+        return None
+    vote.tallied_at = clock.now()
+    db.session.flush()
+    if not is_sealed(vote) and verdict_of(vote).outcome != NO_QUORUM:
         return declare(actor, vote)
     if vote.follows_id is None or get_vote(vote.follows_id).opens_at is not None:  # an amendment waits with its motion
         plan_next_call(vote)
     end_undecided(actor, vote, in_cluster_language(_("There was no quorum.")))
     return None
+
+
+def declare_unsealed(vote: Vote) -> None:
+    """Declare a secret vote that the chair has closed, now that its ballots are open: the room waits for it."""
+    if waits_for_key(vote):
+        vote.tallied_at = clock.now()
+        db.session.flush()
+        if terms_of(vote).declaring != "officer":
+            declare(SYSTEM, vote)
 
 
 def _raise_hands(

@@ -97,6 +97,7 @@ def casting_paper(cast: Cast, mine: ColumnElement[bool], vote_id: Any, user_id: 
         select(
             Vote.kind,
             Vote.secret,
+            Vote.room,
             Vote.opens_at,
             Vote.closes_at,
             Vote.withdrawn_at,

@@ -72,9 +72,9 @@ class Turnout:
     quorums: tuple[QuorumResult, ...]
 
 
-def turnout_of(vote: Vote) -> Turnout:
-    """Who took part so far. One statement, which never reads an answer."""
-    cast = ballots_of(vote)
+def turnout_of(vote: Vote, among: type[InRoom] | None = None) -> Turnout:
+    """Who took part so far, or was ``among`` those in the room at closing. One statement, which reads no answer."""
+    cast = among or ballots_of(vote)
     tally = select(cast.block, func.count().label("took_part")).where(cast.vote_id == vote.id)
     counted = tally.group_by(cast.block).subquery()
     statement = (

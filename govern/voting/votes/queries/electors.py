@@ -40,6 +40,7 @@ from govern.voting.votes.models import (
     VoteCall,
 )
 from govern.voting.votes.rules.access import reads_grounds
+from govern.voting.votes.rules.lifecycle import Room
 
 # --- Which line of a roll an actor votes for, who votes for none, and whether a ballot was cast for one.
 
@@ -113,10 +114,11 @@ def is_in_room(user_id: Any = None) -> ColumnElement[bool]:
 
 
 def is_away(user_id: Any) -> ColumnElement[bool]:
-    """Condition on Elector: its vote is held in a meeting, and this person is not there for it."""
+    """Condition on Elector: its vote is held in a meeting, and this person is not there for it or votes on paper."""
     vote = _POSTS[2]
+    on_paper = exists().where(vote.c.id == Elector.vote_id, vote.c.room == Room.PAPER).correlate(Elector)
     held_there = exists().where(vote.c.id == Elector.vote_id, vote.c.room.is_not(None)).correlate(Elector)
-    return and_(held_there, ~is_in_room(user_id))
+    return and_(held_there, or_(~is_in_room(user_id), on_paper))
 
 
 # --- What stands before every ballot, read with the rest: interests confirmed, nobody recused, who ranks before whom.

@@ -49,7 +49,7 @@ from govern.voting.votes.models import (
 )
 from govern.voting.votes.queries.electors import TOOK_PART, is_away, own
 from govern.voting.votes.rules.access import keeps_record, may_cast, may_manage, may_propose_declaring, sees_everything
-from govern.voting.votes.rules.lifecycle import ReminderStage, Room, VoteState
+from govern.voting.votes.rules.lifecycle import BY_NUMBERS, ReminderStage, VoteState
 
 # --- Lists of votes, each as its reader may see it.
 
@@ -175,6 +175,20 @@ def list_undeclared() -> Sequence[int]:
     statement = select(Vote.id).where(in_state(VoteState.CLOSED), readable(), ended)
     statement = statement.order_by(Vote.closes_at, Vote.id)
     return db.session.scalars(statement).all()
+
+
+def list_complete() -> Sequence[Vote]:
+    """Open votes whose rule lets them end early, and in which every voter has voted, none of them by proxy."""
+    own_ballot = or_(
+        *(
+            exists().where(cast.elector_id == Elector.id, cast.proxy_id.is_(None))
+            for cast in (Ballot, OptionBallot, BallotReceipt)
+        )
+    )
+    missing = exists().where(Elector.vote_id == Vote.id, Elector.entitled, Elector.recused.is_(False), ~own_ballot)
+    asked = Vote.terms.contains('"ends_early":true', autoescape=True)
+    statement = select(Vote).where(in_state(VoteState.OPEN), Vote.room.is_(None), asked, ~missing)
+    return db.session.scalars(statement.order_by(Vote.id)).all()
 
 
 def readable() -> ColumnElement[bool]:
@@ -309,7 +323,7 @@ def participation(member_id: int, since: datetime, until: datetime) -> Select[in
             Elector.entitled,
             Elector.recused.is_(False),
             Vote.withdrawn_at.is_(None),
-            Vote.room.is_distinct_from(Room.NUMBERS),
+            *(Vote.room.is_distinct_from(room) for room in BY_NUMBERS),
             Vote.closes_at > since,
             Vote.closes_at <= min(until, clock.now()),
         )

@@ -45,7 +45,7 @@ from govern.voting.votes.queries.votes import (
     votes_of,
 )
 from govern.voting.votes.rules import recusals
-from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteKind, VoteState, check_opening, state_of
+from govern.voting.votes.rules.lifecycle import Room, SubjectDraft, VoteKind, VoteState, check_opening, state_of
 from govern.voting.votes.rules.recusals import Holder, Proposal, Tie, by_code, settled
 from govern.voting.votes.rules.room import InMeeting, is_second_call, minutes_to_second_call
 
@@ -205,6 +205,12 @@ class Opening:
     call: int = 1
     asked: Any = None
     second_call: bool = False
+    room: Room | None = None
+
+    @property
+    def sealed(self) -> bool:
+        """Whether ballots are sealed to a key; on paper they are secret without one."""
+        return self.terms.secrecy == "secret" and self.room is not Room.PAPER
 
     @property
     def counted_as(self) -> int:
@@ -260,9 +266,8 @@ def plan_opening(
     if held and minutes_to_second_call(terms):  # which call it is, the meeting says
         earlier = None
     call = roll_rules.call_number(terms, earlier, now, zone)
-    planned = Opening(
-        motion, profile, day, closes_at, roll, terms, call, asked, bool(held and is_second_call(terms, held.waited))
-    )
+    in_second = bool(held and is_second_call(terms, held.waited))
+    planned = Opening(motion, profile, day, closes_at, roll, terms, call, asked, in_second, held.room if held else None)
     cap = category_cap(day.year) if profile.counting == BY_WEIGHT else None
     check_roll(roll, planned.rule, cap)
     roll_rules.check_member_cap(roll, terms)

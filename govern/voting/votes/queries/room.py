@@ -18,7 +18,7 @@ from govern.people.interests.models import InterestConfirmation, InterestDuty
 from govern.people.interests.rules import is_due
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.votes import signals
-from govern.voting.votes.models import BallotMandate, Conflict, Elector, Vote
+from govern.voting.votes.models import BallotMandate, Conflict, Elector, InRoom, Vote
 from govern.voting.votes.queries.ballots import list_blocks
 from govern.voting.votes.queries.counting import group_of
 from govern.voting.votes.queries.electors import TOOK_PART, is_bound
@@ -127,6 +127,13 @@ def groups_in_room(vote: Vote, voices: Sequence[Voice]) -> list[Group]:
         for present, number in ((True, here[block.number]), (False, block.electors - here[block.number]))
         if number
     ]
+
+
+def waits_for_key(vote: Vote) -> bool:
+    """Whether the chair has closed a secret vote, and its key holders have not opened the ballots yet."""
+    if not vote.secret or vote.room is None or vote.tallied_at is not None:
+        return False
+    return db.session.scalar(select(InRoom.vote_id).where(InRoom.vote_id == vote.id).limit(1)) is not None
 
 
 def has_conflicted_listener(vote: Vote) -> bool:

@@ -17,7 +17,7 @@ from govern.kernel.errors import InputError
 from govern.services.cluster.queries import get_cluster, list_departments, today_here
 from govern.services.files.routes import send_table
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries import find_profile_in_force, list_in_force
+from govern.voting.bylaws.queries import find_profile_in_force, list_in_force, terms_of
 from govern.voting.bylaws.rules.roll import NO_QUORUM
 from govern.voting.votes import signals
 from govern.voting.votes.actions import declaring, lifecycle
@@ -228,9 +228,12 @@ def _form(source: VoteDetail | None, data: dict[str, object] | None = None) -> M
     return form
 
 
-def offered_rules() -> list[tuple[str, str]]:
-    """Code and name of every rule that is in force today."""
-    return [(each.code, f"{each.name} ({each.body.name})") for each in list_in_force(today_here())]
+def offered_rules(*, elections: bool = False) -> list[tuple[str, str]]:
+    """Code and name of the rules in force today; those for elections only where asked for, and then first."""
+    rules = list_in_force(today_here())
+    electing = [each for each in rules if (terms := terms_of(each)).purpose == "election" or terms.method != "motion"]
+    offered = (electing if elections else []) + [each for each in rules if each not in electing]
+    return [(each.code, f"{each.name} ({each.body.name})") for each in offered]
 
 
 def chosen_rule(code: str) -> RuleProfile:

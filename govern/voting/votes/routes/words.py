@@ -53,6 +53,7 @@ OUTCOMES = {
     "elected": ("ok", lazy("Elected"), "circle-check"),
     "chosen": ("ok", lazy("Chosen"), "circle-check"),
     "selected": ("ok", lazy("Selected"), "circle-check"),
+    "further_ballot": ("warn", lazy("Further ballot"), "vote"),
     "vacant": ("warn", lazy("Vacant"), "circle-minus"),
 }
 VOTED = {

@@ -77,7 +77,7 @@ def blank(paper: BallotPaper) -> Content:
 
 def is_blank(content: Content) -> bool:
     """Whether nothing is marked."""
-    return not next(iter(content.values()))
+    return not next(iter(content.values())) or content == blank(MOTION)
 
 
 def read_fields(paper: BallotPaper, fields: Mapping[str, Sequence[str]]) -> Content:
@@ -326,6 +326,7 @@ def spread(taken: Sequence[int], answers: Mapping[str, int]) -> Iterator[tuple[i
 FIRST = 0
 PROXY = 1_000_000
 """The rank of ballots cast under a proxy: behind every representative of the member itself."""
+ON_PAPER = _("This vote is held on paper. Give your ballot to the tellers.")
 AWAY = _("Only those who take part in the meeting can vote. If you do, ask the secretariat to record you as present.")
 
 

@@ -239,11 +239,16 @@ class VoteKind(StrEnum):
 
 
 class Room(StrEnum):
-    """How a vote in a meeting is held: by hands name by name, on phones, or by numbers alone."""
+    """How a vote in a meeting is held: by hands name by name, on phones, by numbers alone, or on paper."""
 
     HANDS = "hands"
     PHONES = "phones"
     NUMBERS = "numbers"
+    PAPER = "paper"
+
+
+BY_NUMBERS = (Room.NUMBERS, Room.PAPER)
+"""Nobody can say who took part."""
 
 
 FEW = 5

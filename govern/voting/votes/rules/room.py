@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from govern.counting.rule import Rule
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
 from govern.voting.bylaws.rules.roll import BY_HEADS
@@ -57,8 +57,8 @@ def is_second_call(terms: Terms, waited: timedelta | None) -> bool:
 
 def why_not_in_room(terms: Terms, *, motion: bool) -> str:
     """Why a vote is opened on its own page and not while people meet; "" where it can be held in the room."""
-    if not motion or terms.secrecy == "secret":
-        return _("Elections and secret votes are opened on their own page. The result then stands under this item.")
+    if motion and terms.secrecy == "secret":
+        return _("A secret vote on a motion is opened on its own page. The result then stands under this item.")
     if terms.least_days:
         return _(
             "By its rule this vote is open at least %(days)s, so it cannot be decided in the meeting. Open it on its "
@@ -66,6 +66,16 @@ def why_not_in_room(terms: Terms, *, motion: bool) -> str:
             days=days(terms.least_days),
         )
     return ""
+
+
+def check_room(terms: Terms, room: Room, *, motion: bool) -> None:
+    """RuleBrokenError where a vote cannot be held in the room, or not in this way."""
+    if why := why_not_in_room(terms, motion=motion):
+        raise RuleBrokenError(why)
+    if motion and room is Room.PAPER:
+        raise RuleBrokenError(_("Only elections are held on paper. Choose hands or phones."))
+    if terms.secrecy == "secret" and room not in {Room.PHONES, Room.PAPER}:
+        raise RuleBrokenError(_("This election is secret. Everybody votes on a phone, or everybody on paper."))
 
 
 def counts_heads(rule: Rule, counting: str) -> bool:

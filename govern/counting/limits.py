@@ -1,0 +1,63 @@
+"""The limit of seats for one organisation: who has room, and who is passed over."""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
+
+from govern.counting.ballots import Ballots, Limit
+from govern.counting.result import CountResult
+from govern.counting.ties import joined
+from govern.kernel.messages import gettext as _
+
+
+class Limits:
+    """How many seats each organisation can still take while a count goes on."""
+
+    def __init__(self, limits: Sequence[Limit]) -> None:
+        self.left = {limit: limit.seats for limit in limits}
+
+    def has_room(self, option: int) -> bool:
+        """Return whether none of its organisations is at the limit."""
+        return all(left > 0 for limit, left in self.left.items() if option in limit.options)
+
+    def take(self, options: Iterable[int]) -> None:
+        """Count a seat for each of `options`."""
+        for option in options:
+            for limit in self.left:
+                self.left[limit] -= option in limit.options
+
+    def admit(self, options: Sequence[int]) -> tuple[list[int], dict[int, list[int]]]:
+        """Return those that can sit together, the earlier first, and for each other one those of them in its way."""
+        before, admitted, refused = dict(self.left), list[int](), dict[int, list[int]]()
+        for option in options:
+            full = [limit for limit, left in self.left.items() if left < 1 and option in limit.options]
+            if full:
+                refused[option] = [other for other in admitted if any(other in limit.options for limit in full)]
+            else:
+                admitted.append(option)
+                self.take([option])
+        self.left = before
+        return admitted, refused
+
+
+def tell_passed_over(names: Sequence[str]) -> str:
+    """Say who would have a seat but for the limit."""
+    return _("Over the limit of seats for one organisation, so not elected: %(names)s.", names=joined(names))
+
+
+def count_within_limits(ballots: Ballots, count: Callable[[Ballots], CountResult]) -> CountResult:
+    """Count ranked ballots again without the first winner who is over a limit, until there is none."""
+    passed: list[int] = []
+    while True:
+        result = count(ballots.without(passed))
+        _admitted, refused = Limits(ballots.limits).admit([ballots.options.index(name) for name in result.winners])
+        if not refused:
+            break
+        passed.append(next(iter(refused)))
+        if len(passed) == len(ballots.standing):
+            result = replace(result, winners=(), steps=(), figures={})
+            break
+    if not passed:
+        return result
+    names = ballots.names(passed)
+    steps = (tell_passed_over(names), *result.steps)
+    return replace(result, steps=steps, figures=result.figures | {"passed_over": names})

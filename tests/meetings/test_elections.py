@@ -1,0 +1,182 @@
+"""Elections as statutes write them, in the room and online; each is counted again from its exported files."""
+
+import json
+from datetime import timedelta
+
+import pytest
+
+from govern.counting.command import run
+from govern.extensions import db
+from govern.kernel.actor import Capacity, Role
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.zips import unpack
+from govern.meetings.actions.item_votes import attach_vote
+from govern.overview.rules.verification import verify
+from govern.people.bodies.actions import add_seat, change_rules
+from govern.services.audit.actions import seal
+from govern.services.audit.signals import checks
+from govern.voting.bylaws.queries import get_profile
+from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.elections.actions import answer_nomination, cast_content, prepare_contest
+from govern.voting.elections.queries import find_further, get_contest, list_options, plan_seats
+from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft, Standing
+from govern.voting.votes.actions.declaring import declare_due
+from govern.voting.votes.actions.lifecycle import end_complete_votes, open_vote
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.queries.counting import count_bytes
+from govern.voting.votes.queries.votes import get_vote, get_vote_detail
+from tests import factories as make
+from tests.support import secrecy
+from tests.support.assembly import NAMES, Assembly
+from tests.support.room import SWAP
+
+HERE = NAMES[:7]
+STATUTES = {"purpose": "election", "majority": "valid", "repeat_tie": True}
+
+
+@pytest.fixture
+def hall(app, at_d):
+    return Assembly(app)
+
+
+def prepare(hall, options, terms, method=Method.PLURALITY, **given):
+    staff = hall.house["staff"]
+    motion = draft_motion(staff, title="Board", text="The assembly elects.", mover="", subjects=())
+    options = [OptionDraft(each) if isinstance(each, str) else each for each in options]
+    draft = ContestDraft(Asked.PERSONS, method, options, **given)
+    vote = prepare_contest(staff, motion, get_profile(hall.adopt("election", terms)), draft)
+    for option in list_options(vote.id):
+        answer_nomination(staff, option, Standing.ACCEPTED)
+    return vote
+
+
+def meet(hall, vote):
+    attach_vote(hall.house["staff"], hall.item(3), vote.id)
+    hall.call()
+    hall.mark(*HERE)
+
+
+def results(hall, tmp_path, votes=None):
+    """(outcome, winners) of each ballot, which the command, the bundle and the self-checks all agree with."""
+    found = []
+    with hall.at():
+        db.session.commit()
+        seal()
+        db.session.commit()
+    for vote in votes or hall.votes(3):
+        decision = get_vote_detail(vote.id).decision
+        stored, file = json.loads(decision.result)["count"], tmp_path / "vote.json"
+        with hall.at(0):
+            file.write_bytes(count_bytes(vote))
+        assert json.loads(run(str(file), stored["method"], as_json=True)[1]) == stored
+        assert verify(unpack(hall.post(f"/decisions/{decision.number}/export").data)).faults == []
+        assert [hall.get(f"/votes/{vote.id}{page}").status_code for page in ("", "/certificate")] == [200, 200]
+        found.append((decision.outcome, stored["winners"]))
+    with hall.at(0):
+        assert [fault for finding in checks.send() for fault in finding.faults] == []
+    return found
+
+
+def test_hands_a_run_off_its_repeat_and_then_the_lot(hall, tmp_path):
+    meet(hall, prepare(hall, ["Ada", "Bo", "Cy"], Terms(**STATUTES)))
+    counting = hall.press(hall.block(3), "Put to the vote", "Show of hands")
+    counting = hall.press(counting, "Close with these numbers", marks1=4, marks2=3, marks3=1, blank=0)
+    assert "You counted 8 ballots, but 7" in counting
+    block = hall.press(counting, "Close with these numbers", marks1=3, marks2=2, marks3=1, blank=1)
+    for _ballot in range(2):
+        block = hall.press(
+            block, "Put to the vote", "Show of hands", "Close with these numbers", marks1=3, marks2=3, blank=0
+        )
+    last = get_contest(hall.votes(3)[-1].id)
+    assert results(hall, tmp_path) == [("further_ballot", []), ("further_ballot", []), ("elected", last.tie_order[:1])]
+    assert (last.paper.labels, get_vote_detail(last.contest.vote_id).motion.title) == (("Ada", "Bo"), "Board, ballot 3")
+
+
+def test_a_miscount_takes_its_run_off_along(hall):
+    meet(hall, prepare(hall, ["Ada", "Bo", "Cy"], Terms(**STATUTES)))
+    numbers = {"marks1": 3, "marks2": 2, "marks3": 2, "blank": 0}
+    block = hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these numbers", **numbers)
+    counting = hall.press(block, "Miscounted?", "Show of hands", miscount="One hand was missed.")
+    hall.press(counting, "Close with these numbers", **numbers | {"marks1": 4, "marks3": 1})
+    assert [(bool(vote.annulled_at), get_vote_detail(vote.id).decision.outcome) for vote in hall.votes(3)] == [
+        (True, "further_ballot"),
+        (False, "elected"),
+    ]
+
+
+def test_a_secret_election_on_paper_takes_no_phone_and_needs_two_tellers(hall, tmp_path):
+    vote = prepare(hall, ["Ada"], Terms(secrecy="secret"))
+    meet(hall, vote)
+    by_hands = hall.post(f"/meetings/items/{hall.items[2]}/ballot", vote=vote.id, room="hands")
+    assert by_hands.status_code == 422
+    counting = hall.press(hall.block(3), "Put to the vote", "On paper")
+    assert hall.post(f"/votes/{vote.id}/marks", hall.client("hana"), choice="yes").status_code == 409
+    with hall.at(), pytest.raises(RuleBrokenError, match="on paper"):
+        cast_content(hall.house["hana"], vote.id, {"choice": "yes"})
+    numbers = {"marks1": 2, "against": 3, "blank": 1, "invalid": 1, "-teller": "Rui Paz"}
+    counting = hall.press(counting, "Close with these numbers", **numbers, second_teller="ada")
+    assert hall.votes(3)[0].declared_at is None
+    assert "Rui Paz; Eva Luz" in hall.press(counting, "Close with these numbers", **numbers, second_teller="Eva Luz")
+    assert results(hall, tmp_path) == [("vacant", [])]
+
+
+def test_a_secret_run_off_on_phones_has_the_same_key_holders(hall, tmp_path, monkeypatch):
+    secrecy.quick(monkeypatch)
+    vote = prepare(hall, ["Ada", "Bo", "Cy"], Terms(secrecy="secret", **STATUTES))
+    other = secrecy.trustees("Second holder")[0]
+    secrecy.name_holders(hall.house["staff"], vote, [hall.house["staff"].user_id, other.user_id], needed=2)
+    for holder in (hall.house["staff"], other):
+        secrecy.set_passphrase(holder, vote, secrecy.locked_by(secrecy.PASSPHRASE))
+    meet(hall, vote)
+    block = hall.block(3)
+    for marks in ("1123", "221"):
+        counting, vote = hall.press(block, "Put to the vote", "On phones"), hall.votes(3)[-1]
+        for name, mark in zip(HERE, marks, strict=False):
+            assert hall.post(f"/votes/{vote.id}/marks", hall.client(name), mark=mark).status_code == 303
+        assert hall.post(f"/votes/{vote.id}/marks", hall.client("jon"), mark=1).status_code == 409
+        sealed = hall.press(counting, "Close and count", "Close and count")
+        hall.press(sealed, "Use my passphrase", passphrase=secrecy.PASSPHRASE)
+        waiting = f"/meetings/items/{hall.items[2]}/ballot?vote={vote.id}&waiting=1"
+        assert hall.get(waiting, headers=SWAP).status_code == 204
+        with hall.at():
+            secrecy.give(vote, other, secrecy.PASSPHRASE)
+            db.session.commit()
+        block = hall.get(waiting, headers=SWAP).text
+    assert results(hall, tmp_path) == [("further_ballot", []), ("elected", ["Bo"])]
+
+
+def test_online_the_limit_a_withdrawal_an_early_end_and_a_declined_seat(hall, tmp_path):
+    house, staff = hall.house, hall.house["staff"]
+    change_rules(staff, house.board, most_seats=1, term_months=0, stays=False)
+    for position in (8, 9):
+        add_seat(staff, house.board, position=position, label=f"Seat {position}")
+    colleague = make.user(name="Colleague")
+    make.appointment(colleague, Capacity.MEMBER, Role.ALTERNATE, member_id=house.members["M04"])
+    people = {name: house.people[name] for name in ("hana", "dora", "emil", "fay", "gil")} | {"colleague": colleague.id}
+    options = [OptionDraft(name, user_id=key) for name, key in people.items()]
+    terms = Terms(may_change=False, ends_early=True, least_days=2, **STATUTES)
+    vote = prepare(hall, options, terms, Method.APPROVAL, seats=2, body_id=house.board.id)
+    with hall.at():
+        open_vote(staff, vote, closes_at=hall.now + timedelta(days=14))
+        for name, marks in zip(NAMES, [[2, 3, 4, 5, 6]] * 5 + [[2, 3, 5, 6], [2, 5, 6], [2, 5]], strict=False):
+            cast_content(house[name], vote.id, {"approve": marks})
+        db.session.commit()
+    assert get_contest(vote.id).frozen["conditions"]["limits"] == [
+        {"name": "Clinic M04", "seats": 1, "options": ["colleague", "dora"]}
+    ]
+    hall.post(f"/votes/nominations/{list_options(vote.id)[4].id}", hall.client("gil"), standing="withdrawn")
+    assert hall.post(f"/votes/{vote.id}/marks", hall.client("jon"), mark=5).status_code == 422
+    assert hall.post(f"/votes/{vote.id}/marks", hall.client("jon"), mark=1).status_code == 303
+    for days, ended in ((2, 0), (1, 1)):
+        with hall.at(days * 24 * 60):
+            assert (end_complete_votes(), declare_due()) == (ended, ended)
+    hall.staff = hall.app.test_client().as_user(house.people["petra"])
+    assert results(hall, tmp_path, [vote]) == [("elected", ["dora", "emil"])]
+    assert find_further(vote) is None
+    hall.post(f"/votes/{vote.id}/seats", declines="emil", move_up="on")
+    assert "fay moves up" in hall.get(f"/votes/{vote.id}/certificate").text
+    assert hall.post(f"/votes/{vote.id}/seats").status_code == 303
+    db.session.expire_all()
+    places = plan_seats(get_vote_detail(vote.id).decision, get_contest(vote.id), hall.now.date())
+    assert [(place.label, place.sits_already) for place in places] == [("dora", True), ("fay", True)]
+    assert results(hall, tmp_path, [get_vote(vote.id)]) == [("elected", ["dora", "emil"])]
