@@ -1,22 +1,30 @@
-"""A hybrid assembly in real browsers, from its call to the call of the next one: secretariat, members, chair."""
+"""The annual assembly in real browsers, from its notice to the extract: secretariat, members, chair, projector."""
 
 import re
 from datetime import time, timedelta
+from pathlib import Path
 
 from govern.kernel import clock
+from govern.overview.rules.verification import verify
+from tests.journeys import assembly
+from tests.support.secrecy import PASSPHRASE, quick
 
 ZONE = "Europe/Lisbon"
-TITLE = "Winter general assembly"
-AGENDA = """1. Aftercare network (20 min, decision) - Decide whether the cluster joins it.
-2. Stand at the coastal fair (10 min, decision) - Choose one of two places.
-3. Report of the board (10 min) - Hear what was done."""
+TITLE = "Annual general assembly"
+AGENDA = """1. Accounts (20 min, decision)
+1.1 Approval of the accounts
+1.2 Discharge of the board
+2. Standard on follow-up calls (20 min, decision)
+3. Budget (20 min, decision)
+4. Election of the board (30 min, decision)
+5. Report of the board (10 min) - Hear what was done."""
 DELEGATE, CHAIR = "Miguel Sarmento", "Dr. Irene Sol"
 MINUTE = "The assembly heard the report. Eleven members reported vacant beds."
 CORRECTED = "The assembly heard the report. Twelve members reported vacant beds."
 WISH = "Twelve members reported vacant beds, not eleven."
 TASK = "Send the register of recovery beds"
 ADDENDUM = "The translator, left out above, was Lin Okoro."
-IN_THE_ROOM = 12
+DECISION = re.compile(r"^Decision \d{4}-\d+")
 
 
 def go_to(house, day, hour):
@@ -29,8 +37,8 @@ def main(visitor):
     return visitor.page.get_by_role("main").inner_text()
 
 
-def call(petra, day):
-    """The agenda as it stood in a mail; returns the meeting's number."""
+def call(petra, house, day):
+    """The agenda as it stood in a mail, with what will be voted; returns the meeting's number."""
     petra.goto("/meetings/")
     petra.press("New meeting", role="link")
     page = petra.page
@@ -43,10 +51,12 @@ def call(petra, day):
     page.locator("#place").fill("City hall of Port Aurel, and online")
     page.get_by_label("Agenda").fill(AGENDA)
     petra.press("Plan the meeting")
+    meeting = int(re.search(r"/meetings/(\d+)", page.url).group(1))
+    assembly.prepare_votes(house, meeting, day.year + 2)
     petra.press("Call the meeting", role="link")
     petra.press(re.compile(r"^Send the notice to \d+ people"))
     assert "Called" in main(petra)
-    return int(re.search(r"/meetings/(\d+)", page.url).group(1))
+    return meeting
 
 
 def register(petra, name, press):
@@ -54,21 +64,20 @@ def register(petra, name, press):
     petra.page.get_by_role("button", name=f"{name}: {press}", exact=True).click()
 
 
-def fill_the_room(petra):
-    """Twelve of the members come, which is just enough; without one of them it is not."""
+def open_on_second_call(petra):
+    """Eight members come and three are represented: one too few for the first call."""
     room = petra.page.locator("#register")
-    waiting = room.get_by_role("button", name=re.compile(": Here$"))
-    names = [found.removesuffix(": Here") for found in waiting.evaluate_all("all => all.map(n => n.ariaLabel)")]
-    here = [DELEGATE, *(name for name in names if name != DELEGATE)][:IN_THE_ROOM]
-    for name in here:
+    for name in map(assembly.DELEGATES.get, assembly.PRESENT):
         register(petra, name, "Online" if name == DELEGATE else "Here")
-    room.get_by_text(f"{IN_THE_ROOM} of 23 present, quorum 12").wait_for()
-    register(petra, here[-1], "Leaves")
     room.get_by_text("11 of 23 present, quorum 12").wait_for()
-    register(petra, here[-1], "Returns")
-    room.get_by_text(f"{IN_THE_ROOM} of 23 present, quorum 12").wait_for()
+    register(petra, name, "Leaves")
+    room.get_by_text("10 of 23 present, quorum 12").wait_for()
+    register(petra, name, "Returns")
+    room.get_by_text("11 of 23 present, quorum 12").wait_for()
     with petra.page.expect_response(re.compile("/attendance$")):
         room.get_by_role("button", name="Absent").click()
+    petra.check_on_a_phone()
+    petra.press("Open on second call")
 
 
 def item(petra, number):
@@ -78,41 +87,70 @@ def item(petra, number):
     )
 
 
-def decide_by_hands(petra):
-    """Four presses; who has a conflict of interest is not counted."""
-    card = item(petra, 1)
-    card.get_by_role("link", name="Put to the vote").click()
-    card.get_by_text("Somebody has a conflict of interest").click()
-    card.get_by_label("Conflict of interest").fill("M01: supplier")
+def adopt_by_hands(card, press, role="link"):
+    """Four presses, and nothing is typed."""
+    decided = card.get_by_role("link", name=DECISION).count()
+    card.get_by_role(role, name=press).click()
     card.get_by_role("button", name="Show of hands").click()
     card.locator(".hand").first.get_by_text("Against").click()
-    petra.check()
     card.get_by_role("button", name="Everybody else: For").click()
     card.locator(".hand").nth(1).get_by_role("radio", name="For", exact=True, checked=True).wait_for(state="attached")
     card.get_by_role("button", name="Close and count").click()
-    card.get_by_text(re.compile(r"^Decision \d{4}-\d+")).first.wait_for()
-    assert "Adopted" in card.inner_text()
+    card.get_by_role("link", name=DECISION).nth(decided).wait_for()
 
 
-def decide_on_phones(petra, miguel, meeting):
-    """A member's open page says by itself that a vote is open."""
+def amend_from_the_floor(miguel, meeting):
     miguel.goto(f"/meetings/{meeting}")
-    petra.press("Next item")
-    card = item(petra, 2)
+    miguel.page.get_by_role("link", name="Follow-up calls").click()
+    miguel.page.get_by_role("link", name=re.compile("^Discussion")).click()
+    miguel.page.get_by_role("link", name=re.compile("^Propose an amendment")).last.click()
+    miguel.page.locator("textarea", has_text="48 hours").fill("Every guest is called within 24 hours after leaving.")
+    miguel.page.locator("#reason").fill("Two days are too long.")
+    miguel.press("Propose the amendment")
+
+
+def elect(petra, miguel, house, meeting, own, others):
+    """One secret ballot on phones; a member's open page says by itself that it is open."""
+    card = item(petra, 4)
+    decided = card.get_by_role("link", name=DECISION).count()
     card.get_by_role("link", name="Put to the vote").click()
     card.get_by_role("button", name="On phones").click()
-    miguel.page.get_by_role("link", name="Vote now on item 2").click()
-    miguel.page.get_by_role("radio", name=re.compile("^For")).check()
-    miguel.page.get_by_role("button", name=re.compile("^Cast")).click()
-    miguel.page.wait_for_url(re.compile("receipt="))
+    card.get_by_role("button", name="Close and count").wait_for()
+    miguel.page.goto(f"{house.address}/meetings/{meeting}")
+    miguel.press("Vote now on item 4", role="link")
+    miguel.page.get_by_role("checkbox", name=own).check()
+    miguel.press("Check your ballot")
+    miguel.press(re.compile("^Cast the ballot"))
+    assembly.cast_the_others(house, meeting, others)
     card.get_by_role("button", name="Close and count").click()
-    card.get_by_text("11 of 12 have not voted").wait_for()
-    card.get_by_role("button", name="Close and count").click()
-    card.get_by_text(re.compile(r"^Decision \d{4}-\d+")).first.wait_for()
+    card.get_by_label("Your passphrase").fill(PASSPHRASE)
+    petra.check()
+    card.get_by_role("button", name="Use my passphrase").click()
+    card.get_by_role("link", name=DECISION).nth(decided).wait_for()
+
+
+def decide(petra, miguel, house, meeting):
+    """Seven decisions, none of them away from the secretary's page."""
+    left = []
+    petra.page.on("framenavigated", lambda frame: "/minutes/edit" in frame.url or left.append(frame.url))
+    adopt_by_hands(item(petra, 1), "Put to the vote")
+    adopt_by_hands(item(petra, 1), "Another vote")
+    amend_from_the_floor(miguel, meeting)
+    petra.press("Next item")
+    adopt_by_hands(item(petra, 2), "Put the amendment to the vote", role="button")
+    adopt_by_hands(item(petra, 2), "Put to the vote")
+    petra.press("Next item")
+    adopt_by_hands(item(petra, 3), "Put to the vote")
+    petra.press("Next item")
+    first, colleague, second, third, _last = assembly.CANDIDATES
+    elect(petra, miguel, house, meeting, first, [(first, colleague)] * 6 + [(second, third)] * 3 + [(second,)])
+    elect(petra, miguel, house, meeting, third, [(third,)] * 6 + [(second,)] * 4)
+    petra.check_on_a_phone()
+    assert left == []
 
 
 def write(petra, due):
-    """What is typed saves itself; a late item and a task come out of the meeting."""
+    """What is typed saves itself; a task comes out of the meeting."""
     page = petra.page
     page.locator(".folded > summary").first.click()
     text = item(petra, 1).get_by_label("Minutes", exact=True)
@@ -124,54 +162,48 @@ def write(petra, due):
     item(petra, 1).get_by_label("Due").fill(due.isoformat())
     item(petra, 1).get_by_role("button", name="Assign the task").click()
     page.get_by_role("link", name=TASK, exact=True).wait_for()
-    petra.press("Add a late item", role="link")
-    page.get_by_label("Title").fill("Storm damage at the pier")
-    page.get_by_label("Purpose").fill("Hear what the harbour does.")
-    page.get_by_role("radio", name=re.compile("^Information")).check()
-    page.get_by_label(re.compile("^Who agreed")).fill("All members present")
-    petra.press(re.compile("^Add the"))
 
 
-def test_a_hybrid_assembly_and_the_call_of_the_next(house, visitor):
+def test_the_annual_assembly_from_the_notice_to_the_extract(house, visitor, monkeypatch):
+    quick(monkeypatch)
     day = clock.today(ZONE) + timedelta(days=22)
     petra = visitor().sign_in("Petra Lund")
-    meeting = call(petra, day)
+    meeting = call(petra, house, day)
     miguel = visitor(width=390).sign_in(DELEGATE)
     miguel.goto(f"/meetings/{meeting}")
-    assert "Do you come?" in main(miguel)
+    assert assembly.COLLEAGUE in main(miguel)
     miguel.press("Online")
-    assert "1 of 23 said yes" in main(petra.goto(f"/meetings/{meeting}") and petra)
+    assembly.enter_proxies(house, meeting)
 
-    go_to(house, day, time(10, 5))
+    go_to(house, day, time(10, 31))
     petra.sign_in("Petra Lund")
-    petra.goto(f"/meetings/{meeting}")
-    petra.press("Write the minutes", role="link")
-    petra.press("Mark as read out")
-    fill_the_room(petra)
-    petra.check()
-    petra.check_on_a_phone()
-    decide_by_hands(petra)
     miguel.sign_in(DELEGATE)
-    decide_on_phones(petra, miguel, meeting)
+    petra.goto(f"/meetings/{meeting}/minutes/edit")
+    petra.press("Mark as read out")
+    open_on_second_call(petra)
+    decide(petra, miguel, house, meeting)
+    irene = visitor().sign_in(CHAIR)
+    irene.goto(f"/meetings/{meeting}/projector")
+    assert f"Elected: {assembly.CANDIDATES[3]}" in main(irene)
     write(petra, day + timedelta(days=20))
     circulate_and_correct(petra, miguel, meeting)
-    approve(petra, house, visitor, meeting, day)
+    approve(petra, irene, house, meeting, day)
+    extract(petra, meeting)
     call_the_next(petra, meeting)
 
 
 def circulate_and_correct(petra, miguel, meeting):
     """A member's correction is taken over."""
-    petra.goto(f"/meetings/{meeting}/minutes/edit")
     petra.press("End the meeting")
-    for number in (2, 4, 5):  # one of them goals that were missed
+    for number in (2, 3, 4, 6):  # one of them goals that were missed
         item(petra, number).get_by_label("Minutes", exact=True).fill("Noted.")
         item(petra, number).get_by_text(re.compile(r"^Saved")).wait_for()
-    item(petra, 3).get_by_role("button", name="Not reached").click()
+    item(petra, 5).get_by_role("button", name="Not reached").click()
     petra.press("Circulate the minutes", role="link")
     assert MINUTE in main(petra)
     petra.press("Circulate the minutes")
     miguel.goto(f"/meetings/{meeting}/minutes")
-    miguel.page.get_by_label("Which part").select_option(label="1. Aftercare network")
+    miguel.page.get_by_label("Which part").select_option(label="1. Accounts")
     miguel.page.get_by_label("What should be corrected").fill(WISH)
     miguel.press("Send the correction")
     petra.goto(f"/meetings/{meeting}/minutes")
@@ -181,10 +213,10 @@ def circulate_and_correct(petra, miguel, meeting):
     petra.press("Send the answer")
 
 
-def approve(petra, house, visitor, meeting, day):
+def approve(petra, irene, house, meeting, day):
     """Silence for ten days is consent; what is found later stands beside the sealed text."""
     go_to(house, day + timedelta(days=16), time(9))
-    irene = visitor().sign_in(CHAIR)
+    irene.sign_in(CHAIR)
     irene.goto(f"/meetings/{meeting}/minutes")
     irene.press("Approve", role="link")
     irene.press("Approve the minutes")
@@ -197,6 +229,21 @@ def approve(petra, house, visitor, meeting, day):
     assert CORRECTED in shown
     assert ADDENDUM in shown
     assert "came back" in shown or "left" in shown
+    first, colleague, _second, third, _last = assembly.CANDIDATES
+    decided = ("Discharge of the board", "within 24 hours", "38,000", "10 for, 1 against", "second call")
+    elected = (f"Elected: {first}", f"{colleague}: 6", f"not elected: {colleague}", f"Elected: {third}", f"{third}: 7")
+    assert [words for words in (*decided, *elected) if words not in shown] == []
+    assert petra.page.get_by_role("link", name=DECISION).count() == 7
+
+
+def extract(petra, meeting):
+    """The election alone, for the registry."""
+    petra.goto(f"/meetings/{meeting}/minutes/extract")
+    petra.page.get_by_label("4. Election of the board").check()
+    with petra.page.expect_download() as download:
+        petra.page.get_by_role("button", name="File to verify").click()
+    file = Path(download.value.path()).read_bytes()
+    assert (verify(file).faults, assembly.COLLEAGUE.encode() in file, b"24 hours" in file) == ([], True, False)
 
 
 def call_the_next(petra, meeting):

@@ -9,7 +9,6 @@ from govern.counting.command import run
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
-from govern.kernel.zips import unpack
 from govern.meetings.actions.item_votes import attach_vote
 from govern.overview.rules.verification import verify
 from govern.people.bodies.actions import add_seat, change_rules
@@ -47,11 +46,11 @@ def prepare(hall, options, terms, method=Method.PLURALITY, **given):
     vote = prepare_contest(staff, motion, get_profile(hall.adopt("election", terms)), draft)
     for option in list_options(vote.id):
         answer_nomination(staff, option, Standing.ACCEPTED)
-    return vote
+    return vote.id
 
 
 def meet(hall, vote):
-    attach_vote(hall.house["staff"], hall.item(3), vote.id)
+    attach_vote(hall.house["staff"], hall.item(3), vote)
     hall.call()
     hall.mark(*HERE)
 
@@ -63,17 +62,18 @@ def results(hall, tmp_path, votes=None):
         db.session.commit()
         seal()
         db.session.commit()
-    for vote in votes or hall.votes(3):
-        decision = get_vote_detail(vote.id).decision
+    for vote in votes or [each.id for each in hall.votes(3)]:
+        decision = get_vote_detail(vote).decision
         stored, file = json.loads(decision.result)["count"], tmp_path / "vote.json"
         with hall.at(0):
-            file.write_bytes(count_bytes(vote))
+            file.write_bytes(count_bytes(get_vote(vote)))
         assert json.loads(run(str(file), stored["method"], as_json=True)[1]) == stored
-        assert verify(unpack(hall.post(f"/decisions/{decision.number}/export").data)).faults == []
-        assert [hall.get(f"/votes/{vote.id}{page}").status_code for page in ("", "/certificate")] == [200, 200]
-        found.append((decision.outcome, stored["winners"]))
+        outcome = decision.outcome
+        assert verify(hall.get(f"/decisions/{decision.number}/bundle.zip").data).faults == []
+        assert [hall.get(f"/votes/{vote}{page}").status_code for page in ("", "/certificate")] == [200, 200]
+        found.append((outcome, stored["winners"]))
     with hall.at(0):
-        assert [fault for finding in checks.send() for fault in finding.faults] == []
+        assert [fault for check in checks.receivers() for fault in check().faults] == []
     return found
 
 
@@ -87,9 +87,10 @@ def test_hands_a_run_off_its_repeat_and_then_the_lot(hall, tmp_path):
         block = hall.press(
             block, "Put to the vote", "Show of hands", "Close with these numbers", marks1=3, marks2=3, blank=0
         )
-    last = get_contest(hall.votes(3)[-1].id)
-    assert results(hall, tmp_path) == [("further_ballot", []), ("further_ballot", []), ("elected", last.tie_order[:1])]
-    assert (last.paper.labels, get_vote_detail(last.contest.vote_id).motion.title) == (("Ada", "Bo"), "Board, ballot 3")
+    key = hall.votes(3)[-1].id
+    lot, labels = get_contest(key).tie_order, get_contest(key).paper.labels
+    assert results(hall, tmp_path) == [("further_ballot", []), ("further_ballot", []), ("elected", lot[:1])]
+    assert (labels, get_vote_detail(key).motion.title) == (("Ada", "Bo"), "Board, ballot 3")
 
 
 def test_a_miscount_takes_its_run_off_along(hall):
@@ -107,12 +108,12 @@ def test_a_miscount_takes_its_run_off_along(hall):
 def test_a_secret_election_on_paper_takes_no_phone_and_needs_two_tellers(hall, tmp_path):
     vote = prepare(hall, ["Ada"], Terms(secrecy="secret"))
     meet(hall, vote)
-    by_hands = hall.post(f"/meetings/items/{hall.items[2]}/ballot", vote=vote.id, room="hands")
+    by_hands = hall.post(f"/meetings/items/{hall.items[2]}/ballot", vote=vote, room="hands")
     assert by_hands.status_code == 422
     counting = hall.press(hall.block(3), "Put to the vote", "On paper")
-    assert hall.post(f"/votes/{vote.id}/marks", hall.client("hana"), choice="yes").status_code == 409
+    assert hall.post(f"/votes/{vote}/marks", hall.client("hana"), choice="yes").status_code == 409
     with hall.at(), pytest.raises(RuleBrokenError, match="on paper"):
-        cast_content(hall.house["hana"], vote.id, {"choice": "yes"})
+        cast_content(hall.house["hana"], vote, {"choice": "yes"})
     numbers = {"marks1": 2, "against": 3, "blank": 1, "invalid": 1, "-teller": "Rui Paz"}
     counting = hall.press(counting, "Close with these numbers", **numbers, second_teller="ada")
     assert hall.votes(3)[0].declared_at is None
@@ -124,22 +125,22 @@ def test_a_secret_run_off_on_phones_has_the_same_key_holders(hall, tmp_path, mon
     secrecy.quick(monkeypatch)
     vote = prepare(hall, ["Ada", "Bo", "Cy"], Terms(secrecy="secret", **STATUTES))
     other = secrecy.trustees("Second holder")[0]
-    secrecy.name_holders(hall.house["staff"], vote, [hall.house["staff"].user_id, other.user_id], needed=2)
+    secrecy.name_holders(hall.house["staff"], get_vote(vote), [hall.house["staff"].user_id, other.user_id], needed=2)
     for holder in (hall.house["staff"], other):
-        secrecy.set_passphrase(holder, vote, secrecy.locked_by(secrecy.PASSPHRASE))
+        secrecy.set_passphrase(holder, get_vote(vote), secrecy.locked_by(secrecy.PASSPHRASE))
     meet(hall, vote)
     block = hall.block(3)
     for marks in ("1123", "221"):
-        counting, vote = hall.press(block, "Put to the vote", "On phones"), hall.votes(3)[-1]
+        counting, vote = hall.press(block, "Put to the vote", "On phones"), hall.votes(3)[-1].id
         for name, mark in zip(HERE, marks, strict=False):
-            assert hall.post(f"/votes/{vote.id}/marks", hall.client(name), mark=mark).status_code == 303
-        assert hall.post(f"/votes/{vote.id}/marks", hall.client("jon"), mark=1).status_code == 409
+            assert hall.post(f"/votes/{vote}/marks", hall.client(name), mark=mark).status_code == 303
+        assert hall.post(f"/votes/{vote}/marks", hall.client("jon"), mark=1).status_code == 409
         sealed = hall.press(counting, "Close and count", "Close and count")
         hall.press(sealed, "Use my passphrase", passphrase=secrecy.PASSPHRASE)
-        waiting = f"/meetings/items/{hall.items[2]}/ballot?vote={vote.id}&waiting=1"
+        waiting = f"/meetings/items/{hall.items[2]}/ballot?vote={vote}&waiting=1"
         assert hall.get(waiting, headers=SWAP).status_code == 204
         with hall.at():
-            secrecy.give(vote, other, secrecy.PASSPHRASE)
+            secrecy.give(get_vote(vote), other, secrecy.PASSPHRASE)
             db.session.commit()
         block = hall.get(waiting, headers=SWAP).text
     assert results(hall, tmp_path) == [("further_ballot", []), ("elected", ["Bo"])]
@@ -157,26 +158,26 @@ def test_online_the_limit_a_withdrawal_an_early_end_and_a_declined_seat(hall, tm
     terms = Terms(may_change=False, ends_early=True, least_days=2, **STATUTES)
     vote = prepare(hall, options, terms, Method.APPROVAL, seats=2, body_id=house.board.id)
     with hall.at():
-        open_vote(staff, vote, closes_at=hall.now + timedelta(days=14))
+        open_vote(staff, get_vote(vote), closes_at=hall.now + timedelta(days=14))
         for name, marks in zip(NAMES, [[2, 3, 4, 5, 6]] * 5 + [[2, 3, 5, 6], [2, 5, 6], [2, 5]], strict=False):
-            cast_content(house[name], vote.id, {"approve": marks})
+            cast_content(house[name], vote, {"approve": marks})
         db.session.commit()
-    assert get_contest(vote.id).frozen["conditions"]["limits"] == [
+    assert get_contest(vote).frozen["conditions"]["limits"] == [
         {"name": "Clinic M04", "seats": 1, "options": ["colleague", "dora"]}
     ]
-    hall.post(f"/votes/nominations/{list_options(vote.id)[4].id}", hall.client("gil"), standing="withdrawn")
-    assert hall.post(f"/votes/{vote.id}/marks", hall.client("jon"), mark=5).status_code == 422
-    assert hall.post(f"/votes/{vote.id}/marks", hall.client("jon"), mark=1).status_code == 303
+    hall.post(f"/votes/nominations/{list_options(vote)[4].id}", hall.client("gil"), standing="withdrawn")
+    assert hall.post(f"/votes/{vote}/marks", hall.client("jon"), mark=5).status_code == 422
+    assert hall.post(f"/votes/{vote}/marks", hall.client("jon"), mark=1).status_code == 303
     for days, ended in ((2, 0), (1, 1)):
         with hall.at(days * 24 * 60):
             assert (end_complete_votes(), declare_due()) == (ended, ended)
     hall.staff = hall.app.test_client().as_user(house.people["petra"])
     assert results(hall, tmp_path, [vote]) == [("elected", ["dora", "emil"])]
-    assert find_further(vote) is None
-    hall.post(f"/votes/{vote.id}/seats", declines="emil", move_up="on")
-    assert "fay moves up" in hall.get(f"/votes/{vote.id}/certificate").text
-    assert hall.post(f"/votes/{vote.id}/seats").status_code == 303
+    assert find_further(get_vote(vote)) is None
+    hall.post(f"/votes/{vote}/seats", declines="emil", move_up="on")
+    assert "fay moves up" in hall.get(f"/votes/{vote}/certificate").text
+    assert hall.post(f"/votes/{vote}/seats").status_code == 303
     db.session.expire_all()
-    places = plan_seats(get_vote_detail(vote.id).decision, get_contest(vote.id), hall.now.date())
+    places = plan_seats(get_vote_detail(vote).decision, get_contest(vote), hall.now.date())
     assert [(place.label, place.sits_already) for place in places] == [("dora", True), ("fay", True)]
-    assert results(hall, tmp_path, [get_vote(vote.id)]) == [("elected", ["dora", "emil"])]
+    assert results(hall, tmp_path, [vote]) == [("elected", ["dora", "emil"])]

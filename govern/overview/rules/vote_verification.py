@@ -261,7 +261,7 @@ OPTIONS = "options.json"
 def faults_of(files: Files, folder: str, decision: Mapping[str, Any], entries: Logged) -> Iterator[str]:
     """What does not hold, naming the file; ``entries``: those of the audit log."""
     about = list(_about(entries, "vote", decision["vote"]))
-    logged = {"contest.frozen": {}, "vote.opened": {}} | dict(about)
+    logged: dict[str, Mapping[str, Any]] = {"contest.frozen": {}, "vote.opened": {}, **dict(about)}
     frozen, contest = json.loads(files[folder + OPTIONS]), json.loads(files[f"{folder}contest.json"])
     if sha256_hex(files[folder + OPTIONS]) != logged["contest.frozen"].get("frozen_hash"):
         yield f"{folder}{OPTIONS}: it is not what was frozen when the vote opened."
@@ -270,7 +270,7 @@ def faults_of(files: Files, folder: str, decision: Mapping[str, Any], entries: L
     withdrawn = [left["option"] for action, left in about if action == "nomination.withdrawn"]
     head = head_of(frozen, vote.get("title", ""), contest["tie_order"], withdrawn, logged.get("contest.counted"))
     if canonical_bytes({**vote, "ballots": []}) != canonical_bytes({**head, "ballots": []}):
-        yield f"{folder}vote.json: its options, seats or tie order are not those frozen, or its totals not those logged."
+        yield f"{folder}vote.json: its options, seats or tie order are not those frozen, or totals not those logged."
     yield from _ballot_faults(folder, frozen, vote, contest, _cast(files, folder)[0])
 
 

@@ -313,8 +313,9 @@ Frozen = Mapping[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class ContestResult:
-    """A count and what it means. ``outcome``: elected, chosen, selected, further_ballot, vacant, tied or no_quorum.
+    """A count and what it means.
 
+    ``outcome``: elected, chosen, selected, further_ballot, vacant, tied or no_quorum.
     ``vacant``: seats nobody was elected to, by the college they are reserved for ("" for any).
     """
 

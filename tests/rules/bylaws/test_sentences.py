@@ -17,6 +17,9 @@ MEMBERS = Criterion("Members", "heads", "cast", HALF, "more_than")
 RULE = Rule((MEMBERS,), quorum=(Quorum(share=HALF),))
 PLAIN = Bylaw(RULE, Terms(), "heads", "General assembly", opening_days=14, review_days=15)
 TERMS = {
+    "majority": "valid",
+    "repeat_tie": True,
+    "ends_early": True,
     "purpose": "statutes",
     "electorate": "college:II",
     "binding": False,

@@ -91,7 +91,7 @@ def test_what_cannot_hold_is_refused_at_its_place(method, asked, where):
 
 
 def test_nobody_wins_without_the_majority_or_over_the_limit_and_no_seat_is_lost():
-    draw = random.Random(26)
+    draw = random.Random(26)  # noqa: S311 - seeded cases
     for _case in range(1500):
         piles = [(draw.sample("ABCD", draw.randint(1, 3)), draw.randint(1, 3)) for _pile in range(4)]
         seats, room, theirs = draw.randint(1, 3), draw.randint(0, 2), draw.sample("ABCD", 3)

@@ -68,7 +68,7 @@ def close_in_room(
 ) -> Decision | None:
     """Close the vote now, keep who is in the room, and declare the result; without quorum there is none, nor a number.
 
-    ``hands``: an answer (None: no hand) for each elector by key, or ``numbers``.
+    ``hands``: on a motion an answer (None: no hand) for each elector by key, or ``numbers``.
     A secret one is declared once its ballots are opened: None until then.
     Ballots that were cast stand. InputError where the list or the numbers do not fit those who are in the room.
     """
@@ -79,8 +79,6 @@ def close_in_room(
         raise RuleBrokenError(_("This vote is already closed. Reload the page to see its result."))
     voices = list_voices(vote)
     closed = min(clock.now(), vote.closes_at)
-    if vote.kind is not VoteKind.MOTION and (hands or numbers):
-        raise RuleBrokenError(_("This is an election. Vote on its own page."))
     if numbers is not None:
         _keep_numbers(vote, voices, numbers)
     else:
@@ -96,6 +94,11 @@ def close_in_room(
     record(actor, "vote.closed", "vote", vote.id, after=told)
     if voices and is_sealed(vote) and all(quorum.holds for quorum in turnout_of(vote, InRoom).quorums):
         return None
+    return _conclude(actor, vote)
+
+
+def _conclude(actor: Actor, vote: Vote) -> Decision | None:
+    """Ballots that are still sealed here had no quorum, and are never opened."""
     vote.tallied_at = clock.now()
     db.session.flush()
     if not is_sealed(vote) and verdict_of(vote).outcome != NO_QUORUM:
