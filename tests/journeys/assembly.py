@@ -40,7 +40,7 @@ REPRESENTED = {"M10": "M01", "M11": "M02", "M12": "M03"}
 COLLEAGUE = "Vasco Teles"
 CANDIDATES = (DELEGATES["M02"], COLLEAGUE, DELEGATES["M04"], DELEGATES["M05"], DELEGATES["M07"])
 """The first two act for one member."""
-STANDARD = "N-01 MUST Every guest is called within 48 hours after leaving. [fills a gap: no law asks it]\nWhy: The first days decide."
+STANDARD = "N-01 MUST Every guest is called within 48 hours after leaving. [fills a gap: no law]\nWhy: To help."
 
 
 def _one(table, **like):

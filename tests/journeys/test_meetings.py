@@ -109,7 +109,7 @@ def amend_from_the_floor(miguel, meeting):
     miguel.press("Propose the amendment")
 
 
-def elect(petra, miguel, house, meeting, own, others):
+def elect(petra, miguel, house, meeting, ballots):
     """One secret ballot on phones; a member's open page says by itself that it is open."""
     card = item(petra, 4)
     decided = card.get_by_role("link", name=DECISION).count()
@@ -118,10 +118,10 @@ def elect(petra, miguel, house, meeting, own, others):
     card.get_by_role("button", name="Close and count").wait_for()
     miguel.page.goto(f"{house.address}/meetings/{meeting}")
     miguel.press("Vote now on item 4", role="link")
-    miguel.page.get_by_role("checkbox", name=own).check()
+    miguel.page.get_by_role("checkbox", name=ballots[0][0]).check()
     miguel.press("Check your ballot")
     miguel.press(re.compile("^Cast the ballot"))
-    assembly.cast_the_others(house, meeting, others)
+    assembly.cast_the_others(house, meeting, ballots[1:])
     card.get_by_role("button", name="Close and count").click()
     card.get_by_label("Your passphrase").fill(PASSPHRASE)
     petra.check()
@@ -143,8 +143,8 @@ def decide(petra, miguel, house, meeting):
     adopt_by_hands(item(petra, 3), "Put to the vote")
     petra.press("Next item")
     first, colleague, second, third, _last = assembly.CANDIDATES
-    elect(petra, miguel, house, meeting, first, [(first, colleague)] * 6 + [(second, third)] * 3 + [(second,)])
-    elect(petra, miguel, house, meeting, third, [(third,)] * 6 + [(second,)] * 4)
+    elect(petra, miguel, house, meeting, [(first,)] + [(first, colleague)] * 6 + [(second, third)] * 3 + [(second,)])
+    elect(petra, miguel, house, meeting, [(third,)] * 7 + [(second,)] * 4)
     petra.check_on_a_phone()
     assert left == []
 

@@ -43,6 +43,7 @@ from govern.counting.parameters import (
 )
 from govern.counting.rule import Criterion, Quorum, Rule
 from govern.kernel import messages
+from govern.kernel.errors import InputError
 from govern.services.cluster.queries import in_cluster_language
 from govern.voting.bylaws.rules.sentences import COURSE, Bylaw
 from govern.voting.bylaws.rules.terms import Terms, read_share, third_meant
@@ -313,6 +314,9 @@ class BylawForm(FlaskForm):
         return set_apart or any(at > 1 and is_filled(row) for _list, at, row in self.rows) or bool(self.errors)
 
     def rule(self) -> Rule:
+        """InputError for a share of 0: the preview reads forms that are not valid yet."""
+        if any(field.share == 0 for field in self.shares):
+            raise InputError(_("Give a share above 0 and at most 1, such as 2/3."))
         found = Rule(**taken(Rule, self) | {"quorum": self._asked("quorum")})
         named = [
             each if each.name else replace(each, name=MAJORITY.name if at == 1 else _condition(at))

@@ -305,7 +305,7 @@ def shown_groups(sizes: Mapping[str, int]) -> set[str]:
 
 # --- From a frozen contest and its ballots to a verdict: one code for the page, the decision and who verifies. Pure.
 #
-# A frozen contest is the object made by ``freeze`` (``govern-contest/1``, ``/2`` with conditions); all a count needs stands in it.
+# A frozen contest is the object made by ``freeze``; all a count needs stands in it.
 
 HUNDREDTHS = 2
 Frozen = Mapping[str, Any]

@@ -11,7 +11,7 @@ from flask_babel import ngettext
 from govern.people.bodies.queries import get_body_by_id
 from govern.voting.bylaws.rules.terms import ELECTIONS, reserved_words
 from govern.voting.elections.queries import ContestSheet
-from govern.voting.elections.rules import ContestResult, Method, Standing, conditions_words, places_words
+from govern.voting.elections.rules import ContestResult, Method, Standing, conditions_words, limits_words, places_words
 from govern.voting.votes.routes.words import VOTED
 from govern.voting.votes.rules.ballots import BallotPaper, Content, ContentKind
 from govern.voting.votes.rules.lifecycle import Choice
@@ -129,6 +129,11 @@ def rules_of(sheet: ContestSheet) -> list[str]:
         lines.append(str(ngettext("A ballot marks one option.", "A ballot marks up to %(num)s options.", paper.limit)))
     lines.append(str(_("An empty ballot is a blank vote: it counts for the turnout.")))
     return lines + list(map(str, conditions_words(sheet.frozen)))
+
+
+def limits_of(sheet: ContestSheet) -> list[str]:
+    """Who cannot all be elected, for the ballot itself."""
+    return list(map(str, limits_words(sheet.frozen)))
 
 
 def remarks(figures: Mapping[str, Any]) -> list[str]:

@@ -218,7 +218,8 @@ def _kept(vote: VoteDetail, only: str = "") -> dict[str, object]:
 
 def _form(source: VoteDetail | None, data: dict[str, object] | None = None) -> MotionForm:
     """The form with the rules that are in force today; without words where those of ``source`` are not free."""
-    proposed, offered = find_proposed(source.motion) if source else None, offered_rules()
+    proposed = find_proposed(source.motion) if source else None
+    offered = offered_rules(elections=source is not None and _elects(source.profile))
     if isinstance(proposed, RuleProfile):
         needed = rule_for_bylaws(proposed.code, today_here()).code
         offered = [rule for rule in offered if rule[0] == needed]
@@ -228,10 +229,15 @@ def _form(source: VoteDetail | None, data: dict[str, object] | None = None) -> M
     return form
 
 
+def _elects(rule: RuleProfile) -> bool:
+    terms = terms_of(rule)
+    return terms.purpose == "election" or terms.method != "motion"
+
+
 def offered_rules(*, elections: bool = False) -> list[tuple[str, str]]:
     """Code and name of the rules in force today; those for elections only where asked for, and then first."""
     rules = list_in_force(today_here())
-    electing = [each for each in rules if (terms := terms_of(each)).purpose == "election" or terms.method != "motion"]
+    electing = list(filter(_elects, rules))
     offered = (electing if elections else []) + [each for each in rules if each not in electing]
     return [(each.code, f"{each.name} ({each.body.name})") for each in offered]
 
