@@ -23,7 +23,7 @@ from govern.meetings.queries.votes import list_votes
 from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.competition import held_words
 from govern.meetings.rules.lifecycle import ItemKind, Mode, Outcome
-from govern.meetings.rules.minutes import check_minutable
+from govern.meetings.rules.minutes import check_minutable, without_access
 from govern.meetings.rules.planning import check_late_item, check_period, check_prepared
 from govern.meetings.rules.voting import check_decidable
 from govern.people.bodies.models import Body
@@ -212,7 +212,7 @@ def lock_prepared(meeting: Meeting) -> None:
 def _values(meeting: Meeting) -> dict[str, object]:
     return {
         "title": meeting.title,
-        "place": meeting.place,
+        "place": without_access(meeting.place),
         "mode": meeting.mode,
         "starts_at": meeting.starts_at,
         "ends_at": meeting.ends_at,

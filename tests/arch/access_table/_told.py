@@ -98,6 +98,6 @@ TOLD = {
     ),
     "Rushground": Told("why the seat is recused", MEMBERS, exports=MEMBERS, mails={"seat"}),
     # The assembly met by video, and its minutes are out. The mails stand in the data file of who got them.
-    "Nettlepass": Told("the password of the call", log=KEEPS, exports=INVITED, mails=INVITED),
+    "Nettlepass": Told("the password of the call", exports=INVITED, mails=INVITED),
 }
 """A pattern -> whose eyes it is for."""
