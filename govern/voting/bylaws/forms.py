@@ -1,5 +1,6 @@
 """Shape of what is entered about by-laws."""
 
+import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
@@ -86,7 +87,7 @@ class ShareField(StringField):
             self.data = share_text(self.third)
         self.kept = kept
 
-    def pre_validate(self, _form: Any) -> None:
+    def pre_validate(self, form: Any) -> None:
         """ValidationError naming what is wrong, or what is asked."""
         try:
             share = self.share
@@ -100,6 +101,9 @@ class ShareField(StringField):
             raise ValidationError(_("%(typed)s is more than all. Do you mean %(typed)s per cent?", typed=self.typed))
         if not 0 < share <= 1:
             raise ValidationError(_("Give a share above 0 and at most 1, such as 2/3."))
+        beside = re.sub(r"(threshold|share)$", "comparison", self.short_name)
+        if share == 1 and beside in form and form[beside].data == "more_than":
+            raise ValidationError(_("No vote can have more than all. Choose “at least” for everybody."))
         if self.third is not None:
             raise ValidationError(_("Say below whether this means %(share)s.", share=self.third_words))
 

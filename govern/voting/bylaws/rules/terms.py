@@ -487,10 +487,6 @@ def check_body(rule: Rule, terms: Terms, *, by_seats: bool) -> None:
     faults: list[str] = []
     if rule.tie == "casting_vote" and not by_seats:
         faults.append(_("In an assembly nobody has a casting vote. Let a tie reject the motion."))
-    asked = [(each.threshold, each.comparison) for each in (*rule.criteria, *filter(None, [rule.colleges]))]
-    asked += [(each.share, each.comparison) for each in rule.quorum if each.share and each.number is None]
-    if (Fraction(1), "more_than") in asked:
-        faults.append(_("No vote can have more than all. Choose “at least” for everybody."))
     if terms.proxies and by_seats:
         faults.append(_("Seats cannot vote by proxy. Allow 0 proxies."))
     if by_seats and terms.electorate.startswith(("category:", "class:")):
