@@ -42,15 +42,21 @@ def writable_again():
     database.set_mode(database.WRITE)
 
 
-@pytest.fixture
-def old_app(tmp_path):
+@pytest.fixture(scope="module")
+def upgraded(tmp_path_factory):
     """The installation of then, brought to this version."""
-    folder = tmp_path / "old"
-    shutil.copytree(SAMPLE / "instance", folder)
+    folder = shutil.copytree(SAMPLE / "instance", tmp_path_factory.mktemp("old") / "instance")
     for key in folder.glob("*.key"):
         key.chmod(0o600)
     with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
         migrate_database(app)
+    return folder
+
+
+@pytest.fixture
+def old_app(upgraded, tmp_path):
+    folder = shutil.copytree(upgraded, tmp_path / "old")
+    with running_app(folder, f"sqlite:///{folder / 'govern.db'}") as app:
         yield app
 
 
