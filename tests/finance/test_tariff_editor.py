@@ -51,7 +51,7 @@ def test_a_part_is_added_filled_and_taken_away(page_of):
     sent = fields_of(added.text)
     number = max(int(one) for one in re.findall(r"rules-1-components-(\d+)-bands\b", added.text))
     name = f"rules-1-components-{number}"
-    assert sent["rules-1-cap"] == "9,500"
+    assert sent["rules-1-cap"] == "9500"
     sent |= {f"{name}-bands": "licensed_bed", f"{name}-steps-1-limit": "200", f"{name}-steps-1-amount": "ten"}
     sent |= {f"{name}-steps-2-amount": "500"}
     refused = staff.post(url, data=sent | {f"{name}-steps-1-amount": "ten ("})
@@ -88,7 +88,7 @@ def test_the_page_begins_with_a_table_and_shows_little_more(page_of):
     assert typed[:3] == ["rules-1-fixed", "rules-1-each", "rules-1-cap"]
     assert len(typed) < 60
     more = fields_of(staff.post(url, data=shown | {"rules-1-fixed": "2,500", "do": "more rules-1"}).text)
-    assert more["rules-1-fixed"] == "2,500"
+    assert more["rules-1-fixed"] == "2500"
     assert {"rules-1-floor", "rules-1-when", "rules-1-exempt-reason"} <= set(more) - set(shown)
 
 
