@@ -16,7 +16,7 @@ from flask_login import LoginManager
 from flask_wtf import CSRFProtect
 from jinja2 import meta, nodes
 
-from govern.web import assets, formats, pages, shell, styleguide
+from govern.web import assets, formats, markdown, pages, shell, styleguide
 from govern.web.formats import Formats
 from govern.web.shell import NavItem, Shell
 from tests.client import check_html
@@ -43,7 +43,7 @@ def app():
     people.user_loader(lambda _token: None)
     for extension in (people, CSRFProtect(), HTMX(), Babel()):
         extension.init_app(bare)
-    for part in (shell, assets, formats, pages):
+    for part in (shell, assets, formats, markdown, pages):
         part.init_app(bare)
     bare.register_blueprint(styleguide.bp)
     return bare

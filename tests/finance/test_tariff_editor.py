@@ -60,7 +60,7 @@ def test_a_part_is_added_filled_and_taken_away(page_of):
     sent[f"{name}-steps-1-amount"] = "250"
     assert staff.post(url, data=sent).status_code == 303
     rule = read_document(db.session.get(TariffDraft, draft_id).document).rules[0]
-    assert (rule.cap.text, len(rule.components[-1].steps)) == ("9,500", 2)
+    assert (rule.cap.text, len(rule.components[-1].steps)) == ("9500", 2)
     sent = fields_of(staff.get(url).text) | {"do": f"remove {name}"}
     taken = staff.post(url, data=sent, headers={"HX-Request": "true"})
     assert "<html" not in taken.text

@@ -184,9 +184,8 @@ def test_one_organisation_has_no_more_seats_than_the_body_allows(house, lite_app
         appoint(SYSTEM, person, Capacity.SEAT, Role.SEAT, valid_from=day, seat_id=seat)
 
 
-def test_who_is_elected_from_an_organisation_with_its_seats_is_refused_by_name(house):
+def test_who_was_elected_before_the_limit_was_set_is_refused_the_seat_by_name(house):
     factories.seat(house.board, 4, "Free seat")
-    house.board.most_seats = 1
     someone = house.delegates["M01"]
     options = (OptionDraft("Ada", user_id=someone.id), OptionDraft("Ben"))
     vote = material.opened(house, ContestDraft(Asked.PERSONS, Method.APPROVAL, options, body_id=house.board.id))
@@ -194,5 +193,6 @@ def test_who_is_elected_from_an_organisation_with_its_seats_is_refused_by_name(h
         material.mark(house, vote, code, "Ada")
     with story.after_closing(vote):
         decision = declare(house.staff, vote)
+        house.board.most_seats = 1
         with pytest.raises(RuleBrokenError, match="Member M01 has Board: Member M01 already"):
             seat_elected(house.staff, decision, on=clock.now().date())
