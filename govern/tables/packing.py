@@ -16,9 +16,12 @@ _NEVER_READ = ("xl/calcChain", "xl/pivotCache/")
 _FORMULA = rb"<f(?:\s[^<>]*)?(?:/>|>[^<]*</f>)"
 _EMPTY_CELL = rb"<c\s[^<>]*(?:/>|>(?:" + _FORMULA + rb")?(?:<v\s*/>|<v></v>)?</c>)"
 """A cell with a format alone, or with a formula that gives nothing."""
-_EMPTY_ROW = rb"<row\s[^<>]*(?:/>|>(?:\s|" + _EMPTY_CELL + rb")*+</row>)"
-_EMPTY = re.compile(re.sub(rb"(</?)(?=[a-z])", rb"\1(?:\\w+:)?", rb"(?:%b|%b)++" % (_EMPTY_ROW, _EMPTY_CELL)))
-"""Any number of both; some programs write a prefix before every name."""
+_EMPTY_ROW = rb"<row\s[^<>]*(?:/>|>(?>\s|" + _EMPTY_CELL + rb")*+</row>)"
+_EMPTY = re.compile(re.sub(rb"(</?)(?=[a-z])", rb"\1(?:\\w+:)?", rb"(?>%b|%b)++" % (_EMPTY_ROW, _EMPTY_CELL)))
+"""Any number of both; some programs write a prefix before every name.
+
+The repeated groups are atomic: before Python 3.11.5 a possessive repeat keeps what its last, failed round has read.
+"""
 _UNPLACED = re.compile(rb"<(?:\w+:)?(?:c|row)(?![^<>]*\sr=)[\s/>]")
 """A cell or row that does not say where it stands: it follows the one before, so even empty ones count."""
 

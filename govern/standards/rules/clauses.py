@@ -138,7 +138,7 @@ _HEAD = re.compile(
 _BASIS = re.compile(rf"\[(?P<relation>{'|'.join(Relation)})(?::\s*(?P<told>[^\[\]]*))?\]")
 _QUOTED = re.compile(
     rf"(?P<code>\S+) (?P<level>{'|'.join(Level)})(?: \((?P<binds>[^()\n]*)\))?(?P<words>(?: \[[^\[\]\n]*\])*)"
-    r"(?P<lead>(?:\n>>.*)*+)(?P<written>(?:\n>.*)+)\s*"
+    r"(?P<lead>(?>\n>>.*)*+)(?P<written>(?:\n>.*)+)\s*"
 )
 _BECAUSE = ", because "
 _FIELD = re.compile(rf"^\s*(?P<name>{PARTNER}|{PROOF}|{JUDGED}|{WHY}):\s*", re.MULTILINE)
