@@ -103,6 +103,8 @@ def _night() -> list[tuple[float, str]]:
     def commit(_connection: Connection) -> None:
         spans.append(began[0] and (time.perf_counter() - began[0]) * KILO)
 
+    while run_due():  # what the story itself has queued belongs to no night
+        pass
     event.listen(db.engine, "begin", begin)
     event.listen(db.engine, "commit", commit)
     for day in (0, 1):
