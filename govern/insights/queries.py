@@ -10,25 +10,21 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import (
     ColumnElement,
-    Date,
     Row,
     Select,
-    String,
     and_,
     case,
-    cast,
     distinct,
     exists,
     extract,
     func,
     literal,
-    null,
     or_,
     select,
     true,
 )
 
-from govern.database import Folded, Instant, fetch
+from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.finance.dues.queries.accounts import list_late
 from govern.finance.ledger.queries.closing import closed_through, first_booked_on
@@ -44,6 +40,7 @@ from govern.meetings.rules.lifecycle import CAME, Presence
 from govern.overview.queries.search import open_with_tasks
 from govern.overview.queries.year import list_budget_lines
 from govern.overview.rules.costs import NAMES, Action
+from govern.pending import select_item
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import valid_on
 from govern.people.bodies.models import Body, Seat
@@ -405,15 +402,12 @@ def pending_items(actor: Actor) -> Select[Any] | None:
     """Kind "engagement", for the secretariat alone: how many members take part less and less."""
     if not actor.is_staff:
         return None
-    columns: list[Any] = [
-        cast(literal("engagement"), String).label("kind"),
-        literal(0).label("object_id"),
-        cast(func.count(), String).label("title"),
-        cast(literal(""), String).label("detail"),
-        cast(null(), Instant).label("due_at"),
-        cast(null(), Date).label("due_on"),
-    ]
-    return select(*columns).select_from(Engagement).where(_to_talk_with(today_here())).having(func.count() > 0)
+    return (
+        select_item("engagement", literal(0), func.count())
+        .select_from(Engagement)
+        .where(_to_talk_with(today_here()))
+        .having(func.count() > 0)
+    )
 
 
 # --- Figures as they were kept, and what is asked of them.

@@ -10,30 +10,27 @@ from typing import Any, NamedTuple, Protocol
 
 from sqlalchemy import (
     ColumnElement,
-    Date,
     Select,
     SQLColumnExpression,
-    String,
     and_,
-    cast,
     exists,
     false,
     func,
     literal,
-    null,
     or_,
     select,
     union_all,
 )
 from sqlalchemy.orm import InstrumentedAttribute, selectinload
 
-from govern.database import Instant, at_this_instant, fetch, holds_text
+from govern.database import at_this_instant, fetch, holds_text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, digest
 from govern.kernel.errors import NotFoundError
 from govern.kernel.findings import Finding
+from govern.pending import select_item
 from govern.people.accounts.models import User
 from govern.people.accounts.queries.terms import liaisons
 from govern.people.interests.queries import tied_to
@@ -404,16 +401,15 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
 
 
 def _need(kind: str, due_at: Any = None, due_on: Any = None) -> Select[*tuple[Any, ...]]:
-    columns: list[Any] = [
-        cast(literal(kind), String).label("kind"),
-        Review.id.label("object_id"),
-        Review.subject_title.label("title"),
-        (Decision.number + " · " + Department.name).label("detail"),
-        (cast(null(), Instant) if due_at is None else due_at).label("due_at"),
-        (cast(null(), Date) if due_on is None else due_on).label("due_on"),
-    ]
     return (
-        select(*columns)
+        select_item(
+            kind,
+            Review.id,
+            Review.subject_title,
+            Decision.number + " · " + Department.name,
+            due_at=due_at,
+            due_on=due_on,
+        )
         .select_from(Review)
         .join(Decision, Decision.id == Review.decision_id)
         .join(Department, Department.id == Review.department_id)

@@ -10,25 +10,23 @@ from sqlalchemy import (
     ColumnElement,
     Row,
     Select,
-    String,
     and_,
     case,
-    cast,
     false,
     func,
     literal,
-    null,
     or_,
     select,
     true,
     tuple_,
 )
 
-from govern.database import Instant, fetch, holds_text, in_year
+from govern.database import fetch, holds_text, in_year
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import NotFoundError
 from govern.kernel.texts import fold
+from govern.pending import select_item
 from govern.people.accounts.queries.signed_in import has_left
 from govern.people.bodies.models import Body
 from govern.people.members.models import Member
@@ -361,15 +359,7 @@ def held_by(member_id: int) -> Select[*tuple[Any, ...]]:
 
 def _need(*kinds: Any) -> Select[*tuple[Any, ...]]:
     kind = case((Task.state == TaskState.DECLINED, "task_declined"), *kinds, else_="task")
-    columns: list[Any] = [
-        cast(kind, String).label("kind"),
-        Task.id.label("object_id"),
-        Task.title.label("title"),
-        Task.source_label.label("detail"),
-        cast(null(), Instant).label("due_at"),
-        Task.due_on.label("due_on"),
-    ]
-    return select(*columns)
+    return select_item(kind, Task.id, Task.title, Task.source_label, due_on=Task.due_on)
 
 
 def _with_owner() -> Select[*tuple[Any, ...]]:

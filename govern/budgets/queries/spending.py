@@ -4,16 +4,17 @@ from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from sqlalchemy import Date, Row, ScalarSelect, Select, String, cast, func, literal, null, select, union_all
+from sqlalchemy import Row, ScalarSelect, Select, func, select, union_all
 
 from govern.budgets.models import Booking, Notice, Order
 from govern.budgets.queries.plans import Line, list_lines, read_years, select_adopted
 from govern.budgets.rules.spending import Bill, Usage
-from govern.database import Instant, fetch
+from govern.database import fetch
 from govern.extensions import db
 from govern.finance.ledger.queries.balances import COSTS
 from govern.kernel.actor import Actor, Role
 from govern.kernel.errors import NotFoundError
+from govern.pending import select_item
 from govern.services.cluster.queries import today_here
 
 LINE, ORDER = "line", "order"
@@ -199,16 +200,8 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     receiver = _reads_as(actor)
     if receiver is None:
         return None
-    columns: list[Any] = [
-        cast(literal("held_cost"), String).label("kind"),
-        Notice.leg_id.label("object_id"),
-        Booking.line.label("title"),
-        COSTS.c.text.label("detail"),
-        cast(null(), Instant).label("due_at"),
-        cast(null(), Date).label("due_on"),
-    ]
     return (
-        select(*columns)
+        select_item("held_cost", Notice.leg_id, Booking.line, COSTS.c.text)
         .join(Booking, Booking.leg_id == Notice.leg_id)
         .join(COSTS, COSTS.c.id == Notice.leg_id)
         .where(Notice.department_id == receiver, Notice.noted_by == "")
@@ -232,12 +225,6 @@ def pending_overspent(actor: Actor) -> Select[*tuple[Any, ...]] | None:
         .having(func.sum(used.c.minor) > adopted.c.minor)
         .subquery()
     )
-    columns: list[Any] = [
-        cast(literal("overspent"), String).label("kind"),
-        over.c.year.label("object_id"),
-        func.aggregate_strings(over.c.code, ", ").label("title"),
-        cast(over.c.year, String).label("detail"),
-        cast(null(), Instant).label("due_at"),
-        cast(null(), Date).label("due_on"),
-    ]
-    return select(*columns).group_by(over.c.year)
+    return select_item("overspent", over.c.year, func.aggregate_strings(over.c.code, ", "), over.c.year).group_by(
+        over.c.year
+    )

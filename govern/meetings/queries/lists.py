@@ -8,18 +8,14 @@ from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
-    Date,
     Row,
     Select,
-    String,
     and_,
     case,
-    cast,
     exists,
     false,
     func,
     literal,
-    null,
     or_,
     select,
     true,
@@ -27,7 +23,7 @@ from sqlalchemy import (
     union_all,
 )
 
-from govern.database import Instant, at_this_instant, holds_text, in_year
+from govern.database import at_this_instant, holds_text, in_year
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
@@ -35,6 +31,7 @@ from govern.meetings.models import AgendaItem, Attendance, Correction, ItemVote,
 from govern.meetings.queries.access import hidden_items
 from govern.meetings.rules.access import CORRECTING_ROLES, may_release
 from govern.meetings.rules.lifecycle import CAME, SOON_DAYS, Duty, MinutesState, Presence
+from govern.pending import select_item
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import get_cluster, today_here
@@ -224,39 +221,21 @@ def _presided(actor: Actor) -> ColumnElement[bool] | None:
 
 
 def _need(kind: str, *, due_at: Any = None, due_on: Any = None) -> Select[Any]:
-    columns: list[Any] = [
-        cast(literal(kind), String).label("kind"),
-        Meeting.id.label("object_id"),
-        Meeting.title.label("title"),
-        cast(Body.name, String).label("detail"),
-        (cast(null(), Instant) if due_at is None else due_at).label("due_at"),
-        (cast(null(), Date) if due_on is None else due_on).label("due_on"),
-    ]
-    return select(*columns).select_from(Meeting).join(Body, Body.id == Meeting.body_id)
+    return (
+        select_item(kind, Meeting.id, Meeting.title, Body.name, due_at=due_at, due_on=due_on)
+        .select_from(Meeting)
+        .join(Body, Body.id == Meeting.body_id)
+    )
 
 
 def _held_items() -> Select[Any]:
-    columns: list[Any] = [
-        cast(literal("held"), String).label("kind"),
-        AgendaItem.id.label("object_id"),
-        AgendaItem.title.label("title"),
-        Meeting.title.label("detail"),
-        Meeting.starts_at.label("due_at"),
-        cast(null(), Date).label("due_on"),
-    ]
-    return select(*columns).join(Meeting, Meeting.id == AgendaItem.meeting_id)
+    return select_item("held", AgendaItem.id, AgendaItem.title, Meeting.title, due_at=Meeting.starts_at).join(
+        Meeting, Meeting.id == AgendaItem.meeting_id
+    )
 
 
 def _proposed_items() -> Select[Any]:
-    columns: list[Any] = [
-        cast(literal("proposal"), String).label("kind"),
-        Proposal.id.label("object_id"),
-        Proposal.title.label("title"),
-        Proposal.by.label("detail"),
-        cast(null(), Instant).label("due_at"),
-        cast(null(), Date).label("due_on"),
-    ]
-    return select(*columns)
+    return select_item("proposal", Proposal.id, Proposal.title, Proposal.by)
 
 
 def _with_body() -> Select[Meeting, str]:

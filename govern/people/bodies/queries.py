@@ -7,24 +7,20 @@ from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
-    Date,
     Row,
     Select,
-    String,
     and_,
-    cast,
     exists,
     func,
-    literal,
-    null,
     or_,
     select,
 )
 from sqlalchemy.orm import aliased
 
-from govern.database import Instant, fetch
+from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.pending import select_item
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.accounts.queries.signed_in import agreed_on, has_left, stands_on, valid_on
@@ -164,14 +160,7 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """
     today = today_here()
     ending = (
-        select(
-            cast(literal("term"), String).label("kind"),
-            Body.id.label("object_id"),
-            Body.name.label("title"),
-            cast(literal(""), String).label("detail"),
-            cast(null(), Instant).label("due_at"),
-            func.min(_LAST).label("due_on"),
-        )
+        select_item("term", Body.id, Body.name, due_on=func.min(_LAST))
         .join(Seat, Seat.body_id == Body.id)
         .join(Appointment, Appointment.seat_id == Seat.id)
         .where(_ending(today))
@@ -195,11 +184,4 @@ def held_by(member_id: int, day: date) -> Select[*tuple[Any, ...]]:
 
 
 def _seat(kind: str) -> Select[*tuple[Any, ...]]:
-    return select(
-        cast(literal(kind), String).label("kind"),
-        Seat.id.label("object_id"),
-        Seat.label.label("title"),
-        Body.name.label("detail"),
-        cast(null(), Instant).label("due_at"),
-        cast(null(), Date).label("due_on"),
-    ).join(Seat.body)
+    return select_item(kind, Seat.id, Seat.label, Body.name).join(Seat.body)

@@ -7,14 +7,15 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
-from sqlalchemy import Date, Select, String, cast, literal, null, select
+from sqlalchemy import Select, select
 
 from govern import config
 from govern.config import Settings, SettingsError
-from govern.database import Instant, short_read
+from govern.database import short_read
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.pending import select_item
 from govern.people.installation import rules
 from govern.people.installation.models import ServerEvent
 from govern.people.installation.rules import Event, Sign
@@ -61,14 +62,7 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "alarm" for the administrator, with the event as its title."""
     if not rules.may_answer_alarms(actor):
         return None
-    return select(
-        cast(literal("alarm"), String).label("kind"),
-        ServerEvent.id.label("object_id"),
-        cast(ServerEvent.event, String).label("title"),
-        cast(literal(""), String).label("detail"),
-        cast(null(), Instant).label("due_at"),
-        cast(null(), Date).label("due_on"),
-    ).where(ServerEvent.event.in_(rules.ALARMS))
+    return select_item("alarm", ServerEvent.id, ServerEvent.event).where(ServerEvent.event.in_(rules.ALARMS))
 
 
 def free_megabytes(folder: Path) -> int:

@@ -6,14 +6,10 @@ from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
-    Date,
     Select,
-    String,
     and_,
-    cast,
     func,
     literal,
-    null,
     or_,
     select,
 )
@@ -23,6 +19,7 @@ from govern.database import at_this_instant, fetch, holds_text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.pending import select_item
 from govern.people.accounts.models import User
 from govern.people.interests import rules
 from govern.people.interests.models import Interest, InterestConfirmation, InterestDuty
@@ -144,14 +141,7 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
         return None
     now, soon = at_this_instant(), at_this_instant(timedelta(days=rules.DAYS_AHEAD))
     return (
-        select(
-            cast(literal("interests"), String).label("kind"),
-            InterestDuty.id.label("object_id"),
-            cast(literal(""), String).label("title"),
-            cast(literal(""), String).label("detail"),
-            InterestConfirmation.valid_until.label("due_at"),
-            cast(null(), Date).label("due_on"),
-        )
+        select_item("interests", InterestDuty.id, due_at=InterestConfirmation.valid_until)
         .select_from(InterestDuty)
         .outerjoin(InterestConfirmation, InterestConfirmation.user_id == actor.user_id)
         .where(

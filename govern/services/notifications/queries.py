@@ -5,12 +5,12 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 
-from sqlalchemy import ColumnElement, Date, Select, and_, case, cast, distinct, exists, func, literal, null, or_, select
-from sqlalchemy.types import String
+from sqlalchemy import ColumnElement, Select, and_, case, distinct, exists, func, literal, or_, select
 
-from govern.database import Instant, at_this_instant
+from govern.database import at_this_instant
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.pending import select_item
 from govern.services.notifications.models import Mail
 from govern.services.notifications.rules import REMEDIES, Cause
 
@@ -102,15 +102,4 @@ def pending_pause(actor: Actor) -> Select[*tuple[Any, ...]] | None:
 def _need(
     kind: str, which: ColumnElement[bool], number: ColumnElement[int], detail: ColumnElement[str]
 ) -> Select[*tuple[Any, ...]]:
-    return (
-        select(
-            cast(literal(kind), String).label("kind"),
-            func.min(Mail.id).label("object_id"),
-            cast(number, String).label("title"),
-            cast(detail, String).label("detail"),
-            cast(null(), Instant).label("due_at"),
-            cast(null(), Date).label("due_on"),
-        )
-        .where(which)
-        .having(number > 0)
-    )
+    return select_item(kind, func.min(Mail.id), number, detail).where(which).having(number > 0)

@@ -3,10 +3,10 @@
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Date, Select, String, case, cast, func, literal, null, select, union_all
+from sqlalchemy import Date, Select, case, func, literal, select, union_all
 
-from govern.database import Instant
 from govern.kernel.actor import Actor, Capacity
+from govern.pending import select_item
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
 from govern.standards.models import Answer, Evidence, Instrument, SourceChange, Waiting
@@ -19,14 +19,14 @@ def pending_items(actor: Actor) -> Select[Any] | None:
     """Kinds "commitments", "agreement", "no_partner" and "law" for members, "checks" for those who check."""
     own, today, parts = answers_for(actor).member_id, today_here(), []
     if own is not None:
-        clauses, due_on = cast(func.sum(Waiting.clauses), String), func.min(Waiting.due_on, type_=Date)
-        waiting = _need("commitments", Waiting.member_id, clauses, "", due_on).group_by(Waiting.member_id)
-        law = _need("law", SourceChange.id, NAME, SourceChange.note, SourceChange.from_on).join(Instrument)
+        clauses, due_on = func.sum(Waiting.clauses), func.min(Waiting.due_on, type_=Date)
+        waiting = select_item("commitments", Waiting.member_id, clauses, due_on=due_on).group_by(Waiting.member_id)
+        law = select_item("law", SourceChange.id, NAME, SourceChange.note, due_on=SourceChange.from_on)
         parts += [
             waiting.where(Waiting.member_id == own),
             _agreements("agreement", own, today).where(Evidence.partner_id == own, Evidence.confirmed_at.is_(None)),
             _agreements("no_partner", own, today).where(Evidence.lapse_told_to == own),
-            law.where(UNSETTLED, binds(own)),
+            law.join(Instrument).where(UNSETTLED, binds(own)),
         ]
     if actor.is_staff or actor.capacity is Capacity.SEAT:
         unchecked = union_all(
@@ -34,7 +34,7 @@ def pending_items(actor: Actor) -> Select[Any] | None:
             select(Answer.id).where(unchecked_requests(actor, today)),
         ).subquery()
         number = select(func.count().label("number")).select_from(unchecked).subquery()
-        parts.append(_need("checks", literal(0), cast(number.c.number, String), "").where(number.c.number > 0))
+        parts.append(select_item("checks", literal(0), number.c.number).where(number.c.number > 0))
     return select(union_all(*parts).subquery("standard_needs")) if parts else None
 
 
@@ -46,16 +46,5 @@ def held_by(member_id: int, day: date) -> Select[Any]:
 def _agreements(kind: str, member_id: int, day: date) -> Select[Any]:
     """With the name of the other side."""
     other = case((Evidence.member_id == member_id, Evidence.partner_id), else_=Evidence.member_id)
-    found = _need(kind, Evidence.id, Member.name, Evidence.title).join(Member, Member.id == other)
+    found = select_item(kind, Evidence.id, Member.name, Evidence.title).join(Member, Member.id == other)
     return found.where(concerns(member_id), in_effect(day))
-
-
-def _need(kind: str, key: Any, title: Any, detail: Any, due_on: Any = None) -> Select[Any]:
-    return select(
-        cast(literal(kind), String).label("kind"),
-        key.label("object_id"),
-        title.label("title"),
-        cast(detail, String).label("detail"),
-        cast(null(), Instant).label("due_at"),
-        (cast(null(), Date) if due_on is None else due_on).label("due_on"),
-    )

@@ -6,18 +6,19 @@ from datetime import date
 from json import loads
 from typing import Any, Protocol
 
-from sqlalchemy import Date, Row, Select, String, cast, literal, null, select
+from sqlalchemy import Row, Select, select
 from sqlalchemy.orm import joinedload
 
 from govern.counting.errors import CountingError
 from govern.counting.rule import Rule, parse_rule
-from govern.database import Instant, fetch
+from govern.database import fetch
 from govern.extensions import db
 from govern.finance.dues.queries.accounts import list_standing
 from govern.finance.dues.queries.tariffs import category_cap, weights
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.pending import select_item
 from govern.people.bodies.models import Body
 from govern.people.bodies.queries import list_seat_lines
 from govern.people.bodies.rules import BodyKind
@@ -203,14 +204,9 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "paper_vote": one that waits for its second person."""
     if not may_confirm(actor):
         return None
-    return select(
-        cast(literal("paper_vote"), String).label("kind"),
-        PaperVote.id.label("object_id"),
-        PaperVote.title.label("title"),
-        cast(PaperVote.entered_by, String).label("detail"),
-        cast(null(), Instant).label("due_at"),
-        cast(null(), Date).label("due_on"),
-    ).where(PaperVote.settled_at.is_(None), PaperVote.entered_by_id != actor.user_id)
+    return select_item("paper_vote", PaperVote.id, PaperVote.title, PaperVote.entered_by).where(
+        PaperVote.settled_at.is_(None), PaperVote.entered_by_id != actor.user_id
+    )
 
 
 # --- Who would stand on the roll of a body on a day.

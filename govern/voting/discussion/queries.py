@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Any
 
-from sqlalchemy import Date, Select, String, and_, cast, func, literal, null, or_, select, union_all
+from sqlalchemy import Select, and_, cast, func, null, or_, select, union_all
 
 from govern.database import Instant, at_this_instant
 from govern.extensions import db
@@ -15,6 +15,7 @@ from govern.kernel.actor import Actor, Capacity
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import NotFoundError
 from govern.kernel.findings import Finding
+from govern.pending import select_item
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.queries import Line, lines_of, with_papers
@@ -290,15 +291,11 @@ def _needs_of_staff() -> list[Select[*tuple[Any, ...]]]:
 
 
 def _need(kind: str, due_at: Any) -> Select[*tuple[Any, ...]]:
-    columns: list[Any] = [
-        cast(literal(kind), String).label("kind"),
-        Vote.id.label("object_id"),
-        Motion.title.label("title"),
-        cast(literal(""), String).label("detail"),
-        due_at.label("due_at"),
-        cast(null(), Date).label("due_on"),
-    ]
-    return select(*columns).select_from(Vote).join(Motion, Motion.id == Vote.motion_id)
+    return (
+        select_item(kind, Vote.id, Motion.title, due_at=due_at)
+        .select_from(Vote)
+        .join(Motion, Motion.id == Vote.motion_id)
+    )
 
 
 # --- Self-check that ``govern check`` runs over comments and what became of them.

@@ -9,7 +9,7 @@ from functools import cached_property
 from json import loads
 from typing import Any, NamedTuple
 
-from sqlalchemy import Date, Row, Select, String, cast, exists, func, literal, null, or_, select
+from sqlalchemy import Row, Select, exists, func, or_, select
 
 from govern.counting.ballots import Ballots, parse_ballots
 from govern.counting.rankings import marks_of
@@ -23,6 +23,7 @@ from govern.kernel.errors import InputError, NotFoundError
 from govern.kernel.findings import Finding
 from govern.kernel.messages import Message
 from govern.kernel.messages import gettext as _
+from govern.pending import select_item
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.accounts.queries.signed_in import valid_on
@@ -546,14 +547,7 @@ def list_candidacies(user_id: int) -> list[Duty]:
 def pending_items(actor: Actor) -> Select[*tuple[Any, ...]]:
     """Kind "nomination": this person is nominated and has neither accepted nor declined."""
     return (
-        select(
-            cast(literal("nomination"), String).label("kind"),
-            ContestOption.id.label("object_id"),
-            Motion.title.label("title"),
-            cast(ContestOption.label, String).label("detail"),
-            Vote.closes_at.label("due_at"),
-            cast(null(), Date).label("due_on"),
-        )
+        select_item("nomination", ContestOption.id, Motion.title, ContestOption.label, due_at=Vote.closes_at)
         .join(Vote, Vote.id == ContestOption.vote_id)
         .join(Motion, Motion.id == Vote.motion_id)
         .where(

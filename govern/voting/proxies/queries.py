@@ -7,16 +7,11 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import (
     ColumnElement,
-    Date,
     Row,
     Select,
-    String,
     and_,
-    cast,
     exists,
     func,
-    literal,
-    null,
     or_,
     select,
     union_all,
@@ -27,6 +22,7 @@ from govern.database import at_this_instant, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor, Role
 from govern.meetings.models import AgendaItem, ItemVote, Meeting
+from govern.pending import select_item
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import has_left, valid_on
 from govern.people.members.models import Member
@@ -313,14 +309,7 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
 
 def _need(kind: str, object_id: Any, title: Any, due_at: Any, detail: Any = "") -> Select[*tuple[Any, ...]]:
     return (
-        select(
-            cast(literal(kind), String).label("kind"),
-            object_id.label("object_id"),
-            cast(title, String).label("title"),
-            cast(detail, String).label("detail"),
-            due_at.label("due_at"),
-            cast(null(), Date).label("due_on"),
-        )
+        select_item(kind, object_id, title, detail, due_at=due_at)
         .select_from(Proxy)
         .join(Member, Member.id == Proxy.member_id)
     )

@@ -6,10 +6,9 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any, NamedTuple
 
-from sqlalchemy import ColumnElement, Date, Row, Select, case, cast, exists, false, func, literal, null, select
-from sqlalchemy.types import String
+from sqlalchemy import ColumnElement, Row, Select, case, exists, false, func, select
 
-from govern.database import Instant, fetch
+from govern.database import fetch
 from govern.extensions import db
 from govern.finance.banking import signals
 from govern.finance.banking.models import AccountMemory, BankAccount, BankLine, BankMovement, LineBooking
@@ -22,6 +21,7 @@ from govern.finance.dues.rules.account import MovementKind
 from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
+from govern.pending import select_item
 from govern.people.members.queries.register import list_names, member_card
 from govern.services.cluster.queries import today_here
 
@@ -290,15 +290,4 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     if not may_manage_bank(actor):
         return None
     number = func.count(BankLine.id)
-    return (
-        select(
-            cast(literal("bank"), String).label("kind"),
-            func.min(BankLine.id).label("object_id"),
-            cast(number, String).label("title"),
-            cast(literal(""), String).label("detail"),
-            cast(null(), Instant).label("due_at"),
-            cast(null(), Date).label("due_on"),
-        )
-        .where(is_open())
-        .having(number > 0)
-    )
+    return select_item("bank", func.min(BankLine.id), number).where(is_open()).having(number > 0)

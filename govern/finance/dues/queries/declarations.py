@@ -3,12 +3,11 @@
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import Date, Row, Select, and_, case, cast, exists, extract, func, literal, null, or_, select, union_all
+from sqlalchemy import Row, Select, and_, case, exists, extract, func, or_, select, union_all
 from sqlalchemy.orm import aliased
-from sqlalchemy.types import String
 
 from govern import tariffs as engine
-from govern.database import Instant, fetch
+from govern.database import fetch
 from govern.extensions import db
 from govern.finance.dues.models import (
     Assessment,
@@ -26,6 +25,7 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import find_live_invoice
 from govern.finance.invoices.rules import DUES
 from govern.kernel.actor import SYSTEM, Actor
+from govern.pending import select_item
 from govern.people.members.queries.register import get_card, list_categories, member_card
 from govern.services.audit.queries import find_doer
 
@@ -214,14 +214,9 @@ def needs_of_reliefs(actor: Actor) -> Select[Any]:
     """Requests to take up and reliefs that wait for a second person, for who may answer them (kind "relief")."""
 
     def need(table: Any) -> Select[Any]:
-        return select(
-            cast(literal("relief"), String).label("kind"),
-            table.id.label("object_id"),
-            member_card.c.name.label("title"),
-            cast(table.reason, String).label("detail"),
-            cast(null(), Instant).label("due_at"),
-            cast(null(), Date).label("due_on"),
-        ).join_from(table, member_card, member_card.c.id == table.member_id)
+        return select_item("relief", table.id, member_card.c.name, table.reason).join_from(
+            table, member_card, member_card.c.id == table.member_id
+        )
 
     proposed = need(Relief).where(
         Relief.approved_at.is_(None), Relief.refused_at.is_(None), Relief.proposed_by_id != actor.user_id

@@ -7,19 +7,15 @@ from sqlalchemy import (
     ColumnElement,
     Date,
     Select,
-    String,
     and_,
-    cast,
     exists,
     func,
     literal,
-    null,
     or_,
     select,
     union_all,
 )
 
-from govern.database import Instant
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, OpenItem, Tariff
 from govern.finance.dues.queries.accounts import open_on
@@ -30,6 +26,7 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import live_on
 from govern.finance.invoices.rules import DUES
 from govern.kernel.actor import Actor, Role
+from govern.pending import select_item
 from govern.people.members.models import Member
 from govern.people.members.queries.membership import belongs_in
 from govern.people.members.rules import MemberStatus
@@ -66,19 +63,8 @@ def _next_payment(today: date, member_id: int | None) -> Select[Any]:
     total = select(func.sum(OpenItem.to_pay_minor)).where(
         *to_pay, or_(OpenItem.due_on < today, OpenItem.due_on == first.c.due_on)
     )
-    need = _need("invoice", Invoice.id, total.scalar_subquery(), Invoice.text, first.c.due_on)
+    need = select_item("invoice", Invoice.id, total.scalar_subquery(), Invoice.text, due_on=first.c.due_on)
     return need.join_from(first, Invoice, Invoice.id == first.c.invoice_id)
-
-
-def _need(kind: str, key: Any, title: Any, detail: Any, due_on: Any) -> Select[Any]:
-    return select(
-        cast(literal(kind), String).label("kind"),
-        key.label("object_id"),
-        cast(title, String).label("title"),
-        cast(detail, String).label("detail"),
-        cast(null(), Instant).label("due_at"),
-        due_on.label("due_on"),
-    )
 
 
 def _billed(*where: ColumnElement[bool]) -> ColumnElement[bool]:
@@ -104,10 +90,10 @@ def first_unbilled(today: date) -> int:
 
 def _year(year: int) -> Select[Any]:
     begins = literal(date(year, 1, 1), Date)
-    return _need("year", literal(year), literal(str(year)), literal(""), begins).where(is_unbilled(year))
+    return select_item("year", literal(year), str(year), due_on=begins).where(is_unbilled(year))
 
 
 def _joiners(today: date) -> Select[Any]:
-    return _need("joiner", Member.id, Member.name, Member.code, cast(null(), Date)).where(
+    return select_item("joiner", Member.id, Member.name, Member.code).where(
         Member.status == MemberStatus.ADMITTED, ~_billed(live_on(today))
     )

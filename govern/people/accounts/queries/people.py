@@ -7,30 +7,27 @@ from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
-    Date,
     Row,
     ScalarSelect,
     Select,
-    String,
     and_,
     case,
-    cast,
     exists,
     func,
     literal,
-    null,
     or_,
     select,
     union_all,
 )
 from sqlalchemy.orm import aliased, contains_eager
 
-from govern.database import Instant, fetch, holds_text
+from govern.database import fetch, holds_text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import STAFF_ROLES, Actor, Capacity, Role
 from govern.kernel.errors import NotFoundError
 from govern.kernel.texts import plain_words
+from govern.pending import select_item
 from govern.people.accounts.keys import token_hash
 from govern.people.accounts.models import Appointment, RecoveryCode, Rescue, SignInLink, SignInSession, User
 from govern.people.accounts.queries.signed_in import has_left, stands_on, valid_on
@@ -362,14 +359,7 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]]:
 
 
 def _need(kind: str, key: Any) -> Select[*tuple[Any, ...]]:
-    return select(
-        cast(literal(kind), String).label("kind"),
-        key.label("object_id"),
-        User.name.label("title"),
-        cast(literal(""), String).label("detail"),
-        cast(null(), Instant).label("due_at"),
-        cast(null(), Date).label("due_on"),
-    ).select_from(User)
+    return select_item(kind, key, User.name).select_from(User)
 
 
 def list_asked(user_id: int) -> list[tuple[Appointment, str]]:

@@ -7,26 +7,21 @@ from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
-    Date,
     Row,
     Select,
-    String,
     and_,
     case,
-    cast,
     exists,
     func,
-    literal,
-    null,
     or_,
     select,
 )
 from sqlalchemy.orm import aliased, contains_eager, joinedload
 
-from govern.database import Instant
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import VOTING_ROLES, Actor, Capacity, Role
+from govern.pending import select_item
 from govern.people.accounts import signals
 from govern.people.accounts.models import Appointment, SignInSession, User
 from govern.people.accounts.queries.people import get_user, list_held
@@ -252,14 +247,7 @@ def list_lost(member_id: int, day: date) -> Sequence[Appointment]:
 def people_of(member_id: int, day: date) -> Select[*tuple[Any, ...]]:
     """Kind "person", as a need is told: who acts for the member on ``day``; ``detail`` is the role."""
     return (
-        select(
-            cast(literal("person"), String).label("kind"),
-            User.id.label("object_id"),
-            User.name.label("title"),
-            cast(Appointment.role, String).label("detail"),
-            cast(null(), Instant).label("due_at"),
-            cast(null(), Date).label("due_on"),
-        )
+        select_item("person", User.id, User.name, Appointment.role)
         .join(Appointment, Appointment.user_id == User.id)
         .where(Appointment.member_id == member_id, valid_on(day))
     )

@@ -6,7 +6,6 @@ from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
-    Date,
     Row,
     Select,
     and_,
@@ -14,8 +13,6 @@ from sqlalchemy import (
     cast,
     exists,
     func,
-    literal,
-    null,
     or_,
     select,
     tuple_,
@@ -24,9 +21,10 @@ from sqlalchemy import (
 from sqlalchemy.orm import aliased
 from sqlalchemy.types import String
 
-from govern.database import Folded, Instant, fetch
+from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor, Capacity
+from govern.pending import select_item
 from govern.people.members.models import (
     Application,
     Category,
@@ -201,21 +199,10 @@ def pending_items(actor: Actor) -> Select[Any] | None:
     return select(together)
 
 
-def _need(kind: str, key: Any, title: Any, detail: Any, due_on: Any = None) -> Select[Any]:
-    return select(
-        cast(literal(kind), String).label("kind"),
-        key.label("object_id"),
-        title.label("title"),
-        cast(detail, String).label("detail"),
-        cast(null(), Instant).label("due_at"),
-        (cast(null(), Date) if due_on is None else due_on).label("due_on"),
-    )
-
-
 def _composition() -> Select[Any]:
     words = cast(CompositionAlert.since, String) + ": " + CompositionMinimum.label
     return (
-        _need("composition", CompositionMinimum.id, words, CompositionAlert.cause)
+        select_item("composition", CompositionMinimum.id, words, CompositionAlert.cause)
         .join_from(CompositionAlert, CompositionMinimum, CompositionMinimum.id == CompositionAlert.minimum_id)
         .where(CompositionAlert.ended_on.is_(None))
     )
@@ -229,7 +216,7 @@ def _applications() -> Select[Any]:
     )
     waiting: ColumnElement[bool] = or_(to_tell, to_prepare, to_pass_on)
     answer_on = case((Application.appealed_on.is_(None), Application.answer_on))  # the assembly has no such day
-    return _need("application", Application.id, Application.name, Application.number, answer_on).where(
+    return select_item("application", Application.id, Application.name, Application.number, due_on=answer_on).where(
         waiting, Application.withdrawn_on.is_(None)
     )
 
@@ -239,7 +226,7 @@ def _guests(today: date) -> Select[Any]:
     follows = tuple_(later.valid_from, later.id) > tuple_(ClassAssignment.valid_from, ClassAssignment.id)
     newer = exists().where(later.member_id == ClassAssignment.member_id, follows)
     return (
-        _need("guest", Member.id, Member.name, Member.code, ClassAssignment.until)
+        select_item("guest", Member.id, Member.name, Member.code, due_on=ClassAssignment.until)
         .join_from(ClassAssignment, Member, Member.id == ClassAssignment.member_id)
         .where(ClassAssignment.until <= today + STAFF_LOOKS_AHEAD, Member.status.in_(ON_THE_ROLL), ~newer)
     )
@@ -247,7 +234,7 @@ def _guests(today: date) -> Select[Any]:
 
 def _ending_licences(until: date) -> Select[Any]:
     return (
-        _need("licence", Member.id, Licence.number, Member.name, Licence.valid_to)
+        select_item("licence", Member.id, Licence.number, Member.name, due_on=Licence.valid_to)
         .join_from(Licence, Member, Member.id == Licence.member_id)
         .where(ends_by(until))
     )

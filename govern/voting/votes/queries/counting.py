@@ -9,17 +9,12 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import (
     ColumnElement,
-    Date,
     Row,
     Select,
-    String,
     case,
-    cast,
     exists,
     false,
     func,
-    literal,
-    null,
     or_,
     select,
 )
@@ -31,12 +26,12 @@ from govern.counting.errors import CountingError
 from govern.counting.motion import MotionResult, QuorumResult, Roll, count_motion_groups
 from govern.counting.rule import parse_rule
 from govern.counting.versions import NOW
-from govern.database import Instant
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_bytes, canonical_text, sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.findings import Finding
+from govern.pending import select_item
 from govern.services.audit.queries import read_afterwards
 from govern.voting.votes import signals
 from govern.voting.votes.models import (
@@ -383,14 +378,7 @@ def needs_of_recounts(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     if not may_manage_register(actor):
         return None
     return (
-        select(
-            cast(literal("recount"), String).label("kind"),
-            Decision.id.label("object_id"),
-            Decision.title,
-            Decision.number.label("detail"),
-            cast(null(), Instant).label("due_at"),
-            cast(null(), Date).label("due_on"),
-        )
+        select_item("recount", Decision.id, Decision.title, Decision.number)
         .join(Recount, Recount.decision_id == Decision.id)
         .join(Vote, Vote.id == Decision.vote_id)
         .where(unsettled())

@@ -7,18 +7,13 @@ from typing import Any
 
 from sqlalchemy import (
     ColumnElement,
-    Date,
     Row,
     Select,
-    String,
     and_,
     case,
-    cast,
     exists,
     false,
     func,
-    literal,
-    null,
     or_,
     select,
     true,
@@ -30,6 +25,7 @@ from govern.database import at_this_instant, holds_text
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity
+from govern.pending import select_item
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.voting.bylaws.models import RuleProfile
@@ -205,13 +201,8 @@ def is_sealed(vote: Vote) -> bool:
 def need(kind: str, detail: InstrumentedAttribute[str]) -> Select[*tuple[Any, ...]]:
     """Votes as what waits for somebody: a kind, and what is told beside the title. In a meeting: due now."""
     return (
-        select(
-            cast(literal(kind), String).label("kind"),
-            Vote.id.label("object_id"),
-            Motion.title.label("title"),
-            cast(detail, String).label("detail"),
-            case((Vote.room.is_(None), Vote.closes_at), else_=Vote.opens_at).label("due_at"),
-            cast(null(), Date).label("due_on"),
+        select_item(
+            kind, Vote.id, Motion.title, detail, due_at=case((Vote.room.is_(None), Vote.closes_at), else_=Vote.opens_at)
         )
         .select_from(Vote)
         .join(Motion, Motion.id == Vote.motion_id)
@@ -266,14 +257,7 @@ def held_by(member_id: int) -> Select[*tuple[Any, ...]]:
 def running_votes(kind: str, told: ColumnElement[bool]) -> Select[*tuple[Any, ...]]:
     """Votes that have not closed and of which ``told`` is true, as needs of this kind."""
     return (
-        select(
-            cast(literal(kind), String).label("kind"),
-            Vote.id.label("object_id"),
-            Motion.title.label("title"),
-            cast(Body.name, String).label("detail"),
-            Vote.closes_at.label("due_at"),
-            cast(null(), Date).label("due_on"),
-        )
+        select_item(kind, Vote.id, Motion.title, Body.name, due_at=Vote.closes_at)
         .join(Motion, Motion.id == Vote.motion_id)
         .join(Body, Body.id == Vote.body_id)
         .where(or_(in_state(VoteState.PREPARED), in_state(VoteState.OPEN)), told)
