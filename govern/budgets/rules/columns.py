@@ -15,6 +15,7 @@ CODE, TITLE, COST, TOTAL, SKIP, OWN = "code", "title", "cost", "total", "skip", 
 UNDECIDED = ""
 NO_AMOUNTS = (CODE, TITLE, COST, SKIP, UNDECIDED)
 """Roles of columns; each other one but TOTAL is a payer."""
+WIDE = 10
 _YEAR = re.compile(r"\b20\d\d\b")
 _DASH = re.compile(r"(?:[A-Z]{3}|[$\u20ac\u00a3])?\s*[-\u2013\u2014]+\s*(?:[A-Z]{3}|[$\u20ac\u00a3])?")
 Cells = Sequence[str]
@@ -61,12 +62,16 @@ def role_of(heading: str, known: Mapping[str, str], year: int) -> str:
 
 
 def find_headings(rows: Sequence[Cells], known: Mapping[str, str], year: int) -> int | None:
-    """Return the place of the row of headings: the first that names two columns, else the last above all figures."""
+    """Return the place of the row of headings: the first that names two columns, else the last above all figures.
+
+    A sum may stand at the far end of a wide row of headings.
+    """
     found = None
     for at, cells in enumerate(rows[:TITLES]):
         said = [cell for cell in cells if cell]
         named = sum(role_of(cell, known, year) != UNDECIDED for cell in said)
-        if named > 1 and all(_YEAR.fullmatch(cell) or not is_figure(cell) for cell in said):
+        figures = sum(is_figure(cell) and not _YEAR.fullmatch(cell) for cell in said)
+        if named > 1 and figures <= len(said) // WIDE:
             return at
     for at, cells in enumerate(rows[:TITLES]):
         if any(is_figure(cell) and (cells[0] or cell != str(year)) for cell in cells):
