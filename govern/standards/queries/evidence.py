@@ -68,10 +68,20 @@ def in_effect(day: date) -> ColumnElement[bool]:
     return and_(Evidence.ended_at.is_(None), running)
 
 
+_SAME = aliased(EvidenceClause)
+_EDITION = (
+    select(_SAME.edition_id)
+    .where(_SAME.evidence_id == EvidenceClause.evidence_id, _SAME.standard_id == EvidenceClause.standard_id)
+    .limit(1)
+    .scalar_subquery()
+)
+"""A piece names the clauses of a standard in one edition, so one row tells which; the codes come from the index."""
+
+
 def list_proofs(catalogue: Catalogue, *wanted: ColumnElement[bool]) -> list[Proof]:
     """The evidence that fulfils these conditions, the oldest first. A licence has days of its own."""
     named = EvidenceClause.evidence_id, EvidenceClause.standard_id
-    codes = select(*named, func.min(EvidenceClause.edition_id), func.aggregate_strings(EvidenceClause.code, "\n"))
+    codes = select(*named, _EDITION, func.aggregate_strings(EvidenceClause.code, "\n"))
     codes = codes.where(EvidenceClause.evidence_id.in_(select(Evidence.id).where(*wanted))).group_by(*named)
     keys_of = cache(catalogue.keys_of)  # many hand in evidence for the same clauses
     served: defaultdict[int, dict[int, frozenset[str]]] = defaultdict(dict)

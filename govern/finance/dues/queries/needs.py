@@ -67,15 +67,12 @@ def _next_payment(today: date, member_id: int | None) -> Select[Any]:
     return need.join_from(first, Invoice, Invoice.id == first.c.invoice_id)
 
 
-def _billed(*where: ColumnElement[bool]) -> ColumnElement[bool]:
-    """Condition: the member has an invoice of this kind."""
-    return exists().where(Invoice.member_id == Member.id, *where).correlate(Member)
-
-
 def waiting_for(year: int) -> ColumnElement[bool]:
     """Condition: the member belongs in ``year``, is not spared its dues, and no invoice ever asked it for them."""
     spared = exists().where(Assessment.member_id == Member.id, Assessment.year == year, Assessment.amount_minor == 0)
-    return and_(belongs_in(year), ~spared, ~_billed(Invoice.fiscal_year == year, Invoice.kind == DUES))
+    # Not correlated: SQLite would walk the invoices of the year once for each member.
+    billed = select(Invoice.member_id).where(Invoice.fiscal_year == year, Invoice.kind == DUES).correlate(None)
+    return and_(belongs_in(year), ~spared, Member.id.not_in(billed))
 
 
 def is_unbilled(year: int) -> ColumnElement[bool]:
@@ -94,6 +91,7 @@ def _year(year: int) -> Select[Any]:
 
 
 def _joiners(today: date) -> Select[Any]:
+    billed = exists().where(Invoice.member_id == Member.id, live_on(today))
     return select_item("joiner", Member.id, Member.name, Member.code).where(
-        Member.status == MemberStatus.ADMITTED, ~_billed(live_on(today))
+        Member.status == MemberStatus.ADMITTED, ~billed
     )
