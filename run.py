@@ -3,8 +3,8 @@
 
     python3 run.py                  the demo on http://127.0.0.1:8000 (the same as: python3 run.py demo)
     python3 run.py demo --port 8001
-    python3 run.py test [ARGS]      the checks, then each test once, on SQLite; ARGS go to pytest
-    python3 run.py test --all       also PostgreSQL, and the sweeps over every page and role
+    python3 run.py test [ARGS]      the checks, then the quick tests, on SQLite; ARGS go to pytest
+    python3 run.py test --all       also the browser, PostgreSQL, and the sweeps over every page and role
     python3 run.py check            ruff, mypy, import-linter, djlint and missing translations alone
     python3 run.py bench [ARGS]     the benchmarks
     python3 run.py pictures [ARGS]  pictures of every page, as every role

@@ -46,15 +46,25 @@ ON_POSTGRESQL = re.compile(
 """Files whose tests lock, count or migrate, or ask what the two engines answer in different ways."""
 
 
+SLOW = {"journeys", "faults"}
+"""Folders whose tests start a browser or servers."""
+
+
 def pytest_addoption(parser):
-    parser.addoption("--all", action="store_true", help="add PostgreSQL, and the sweeps over every page and role")
+    parser.addoption("--all", action="store_true", help="add PostgreSQL, the browser, the sweeps and what else is slow")
 
 
 def pytest_collection_modifyitems(config, items):
     """Leave out what was not asked for. What takes longest begins first, so that no process works on alone."""
-    kept = [item for item in items if _is_wanted(item, everything=config.getoption("--all"))]
+    everything, named = config.getoption("--all"), config.args_source is pytest.Config.ArgsSource.ARGS
+    kept = [item for item in items if _is_wanted(item, everything=everything)]
+    kept = [item for item in kept if everything or named or not _is_slow(item)]
     config.hook.pytest_deselected(items=list(set(items) - set(kept)))
-    items[:] = sorted(kept, key=lambda item: item.path.parent.name not in {"journeys", "faults"})
+    items[:] = sorted(kept, key=lambda item: item.path.parent.name not in SLOW)
+
+
+def _is_slow(item):
+    return item.path.parent.name in SLOW or item.get_closest_marker("slow") is not None
 
 
 def _is_wanted(item, *, everything):

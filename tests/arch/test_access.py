@@ -64,6 +64,7 @@ def test_doors(house, personas, objects, endpoint):
                     assert status in {403, 404}, (name, method, url, status)
 
 
+@pytest.mark.sweep
 def test_the_log_names_to_each_reader_only_what_it_may_open(house, personas):
     """Every kind of object that the demo's log holds, as each role that reads the log."""
     kinds = set(db.session.scalars(select(AuditEntry.object_kind)))

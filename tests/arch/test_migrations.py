@@ -101,6 +101,7 @@ def differences():
         return compare_metadata(context, Model.metadata)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("empty")
 def test_up_down_and_up_again():
     migrate(upgrade)
@@ -110,6 +111,10 @@ def test_up_down_and_up_again():
     assert not check_triggers().faults
     db.session.remove()
 
+    for revision in ("0063", "0027", "0001"):  # the released versions can be returned to
+        migrate(downgrade, revision=revision)
+        assert tables() < made
+        assert triggers() < guarded
     migrate(downgrade, revision="base")
     assert tables() == triggers() == functions() == set()
 
@@ -124,17 +129,6 @@ def test_migrating_twice_changes_nothing():
     db.session.remove()
     migrate(upgrade)
     assert triggers() == before
-
-
-@pytest.mark.usefixtures("empty")
-def test_step_by_step_every_version_can_be_left_again():
-    migrate(upgrade)
-    everything = triggers()
-    for _ in list(ROOT.glob("migrations/versions/0*.py"))[1:]:
-        migrate(downgrade, revision="-1")
-    assert triggers() < everything
-    migrate(upgrade)
-    assert triggers() == everything
 
 
 @pytest.mark.usefixtures("empty")

@@ -42,6 +42,7 @@ def call(folder, *command):
     return done.stdout
 
 
+@pytest.mark.slow
 def test_an_installed_package_needs_no_repository(scripts, tmp_path):
     folder = tmp_path / "anywhere"
     folder.mkdir()

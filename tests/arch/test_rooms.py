@@ -37,6 +37,7 @@ def opened(demo_file):
     return {left_out: open_all(demo_file, left_out) for left_out in (NOTHING, *MISSING)}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("left_out", MISSING)
 def test_an_installation_without_some_features_has_every_other_page(opened, left_out):
     everything = opened[NOTHING]

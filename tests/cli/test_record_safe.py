@@ -108,6 +108,7 @@ def as_administrator(app):
     return app.test_client().as_user(db.session.scalar(select(User.id).where(User.email == "ada@example.org")), "staff")
 
 
+@pytest.mark.slow
 @on_sqlite
 def test_after_twenty_nights_with_a_damaged_record_the_last_good_copy_comes_back(live, machine):
     copies = machine / "backups"

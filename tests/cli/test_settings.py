@@ -56,6 +56,7 @@ def test_production_starts_with_a_secret_of_its_own(tmp_path, sqlite_template):
     assert (done.returncode, done.stderr) == (0, "")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", [None, "0027"])
 def test_no_server_starts_without_a_database_or_on_an_old_one(tmp_path, sqlite_template, version):
     told = "There is no database yet. Make one with: govern setup"

@@ -267,7 +267,9 @@ def compare_pages(app, life, contacts):
         assert re.findall(r"EUR\s([\d,.]+\d)", card)[:1] == asked
 
 
-@pytest.mark.parametrize(("engine_name", "seed"), [("sqlite", 0), ("sqlite", 1), ("postgresql", 2)])
+@pytest.mark.parametrize(
+    ("engine_name", "seed"), [("sqlite", 0), pytest.param("sqlite", 1, marks=pytest.mark.slow), ("postgresql", 2)]
+)
 def test_everything_names_the_same_sum_after_every_step(app, at_d, seed):
     life, done = Life(seed), Counter()
     contacts = {one.id: factories.delegate(one, role=Role.DUES_CONTACT).id for one in life.members}

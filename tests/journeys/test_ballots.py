@@ -33,11 +33,14 @@ def open_motion(house):
 def test_a_deadline_passes_under_an_open_page(house, visitor):
     vote, closes_at = open_motion(house)
     miguel, plain = visitor(width=390).sign_in(MEMBER), visitor(javascript=False).sign_in(MEMBER)
-    house.ahead = closes_at - clock.now() - timedelta(seconds=20)
+    house.ahead = closes_at - clock.now() - timedelta(minutes=2)
+    miguel.page.clock.install()
     for person in (miguel, plain):
         page = person.goto(f"/votes/{vote}")
         page.get_by_role("radio", name="Against").check()
         page.get_by_label("Reason").fill(REASON)
+    house.ahead += timedelta(minutes=2)
+    miguel.page.clock.fast_forward("02:10")
     ballot = miguel.page.locator("#ballot")
     ballot.get_by_text("This vote closed on").wait_for()
     assert ballot.get_by_label("Reason").input_value() == REASON

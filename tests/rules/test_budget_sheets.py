@@ -64,7 +64,12 @@ GROUPS = (
         ("Title|Amount / Office|30 / Fairs|12 / Campaign|18 / |60", [30, 12, 18], 60, [5]),
         ("Concepto|Cantidad / Cuotas|+ 50,00 € / Seguro|- 20,00 € / Banco|-5,00 € / Balance|25", [20, 5], None, [2, 5]),
         ("Use|Cost|Notes / Servers|40|old ones / Total budget|40| / In pounds|35|", [40], 40, [3, 4]),
-        ("Achats|Quantité|Coût unitaire|Coût total / Papier||| / Salle|11|40|440 / Total|11|40|440", [440], 440, [2, 4]),
+        (
+            "Achats|Quantité|Coût unitaire|Coût total / Papier||| / Salle|11|40|440 / Total|11|40|440",
+            [440],
+            440,
+            [2, 4],
+        ),
         ("Feiras|20 / Item|Qtd|Preço unitário|Preço / Stand|4|10|40 / ||Total|40", [40], 40, [1, 4]),
         ("Kind|Line items|2027 Budget|a|b|c|d|e|f|0 / Promotion|Fairs|-12 / Staff|Wages|-9", [12, 9], None, []),
     ],

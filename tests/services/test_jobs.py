@@ -75,6 +75,7 @@ def environment(app, **more):
     return os.environ | given | {"GOVERN_SECRET_KEY": "t" * 40, "PYTHONPATH": str(ROOT)} | more
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("true_clock")
 def test_four_processes_run_each_of_a_hundred_jobs_exactly_once(app):
     for number in range(JOBS):
@@ -255,6 +256,7 @@ def test_the_worker_thread_works_and_stops(app, seen, monkeypatch):
     assert len(seen) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("true_clock")
 def test_the_command_does_one_round_or_works_until_stopped(app):
     queue_mail(key="1", to="a@example.org", subject="s", text="t")
