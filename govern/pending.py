@@ -7,7 +7,7 @@ from sqlalchemy import Date, Select, String, cast, null, select
 from govern.database import Instant
 
 
-def select_item(
+def select_item(  # noqa: PLR0913 - one for each column
     kind: Any, key: Any, title: Any = "", detail: Any = "", *, due_at: Any = None, due_on: Any = None
 ) -> Select[*tuple[Any, ...]]:
     """Select items of a kind, each with the id of its object; due at an instant, on a day, or without a date."""

@@ -12,7 +12,7 @@ from govern.services.audit.rules.names import ACTIONS, name_of
 
 def recorded():
     """(file, action) of every ``record(actor, "vote.opened", ...)`` in the code."""
-    for path in Path("govern").rglob("*.py"):
+    for path in (Path(__file__).parents[2] / "govern").rglob("*.py"):
         for call in ast.walk(ast.parse(path.read_text())):
             name = getattr(call, "func", None)
             if (
