@@ -8,6 +8,7 @@
     python3 run.py check            ruff, mypy, import-linter, djlint and missing translations alone
     python3 run.py bench [ARGS]     the benchmarks
     python3 run.py pictures [ARGS]  pictures of every page, as every role
+    python3 run.py oidc             adds the packages for signing in by OpenID Connect, and keeps them up to date
     python3 run.py govern ARGS      any command of Govern, for example: govern count FILE --method irv
 
 The first start makes .venv beside this file and installs the locked packages into it; later starts only
@@ -46,6 +47,8 @@ STAMP = VENV / "govern-stamp"
 UNFINISHED = "unfinished"
 RUNTIME = "requirements.txt"
 DEVELOPMENT = "requirements-dev.txt"
+OIDC = "requirements-oidc.txt"
+WANTS_OIDC = ".oidc"
 DEFAULT_PORT = 8000
 USAGE_ERROR = 2
 # What the interpreter of the environment is called with.
@@ -117,6 +120,19 @@ def govern(arguments: list[str]) -> int:
     become([str(PYTHON), "-P", "-m", "govern", *arguments])
 
 
+def oidc(_arguments: list[str]) -> int:
+    """Install the extra, now and with every later change of the locks."""
+    (HERE / WANTS_OIDC).touch()
+    provide(RUNTIME)
+    say("OpenID Connect is installed. Restart the server, then open Settings > Sign-in providers.")
+    return 0
+
+
+def with_extras(lock: str) -> list[str]:
+    """``lock``, and the lock of the extra where that was asked for; the development lock contains it."""
+    return [lock, OIDC] if lock == RUNTIME and (HERE / WANTS_OIDC).exists() else [lock]
+
+
 def bench(arguments: list[str]) -> int:
     """Become the benchmark run."""
     become_tool("bench", arguments)
@@ -149,7 +165,15 @@ def test(arguments: list[str]) -> int:
     return tested or checked
 
 
-COMMANDS = {"demo": demo, "test": test, "check": check, "bench": bench, "pictures": pictures, "govern": govern}
+COMMANDS = {
+    "demo": demo,
+    "test": test,
+    "check": check,
+    "bench": bench,
+    "pictures": pictures,
+    "govern": govern,
+    "oidc": oidc,
+}
 
 
 def become_tool(module: str, arguments: list[str]) -> NoReturn:
@@ -230,7 +254,7 @@ def provide(lock: str) -> None:
 def stamp_for(lock: str) -> str:
     """What the stamp holds when ``lock`` is installed: it changes with the locks, the place and the interpreter."""
     digest = hashlib.sha256()
-    for name in (lock, "pyproject.toml"):
+    for name in (*with_extras(lock), "pyproject.toml"):
         digest.update((HERE / name).read_bytes())
     digest.update(f"{HERE}\n{os.path.realpath(PYTHON)}".encode())
     return f"{lock} {digest.hexdigest()}"
@@ -269,7 +293,7 @@ def install(lock: str) -> None:
         make_environment()
     STAMP.write_text(UNFINISHED)
     say("Installing the locked packages.")
-    packages = ["--require-hashes", "-r", str(HERE / lock)]
+    packages = ["--require-hashes", *(part for name in with_extras(lock) for part in ("-r", str(HERE / name)))]
     package = ["--no-deps", "--no-build-isolation", "-e", str(HERE)]
     said: str | None = None
     for installer in installers():

@@ -15,12 +15,15 @@ from govern.meetings import wiring as meetings
 from govern.navigation import GROUPS, with_entries
 from govern.overview import wiring as overview
 from govern.overview.handlers import end_exclusions
+from govern.overview.mails import tell_results
 from govern.overview.queries.pending import badge_counts
 from govern.people.accounts import wiring as accounts
 from govern.people.bodies import wiring as bodies
 from govern.people.installation import wiring as installation
 from govern.people.interests import wiring as interests
 from govern.people.members import wiring as members
+from govern.people.providers import wiring as providers
+from govern.people.witnesses import wiring as witnesses
 from govern.reviews import wiring as reviews
 from govern.reviews.actions import record_deemings, remind_departments
 from govern.services.attachments import wiring as attachments
@@ -56,6 +59,8 @@ BEFORE_FEATURES = (
     attachments,
     accounts,
     installation,
+    providers,
+    witnesses,
     members,
     ledger,
     invoices,
@@ -93,6 +98,8 @@ UNDER = {
     "invoices": "dues",
     "direct_debits": "dues",
     "installation": "cluster",
+    "witnesses": "audit",
+    "providers": "cluster",
 }
 """Areas without an entry of their own in the navigation: the one whose entry stands for them."""
 PERIODIC: tuple[Callable[[], object], ...] = (
@@ -108,6 +115,7 @@ PERIODIC: tuple[Callable[[], object], ...] = (
     end_exclusions,
     index_pending,
     seal,
+    tell_results,
 )
 """What ``govern work`` does in every round, in this order, each in a transaction of its own."""
 

@@ -68,7 +68,7 @@ def _is_slow(item):
 
 
 def _is_wanted(item, *, everything):
-    if item.get_closest_marker("sweep"):
+    if item.get_closest_marker("sweep") or item.get_closest_marker("peers"):
         return everything
     engine = item.callspec.params.get("engine_name") if hasattr(item, "callspec") else None
     if engine != "postgresql" or "GOVERN_TEST_ENGINES" in os.environ:

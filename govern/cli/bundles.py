@@ -55,16 +55,24 @@ def export(number: str | None, out: Path, *, everything: bool) -> None:
 @click.command()
 @click.argument("file", type=click.Path(path_type=Path, exists=True, dir_okay=False))
 @click.option("--key", default=None, help="Fingerprint of the signing key you trust.")
-@click.option("--witness", type=click.Path(path_type=Path, exists=True, dir_okay=False), default=None)
+@click.option(
+    "--witness",
+    type=click.Path(path_type=Path, exists=True, dir_okay=False),
+    help="A mail with a result, a checkpoint or a head that you kept. It is only read.",
+)
+@click.option("--witness-key", "cosigners", multiple=True, help="Key of a witness that must have seen each decision.")
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
-def verify(file: Path, key: str | None, witness: Path | None, *, as_json: bool) -> None:
+def verify(file: Path, key: str | None, witness: Path | None, cosigners: tuple[str, ...], *, as_json: bool) -> None:
     """Recompute a bundle from the file alone: every hash, proof, signature, the result; or an extract of minutes."""
     from govern.overview.rules.verification import verify as check
+    from govern.services.audit.rules.checkpoints import parse_witness_key, read_checkpoint
     from govern.services.audit.rules.heads import parse_head
 
-    kept = parse_head(witness.read_bytes()) if witness else None
+    given = witness.read_bytes() if witness else None
+    kept = None if given is None else parse_head(given) if given.lstrip().startswith(b"{") else read_checkpoint(given)
+    named = [parse_witness_key(each.strip()) for each in cosigners]
     try:
-        report = check(file.read_bytes(), key=key, witness=kept)
+        report = check(file.read_bytes(), key=key, witness=kept, cosigners=named)
     except InputError as error:
         refuse(*(f"{file}: {fault}" for fault in error.faults))
     if as_json:

@@ -56,7 +56,7 @@ def _only_one(app: Flask) -> IO[bytes]:
 
 def run_round(app: Flask) -> list[str]:
     """Do everything once, mails last, after what causes them; returns what failed, in words."""
-    return _run_periodic(app) + _send_mails(app, lambda: True)
+    return _run_periodic(app) + _ask_witnesses(app) + _send_mails(app, lambda: True)
 
 
 def _run_periodic(app: Flask) -> list[str]:
@@ -80,6 +80,12 @@ def _deliver(go_on: Callable[[], bool]) -> None:
         deliver(go_on)
 
 
+def _ask_witnesses(app: Flask) -> list[str]:
+    from govern.people.witnesses.actions import send_heads
+
+    return [failure] if (failure := _run_one(app, send_heads)) else []
+
+
 def _run_one(app: Flask, act: Callable[[], object]) -> str:
     from govern import database
     from govern.extensions import db
@@ -99,7 +105,7 @@ def _run_one(app: Flask, act: Callable[[], object]) -> str:
 
 @dataclass
 class Worker:
-    """Rounds of work until it is told to stop; mails go out beside them, so that no deadline waits for a server."""
+    """Rounds of work until it is told to stop; mails and heads go out beside them: no deadline waits for a server."""
 
     app: Flask
     stopping: threading.Event = field(default_factory=threading.Event)
@@ -109,6 +115,7 @@ class Worker:
         """Work round after round; after a failure wait as long as after a round without."""
         mailing = threading.Thread(target=self._mail, name="govern-mail", daemon=True)
         mailing.start()
+        threading.Thread(target=self._witness, name="govern-witnesses", daemon=True).start()
         while not self.stopping.is_set():
             _run_periodic(self.app)
             self.stopping.wait(PAUSE_SECONDS)
@@ -118,6 +125,10 @@ class Worker:
         while not self.stopping.is_set():
             _send_mails(self.app, lambda: not self.stopping.is_set())
             self.stopping.wait(PAUSE_SECONDS)
+
+    def _witness(self) -> None:
+        while not self.stopping.wait(PAUSE_SECONDS):
+            _ask_witnesses(self.app)
 
     def stop(self) -> None:
         """End after the present round; waits for it for half a minute at most."""

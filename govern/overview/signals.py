@@ -10,6 +10,7 @@ from sqlalchemy import Select
 
 from govern.hooks import KeyedSlot, Signal, Slot
 from govern.kernel.actor import Actor
+from govern.voting.votes.models import Decision
 from govern.voting.votes.queries.ballots import Exported
 from govern.voting.votes.queries.votes import VoteDetail
 
@@ -18,6 +19,8 @@ if TYPE_CHECKING:
 
 budget_lines: Slot[Callable[[int, date], Sequence[Any]]] = Slot()
 """Knows the budget of a year as it stood on a day: lines with code, title, minor and number."""
+consequences: Signal[[Decision], str] = Signal()
+"""Asks what a decision means for every member: a message for the mail with its result, "" for nothing."""
 exporting: Signal[[VoteDetail], Exported] = Signal()
 """Asks for a feature's part of an exported decision."""
 member_leaving: Signal[[int, date], Select[Any]] = Signal()

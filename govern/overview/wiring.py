@@ -5,6 +5,7 @@ from flask import Flask
 from govern.finance.dues.handlers import adopt_tariffs, withdraw_tariffs
 from govern.finance.dunning.signals import exclusions_proposed
 from govern.overview.handlers import answer_shortfall, end_tasks, propose_admission, propose_exclusions
+from govern.overview.mails import note_result
 from govern.overview.queries.register import check_register
 from govern.overview.queries.search import open_objects, open_with_tasks
 from govern.overview.queries.year import holds_amounts
@@ -33,6 +34,7 @@ def register(app: Flask) -> None:
     exclusions_proposed.connect(app, propose_exclusions)
     # Dues and members stand below votes, and cannot connect to its signals themselves.
     declared.connect(app, adopt_tariffs, decide_application)
+    declared.connect(app, note_result)
     annulled.connect(app, withdraw_tariffs, end_tasks)
     has_amounts.fill(app, holds_amounts)
     checks.connect(app, check_register)

@@ -2,10 +2,13 @@
 
 from collections.abc import Callable
 
-from govern.services.cluster.queries import translated_for
+from govern.kernel.messages import gettext as _
+from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import link, queue_mail
+from govern.standards.queries.editions import list_courses, list_held
 from govern.tasks.mails import owners
 from govern.tasks.rules import Owner
+from govern.voting.votes.models import Decision
 
 Said = tuple[str, str, str]
 """Subject, text and button of a mail."""
@@ -23,3 +26,15 @@ def tell_member(member_id: int, key: str, path: str, words: Callable[[], Said], 
                 button = press, link(path, role)
                 to, who = reader.email, reader.id
                 queue_mail(key=f"{key}:{who}", to=to, subject=subject, text=text, button=button, user_id=who)
+
+
+def say_in_force(decision: Decision) -> str:
+    """For the mail with a result: from when the standard that it adopts is in force; "" while that is not known."""
+    for held in list_held(list_courses(today_here())):
+        if held.decision_id == decision.id and held.until is None and not held.ended:
+            return _(
+                "The standard %(title)s is in force from %(day)s. Say under Standards which clauses you keep.",
+                title=held.standard.title,
+                day=held.since,
+            )
+    return ""

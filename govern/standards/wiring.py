@@ -3,7 +3,7 @@
 from flask import Flask, url_for
 from flask_babel import gettext as _
 
-from govern.overview.signals import member_leaving, pending
+from govern.overview.signals import consequences, member_leaving, pending
 from govern.people.members.signals import standing_changed
 from govern.reviews.signals import ended
 from govern.services.attachments.signals import holders
@@ -12,6 +12,7 @@ from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
 from govern.standards.actions.editions import enter_adopted
 from govern.standards.actions.evidence import follow_agreements
 from govern.standards.actions.reminders import follow_review, plan_reminders, remind_members, tell_board
+from govern.standards.mails import say_in_force
 from govern.standards.queries.editions import CHANGED, check_editions, inspect
 from govern.standards.queries.pending import held_by, pending_items
 from govern.standards.routes import bp
@@ -43,6 +44,7 @@ def register(app: Flask) -> None:
     before_notice.connect(app, inspect)
     notations.fill(app, {"standards": NOTATION})
     declared.connect(app, enter_adopted)
+    consequences.connect(app, say_in_force)
     holders.fill(app, {"evidence": PAPERS})
     source_links.fill(app, {CHANGED: lambda _key: url_for("standards.laws")})
     pending.connect(app, pending_items)

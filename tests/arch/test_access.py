@@ -89,6 +89,10 @@ WHY_OBJECTLESS = {
         *("installation.alarms", "installation.confirm_restore"),
     },
     "nobody in the story is administrator; test_mail_providers opens it": {"installation.microsoft"},
+    "nobody in the story is administrator; test_witnesses and test_providers open these": {
+        *("witnesses.add", "witnesses.remove", "providers.index", "providers.edit", "providers.remove"),
+    },
+    "the story has no provider; test_providers opens these": {"providers.connect", "providers.disconnect"},
     "the picture is there only while a second step is being set up": {"accounts.second_step_qr"},
     "the category stands in the query": {"members.new_application"},
     "an appeal stays the budget; test_how_we_stand opens this": {"insights.assign"},

@@ -45,7 +45,8 @@ OWN_PROOF = {
 their commitments."""
 NOT_CERTIFIED = {
     "secrets and counters of signing in": "sign_in_session sign_in_link recovery_code rate_window rescue",
-    "work under way": "job submission stuck_work making making_part import_progress mail vote_reminder",
+    "work under way": "job submission stuck_work making making_part import_progress mail vote_reminder untold_result",
+    "signed by others, and checked by govern verify": "cosignature",
     "what the servers know of each other": "server_event",
     "computed again from what is certified": (
         "open_item member_credit search_document standard_waiting figure engagement account_memory"

@@ -11,6 +11,7 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 LOCKS = ("requirements.txt", "requirements-dev.txt")
+EXTRA = "requirements-oidc.txt"
 # Needed by the installation itself, never imported.
 INSTALLERS = {"setuptools", "uv", "wheel"}
 # Used where it is there: an SQLite newer than the system's.
@@ -25,11 +26,11 @@ def wanted(name):
 
 def locked(name):
     """Package -> its lines in a lock."""
-    entries = re.split(r"\n(?=[a-z0-9])", (ROOT / name).read_text())
+    entries = re.split(r"\n(?=[a-z0-9])", (ROOT / name).read_text().partition("\n# The following packages")[0])
     return {entry.split("==")[0]: entry for entry in entries}
 
 
-@pytest.mark.parametrize("name", LOCKS)
+@pytest.mark.parametrize("name", [*LOCKS, EXTRA])
 def test_every_package_is_pinned_with_hashes(name):
     for package, entry in locked(name).items():
         assert re.match(r"[a-z0-9-]+==[0-9][\w.]*( ; [^\\]+)? \\\n", entry), package
@@ -39,14 +40,15 @@ def test_every_package_is_pinned_with_hashes(name):
         assert rest == [], package
 
 
-@pytest.mark.parametrize("name", [*LOCKS, "requirements.in", "requirements-dev.in"])
+@pytest.mark.parametrize("name", [*LOCKS, EXTRA, "requirements.in", "requirements-dev.in"])
 def test_no_lock_names_an_address(name):
     text = (ROOT / name).read_text()
     assert not re.search(r"://|--(extra-)?index-url|--find-links|--trusted-host| @ |^-[if] ", text, re.M)
 
 
-def test_the_development_lock_contains_the_runtime_lock():
-    runtime, development = (locked(name) for name in LOCKS)
+@pytest.mark.parametrize("lock", ["requirements.txt", EXTRA])
+def test_the_development_lock_contains_the_others(lock):
+    runtime, development = locked(lock), locked("requirements-dev.txt")
     assert {name: entry.split("    #")[0] for name, entry in runtime.items()} == {
         name: entry.split("    #")[0] for name, entry in development.items() if name in runtime
     }
@@ -55,6 +57,7 @@ def test_the_development_lock_contains_the_runtime_lock():
 def test_the_metadata_and_the_list_of_wishes_agree():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
     assert set(project["dependencies"]) | INSTALLERS == wanted("requirements.in")
+    assert set(project["optional-dependencies"]["oidc"]) == wanted("requirements-oidc.in")
 
 
 @pytest.mark.parametrize(("lock", "wishes"), list(zip(LOCKS, ("requirements.in", "requirements-dev.in"), strict=True)))
@@ -91,5 +94,5 @@ def test_what_the_code_imports_is_locked(lock, folders):
     normal = {
         name: {re.sub(r"[-_.]+", "-", of).lower() for of in ofs} for name, ofs in packages_distributions().items()
     }
-    packages = set(locked(lock))
+    packages = {*locked(lock), *locked(EXTRA)}
     assert [name for name in sorted(imported(*folders)) if not normal.get(name, set()) & packages] == []

@@ -75,3 +75,11 @@ def refusal(data):
         return verify(data).faults
     except InputError as error:
         return error.faults
+
+
+def rewrite_log():
+    """As whoever has the keys could: one old entry goes, new ones come, and all is sealed and signed anew."""
+    gone = db.session.scalar(db.text("SELECT min(id) FROM audit_entry WHERE action = 'vote.opened'"))
+    tamper("DELETE FROM audit_head", "DELETE FROM audit_seal", f"DELETE FROM audit_entry WHERE id = {gone}")  # noqa: S608
+    write(3)
+    seal_all()

@@ -24,6 +24,7 @@ from govern.reviews.rules import Effect, SubjectEffect, effect_of, worst
 from govern.services.attachments.queries import tell_papers
 from govern.services.audit.keys import signing_key
 from govern.services.audit.queries import find_objects, list_entry_ids, list_head_sizes, load_tree, prove
+from govern.services.audit.queries.checkpoints import checkpoint_files
 from govern.services.audit.rules.heads import Head, head_document, public_bytes
 from govern.tasks.models import Task
 from govern.tasks.queries import list_readable, tasks_from
@@ -199,7 +200,7 @@ def bundle(decisions: Sequence[Decision], *, in_folders: bool, paper: Print | No
     }
     for kind, action, name in ENTERED:
         about.setdefault(kind, set()).update(find_objects(action, name, keys[name]))
-    head = _add_log(files, about)
+    head = _add_log(files, about, {folder: each.id for folder, each in zip(folders, decisions, strict=True)})
     manifest = {"format": FORMAT, "decisions": folders, "files": {name: sha256_hex(files[name]) for name in files}}
     files["manifest.json"] = canonical_bytes(manifest)
     key = signing_key()
@@ -355,7 +356,7 @@ def _item(item: Any) -> dict[str, object]:
     return {"meeting": item.meeting_title, "item": item.title, "minute": item.minute, "minutes": item.minutes_state}
 
 
-def _add_log(files: Files, about: Mapping[str, set[int | str]]) -> Head:
+def _add_log(files: Files, about: Mapping[str, set[int | str]], folders: dict[str, int]) -> Head:
     wanted = list_entry_ids(about)
     head, proofs = prove(wanted)
     if head is None or len(proofs) < len(wanted):
@@ -379,4 +380,5 @@ def _add_log(files: Files, about: Mapping[str, set[int | str]]) -> Head:
     files["audit.json"] = _json({"entries": entries})
     files["head.json"] = _json(head_document(head))
     files["heads.json"] = _json({"proofs": grown})
+    files |= checkpoint_files(head, tree, folders)
     return head

@@ -47,6 +47,7 @@ from govern.people.installation.queries import pending_items as alarm_needs
 from govern.people.interests.queries import pending_items as interest_needs
 from govern.people.members.models import Category, College, Member
 from govern.people.members.queries.composition import pending_items as member_needs
+from govern.people.witnesses.queries import pending_items as witness_needs
 from govern.reviews.queries import pending_items as review_needs
 from govern.services.cluster.models import Cluster, Department, Holiday, SetupSkip
 from govern.services.cluster.queries import today_here
@@ -84,11 +85,14 @@ SOURCES: tuple[Source, ...] = (
     mail_needs,
     pause_needs,
     alarm_needs,
+    witness_needs,
     needs_of_recounts,
 )
 KEYS = ("user_id", "member_id", "seat_id", "body_id", "department_id", "left_id")
 """What an actor is known by in the database."""
-PERSONAL = frozenset({"appointment", "proxy", "carry", "key", "unseal", "nomination", "interests", "answered"})
+PERSONAL = frozenset(
+    {"appointment", "proxy", "carry", "key", "unseal", "nomination", "interests", "answered", "witness"}
+)
 """Kinds that wait for the person, whatever it acts as: they are told once."""
 MOST = 200
 """More than anybody has to do; the badges of home are counted from the same rows."""
@@ -230,6 +234,7 @@ BADGES = {
     "mail": "people",
     "mail_paused": "people",
     "alarm": "settings",
+    "witness": "settings",
     "commitments": "standards",
     "checks": "standards",
     "no_partner": "standards",

@@ -14,11 +14,11 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.findings import Finding
 from govern.overview.queries.search import readable
 from govern.overview.rules import BY_ACT, BY_REVIEW, DecisionState, state_of
-from govern.overview.rules.verification import signs
 from govern.overview.rules.vote_verification import REGISTER_ACTIONS, Entered, register_faults
 from govern.reviews.queries import effect_is, states_of
 from govern.reviews.rules import Effect
 from govern.services.audit.queries import read_payloads
+from govern.services.audit.rules.heads import signs
 from govern.services.cluster.queries import get_cluster
 from govern.services.search.queries import DOCUMENT, hits
 from govern.services.search.rules import words_of

@@ -30,6 +30,7 @@ from govern.overview.routes.register import ACTS, EFFECTS, OUTCOMES, effect_tag
 from govern.overview.rules import BY_REVIEW, DecisionState
 from govern.reviews.rules import ReviewState
 from govern.reviews.rules import may_read as may_read_reviews
+from govern.services.audit.queries.checkpoints import list_cosignatures, prove_witnessed
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.services.files.routes import send, send_pdf, why_no_pdf
 from govern.tasks.rules import is_overdue
@@ -256,6 +257,7 @@ def _context(sheet: VoteDetail) -> dict[str, Any]:
         document |= {part: in_words(sheet, document[part]) for part in ("sentences", "steps") if part in document}
     return {
         "found": found,
+        "cosignatures": list_cosignatures(decision.id),
         "document": document,
         "sheet": sheet,
         "outcome": OUTCOMES[decision.outcome][1],
@@ -276,10 +278,11 @@ def certificate(decision: Declared) -> Response:
 @bp.get("/decisions/<string:decision_id>/certificate.pdf")
 @allow(rules.may_read_dossier, decision=get_declared)
 def certificate_pdf(decision: Declared) -> Answer:
-    """The same as PDF; the signed document, its signature and key are attached."""
+    """The same as PDF; the signed document, its signature and key are attached, and the proofs of witnesses."""
     context = _context(decision.sheet)
     found, number = context["found"], context["document"]["number"]
     kept = {name: getattr(found, name) for name in ("document", "document_hash", "public_key", "signature")}
     signed = Attachment("certificate.json", json.dumps(kept).encode(), "The signed certificate", "Source")
+    proofs = [Attachment(*file) for file in prove_witnessed(found.decision_id).items()]
     instead = url_for("overview.certificate", decision_id=number)
-    return send_pdf(Document(render_document(TEMPLATE, **context), [signed]), f"certificate-{number}", instead)
+    return send_pdf(Document(render_document(TEMPLATE, **context), [signed, *proofs]), f"certificate-{number}", instead)

@@ -258,6 +258,9 @@ KINDS = {
     "alarm": Kind(
         lambda event: ALARMS[Event(event)][0], "installation.alarms", "", "triangle-alert", lazy("See what to do")
     ),
+    "witness": Kind(
+        lazy("The witness %(name)s refuses to sign"), "witnesses.index", "", "shield-alert", lazy("See why")
+    ),
     "recount": Kind(
         lazy("A new count gives another result: %(title)s"),
         "overview.recount",
@@ -359,7 +362,7 @@ def home() -> Response:
     today, current = today_here(), actor()
     others = [capacity for capacity in current_user.capacities if not capacity.current]
     cards, needs = home_cards(current, today), list_pending(current, *map(current_user.actor_as, others))
-    needs = sorted(needs, key=lambda need: need.kind != "alarm")  # it has no deadline, and cannot wait
+    needs = sorted(needs, key=lambda need: need.kind not in {"alarm", "witness"})  # it has no deadline, and cannot wait
     return page(
         "overview/home.html",
         greeting=_greeting(),
@@ -438,7 +441,7 @@ def _is_old(need: PendingItem) -> bool:
 def _tone(need: PendingItem) -> str:
     days = _days_left(need)
     if days is None:
-        return "bad" if need.kind == "alarm" else ""
+        return "bad" if need.kind in {"alarm", "witness"} else ""
     return "bad" if days < 0 else "warn" if days <= rules.SOON_DAYS else ""
 
 

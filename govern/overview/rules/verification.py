@@ -21,6 +21,7 @@ from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError
 from govern.kernel.zips import unpack
 from govern.meetings.rules.seal import EXTRACT, EXTRACT_FILE, fits_seal, tell_extract
+from govern.overview.rules.checkpoint_verification import check_checkpoints, continues
 from govern.overview.rules.vote_verification import (
     OPTIONS,
     ROLL,
@@ -36,14 +37,15 @@ from govern.overview.rules.vote_verification import (
     secret_faults,
 )
 from govern.reviews.rules import STARTED, differences
-from govern.services.audit.rules.heads import Head, fingerprint, parse_head
-from govern.services.audit.rules.merkle import extends, includes, leaf_hash
+from govern.services.audit.rules.checkpoints import Checkpoint, Key
+from govern.services.audit.rules.heads import Head, fingerprint, parse_head, signs
+from govern.services.audit.rules.merkle import includes, leaf_hash
 from govern.voting.elections.rules import contest_to_dict
 from govern.voting.votes.rules.decisions import correction, count_of, recountable, steps_of
 
 UNVOUCHED = (
     "Nobody outside vouches for the signing key: name its fingerprint with --key, or give a head kept earlier "
-    "with --witness. Until then the signer itself is taken on trust."
+    "or a mail with a result with --witness. Until then the signer itself is taken on trust."
 )
 
 
@@ -175,6 +177,7 @@ def proxy_faults(
 FORMAT = "govern-bundle/1"
 Recount = Callable[[int], Mapping[str, Any]]
 """Gives the result by the count of that number."""
+Kept = Head | Checkpoint | None
 UNLISTED = frozenset({"manifest.json", "signature.json"})
 
 
@@ -202,9 +205,10 @@ class Report:
             self.checked.extend(said)
 
 
-def verify(data: bytes, *, key: str | None = None, witness: Head | None = None) -> Report:
+def verify(data: bytes, *, key: str | None = None, witness: Kept = None, cosigners: Sequence[Key] = ()) -> Report:
     """Check a bundle; InputError when it cannot even be read. ``key``: the signing key that is trusted,
-    as its fingerprint or as the public key itself, which certificates show.
+    as its fingerprint or as the public key itself, which certificates show. ``cosigners``: witnesses that must have
+    signed for each decision.
     """
     report = Report()
     files = unpack(data)
@@ -212,6 +216,7 @@ def verify(data: bytes, *, key: str | None = None, witness: Head | None = None) 
     if EXTRACT_FILE in files and "manifest.json" not in files:
         with _shape_of(EXTRACT_FILE):
             _check_extract(report, files, key=key, witness=witness)
+        report.need(not cosigners, "An extract of minutes has no signatures of witnesses. Ask for an export.")
         return report
     manifest = _load(files, "manifest.json")
     if not isinstance(manifest, Mapping) or manifest.get("format") != FORMAT:
@@ -228,11 +233,16 @@ def verify(data: bytes, *, key: str | None = None, witness: Head | None = None) 
             _check_decision(report, files, folder)
         except (CountingError, KeyError, TypeError, ValueError, AttributeError) as error:
             report.faults.append(f"{folder}: it cannot be recounted: {error}")
+    with _shape_of("checkpoint"):
+        outcomes = check_checkpoints(files, head, manifest.get("decisions", []), list(cosigners))
+        for holds, said, fault in () if report.faults else outcomes:  # an altered file is named already
+            report.checked.extend([said] if report.need(holds, fault) and said else [])
     _check_trust(report, files, head, key=key, witness=witness)
+    report.trust = "" if key or witness or cosigners else UNVOUCHED
     return report
 
 
-def _check_extract(report: Report, files: Mapping[str, bytes], *, key: str | None, witness: Head | None) -> None:
+def _check_extract(report: Report, files: Mapping[str, bytes], *, key: str | None, witness: Kept) -> None:
     """An extract of minutes: its parts belong to their fingerprint, and the cluster's key has signed it."""
     extract, told = _load(files, EXTRACT_FILE), _load(files, "signature.json")
     if extract["format"] != EXTRACT:
@@ -242,11 +252,13 @@ def _check_extract(report: Report, files: Mapping[str, bytes], *, key: str | Non
         report.need(fits_seal(extract), f"{EXTRACT_FILE}: it is not what the sealed minutes say.")
         holds = signs(signer, bytes.fromhex(told["signature"]), files[EXTRACT_FILE])
         report.need(holds, f"signature.json: it does not sign {EXTRACT_FILE}.")
-    for named in filter(None, (key, witness.key_id if witness else None)):
+    for named in filter(None, (key, _key_of(witness, signer).hex() if witness else None)):
         with report.part("The signing key is the one you named."):
             report.need(_is_key(named, signer), "signature.json: it is not signed by the key you named.")
     if key is None and witness is None:
         report.trust = UNVOUCHED
+    elif witness:
+        report.notes.append("An extract shows only that the key is the same. To compare the log, ask for an export.")
 
 
 def _is_key(named: str, public_key: bytes) -> bool:
@@ -297,18 +309,6 @@ def _check_signature(report: Report, files: Mapping[str, bytes]) -> bytes:
         holds = signs(public_key, signature, files["manifest.json"])
         report.need(holds, "signature.json: it does not sign manifest.json.")
     return public_key
-
-
-def signs(public_key: bytes, signature: bytes, data: bytes) -> bool:
-    """Whether this Ed25519 key made the signature over ``data``."""
-    from cryptography.exceptions import InvalidSignature  # noqa: PLC0415 - 5 MB only who verifies needs
-    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey  # noqa: PLC0415
-
-    try:
-        Ed25519PublicKey.from_public_bytes(public_key).verify(signature, data)
-    except (InvalidSignature, ValueError):
-        return False
-    return True
 
 
 def _check_log(report: Report, files: Mapping[str, bytes], head: Head, signer: bytes) -> None:
@@ -440,9 +440,7 @@ def _check_ballots(report: Report, files: Mapping[str, bytes], folder: str, deci
     )
 
 
-def _check_trust(
-    report: Report, files: Mapping[str, bytes], head: Head, *, key: str | None, witness: Head | None
-) -> None:
+def _check_trust(report: Report, files: Mapping[str, bytes], head: Head, *, key: str | None, witness: Kept) -> None:
     if key is not None:
         with report.part("The signing key is the one you named."):
             pinned = _is_key(key, head.public_key)
@@ -450,20 +448,22 @@ def _check_trust(
     if witness is not None:
         with _shape_of("heads.json"):
             _check_witness(report, files, head, witness)
-    if key is None and witness is None:
-        report.trust = UNVOUCHED
 
 
-def _check_witness(report: Report, files: Mapping[str, bytes], head: Head, witness: Head) -> None:
-    proofs = {proof["size"]: proof["path"] for proof in _load(files, "heads.json")["proofs"]}
-    if witness.size > head.size:
-        report.faults.append("witness: it is newer than this bundle; ask for a new export.")
-        return
-    if witness.size not in proofs:
-        report.faults.append("witness: this bundle holds no proof for a head of that size.")
-        return
-    path = [bytes.fromhex(step) for step in proofs[witness.size]]
-    with report.part(f"The log continues the head of {witness.size} entries that you kept."):
-        holds = extends(witness.size, witness.root, head.size, head.root, path)
-        report.need(holds, "witness: the log was rewritten since that head was signed.")
-        report.need(witness.key_id == head.key_id, "witness: it was signed by another key.")
+def _key_of(witness: Head | Checkpoint, own: bytes) -> bytes:
+    return witness.public_key if isinstance(witness, Head) else witness.signer([own])
+
+
+def _check_witness(report: Report, files: Mapping[str, bytes], head: Head, witness: Head | Checkpoint) -> None:
+    if _key_of(witness, head.public_key) != head.public_key:
+        report.faults.append(
+            "witness: it was signed by another key: it is of another cluster, or the key was replaced."
+        )
+    elif witness.size > head.size:
+        report.faults.append(
+            "witness: it is newer than this bundle; ask for a new export. If this is one, the log was cut or restored."
+        )
+    elif continues(files, head, witness.size, witness.root):
+        report.checked.append(f"The log continues the head of {witness.size} entries that you kept.")
+    else:
+        report.faults.append("witness: the log was rewritten, or restored from a backup, since that head was signed.")

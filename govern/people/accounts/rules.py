@@ -107,7 +107,7 @@ _SYSTEMS = (
 )
 
 
-def is_signed_in(_actor: Actor) -> bool:
+def is_signed_in(_actor: Actor, *_objects: object) -> bool:
     """Everybody who can sign in may change their own account, and fetch what is stored about them."""
     return True
 
@@ -258,7 +258,7 @@ def is_fresh(method: str, signed_in_at: datetime, now: datetime) -> bool:
 
 def asks_present_password(method: str, signed_in_at: datetime, now: datetime) -> bool:
     """Whoever has just come by a link asked for at the own address may have forgotten the password."""
-    return method.startswith("password") or not is_fresh(method, signed_in_at, now)
+    return method.startswith(("password", "provider")) or not is_fresh(method, signed_in_at, now)
 
 
 def check_password(password: str, *, email: str, name: str) -> None:

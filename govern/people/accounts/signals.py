@@ -21,5 +21,7 @@ seat_term: Slot[Callable[[int, int, date], Days]] = Slot()
 """Checks that a person may take a seat (both by key) on a day, and returns when the term ends."""
 duties: Signal[[int], Sequence[Duty]] = Signal()
 """Asks what a person (by key) would leave undone."""
+closed: Signal[[int], None] = Signal()
+"""The account of a person (by key) is closed or erased: no way in may remain."""
 readable_votes: Slot[Callable[[], Select[int]]] = Slot()
 """Selects the votes whose ballots others may read."""

@@ -1,5 +1,6 @@
 """What is well and what is not. Pure."""
 
+import re
 import smtplib
 import socket
 import ssl
@@ -9,6 +10,7 @@ from enum import StrEnum
 from urllib.parse import urlsplit
 
 from govern.kernel.actor import Actor, Role
+from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.services.notifications.rules import Cause, TokenError, TokenRefusedError, cause_in
 
@@ -94,6 +96,14 @@ def why_fixed(variable: str, *, demo: bool) -> str:
     if demo:
         return _("The demonstration writes its mails into files.")
     return _("The mail server is set by GOVERN_MAIL_URL on the server. Remove that variable first.") if variable else ""
+
+
+def check_address(address: str) -> str:
+    """Return the address of another service; InputError unless it has HTTPS, or is on this machine."""
+    parts = re.fullmatch(r"(https?)://(?:([A-Za-z0-9.-]+)|\[([0-9a-f:]+)\])(:[0-9]{1,5})?(/[!-~]*)?", address)
+    if not parts or (parts[1] == "http" and (parts[2] or parts[3]) not in HERE):
+        raise InputError(_("%(address)s cannot be used. Type an address that begins with https://.", address=address))
+    return address
 
 
 def address_sign(origin: str, *, https: bool, proxies: int) -> Sign:

@@ -91,3 +91,19 @@ class AuditKey(Model):
 
     name: Mapped[str] = mapped_column(primary_key=True)
     digest: Mapped[str]
+
+
+class Cosignature(Model):
+    """The signature ``line`` of the witness with this ``key`` for the checkpoint ``note``. It outlives the witness."""
+
+    __tablename__ = "cosignature"
+
+    key: Mapped[str] = mapped_column(primary_key=True)
+    size: Mapped[int] = mapped_column(primary_key=True, autoincrement=False)
+    note: Mapped[str]
+    line: Mapped[str]
+    signed_at: Mapped[datetime] = mapped_column(Instant)
+
+    @property
+    def name(self) -> str:
+        return self.key.partition("+")[0]

@@ -6,10 +6,15 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from govern.services.notifications.rules import MailKind
 from govern.web.forms import CheckboxList, EditForm
 
-NAMES = {MailKind.VOTES: _l("Reminders to vote"), MailKind.TASKS: _l("Reminders of tasks")}
+NAMES = {
+    MailKind.VOTES: _l("Reminders to vote"),
+    MailKind.TASKS: _l("Reminders of tasks"),
+    MailKind.RESULTS: _l("Results of votes"),
+}
 MEANINGS = {
     MailKind.VOTES: _l("Three days and one day before a vote closes, while you have not voted."),
     MailKind.TASKS: _l("Before a task is due, and once a week while it is late."),
+    MailKind.RESULTS: _l("With each of them you can check later that the record was not changed."),
 }
 
 

@@ -111,6 +111,7 @@ class MailKind(StrEnum):
 
     VOTES = "votes"
     TASKS = "tasks"
+    RESULTS = "results"
 
 
 def as_text(text: str, button: str, more: str, small: str) -> str:

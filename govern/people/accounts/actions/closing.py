@@ -9,7 +9,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.people.accounts import rules
+from govern.people.accounts import rules, signals
 from govern.people.accounts.actions import mails
 from govern.people.accounts.actions.appointments import tell_duties, tell_ended, tell_others
 from govern.people.accounts.actions.login import end_links, end_sessions
@@ -52,6 +52,7 @@ def _close(actor: Actor, user: User, *, document: str) -> None:
     end_links(user.id)
     end_sessions(actor, user.id)
     db.session.execute(delete(RecoveryCode).where(RecoveryCode.user_id == user.id))
+    signals.closed.send(user.id)
     user.password_hash, user.totp_secret, user.active = None, None, False
     db.session.flush()
     record(actor, "account.closed", "user", user.id, after={"document": document})
@@ -112,6 +113,7 @@ def confirm_erasure(actor: Actor, request: Erasure) -> None:
     forget_mails(user.id, "" if shared else user.email)
     for model in (SignInSession, SignInLink, RecoveryCode, Rescue):
         db.session.execute(delete(model).where(model.user_id == user.id))
+    signals.closed.send(user.id)
     db.session.execute(update(Appointment).where(Appointment.user_id == user.id).values(document=""))
     name, address = rules.pseudonym(user.id)
     for table in Model.metadata.sorted_tables:

@@ -34,7 +34,7 @@ KEPT_ENDED = rules.SESSION_LIFETIME
 def open_session(user: User, *, capacity_key: str = "", method: str, address: str, browser: str) -> str:
     """A new session of ``user``; returns the token for the cookie. No ``capacity_key`` means the last one.
 
-    ``method``: password, link, ballot, invitation, demo; ``+code`` when a second step followed.
+    ``method``: password, link, provider, ballot, invitation, demo; ``+code`` when a second step followed.
     """
     now = clock.now()
     token = keys.new_token()

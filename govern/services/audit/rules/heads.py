@@ -58,21 +58,22 @@ def sign_head(key: "Ed25519PrivateKey", size: int, root: bytes, signed_at: datet
     return Head(size, root, signed_at, key_id, public, key.sign(signed_bytes(size, root, signed_at, key_id)))
 
 
-def is_signed(head: Head) -> bool:
-    """Whether the signature is that of the head's own public key, and the key has the name it is given."""
-    # Loaded here: 5 MB that a web process needs only when somebody verifies.
-    from cryptography.exceptions import InvalidSignature  # noqa: PLC0415
+def signs(public_key: bytes, signature: bytes, data: bytes) -> bool:
+    """Whether this Ed25519 key made the signature over ``data``."""
+    from cryptography.exceptions import InvalidSignature  # noqa: PLC0415 - 5 MB only who verifies needs
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey  # noqa: PLC0415
 
-    if fingerprint(head.public_key) != head.key_id:
-        return False
     try:
-        Ed25519PublicKey.from_public_bytes(head.public_key).verify(
-            head.signature, signed_bytes(head.size, head.root, head.signed_at, head.key_id)
-        )
+        Ed25519PublicKey.from_public_bytes(public_key).verify(signature, data)
     except (InvalidSignature, ValueError):
         return False
     return True
+
+
+def is_signed(head: Head) -> bool:
+    """Whether the signature is that of the head's own public key, and the key has the name it is given."""
+    data = signed_bytes(head.size, head.root, head.signed_at, head.key_id)
+    return fingerprint(head.public_key) == head.key_id and signs(head.public_key, head.signature, data)
 
 
 def head_document(head: Head) -> dict[str, Any]:
@@ -96,7 +97,9 @@ def parse_head(text: str | bytes) -> Head:
     try:
         given = json.loads(text)
     except ValueError:
-        raise InputError("The witness is not JSON. Use a file written by govern check or the audit page.") from None
+        raise InputError(
+            "The witness is not JSON. Use a file written by govern check or the audit page. Give a mail to verify."
+        ) from None
     if not isinstance(given, Mapping) or given.get("format") != FORMAT:
         raise InputError(f"The witness is not a signed head: its format must be {FORMAT}.")
     head = Head(

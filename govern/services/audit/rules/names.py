@@ -266,6 +266,10 @@ ACTIONS = {
     "promise.delivered": _("Promised money received"),
     "promise.reopened": _("Promise no longer marked as received"),
     "promise.recorded": _("Promised money recorded"),
+    "provider.connected": _("Account at a sign-in provider connected"),
+    "provider.disconnected": _("Account at a sign-in provider disconnected"),
+    "provider.removed": _("Sign-in provider removed"),
+    "provider.saved": _("Sign-in provider saved"),
     "proxy.accepted": _("Proxy accepted"),
     "proxy.declined": _("Proxy declined"),
     "proxy.granted": _("Proxy given"),
@@ -352,6 +356,9 @@ ACTIONS = {
     "vote.tallied": _("Vote counted"),
     "vote.withdrawn": _("Vote withdrawn"),
     "voucher.written": _("Voucher written"),
+    "witness.named": _("Witness added"),
+    "witness.refused": _("Witness refused to sign"),
+    "witness.removed": _("Witness removed"),
     "year.opened": _("Dues year opened"),
 }
 FACTS_CHANGED, FACTS_DECLARED, FACTS_FOUND = "facts.changed", "facts.declared", "facts.found"

@@ -20,6 +20,7 @@ from govern.finance.dunning.queries import bank_known_until
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
 from govern.people.members.rules.admission import SUBJECT as ADMISSION
+from govern.services.audit.queries.checkpoints import list_cosignatures
 from govern.services.cluster.queries import list_departments, today_here
 from govern.voting.bylaws.queries import bylaw_of, terms_of
 from govern.voting.bylaws.rules.roll import RollLine
@@ -340,6 +341,7 @@ def certificate(vote: VoteDetail) -> Response:
         "votes/certificate.html",
         vote=vote,
         found=found,
+        cosignatures=list_cosignatures(found.decision_id) if found else [],
         document=document,
         grounds=list_recused(vote.vote.id) if reads_grounds(actor()) else {},
         paper_href=words.certificate_href(document["number"]) if document else None,

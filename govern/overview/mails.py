@@ -1,0 +1,136 @@
+"""The mail with results: one for each reader about all that is due, with a checkpoint that includes these decisions.
+
+It goes to the roll, the auditors and the liaisons; where something follows for every member, to all delegates too.
+"""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+from json import loads
+
+from sqlalchemy import delete, select
+
+from govern import config
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Role
+from govern.kernel.messages import gettext as _
+from govern.meetings.models import AgendaItem, ItemVote, Meeting
+from govern.overview import signals
+from govern.overview.models import UntoldResult
+from govern.overview.queries.register import states_on
+from govern.overview.rules import DecisionState
+from govern.people.accounts.models import User
+from govern.people.accounts.queries.people import list_holders
+from govern.people.accounts.queries.terms import list_voting_posts
+from govern.services.audit.queries import find_latest_head
+from govern.services.audit.queries.checkpoints import find_decision_entry, sign_checkpoint
+from govern.services.cluster.queries import today_here, translated_for
+from govern.services.notifications.actions.queue import queue_mail
+from govern.services.notifications.rules import MailKind
+from govern.voting.votes.models import Decision, Elector, Vote
+from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
+from govern.voting.votes.queries.votes import get_vote
+from govern.voting.votes.routes.words import OUTCOMES
+from govern.voting.votes.rules.decisions import winners_of
+
+LONGEST_WAIT = timedelta(hours=12)
+"""For a meeting that nobody ends."""
+FOLLOWS = {
+    DecisionState.IN_FORCE: _("The decision is in force."),
+    DecisionState.UNDER_REVIEW: _("The departments review it first. Until then it is not fully in force."),
+    DecisionState.OBJECTED: _("A department has objected. It is not fully in force."),
+    DecisionState.ANNULLED: _("The decision was annulled since."),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Result:
+    """``follows``: sentences; ``guarded``: somebody may have a conflict of interest."""
+
+    decision: Decision
+    vote: Vote
+    follows: Sequence[str]
+    guarded: bool
+
+
+def note_result(decision: Decision, *_rest: object) -> None:
+    db.session.add(UntoldResult(decision_id=decision.id))
+
+
+def tell_results() -> None:
+    """Queue the mails about the decisions that are due; for the worker, after it has sealed."""
+    due = [decision for decision in _list_waiting() if find_decision_entry(decision.id)]
+    if not due:
+        return
+    db.session.execute(delete(UntoldResult).where(UntoldResult.decision_id.in_([each.id for each in due])))
+    states, guarded = states_on(due, today_here()), set(db.session.scalars(guarded_votes()))
+    told: dict[User, list[Result]] = defaultdict(list)
+    for decision in due:
+        for_all = list(filter(None, signals.consequences.send(decision)))
+        follows = for_all or list(filter(None, [FOLLOWS.get(states[decision.id][0])]))
+        vote = get_vote(decision.vote_id)
+        for user in _readers(vote, all_members=bool(for_all) and not vote.confidential):
+            told[user].append(Result(decision, vote, follows, vote.id in guarded))
+    note, key = sign_checkpoint(find_latest_head())
+    for user, results in told.items():
+        with translated_for(user):
+            _write(user, results, f"{note}\n{key}")
+
+
+def _list_waiting() -> Sequence[Decision]:
+    """Untold decisions, but not those of a meeting that is still going on."""
+    now = clock.now()
+    running = ~ItemVote.moved, Meeting.starts_at <= now, Meeting.ended_at.is_(None), Meeting.cancelled_at.is_(None)
+    held = select(ItemVote.vote_id).join(AgendaItem, AgendaItem.id == ItemVote.item_id)
+    held = held.join(Meeting, Meeting.id == AgendaItem.meeting_id).where(*running, Meeting.ends_at > now - LONGEST_WAIT)
+    statement = select(Decision).join(UntoldResult).where(Decision.vote_id.not_in(held))
+    return db.session.scalars(statement.order_by(Decision.id).with_for_update(of=UntoldResult)).all()
+
+
+def _readers(vote: Vote, *, all_members: bool) -> set[User]:
+    roll = db.session.execute(select(Elector.member_id, Elector.seat_id).where(Elector.vote_id == vote.id)).all()
+    members, seats = [member for member, seat in roll if member and not seat], [seat for _member, seat in roll if seat]
+    roles = {Role.AUDITOR, Role.LIAISON, *([Role.DELEGATE] if all_members else [])}
+    voters = (user for _post, user in list_voting_posts(members, seats, today_here()))
+    return {*voters, *list_holders(roles, today_here())}
+
+
+def _is_kept_from(user: User, result: Result) -> bool:
+    vote = result.vote
+    return vote.confidential or (result.guarded and find_ground(seat_holder(user.id, vote.body_id), vote) is not None)
+
+
+def _say(user: User, result: Result) -> list[str]:
+    """The lines about one decision; the first is fit for a subject."""
+    decision = result.decision
+    if _is_kept_from(user, result):
+        return [str(_("Decision %(number)s was taken", number=decision.number))]
+    winners = ", ".join(winners_of(loads(decision.result)))
+    head = f"{OUTCOMES[decision.outcome][1]}: {decision.title} ({decision.number})"
+    return [head, *filter(None, [winners]), *map(str, result.follows)]
+
+
+def _write(user: User, results: Sequence[Result], checkpoint: str) -> None:
+    said, first = [_say(user, result) for result in results], results[0].decision
+    if len(results) == 1:
+        subject, text, parts = said[0][0], "\n\n".join(said[0]), []
+        button = _("See the decision"), config.address(f"/decisions/{first.number}")
+    else:
+        subject = text = _("Results of %(count)s votes", count=len(results))
+        parts, button = ["\n".join(lines) for lines in said], (_("See the decisions"), config.address("/decisions"))
+    keep = _(
+        "Keep this mail. With the lines below you can check at any time that nobody has changed the record: %(link)s",
+        link=config.address("/check"),
+    )
+    queue_mail(
+        key=f"results:{first.id}:{user.id}",
+        to=user.email,
+        subject=subject,
+        text="\n\n".join([str(text), *parts]),
+        button=button,
+        more=f"{keep}\n\n{checkpoint}",
+        user_id=user.id,
+        kind=MailKind.RESULTS,
+    )

@@ -1,0 +1,82 @@
+"""Speak to a provider through Authlib: the code flow with state, nonce and PKCE. No transaction stays open."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+import structlog
+from flask import current_app, request
+from werkzeug.wrappers import Response
+
+from govern.kernel.errors import RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.people.installation.rules import check_address
+from govern.people.providers import rules
+from govern.people.providers.models import Provider
+from govern.people.providers.queries import is_installed, return_address
+from govern.web.transaction import release
+
+log = structlog.get_logger()
+SECONDS = 10
+NOT_INSTALLED = _("This needs an extra. Run on the server, then restart Govern: python3 run.py oidc")
+
+
+@contextmanager
+def _client(provider: Provider, refusal: str) -> Iterator[Any]:
+    """Yield Authlib's client; whatever goes wrong with the provider becomes the ``refusal``, and a line in the log."""
+    if not is_installed():
+        raise RuleBrokenError(NOT_INSTALLED)
+    from authlib.common.errors import AuthlibBaseError  # noqa: PLC0415 - optional
+    from authlib.integrations.flask_client import OAuth  # noqa: PLC0415
+    from joserfc.errors import JoseError  # noqa: PLC0415
+
+    issuer = provider.issuer
+    scope = "openid profile" if issuer in rules.PRESETS else "openid"  # both demand it; nothing of it is kept
+    client = OAuth(current_app).register(
+        f"provider{provider.id}",
+        client_id=provider.client_id,
+        client_secret=provider.client_secret,
+        issuer=rules.declared_issuer(issuer),
+        server_metadata_url=f"{issuer.rstrip('/')}/.well-known/openid-configuration",
+        client_kwargs={"scope": scope, "code_challenge_method": "S256", "default_timeout": SECONDS},
+    )
+    release()
+    try:
+        yield client
+    except (AuthlibBaseError, JoseError, OSError, ValueError, LookupError, TypeError, AttributeError) as error:
+        log.warning(
+            "OpenID Connect failed", issuer=issuer, error=type(error).__name__, code=getattr(error, "error", "")
+        )
+        raise RuleBrokenError(refusal) from None
+
+
+def check_provider(provider: Provider) -> None:
+    """Refuse an issuer that does not describe itself as one, or names an address without HTTPS."""
+    check_address(provider.issuer)
+    with _client(
+        provider, _("No provider answers as this issuer. Copy it exactly, with or without the last /.")
+    ) as client:
+        metadata = client.load_server_metadata()
+        for name in ("authorization_endpoint", "token_endpoint", "jwks_uri"):
+            check_address(metadata[name])
+
+
+def send_to(provider: Provider, *, connecting: bool) -> Response:
+    """Redirect to the provider. Whoever connects is asked who it is: the browser may be signed in as another one."""
+    back = return_address(provider.issuer)
+    prompt = "select_account" if provider.issuer in rules.PRESETS else "login" if connecting else None
+    with _client(provider, _("%(name)s does not answer. Try again later.", name=provider.name)) as client:
+        answer: Response = client.authorize_redirect(back, prompt=prompt)
+    return answer
+
+
+def read_answer(provider: Provider) -> tuple[str, str]:
+    """Exchange the code in the posted form for an ID token, check that, and return its issuer and subject."""
+    issuer, said = provider.issuer, request.form.get("iss")
+    refusal = _("%(name)s did not confirm who you are. Try again, or tell the secretariat.", name=provider.name)
+    if said and issuer not in {rules.MICROSOFT, said}:  # RFC 9207
+        raise RuleBrokenError(refusal)
+    with _client(provider, refusal) as client:
+        options = {"iss": {"validate": lambda claims, _value: bool(rules.issuer_of(issuer, claims))}}
+        claims = client.authorize_access_token(claims_options=options | {"sub": {"essential": True}})["userinfo"]
+        return str(rules.issuer_of(issuer, claims)), str(claims["sub"])

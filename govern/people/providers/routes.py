@@ -1,0 +1,140 @@
+"""Enter providers; connect an account; sign in with it. It starts with a link: forms may not lead elsewhere."""
+
+from collections.abc import Callable
+
+from flask import Blueprint, redirect, request, session, url_for
+from flask_babel import gettext as _
+from flask_login import current_user
+from werkzeug.wrappers import Response
+
+from govern import config
+from govern.kernel import clock
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.people.accounts.routes.login import candidate_of, first_step_done
+from govern.people.accounts.rules import is_fresh, is_signed_in, local_path
+from govern.people.providers import actions, handlers, queries, rules
+from govern.people.providers.forms import ProviderForm
+from govern.people.providers.models import Provider
+from govern.web.access import actor, allow, public
+from govern.web.forms import editing, flash_message, run_and_flash, submitted, text_value
+from govern.web.pages import page
+from govern.web.transaction import release
+
+bp = Blueprint("providers", __name__)
+FLOW = "provider_flow"
+"""In the cookie: the provider that was asked, where to go then, and the session that connects (None: signing in)."""
+
+
+@bp.get("/settings/sign-in")
+@allow(rules.may_set_providers)
+def index() -> Response:
+    missing = "" if queries.is_installed() else handlers.NOT_INSTALLED
+    return page("providers/index.html", missing=missing, presets=rules.PRESETS, return_address=queries.return_address)
+
+
+@bp.route("/settings/sign-in/provider", methods=["GET", "POST"])
+@allow(rules.may_set_providers)
+def edit() -> Response:
+    """Enter a provider; ``issuer`` in the query names a preset or one that is there."""
+    issuer, me = request.args.get("issuer", ""), actor()
+    stored = queries.find_provider(issuer)
+    issuer = issuer if stored or issuer in rules.PRESETS else ""
+    name = stored.name if stored else rules.PRESETS.get(issuer, "")
+    form = editing(ProviderForm, name=name, issuer=issuer, client_id=stored.client_id if stored else "")
+
+    def act() -> None:
+        given = Provider(name=text_value(form.name), issuer=issuer or text_value(form.issuer))
+        given.client_id = text_value(form.client_id)
+        given.client_secret = text_value(form.secret) or (stored.client_secret if stored else "")
+        if not given.client_secret:
+            raise InputError(_("Type the client secret."))
+        if not issuer and queries.find_provider(given.issuer):
+            raise InputError(_("This issuer is in the list already. Change it there."))
+        handlers.check_provider(given)
+        actions.save_provider(me, given)
+
+    if submitted(form, act, _("Saved. To try it, connect your own account under My account.")):
+        return redirect(url_for("providers.index"), code=303)
+    back = queries.return_address(issuer) if issuer else config.address("/sign-in/return/HOST")
+    return page("providers/edit.html", form=form, issuer=issuer, stored=stored, return_address=back)
+
+
+@bp.post("/settings/sign-in/<int:provider_id>/remove")
+@allow(rules.may_set_providers, provider=queries.get_provider)
+def remove(provider: Provider) -> Response:
+    run_and_flash(lambda: actions.remove_provider(actor(), provider), _("The provider is removed."))
+    return redirect(url_for("providers.index"), code=303)
+
+
+def _or_say_why(step: Callable[[], Response]) -> Response:
+    try:
+        return step()
+    except RuleBrokenError as refusal:
+        release()
+        flash_message(str(refusal), kind="warn")
+        return redirect(url_for("accounts.account" if current_user.is_authenticated else "accounts.sign_in"), code=303)
+
+
+def may_connect_now() -> bool:
+    return bool(current_user.is_authenticated) and is_fresh(current_user.method, current_user.signed_in_at, clock.now())
+
+
+def _check_fresh(session_id: int) -> None:
+    if not may_connect_now() or current_user.session_id != session_id:
+        raise RuleBrokenError(
+            _("Sign out and sign in again first. This is possible within half an hour of signing in.")
+        )
+
+
+def _start(provider: Provider, session_id: int | None) -> Response:
+    if session_id:
+        _check_fresh(session_id)
+    session[FLOW] = [provider.id, local_path(request.args.get("next")), session_id]
+    return handlers.send_to(provider, connecting=bool(session_id))
+
+
+@bp.get("/sign-in/with/<int:provider_id>")
+@public("Anybody may sign in")
+def sign_in(provider_id: int) -> Response:
+    return _or_say_why(lambda: _start(queries.get_provider(min(provider_id, 2**31 - 1)), None))
+
+
+@bp.get("/account/providers/<int:provider_id>/connect")
+@allow(is_signed_in, provider=queries.get_provider)
+def connect(provider: Provider) -> Response:
+    return _or_say_why(lambda: _start(provider, current_user.session_id))
+
+
+@bp.post("/account/providers/<int:provider_id>/disconnect")
+@allow(is_signed_in, provider=queries.get_provider)
+def disconnect(provider: Provider) -> Response:
+    run_and_flash(lambda: actions.disconnect(actor(), actor().user_id, provider), _("The account is disconnected."))
+    return redirect(url_for("accounts.account"), code=303)
+
+
+@bp.route("/sign-in/return/<host>", methods=["GET", "POST"])
+@public("Anybody may sign in")
+def finish(host: str) -> Response:
+    """The provider sends the browser here; a button finishes, because a GET never writes."""
+    if request.method == "POST":
+        return _or_say_why(_finish)
+    answer = {name: request.args[name] for name in ("code", "state", "iss", "error") if name in request.args}
+    return page("providers/finish.html", host=host, answer=answer)
+
+
+def _finish() -> Response:
+    provider_id, next_url, session_id = session.pop(FLOW, (0, "", None))
+    provider = next((each for each in queries.list_providers() if each.id == provider_id), None)
+    if provider is None or queries.return_address(provider.issuer) != config.address(request.path):
+        raise RuleBrokenError(_("This answer was used before, or is not for this browser. Start again."))
+    issuer, subject = handlers.read_answer(provider)
+    if session_id:
+        _check_fresh(session_id)
+        actions.connect(actor(), provider, issuer, subject)
+        flash_message(_("An account at %(name)s now signs you in.", name=provider.name))
+        return redirect(url_for("accounts.account"), code=303)
+    if (user := queries.find_owner(issuer, subject)) is None:
+        raise RuleBrokenError(
+            _("This account is not connected. Sign in by password or link, then connect it under My account.")
+        )
+    return first_step_done(candidate_of(user), method="provider", next_url=next_url)

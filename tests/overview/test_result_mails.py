@@ -1,0 +1,104 @@
+"""One mail tells the results, and whoever keeps it is a witness of the log."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+from click.testing import CliRunner
+from sqlalchemy import select
+
+from govern.cli.bundles import verify
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import SYSTEM, Role
+from govern.meetings.models import AgendaItem, ItemVote, Meeting
+from govern.overview.mails import tell_results
+from govern.overview.models import UntoldResult
+from govern.overview.queries.dossier import bundle
+from govern.services.audit.actions import record
+from govern.services.audit.queries.checkpoints import find_decision_entry, find_log_key
+from govern.services.audit.rules.checkpoints import read_checkpoint
+from govern.services.notifications.actions.queue import claim
+from govern.services.notifications.actions.sending import compose, read_letterhead
+from govern.services.notifications.models import Mail
+from govern.standards.queries.editions import in_force
+from govern.voting.votes.actions.declaring import declare
+from govern.voting.votes.models import Decision
+from tests import factories
+from tests.support import votes as story
+from tests.support.audit import rewrite_log, seal_all
+
+
+def told():
+    """Person -> the mail about results that it got since this was asked last."""
+    db.session.execute(db.delete(Mail))
+    tell_results()
+    mails = db.session.scalars(select(Mail)).all()
+    assert len(mails) == len({mail.user_id for mail in mails})
+    return {mail.user_id: mail for mail in mails}
+
+
+def test_results_come_in_one_mail_and_of_what_is_not_for_the_reader_only_the_number(lite_app, at_d):
+    house = story.found(members=["M01", "M02", "M03"], weights=False)
+    auditor, rule = factories.officer(Role.AUDITOR), story.adopt(house, story.simple())
+    votes = [story.prepare(house, rule, title=title) for title in ("Harbour", "Lease", "Salary")]
+    votes[2].confidential = True
+    for vote in votes:
+        story.open_now(house, vote, recusals={"M02": "Landlord"} if vote is votes[1] else None)
+        story.cast_all(house, vote, story.YES, M02=None)
+    with story.after_closing(votes[0]):
+        decisions = [declare(SYSTEM, vote) for vote in votes]
+        assert told() == {}  # no checkpoint includes them yet
+        seal_all()
+        mails = told()
+        assert set(mails) == {auditor.id, *(user.id for user in house.delegates.values())}
+        first, recused = (mails[house.delegates[code].id].text for code in ("M01", "M02"))
+        assert [title in first for title in ("Harbour", "Lease", "Salary")] == [True, True, False]
+        assert [title in recused for title in ("Harbour", "Lease", "Salary")] == [True, False, False]
+        assert all(each.number in recused for each in decisions)
+        assert read_checkpoint(first.encode()).size > find_decision_entry(decisions[-1].id).position
+        assert told() == {}
+
+
+def test_the_results_of_a_meeting_wait_for_its_end_and_a_later_one_comes_alone(demo_app):
+    seal_all()
+    meeting = db.session.scalars(select(Meeting).order_by(Meeting.id)).first()
+    item = db.session.scalars(select(AgendaItem.id).where(AgendaItem.meeting_id == meeting.id)).first()
+    decisions = db.session.scalars(select(Decision).order_by(Decision.id)).all()
+    db.session.execute(db.delete(ItemVote))
+    db.session.add_all(ItemVote(item_id=item, vote_id=each.vote_id, position=each.id) for each in decisions)
+    meeting.starts_at, meeting.ends_at, meeting.ended_at = clock.now(), clock.now() + timedelta(hours=2), None
+    assert told() == {}
+    meeting.ended_at = clock.now()
+    texts = [mail.text for mail in told().values()]
+    assert any(all(each.number in text for each in decisions) for text in texts)
+    standard = next(each for each in in_force(clock.now().date()) if each.decision_id)
+    late = db.session.get(Decision, standard.decision_id)
+    db.session.add(UntoldResult(decision_id=late.id))
+    mail = next(iter(told().values()))
+    assert mail.button.endswith(f"/decisions/{late.number}")
+    assert f"{standard.standard.title} is in force from" in mail.text
+
+
+def test_page_and_command_say_whether_the_record_continues_a_mail(demo_app, tmp_path, monkeypatch):
+    seal_all()
+    told()
+    db.session.commit()
+    due, kept, export = claim(), tmp_path / "kept.eml", tmp_path / "export.zip"
+    kept.write_bytes(saved := compose(due, "govern@example.org", read_letterhead()).as_bytes())
+    name = find_log_key().name
+
+    def answers():
+        export.write_bytes(bundle([db.session.get(Decision, 1)], in_folders=False))
+        page = demo_app.test_client().post("/check", data={"mail": due.text}).text
+        ended = CliRunner().invoke(verify, [str(export), "--witness", str(kept)])
+        return 'id="continues"' in page, 'id="differs"' in page, ended.exit_code
+
+    monkeypatch.setitem(demo_app.config, "GOVERN", replace(demo_app.config["GOVERN"], origin="http://new.example.org"))
+    record(SYSTEM, "task.completed", "task", 1)
+    seal_all()
+    assert (answers(), find_log_key().name) == ((True, False, 0), name)
+    altered = demo_app.test_client().post("/check", data={"mail": due.text.replace(f"{name}\n", f"{name}\n1")})
+    assert altered.status_code == 422
+    rewrite_log()
+    assert answers() == (False, True, 1)
+    assert kept.read_bytes() == saved
