@@ -12,6 +12,7 @@ from bench.banking import bank_rows
 from bench.documents import document_rows
 from bench.facts import machine_facts
 from bench.figures import Row
+from bench.hall import hall_rows
 from bench.pages import ledger_rows, page_rows
 from bench.recounts import recount_rows, verify_rows
 from bench.standards import standard_rows
@@ -19,6 +20,7 @@ from bench.starting import start_rows
 
 PARTS: dict[str, tuple[Callable[[int], Iterator[Row]], int, int]] = {
     "ballot": (ballot_rows, 1000, 100),
+    "hall": (hall_rows, 1000, 50),
     "pages": (page_rows, 1000, 30),
     "ledger": (ledger_rows, 10_000, 100),
     "standards": (standard_rows, 240, 40),

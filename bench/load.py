@@ -130,9 +130,10 @@ def _silent() -> list[tuple[selectors.SelectorKey, int]]:
     raise TimeoutError(f"the server did not answer for {PATIENCE_SECONDS} seconds")
 
 
-def get(path: str, host: str) -> bytes:
+def get(path: str, host: str, cookie: str = "") -> bytes:
     """A GET request as bytes."""
-    return f"GET {path} HTTP/1.1\r\nHost: {host}\r\n\r\n".encode()
+    lines = [f"GET {path} HTTP/1.1", f"Host: {host}", *([f"Cookie: {cookie}"] if cookie else [])]
+    return ("\r\n".join(lines) + "\r\n\r\n").encode()
 
 
 def post(path: str, host: str, body: str = "", cookie: str = "") -> bytes:

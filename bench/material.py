@@ -21,6 +21,7 @@ from govern.people.members.rules import MemberStatus
 from govern.services.cluster.models import Cluster
 from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.bylaws.queries import get_profile
+from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.actions import lifecycle
 from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
@@ -98,6 +99,7 @@ def found_world() -> World:
             review_days=15,
             source="Statutes, article 1",
             in_force_from=SINCE,
+            terms=Terms(proxies=2),
         ),
     )
     key = profile.id

@@ -1,4 +1,4 @@
-"""One gunicorn of its own: two gthread workers with four threads each, watched through /proc."""
+"""A server of its own, watched through /proc: ``govern serve``, or gunicorn with two workers of four threads."""
 
 import os
 import socket
@@ -6,7 +6,7 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -23,7 +23,7 @@ APPLICATION = "bench.server:make_app()"
 
 @dataclass(frozen=True)
 class Server:
-    """A running gunicorn."""
+    """A running server."""
 
     address: load.Address
     workers: tuple[int, ...]
@@ -68,10 +68,30 @@ def serving(environment: Mapping[str, str], folder: Path) -> Iterator[Server]:
     """Start gunicorn with these settings, yield it when it answers, stop it afterwards; RuntimeError with its log."""
     address = ("127.0.0.1", free_port())
     log = folder / "gunicorn.log"
-    command = [sys.executable, "-m", "gunicorn", APPLICATION, *options(address)]
+    with _running(["gunicorn", APPLICATION, *options(address)], environment, log) as process:
+        yield Server(address, wait_for_workers(process, address, log))
+
+
+@contextmanager
+def serving_alone(environment: Mapping[str, str], folder: Path) -> Iterator[Server]:
+    """The same for ``govern serve``, which is one process and has no floor."""
+    address, log = ("127.0.0.1", free_port()), folder / "serve.log"
+    with _running(["govern", "serve", "--port", str(address[1])], environment, log) as process:
+        until = time.monotonic() + START_SECONDS
+        while process.poll() is None and time.monotonic() < until:
+            with suppress(ConnectionError), socket.create_connection(address):
+                break
+            time.sleep(0.05)
+        else:
+            raise RuntimeError(f"the server did not start: {log.read_text(errors='replace')[-2000:]}")
+        yield Server(address, (process.pid,))
+
+
+@contextmanager
+def _running(module: Sequence[str], environment: Mapping[str, str], log: Path) -> Iterator[subprocess.Popen[bytes]]:
     with log.open("wb") as output:
         process = subprocess.Popen(
-            command,
+            [sys.executable, "-m", *module],
             cwd=HERE,
             env={**os.environ, **environment},
             stdout=output,
@@ -79,7 +99,7 @@ def serving(environment: Mapping[str, str], folder: Path) -> Iterator[Server]:
             start_new_session=True,
         )
     try:
-        yield Server(address, wait_for_workers(process, address, log))
+        yield process
     finally:
         process.terminate()
         try:

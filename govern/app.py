@@ -63,6 +63,7 @@ def create_app(settings: Settings | None = None, *, features: Sequence[ModuleTyp
 
 
 def _flask_config(settings: Settings) -> dict[str, object]:
+    in_file = settings.database_url.startswith("sqlite")
     return {
         "GOVERN": settings,
         "SECRET_KEY": settings.secret_key,
@@ -71,7 +72,7 @@ def _flask_config(settings: Settings) -> dict[str, object]:
         # A connection that ended with its server is noticed before a request uses it; a file does not restart.
         "SQLALCHEMY_ENGINE_OPTIONS": {
             "hide_parameters": True,
-            "pool_pre_ping": not settings.database_url.startswith("sqlite"),
+            **({"poolclass": database.PoolByMode} if in_file else {"pool_pre_ping": True}),
         },
         "TESTING": settings.mode == "test",
         # The prefix makes browsers refuse the cookie from another host or over plain HTTP.

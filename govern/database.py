@@ -14,6 +14,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from datetime import UTC, date, datetime, timedelta
 from enum import StrEnum
+from functools import cached_property
 from typing import Any, TypeVar
 from weakref import WeakKeyDictionary
 
@@ -25,6 +26,8 @@ from sqlalchemy import (
     Dialect,
     Engine,
     Enum,
+    PoolProxiedConnection,
+    QueuePool,
     and_,
     bindparam,
     event,
@@ -153,6 +156,15 @@ def start_writing() -> None:
     if _mode.get() == READ_FIRST:
         db.session.rollback()
         _mode.set(WRITE)
+
+
+def end_reading() -> None:
+    """End the session's read-only transaction on PostgreSQL by a commit, which stores nothing.
+
+    After a rollback its driver forgets the prepared statements, and planning ours costs more than running them.
+    """
+    if is_reading() and db.engine.dialect.name != "sqlite":
+        db.session.connection().connection.commit()
 
 
 @contextmanager
@@ -288,6 +300,26 @@ class WriteQueue:
         if self.handle is None or self.handle[0] != pid:  # a forked child must not share its parent's lock
             self.handle = (pid, os.open(self.path, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600))
         return self.handle[1]
+
+
+class PoolByMode(QueuePool):
+    """Keep SQLite's connections that write apart from those that read.
+
+    A connection that changes its mode forgets its prepared statements, and preparing one costs more than running it.
+    """
+
+    @cached_property
+    def _writers(self) -> QueuePool:
+        return self.recreate()
+
+    def connect(self) -> PoolProxiedConnection:
+        """A connection for the present mode."""
+        return QueuePool.connect(self if is_reading() else self._writers)
+
+    def dispose(self) -> None:
+        """Close those of both kinds."""
+        super().dispose()
+        QueuePool.dispose(self._writers)
 
 
 queues = WeakKeyDictionary[Engine, WriteQueue]()

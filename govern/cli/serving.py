@@ -1,6 +1,7 @@
 """Serve with waitress: one process, several threads, the worker beside them in the demo."""
 
 import errno
+import logging
 import socket
 import sys
 
@@ -12,7 +13,8 @@ from govern.cli.locks import running
 from govern.kernel import memory
 from govern.services.cluster.queries import today_here
 
-THREADS = 8
+THREADS = 3
+"""Python works in one at a time, and more only hinder each other; so many let ballots pass a PDF or a passphrase."""
 
 
 def serve_demo(app: Flask, port: int) -> None:
@@ -77,5 +79,6 @@ def _serve(app: Flask, host: str, port: int) -> None:
 
     # With proxies in front the application itself reads as many of their headers as there are proxies.
     direct = not app.config["GOVERN"].proxies
+    logging.getLogger("waitress.queue").setLevel(logging.ERROR)  # it warns of each request that waits for a thread
     memory.give_back()
     serve(app, host=host, port=port, threads=THREADS, ident="govern", clear_untrusted_proxy_headers=direct)

@@ -279,7 +279,11 @@ class Attendance(Model):
     """
 
     __tablename__ = "attendance"
-    __table_args__ = (UniqueConstraint("meeting_id", "name", "organisation"),)
+    __table_args__ = (
+        UniqueConstraint("meeting_id", "name", "organisation"),
+        Index("ix_attendance_member", "member_id", "meeting_id"),
+        Index("ix_attendance_seat", "seat_id", "meeting_id"),
+    )
 
     id: Mapped[int] = mapped_column(primary_key=True)
     meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"))

@@ -12,13 +12,22 @@ from govern.meetings.queries.seal import check_minutes
 from govern.meetings.queries.votes import check_unheld
 from govern.meetings.routes import bp
 from govern.meetings.routes.agenda import PAPERS
+from govern.meetings.routes.ballots import tell_sensitive
 from govern.people.accounts.actions.appointments import CHANGED_JOB
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import enclosures
 from govern.tasks.signals import given_by_mistake, missed_goals_changed
-from govern.voting.votes.signals import before_opening, closed_to_others, followed, people_here, withdrawn
+from govern.voting.votes.routes.ballots import Part
+from govern.voting.votes.signals import (
+    before_opening,
+    closed_to_others,
+    followed,
+    opening_parts,
+    people_here,
+    withdrawn,
+)
 
 
 def register(app: Flask) -> None:
@@ -35,6 +44,7 @@ def register(app: Flask) -> None:
     followed.connect(app, follow_matter)
     withdrawn.connect(app, note_withdrawal)
     before_opening.connect(app, check_unheld)
+    opening_parts.fill(app, {"competition": Part("meetings/sensitive.html", tell_sensitive)})
     closed_to_others.connect(app, hide_item_from_tasks)
     given_by_mistake.connect(app, forget_mistake)
     missed_goals_changed.connect(app, follow_missed)

@@ -38,8 +38,10 @@ class GovernApp(Flask):
             return response
         if request.method not in SAFE and response.status_code < FIRST_ERROR:
             db.session.commit()
-        else:
-            db.session.rollback()
+            return response
+        if request.method in SAFE and response.status_code < FIRST_ERROR and db.session().in_transaction():
+            database.end_reading()
+        db.session.rollback()
         return response
 
 

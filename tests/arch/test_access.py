@@ -106,7 +106,9 @@ WHY_OBJECTLESS = {
             *("batch", "batch_file", "book_batch", "remake_batch", "send_batch", "withdraw_batch"),
         )
     },
-    "the first item has no vote; test_assembly sends these": {"meetings.prepare_amendment", "meetings.withdraw_ballot"},
+    "the first item has no vote; test_assembly and test_elections send these": {
+        *("meetings.prepare_amendment", "meetings.withdraw_ballot", "meetings.withdraw_candidate"),
+    },
     "the form names a person or a text on it, and the table sends none; test_room sends them": {
         *("meetings.record_attendance", "meetings.add_alternate", "meetings.take_back"),
     },

@@ -99,14 +99,14 @@ def adopt_by_hands(card, press, role="link"):
     card.get_by_role("link", name=DECISION).nth(decided).wait_for()
 
 
-def amend_from_the_floor(miguel, meeting):
-    miguel.goto(f"/meetings/{meeting}")
-    miguel.page.get_by_role("link", name="Follow-up calls").click()
-    miguel.page.get_by_role("link", name=re.compile("^Discussion")).click()
-    miguel.page.get_by_role("link", name=re.compile("^Propose an amendment")).last.click()
-    miguel.page.locator("textarea", has_text="48 hours").fill("Every guest is called within 24 hours after leaving.")
-    miguel.page.locator("#reason").fill("Two days are too long.")
-    miguel.press("Propose the amendment")
+def amend_from_the_floor(petra):
+    card = item(petra, 2)
+    card.get_by_role("link", name="Propose an amendment").click()
+    card.locator("textarea", has_text="48 hours").first.fill("Every guest is called within 24 hours after leaving.")
+    card.get_by_label("Proposed by").fill(DELEGATE)
+    card.locator("#reason").fill("Two days are too long.")
+    petra.check()
+    card.get_by_role("button", name="Propose the amendment").click()
 
 
 def elect(petra, miguel, house, meeting, ballots):
@@ -117,10 +117,13 @@ def elect(petra, miguel, house, meeting, ballots):
     card.get_by_role("button", name="On phones").click()
     card.get_by_role("button", name="Close and count").wait_for()
     miguel.page.goto(f"{house.address}/meetings/{meeting}")
-    miguel.press("Vote now on item 4", role="link")
+    miguel.page.get_by_role("link", name="Vote now on item 4").click()
     miguel.page.get_by_role("checkbox", name=ballots[0][0]).check()
-    miguel.press("Check your ballot")
-    miguel.press(re.compile("^Cast the ballot"))
+    miguel.check()
+    for press in ("Check your ballot", re.compile("^Cast the ballot")):
+        miguel.page.get_by_role("button", name=press).click()
+    miguel.page.get_by_role("link", name="Your receipt").wait_for()
+    assert miguel.page.url.endswith(f"/meetings/{meeting}")
     assembly.cast_the_others(house, meeting, ballots[1:])
     card.get_by_role("button", name="Close and count").click()
     card.get_by_label("Your passphrase").fill(PASSPHRASE)
@@ -135,8 +138,8 @@ def decide(petra, miguel, house, meeting):
     petra.page.on("framenavigated", lambda frame: "/minutes/edit" in frame.url or left.append(frame.url))
     adopt_by_hands(item(petra, 1), "Put to the vote")
     adopt_by_hands(item(petra, 1), "Another vote")
-    amend_from_the_floor(miguel, meeting)
     petra.press("Next item")
+    amend_from_the_floor(petra)
     adopt_by_hands(item(petra, 2), "Put the amendment to the vote", role="button")
     adopt_by_hands(item(petra, 2), "Put to the vote")
     petra.press("Next item")

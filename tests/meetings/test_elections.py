@@ -11,6 +11,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions.item_votes import attach_vote
 from govern.overview.rules.verification import verify
+from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.bodies.actions import add_seat, change_rules
 from govern.services.audit.actions import seal
 from govern.services.audit.signals import checks
@@ -91,6 +92,48 @@ def test_hands_a_run_off_its_repeat_and_then_the_lot(hall, tmp_path):
     lot, labels = get_contest(key).tie_order, get_contest(key).paper.labels
     assert results(hall, tmp_path) == [("further_ballot", []), ("further_ballot", []), ("elected", lot[:1])]
     assert (labels, get_vote_detail(key).motion.title) == (("Ada", "Bo"), "Board, ballot 3")
+
+
+def test_candidates_withdraw_under_the_item_before_and_during_the_ballot(hall, tmp_path):
+    vote = prepare(hall, ["Ada", "Bo", "Cy", "Di"], Terms())
+    meet(hall, vote)
+    keys, address = [one.id for one in list_options(vote)], f"/meetings/items/{hall.items[2]}/ballot/candidates"
+    assert address in hall.press(hall.block(3), "Put to the vote")
+    assert [hall.post(address, vote=vote, option=key).status_code for key in ("", keys[3])] == [409, 303]
+    counting, hana = hall.press(hall.block(3), "Put to the vote", "On phones"), hall.client("hana")
+    assert (address in counting, get_contest(vote).paper.labels) == (True, ("Ada", "Bo", "Cy"))
+    for name, mark in (("owen", 1), ("dora", 1)):
+        hall.post(f"/votes/{vote}/marks", hall.client(name), mark=mark)
+    hall.post(address, vote=vote, option=keys[0])
+    with hall.at():
+        refused, review = (hana.post(f"/votes/{vote}/marks/check", data={"mark": n}, headers=SWAP) for n in (1, 2))
+    assert (refused.status_code, refused.text.count("Ada has withdrawn"), "<nav" in refused.text) == (422, 2, False)
+    assert (f'hx-target="#ballots-{vote}"' in review.text, "<nav" in review.text) == (True, False)
+    hall.post(f"/votes/{vote}/marks", hana, mark=2)
+    hall.press(counting, "Close and count", "Close and count")
+    assert results(hall, tmp_path) == [("elected", ["Bo"])]
+
+
+@pytest.mark.parametrize("stays", [False, True])
+def test_whoever_is_elected_while_a_colleague_still_sits_follows_that_colleague(hall, stays):
+    house, staff = hall.house, hall.house["staff"]
+    change_rules(staff, house.board, most_seats=1, term_months=0, stays=stays)
+    seats = [add_seat(staff, house.board, position=position, label=f"Seat {position}").id for position in (8, 9)]
+    colleague, last = make.user(name="Colleague"), hall.now.date() + timedelta(days=20)
+    make.appointment(colleague, Capacity.MEMBER, Role.ALTERNATE, member_id=house.members["M04"])
+    post = make.appointment(colleague, Capacity.SEAT, Role.SEAT, seat_id=seats[1])
+    post.term_to, post.valid_to = (last, None) if stays else (None, last)
+    options = [OptionDraft(name, user_id=house.people[name]) for name in ("dora", "emil", "fay")]
+    vote = prepare(hall, options, Terms(), Method.APPROVAL, seats=2, body_id=house.board.id)
+    meet(hall, vote)
+    numbers = {"marks1": 6, "marks2": 5, "marks3": 1, "valid": 7, "blank": 0}
+    hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these numbers", **numbers)
+    assert hall.post(f"/votes/{vote}/seats").status_code == 303
+    seated = list_seat_holders(seats, hall.now.date(), coming=True)
+    assert [(user.name, post.seat_id, post.valid_from) for post, user in seated if user.name != "Colleague"] == [
+        ("Emil", seats[0], hall.now.date()),
+        ("Dora", seats[1], last + timedelta(days=1)),
+    ]
 
 
 def test_a_miscount_takes_its_run_off_along(hall):

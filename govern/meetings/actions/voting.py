@@ -26,8 +26,9 @@ from govern.meetings.rules.voting import check_voting, may_count_again
 from govern.people.members.rules.admission import SUBJECT
 from govern.services.audit.actions import record
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.elections.actions import enter_count
-from govern.voting.elections.rules import RoomCount
+from govern.voting.elections.actions import answer_nomination, enter_count, withdraw_candidate
+from govern.voting.elections.models import ContestOption
+from govern.voting.elections.rules import RoomCount, Standing
 from govern.voting.secret_ballots.queries import get_key_ring
 from govern.voting.votes import signals
 from govern.voting.votes.actions.lifecycle import prepare_vote, repeat_vote, withdraw_vote
@@ -134,6 +135,14 @@ def stop_vote(actor: Actor, item: AgendaItem, vote: Vote) -> None:
     if vote not in list_votes(item) or vote.room is None:
         raise RuleBrokenError(CHANGED)
     withdraw_vote(actor, vote)
+
+
+def stand_down(actor: Actor, option: ContestOption) -> None:
+    """A candidate leaves an election: off the ballot before it opens, afterwards its marks elect nobody."""
+    if lock_vote(option.vote_id).opens_at is None:
+        answer_nomination(actor, option, Standing.DECLINED)
+    else:
+        withdraw_candidate(actor, option)
 
 
 def _lock(item: AgendaItem) -> Meeting:

@@ -13,6 +13,7 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.errors import NotFoundError
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemVote, Meeting, Objection
 from govern.meetings.queries.access import SOURCE, closed_items, hidden_items
 from govern.meetings.rules.lifecycle import MinutesState, Presence
@@ -244,12 +245,20 @@ def list_attendance(meeting_id: int) -> Sequence[Attendance]:
     return db.session.scalars(select(Attendance).where(*_listed(meeting_id)).order_by(Attendance.id)).all()
 
 
-def list_with_movements(meeting_id: int) -> Sequence[Attendance]:
+def list_with_movements(meeting_id: int, *which: ColumnElement[bool]) -> Sequence[Attendance]:
     """Return the same list, with who came and went when."""
-    statement = select(Attendance).where(*_listed(meeting_id)).options(joinedload(Attendance.movements))
+    statement = select(Attendance).where(*_listed(meeting_id), *which).options(joinedload(Attendance.movements))
     return (
         db.session.scalars(statement.order_by(Attendance.id).execution_options(populate_existing=True)).unique().all()
     )
+
+
+def get_with_movements(line: Attendance) -> Attendance:
+    """One line of that list, or NotFoundError."""
+    found = list_with_movements(line.meeting_id, Attendance.id == line.id)
+    if not found:
+        raise NotFoundError
+    return found[0]
 
 
 def _listed(meeting_id: int) -> tuple[ColumnElement[bool], ...]:

@@ -3,24 +3,23 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from json import loads
+from typing import Any
 
 from sqlalchemy import ColumnElement, and_, func, or_, select, true
 
-from govern.counting.rule import parse_rule
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.canonical import digest
 from govern.meetings import signals
 from govern.meetings.models import AgendaItem, Attendance, ItemVote, Meeting, Movement
 from govern.meetings.queries.attendance import list_lines, vote_of
-from govern.meetings.queries.votes import ORDINARY, day_of_meeting, find_open_vote
+from govern.meetings.queries.votes import ORDINARY, day_of_meeting, find_open_vote, list_rules, most_proxies
 from govern.meetings.rules.lifecycle import CAME, Answer, runs
 from govern.meetings.rules.presence import Given, Needed, groups_with, key_of, quorum_of, use_proxies
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
-from govern.voting.bylaws.queries import draw_up_roll, find_profile_for, terms_of
-from govern.voting.bylaws.rules.roll import BY_HEADS
+from govern.voting.bylaws.queries import choose_for, draw_up_roll, read_rule, terms_of
+from govern.voting.bylaws.rules.roll import BY_HEADS, RollLine
 from govern.voting.bylaws.rules.terms import Terms, rule_of_call
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.room import Voice, groups_in_room, list_voices
@@ -49,6 +48,7 @@ class Count:
     """Whether enough are there for an ordinary decision, or for the vote that is open under item ``voting_on``.
 
     ``without_vote``: keys of the members or seats that have none. ``voted``: so many of how many, in the open vote.
+    ``roll``: that of the day; ``most_proxies``: what the most generous rule of the body allows.
     """
 
     quorums: Sequence[Needed]
@@ -56,6 +56,8 @@ class Count:
     without_vote: frozenset[int] = frozenset()
     voting_on: int | None = None
     voted: tuple[int, int] = (0, 0)
+    roll: Sequence[RollLine] = ()
+    most_proxies: int = 0
 
     @property
     def mark(self) -> str:
@@ -72,17 +74,23 @@ def is_here(line: Attendance) -> bool:
 
 def count_here(meeting: Meeting) -> Count:
     """Those who are here now, as a vote closed at this instant would count them."""
-    here = select(Attendance).where(Attendance.meeting_id == meeting.id, _stays())
-    return _count_voting(meeting) or _count(meeting, db.session.scalars(here).all(), _day(meeting))
+    return _count_voting(meeting) or _count(meeting, _list_here(meeting), _day(meeting))
 
 
-def count_register(meeting: Meeting, lines: Iterable[Attendance]) -> Count:
+def _list_here(meeting: Meeting) -> Sequence[Any]:
+    """As much of their lines as the count reads: whole objects cost five times as much."""
+    whose = select(Attendance.member_id, Attendance.seat_id, Attendance.user_id)
+    return db.session.execute(whose.where(Attendance.meeting_id == meeting.id, _stays())).all()
+
+
+def count_register(meeting: Meeting, lines: Iterable[Attendance] | None = None) -> Count:
     """The same with what the register says of proxies and standing, also while a vote is open.
 
-    ``lines``: the whole list with its movements.
+    ``lines``: the whole list with its movements, where it is loaded already.
     """
-    found, voting = _count(meeting, [line for line in lines if line.here], _day(meeting)), _count_voting(meeting)
-    return replace(voting, proxies=found.proxies, without_vote=found.without_vote) if voting else found
+    here = _list_here(meeting) if lines is None else [line for line in lines if line.here]
+    found, voting = _count(meeting, here, _day(meeting)), _count_voting(meeting)
+    return replace(found, quorums=voting.quorums, voting_on=voting.voting_on, voted=voting.voted) if voting else found
 
 
 def _count_voting(meeting: Meeting) -> Count | None:
@@ -100,7 +108,7 @@ def _day(meeting: Meeting) -> date:
 
 def quorum_of_vote(vote: Vote, voices: Sequence[Voice]) -> list[Needed]:
     """The quorums of an open vote by its frozen rule and roll."""
-    return quorum_of(parse_rule(loads(vote.rule)), groups_in_room(vote, voices))
+    return quorum_of(read_rule(vote.rule), groups_in_room(vote, voices))
 
 
 def count_came(meeting: Meeting, lines: Iterable[Attendance]) -> Count:
@@ -125,9 +133,10 @@ def list_given(meeting: Meeting, day: date) -> list[Given]:
 
 
 def _count(meeting: Meeting, lines: Sequence[Attendance], day: date) -> Count:
-    profile = find_profile_for(ORDINARY, day, body_id=meeting.body_id)
+    rules = list_rules(meeting, day)
+    profile = choose_for(ORDINARY, rules)
     counting, terms = (profile.counting, terms_of(profile)) if profile else (BY_HEADS, Terms())
-    rule = parse_rule(loads(profile.rule)) if profile else None
+    rule = read_rule(profile.rule) if profile else None
     if rule and meeting.second_call_at and is_second_call(terms, clock.now() - meeting.starts_at):
         rule = rule_of_call(rule, terms, 2)
     roll = draw_up_roll(meeting.body, counting, terms, day)
@@ -137,4 +146,10 @@ def _count(meeting: Meeting, lines: Sequence[Attendance], day: date) -> Count:
     proxies = use_proxies(list_given(meeting, day), missing, people, terms.proxies)
     here |= {proxy.member_id for proxy in proxies if proxy.counts}
     without_vote = frozenset(key_of(line) for line in roll if not line.entitled)
-    return Count(quorum_of(rule, groups_with(roll, here)), proxies, without_vote)
+    return Count(
+        quorum_of(rule, groups_with(roll, here)),
+        proxies,
+        without_vote,
+        roll=roll,
+        most_proxies=most_proxies(meeting, rules),
+    )

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from datetime import date
 
-from sqlalchemy import Row, Select, or_, select
+from sqlalchemy import Row, Select, bindparam, or_, select
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -57,10 +57,19 @@ def words_to_vote(meeting_id: int) -> dict[int, list[str]]:
     return found
 
 
+OPEN_VOTE = select_votes().where(
+    AgendaItem.meeting_id == bindparam("meeting_id"),
+    Vote.room.is_not(None),
+    Vote.opens_at.is_not(None),
+    Vote.tallied_at.is_(None),
+    Vote.withdrawn_at.is_(None),
+)
+"""The vote that waits for the chair of ``meeting_id`` to close it, with its item."""
+
+
 def find_open_vote(meeting_id: int) -> Row[Vote, AgendaItem] | None:
     """The vote that waits for the chair to close it; a room has one at a time."""
-    running = Vote.room.is_not(None), Vote.opens_at.is_not(None), Vote.tallied_at.is_(None), Vote.withdrawn_at.is_(None)
-    return db.session.execute(select_votes().where(AgendaItem.meeting_id == meeting_id, *running)).first()
+    return db.session.execute(OPEN_VOTE, {"meeting_id": meeting_id}).first()
 
 
 def find_link(vote_id: int) -> ItemVote | None:
@@ -128,17 +137,18 @@ def rules_of(body_id: int) -> Sequence[RuleProfile]:
     return sorted(list_motion_rules(body_id, today), key=lambda each: (each.id != first, each.name))
 
 
-def _list_rules(meeting: Meeting) -> list[RuleProfile]:
-    return [rule for rule in list_in_force(day_of_meeting(meeting)) if rule.body_id == meeting.body_id]
+def list_rules(meeting: Meeting, day: date | None = None) -> list[RuleProfile]:
+    """Those of its body that are in force on ``day``, or on its own."""
+    return [rule for rule in list_in_force(day or day_of_meeting(meeting)) if rule.body_id == meeting.body_id]
 
 
 def second_call_after(meeting: Meeting) -> int:
     """Minutes from the start until it may be opened on second call, 0 for never: as announced, or as the rules say."""
     if meeting.second_call_after is not None:
         return meeting.second_call_after
-    return min(filter(None, (minutes_to_second_call(terms_of(rule)) for rule in _list_rules(meeting))), default=0)
+    return min(filter(None, (minutes_to_second_call(terms_of(rule)) for rule in list_rules(meeting))), default=0)
 
 
-def most_proxies(meeting: Meeting) -> int:
+def most_proxies(meeting: Meeting, rules: Sequence[RuleProfile] | None = None) -> int:
     """How many proxies one person may carry by the body's most generous rule; each vote counts by its own."""
-    return max((terms_of(rule).proxies for rule in _list_rules(meeting)), default=0)
+    return max((terms_of(rule).proxies for rule in (list_rules(meeting) if rules is None else rules)), default=0)

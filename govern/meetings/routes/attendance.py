@@ -10,7 +10,6 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.kernel import clock
 from govern.kernel.errors import InputError, NotFoundError
-from govern.meetings import signals
 from govern.meetings.actions import attendance as attendance_actions
 from govern.meetings.actions import minutes
 from govern.meetings.actions.attendance import add_attendee, end_meeting, mark, mark_rest, take_minutes
@@ -20,12 +19,14 @@ from govern.meetings.queries.attendance import list_alternates, vote_of
 from govern.meetings.queries.meetings import (
     get_attendee,
     get_meeting,
+    get_with_movements,
     has_attendance_correction,
     list_with_movements,
 )
 from govern.meetings.queries.presence import Count, count_register
 from govern.meetings.queries.votes import second_call_after
 from govern.meetings.routes import bp, words
+from govern.meetings.routes.proxies import takes_proxies
 from govern.meetings.rules import lifecycle
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.lifecycle import Duty, Mark, MinutesState, Presence
@@ -33,7 +34,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
 from govern.tasks import queries as tasks
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, editing, flash_message, text_value
+from govern.web.forms import accepted, attempt, editing, flash_message, prefilled, text_value
 from govern.web.pages import page, wants_fragment
 
 Choice = TypeVar("Choice", bound=StrEnum)
@@ -76,15 +77,17 @@ def see_register(meeting: Meeting) -> Response | Redirect:
     """The register, when it has changed since a page showed it (``seen``); nothing otherwise."""
     if not wants_fragment():
         return _back(meeting.id)
-    shown = context(meeting)
-    return Response(status=204) if request.args.get("seen") == shown["mark"] else _register(meeting, shown)
+    seen = request.args.get("seen", "")
+    if seen.startswith(f"{meeting.changes}-") and seen == _head(meeting, count_register(meeting))["mark"]:
+        return Response(status=204)
+    return _register(meeting)
 
 
 @bp.route("/<int:meeting_id>/attendance/people", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_meeting)
 def new_attendee(meeting: Meeting) -> Response | Redirect:
     """Put somebody on the list who was not invited."""
-    form = GuestForm()
+    form = prefilled(GuestForm, member=request.args.get("member", 0, type=int))
     form.offer(tasks.list_owners(today_here()))
     if form.validate_on_submit() and accepted(form, lambda: add_attendee(actor(), meeting, **form.values)):
         flash_message(_("%(name)s is on the list.", name=form.name.data))
@@ -167,15 +170,14 @@ def _back(meeting_id: int) -> Redirect:
     return redirect(url_for(".edit_minutes", meeting_id=meeting_id, _anchor="register"), code=303)
 
 
-def _register(meeting: Meeting, shown: dict[str, Any] | None = None) -> Response:
-    return page(
-        "meetings/register.html", fragment="register", meeting=meeting, words=words, **shown or context(meeting)
-    )
+def _register(meeting: Meeting) -> Response:
+    return page("meetings/register.html", fragment="register", meeting=meeting, words=words, **context(meeting))
 
 
 def _row(meeting: Meeting, line: Attendance) -> Response:
     """One line of the register, and beside it what its change has made of the quorum and the proxies."""
-    shown = context(meeting) | {"person": line, "pressed": True}
+    person = get_with_movements(line)
+    shown = _head(meeting, count_register(meeting)) | {"person": person, "pressed": True}
     response = page("meetings/register_row.html", fragment="pressed", meeting=meeting, words=words, **shown)
     response.headers["HX-Retarget"] = f"#attendee-{line.id}"
     return response
@@ -198,9 +200,7 @@ def _head(meeting: Meeting, count: Count) -> dict[str, Any]:
 
 def _show_attendee(attendance: Attendance, form: NameForm) -> Response:
     meeting = attendance.meeting
-    person = next((one for one in list_with_movements(meeting.id) if one.id == attendance.id), None)
-    if person is None:
-        raise NotFoundError
+    person = get_with_movements(attendance)
     return page("meetings/attendee.html", form=form, meeting=meeting, person=person, words=words)
 
 
@@ -217,9 +217,12 @@ def context(meeting: Meeting) -> dict[str, Any]:
     Nobody's line moves by a press: a second press at the same place would meet somebody else.
     """
     people = list_with_movements(meeting.id)
-    return _head(meeting, count_register(meeting, people)) | {
+    count, listed = count_register(meeting, people), {one.member_id for one in people}
+    members = count.roll if meeting.body_kind is BodyKind.ASSEMBLY else ()
+    return _head(meeting, count) | {
+        "unlisted": [line for line in members if line.member_id not in listed],
         "people": [one for one in people if vote_of(meeting.body_kind, one) is not None],
         "guests": [one for one in people if vote_of(meeting.body_kind, one) is None],
         "minuted": any(one.duty is Duty.MINUTES for one in people),
-        "takes_proxies": meeting.body_kind is BodyKind.ASSEMBLY and not meeting.is_over and signals.proxies.find(),
+        "takes_proxies": takes_proxies(meeting, count.most_proxies),
     }

@@ -14,8 +14,9 @@ from govern.counting.numbers import readable
 from govern.kernel import clock
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import ItemLine, VoteLine
+from govern.meetings.queries.votes import find_link
 from govern.meetings.rules.access import may_manage
-from govern.meetings.rules.competition import names_no_subject
+from govern.meetings.rules.competition import names_no_subject, sensitive_words
 from govern.meetings.rules.lifecycle import MinutesState, runs
 from govern.meetings.rules.voting import may_count_again
 from govern.voting.bylaws.rules.roll import NO_QUORUM
@@ -151,14 +152,14 @@ class Step(NamedTuple):
     """A vote with what is done next about it in the room.
 
     ``action``: the words of its button, "" for none; ``elsewhere``: why it opens on its own page; ``amendments``: those
-    that are decided first, each with its page; ``amend``: where one is proposed.
+    that are decided first, each with its page; ``amend``: the page where one is proposed, and its form alone.
     """
 
     ballot: Ballot
     action: str = ""
     elsewhere: str = ""
     amendments: Sequence[tuple[WaitingAmendment, str]] = ()
-    amend: str = ""
+    amend: tuple[str, ...] = ()
 
 
 def steps_of(meeting: Meeting, lines: Iterable[ItemLine], *, in_room: bool) -> dict[int, list[Step]]:
@@ -171,20 +172,17 @@ def steps_of(meeting: Meeting, lines: Iterable[ItemLine], *, in_room: bool) -> d
     for line in shown:
         for each in line.held:
             step = Step(ballot_of(each), _action(meeting, line, each, running=running) if in_room else "")
-            if step.action and not each.in_room and (why := _why_elsewhere(each.sheet)):
+            if step.action and not each.in_room and (why := str(why_not_in_room(terms_of_vote(each.sheet)))):
                 step = step._replace(action="", elsewhere=why)
             if amending and running and each.sheet.state is VoteState.PREPARED and each.vote.kind is VoteKind.MOTION:
                 own = [one for one in waiting if one.motion_id == each.vote.motion_id]
+                ways = (amending.propose, amending.form) if each.sheet.announced else ()
                 step = step._replace(
                     amendments=[(one, url_for(amending.show, vote_id=each.vote.id, number=one.id)) for one in own],
-                    amend=url_for(amending.propose, vote_id=each.vote.id) if each.sheet.announced else "",
+                    amend=tuple(url_for(way, vote_id=each.vote.id) for way in ways),
                 )
             found.setdefault(line.item.id, []).append(step)
     return found
-
-
-def _why_elsewhere(sheet: VoteDetail) -> str:
-    return str(why_not_in_room(terms_of_vote(sheet), motion=sheet.vote.kind is VoteKind.MOTION))
 
 
 def _action(meeting: Meeting, line: ItemLine, each: VoteLine, *, running: bool) -> str:
@@ -204,6 +202,11 @@ def waits_again(line: ItemLine, each: VoteLine) -> bool:
     """Whether a vote ended undecided, and the item holds no repeat of it."""
     repeated = any(other.sheet.motion.follows_id == each.vote.motion_id for other in line.votes)
     return each.sheet.state is VoteState.WITHDRAWN and not repeated
+
+
+def tell_sensitive(vote: VoteDetail) -> dict[str, Any]:
+    """Before a vote opens outside any agenda, where nothing holds it: the words that would hold an item."""
+    return {"sensitive": () if find_link(vote.vote.id) else sensitive_words(vote.motion.title, vote.text)}
 
 
 def takes_votes(meeting: Meeting, line: ItemLine) -> bool:

@@ -19,6 +19,7 @@ from govern.meetings.forms import meeting_filter
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.agenda import count_proposals
 from govern.meetings.queries.attendance import lines_of, list_stand_ins
+from govern.meetings.queries.glance import Glance, get_glance
 from govern.meetings.queries.lists import count_views, list_meetings
 from govern.meetings.queries.meetings import (
     get_item,
@@ -28,7 +29,6 @@ from govern.meetings.queries.meetings import (
     objections_of,
 )
 from govern.meetings.queries.presence import count_here
-from govern.meetings.queries.votes import find_open_vote
 from govern.meetings.routes import bp, words
 from govern.meetings.routes.ballots import steps_of
 from govern.meetings.routes.proxies import takes_proxies
@@ -49,9 +49,7 @@ from govern.meetings.rules.planning import may_be_cancelled, took_place
 from govern.people.accounts.queries.people import get_user
 from govern.services.cluster.queries import get_cluster
 from govern.tasks import rules as task_rules
-from govern.voting.votes.queries.votes import get_vote_detail
 from govern.voting.votes.rules.access import may_see
-from govern.voting.votes.rules.lifecycle import Room
 from govern.web.access import actor, allow, find_actor, public
 from govern.web.forms import accepted, flash_message
 from govern.web.pages import page, wants_fragment
@@ -140,27 +138,26 @@ def index() -> Response:
 def show(meeting: Meeting) -> Response:
     """One meeting: agenda with its votes, who is invited, where the minutes stand."""
     reads_minutes = may_read_minutes(actor(), meeting)
-    attendance = list_attendance(meeting.id)
+    attendance, me = list_attendance(meeting.id), actor().user_id
     with_tasks = reads_minutes and meeting.state is MeetingState.HELD
     lines = list_item_lines(actor(), meeting.id, with_tasks=with_tasks)
     forecasts = meeting.state is MeetingState.CALLED and may_approve(actor(), meeting)
     return page(
         "meetings/show.html",
-        meeting=meeting,
         lines=lines,
         followed_up=words.followed_up(meeting, lines),
         steps=steps_of(meeting, lines, in_room=False),
-        **_now(meeting),
+        **_now(get_glance(meeting.id)) | {"meeting": meeting},
         second_call=meeting.second_call_after and meeting.starts_at + timedelta(minutes=meeting.second_call_after),
         gives_proxy=may_give_proxy(actor(), meeting) and takes_proxies(meeting),
         arrives=arrives(meeting, clock.now()),
         planned=sum(line.item.minutes_planned for line in lines),
         attendance=attendance,
-        reply=reply_choices(meeting, [line for line in attendance if line.user_id == actor().user_id]),
+        reply=reply_choices(meeting, [line for line in attendance if line.user_id == me]),
         expected=words.expected_of(meeting, attendance) if forecasts else None,
         objections=objections_of([line.item.id for line in lines]) if meeting.state is MeetingState.HELD else {},
         objects=may_object(actor(), meeting),
-        me=actor().user_id,
+        me=me,
         proposed=count_proposals(meeting.body_id) if meeting.state is MeetingState.PREPARED else 0,
         statement=competition_statement(),
         words=words,
@@ -179,28 +176,29 @@ def show(meeting: Meeting) -> Response:
 
 
 @bp.get("/<int:meeting_id>/now")
-@allow(may_read, meeting=get_meeting)
-def now(meeting: Meeting) -> Response | Redirect:
+@allow(may_read, meeting=get_glance)
+def now(meeting: Glance) -> Response | Redirect:
     """The vote that is open on phones, for the chair the quorum too, when that has changed since it was ``seen``."""
     if not wants_fragment():
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
-    seen = request.args.get("seen")
-    if seen == str(meeting.changes) and lifecycle.runs(meeting, clock.now()) and not may_approve(actor(), meeting):
+    shown = _now(meeting, request.args.get("seen"))
+    if not shown:
         return Response(status=204)
-    shown = _now(meeting)
-    if shown["runs"] and seen == shown["mark"]:
-        return Response(status=204)
-    return page("meetings/now.html", fragment="now", meeting=meeting, words=words, **shown)
+    return page("meetings/now.html", fragment="now", words=words, **shown)
 
 
-def _now(meeting: Meeting) -> dict[str, Any]:
-    """Only the chair's and the secretariat's pages count the room: a thousand phones would count it each."""
-    if not lifecycle.runs(meeting, clock.now()):
+def _now(glance: Glance, seen: str | None = None) -> dict[str, Any]:
+    """Empty where it was ``seen``. Only chair and secretariat count the room: a thousand phones would count it each."""
+    if not lifecycle.runs(glance, clock.now()):
         return {"runs": False}
-    count, running = count_here(meeting) if may_approve(actor(), meeting) else None, find_open_vote(meeting.id)
-    on_phones = running and running.Vote.room is Room.PHONES and may_see(actor(), get_vote_detail(running.Vote.id))
-    mark = f"{meeting.changes}-{count.mark}" if count else str(meeting.changes)
-    return {"runs": True, "count": count, "on_phones": running if on_phones else None, "mark": mark}
+    shown: dict[str, Any] = {"runs": True, "glance": glance, "mark": str(glance.vote_id or 0)}
+    if may_approve(actor(), glance):
+        meeting = get_meeting(glance.id)
+        count = count_here(meeting)
+        shown |= {"meeting": meeting, "count": count, "mark": f"{shown['mark']}-{meeting.changes}-{count.mark}"}
+    if shown["mark"] == seen:
+        return {}
+    return shown | {"on_phones": glance.vote and may_see(actor(), glance.vote)}
 
 
 @bp.get("/items/<int:agenda_item_id>")

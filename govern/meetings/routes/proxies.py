@@ -22,10 +22,10 @@ from govern.web.forms import prefilled, submitted, text_value
 from govern.web.pages import page
 
 
-def takes_proxies(meeting: Meeting) -> bool:
-    """Whether one can be given for this meeting now."""
+def takes_proxies(meeting: Meeting, most: int | None = None) -> bool:
+    """Whether one can be given for this meeting now; ``most``: what its rules allow, where that is known."""
     ahead = meeting.body_kind is BodyKind.ASSEMBLY and not meeting.is_over
-    return ahead and signals.proxies.find() is not None and most_proxies(meeting) > 0
+    return ahead and signals.proxies.find() is not None and (most_proxies(meeting) if most is None else most) > 0
 
 
 @bp.route("/<int:meeting_id>/proxies", methods=["GET", "POST"])

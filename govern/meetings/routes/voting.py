@@ -24,8 +24,9 @@ from govern.meetings.rules.voting import next_words, purpose_named
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries import find_profile_for, get_profile
 from govern.voting.elections.forms import CountForm, count_form
+from govern.voting.elections.models import ContestOption
 from govern.voting.elections.queries import get_contest
-from govern.voting.elections.rules import is_added_up
+from govern.voting.elections.rules import Asked, is_added_up
 from govern.voting.secret_ballots.forms import CeremonyForm
 from govern.voting.secret_ballots.queries import key_ring_of
 from govern.voting.secret_ballots.routes import give_passphrase
@@ -50,7 +51,7 @@ def ballot(agenda_item: AgendaItem) -> Response | Redirect:
     line = get_item_line(actor(), agenda_item)
     chosen = _chosen(line)
     if request.method != "POST":
-        if "waiting" in request.args:  # the page asks whether the key holders are done
+        if "waiting" in request.args:  # the page asks whether key holders are done, or after an amendment
             return Response(status=204) if chosen and chosen.in_room else _page(line)
         return _counting(line, chosen) if chosen and chosen.in_room else _opening(line, chosen)
     form = _opening_form(line, chosen)
@@ -87,8 +88,8 @@ def close_ballot(agenda_item: AgendaItem) -> Response | Redirect:
     chosen = _chosen(line)
     if chosen is None or not chosen.in_room:
         raise RuleBrokenError(_("This vote is already closed. Reload the page to see its result."))
-    if chosen.vote.kind is VoteKind.OPTIONS:
-        return _close_election(line, chosen)
+    if _has_no_names(chosen.vote):
+        return _close_unnamed(line, chosen)
     voices = list_voices(chosen.vote)
     form = NumbersForm(prefix=prefix) if f"{prefix}yes" in request.form else _sent_hands(chosen.vote, voices)
     if isinstance(form, HandsForm) and "others" in request.form:
@@ -109,6 +110,18 @@ def withdraw_ballot(agenda_item: AgendaItem) -> Response | Redirect:
     return _done(agenda_item, _("This vote is withdrawn. No ballot is counted."))
 
 
+@bp.post("/items/<int:agenda_item_id>/ballot/candidates")
+@allow(may_manage, agenda_item=get_item)
+def withdraw_candidate(agenda_item: AgendaItem) -> Response | Redirect:
+    """The candidate ``option`` leaves the election ``vote``, which then shows where it stood."""
+    chosen = _chosen(get_item_line(actor(), agenda_item))
+    option = next((each for each in _candidates(chosen) if each.id == request.form.get("option", type=int)), None)
+    if option is None:
+        raise RuleBrokenError(_("Choose the candidate who withdraws."))
+    voting.stand_down(actor(), option)
+    return redirect(url_for(".ballot", agenda_item_id=agenda_item.id, vote=option.vote_id), code=303)
+
+
 @bp.get("/items/<int:agenda_item_id>/ballot/count")
 @allow(may_manage, agenda_item=get_item)
 def count_ballots(agenda_item: AgendaItem) -> Response | Redirect:
@@ -118,7 +131,7 @@ def count_ballots(agenda_item: AgendaItem) -> Response | Redirect:
     running = find_open_vote(agenda_item.meeting_id)
     if running is None or running.AgendaItem is not agenda_item:
         return Response(status=204)
-    shown = _turnout(running.Vote, list_voices(running.Vote))
+    shown = _turnout(running.Vote, list_voices(running.Vote, with_people=False))
     return page("meetings/turnout.html", fragment="turnout", item=agenda_item, words=words, **shown)
 
 
@@ -190,7 +203,11 @@ def _opening(line: ItemLine, chosen: VoteLine | None, tried: OpeningForm | None 
         texts = (chosen.sheet.motion.title, chosen.sheet.text) if chosen else ("", "")
     held = sensitive_words(*held_sentences(line.item, *texts))
     secret = chosen is not None and terms_of_vote(chosen.sheet).secrecy == "secret"
-    shown: dict[str, Any] = {"options": chosen.options if chosen else (), "held": held}
+    shown: dict[str, Any] = {
+        "options": chosen.options if chosen else (),
+        "held": held,
+        "candidates": _candidates(chosen),
+    }
     ring = key_ring_of(chosen.sheet) if chosen and secret else None
     return _page(line, tried, asking=form, vote=chosen.sheet if chosen else None, ring=ring, **shown)
 
@@ -253,8 +270,8 @@ def _open(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm) -> Vote:
 
 def _counting(line: ItemLine, chosen: VoteLine, tried: FlaskForm | None = None) -> Response:
     """On phones the list of hands is drawn only when it is asked for: a full hall has a thousand names."""
-    if chosen.vote.kind is VoteKind.OPTIONS:
-        return _counting_election(line, chosen, tried)
+    if _has_no_names(chosen.vote):
+        return _counting_unnamed(line, chosen, tried)
     vote, voices = chosen.vote, list_voices(chosen.vote)
     hands = tried if isinstance(tried, HandsForm) else None
     if hands is None and (vote.room is not Room.PHONES or "hands" in request.args):
@@ -269,7 +286,7 @@ def _counting(line: ItemLine, chosen: VoteLine, tried: FlaskForm | None = None) 
 
 
 def _turnout(vote: Vote, voices: list[Voice]) -> dict[str, Any]:
-    return {"voices": voices, "quorums": quorum_of_vote(vote, voices)}
+    return {"voices": voices, "quorums": quorum_of_vote(vote, voices), "on_paper": vote.room is Room.PAPER}
 
 
 def _sent_hands(vote: Vote, voices: list[Voice]) -> FlaskForm:
@@ -306,10 +323,20 @@ def _misses_ballots(vote: Vote, voices: list[Voice], form: FlaskForm) -> bool:
     return True
 
 
-# --- Elections.
+# --- Elections and secret motions.
 
 
-def _close_election(line: ItemLine, chosen: VoteLine) -> Response | Redirect:
+def _has_no_names(vote: Vote) -> bool:
+    """Whether it is closed without a list of hands."""
+    return vote.kind is VoteKind.OPTIONS or vote.secret
+
+
+def _candidates(chosen: VoteLine | None) -> list[ContestOption]:
+    sheet = get_contest(chosen.vote.id) if chosen and chosen.vote.kind is VoteKind.OPTIONS else None
+    return sheet.standing if sheet and sheet.contest.asked is Asked.PERSONS else []
+
+
+def _close_unnamed(line: ItemLine, chosen: VoteLine) -> Response | Redirect:
     """Close with what was counted; a secret one stays in sight until its key holders have opened the ballots."""
     item, vote = line.item, chosen.vote
     form: FlaskForm
@@ -329,7 +356,7 @@ def _close_election(line: ItemLine, chosen: VoteLine) -> Response | Redirect:
     if running is None:
         return _done(line.item, _("The vote is closed."))
     if form.errors or wants_fragment():
-        return _counting_election(line, running, form if form.errors else None)
+        return _counting_unnamed(line, running, form if form.errors else None)
     return redirect(url_for(".ballot", agenda_item_id=line.item.id), code=303)
 
 
@@ -337,7 +364,7 @@ def _count_form(item: AgendaItem, vote: Vote, **given: Any) -> CountForm:
     return count_form(get_contest(vote.id), on_paper=vote.room is Room.PAPER, prefix=_prefix(item), **given)
 
 
-def _counting_election(line: ItemLine, chosen: VoteLine, tried: FlaskForm | None) -> Response:
+def _counting_unnamed(line: ItemLine, chosen: VoteLine, tried: FlaskForm | None) -> Response:
     item, vote = line.item, chosen.vote
     shown: dict[str, Any] = {"counting": True, "vote": chosen.sheet, "item": item}
     if waits_for_key(vote):
@@ -349,4 +376,5 @@ def _counting_election(line: ItemLine, chosen: VoteLine, tried: FlaskForm | None
     if not vote.secret and is_added_up(get_contest(vote.id).frozen):
         numbers = tried if isinstance(tried, CountForm) else _count_form(item, vote, formdata=None)
     missing = _count_silent(voices, tried) if tried and vote.room is Room.PHONES else 0
+    shown["candidates"] = _candidates(chosen)
     return _page(line, tried, numbers=numbers, missing=missing, **shown, **_turnout(vote, voices))

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
+from functools import lru_cache
 from json import loads
 from typing import Any, Protocol
 
@@ -68,8 +69,12 @@ def find_profile_for(purpose: str, day: date, *, body_id: int | None = None) -> 
     A rule whose code begins with the purpose ("ordinary-board") goes before others, then the one adopted last.
     ``body_id``: only rules by which that body decides.
     """
-    found = list_in_force(day)
-    fitting = [profile for profile in found if body_id in {None, profile.body_id} and _is_for(profile, purpose)]
+    return choose_for(purpose, [profile for profile in list_in_force(day) if body_id in {None, profile.body_id}])
+
+
+def choose_for(purpose: str, profiles: Sequence[RuleProfile]) -> RuleProfile | None:
+    """The same among these."""
+    fitting = [profile for profile in profiles if _is_for(profile, purpose)]
     return max(fitting, key=lambda each: (each.code.startswith(purpose), each.id), default=None)
 
 
@@ -114,7 +119,18 @@ def list_in_force(day: date) -> list[RuleProfile]:
 
 def terms_of(stored: HasTerms) -> Terms:
     """The terms of a profile, or those a vote froze at its opening."""
-    return parse_terms(loads(stored.terms))
+    return _read_terms(stored.terms)
+
+
+@lru_cache(maxsize=64)  # each ballot of a hall asks several times
+def _read_terms(text: str) -> Terms:
+    return parse_terms(loads(text))
+
+
+@lru_cache(maxsize=64)
+def read_rule(text: str) -> Rule:
+    """A rule as profiles and votes store it."""
+    return parse_rule(loads(text))
 
 
 def noun_of(kind: BodyKind) -> str:

@@ -4,7 +4,7 @@ from datetime import datetime
 
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
-from wtforms import HiddenField, IntegerField, RadioField, TextAreaField
+from wtforms import HiddenField, IntegerField, RadioField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
@@ -21,6 +21,8 @@ DISPOSITIONS = {
     Disposition.REJECTED: _l("Rejected"),
     Disposition.NOTED: _l("Noted"),
 }
+
+LONGEST_NAME = 200
 
 
 class CommentForm(FlaskForm):
@@ -58,6 +60,7 @@ class AmendmentForm(FlaskForm):
 
     words = TextAreaField(_l("Your wording of the clause"), validators=[Length(max=LONGEST_CLAUSE)])
     reason = TextAreaField(_l("Reason"), validators=[InputRequired(_l("Give the reason.")), Length(max=LONGEST_REASON)])
+    mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_NAME)])
     clause = HiddenField()
     seen = HiddenField()
 

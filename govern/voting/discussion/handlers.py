@@ -26,4 +26,6 @@ def _prepare(actor: Actor, vote_id: int, number: int) -> Vote:
     return put_amendment_to_vote(actor, forum, get_amendment(forum.motion.id, number))
 
 
-AMENDMENTS = Amendments(_list_waiting, _prepare, propose="discussion.index", show="discussion.amendment")
+AMENDMENTS = Amendments(
+    _list_waiting, _prepare, propose="discussion.index", form="discussion.new_amendment", show="discussion.amendment"
+)

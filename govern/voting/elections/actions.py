@@ -29,7 +29,6 @@ from govern.voting.elections.models import Contest, ContestOption, ContestReserv
 from govern.voting.elections.queries import (
     Place,
     elected_of,
-    find_option_paper,
     find_successor,
     get_contest,
     plan_seats,
@@ -61,6 +60,7 @@ from govern.voting.votes.actions.casting import BallotSlot, check_paper, replace
 from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Decision, Motion, OptionBallot, Vote
+from govern.voting.votes.queries.ballots import find_voter
 from govern.voting.votes.queries.roll import Opening
 from govern.voting.votes.queries.room import list_voices
 from govern.voting.votes.queries.votes import get_motion, lock_vote
@@ -314,7 +314,7 @@ def cast_content(actor: Actor, vote_id: int, content: Content, *, mandate: str =
 
 
 def _check(actor: Actor, vote_id: int, mandate: str) -> BallotSlot:
-    paper = find_option_paper(actor, vote_id)
+    paper = find_voter(actor, vote_id, cast=OptionBallot)
     if paper is None or paper.kind is not VoteKind.OPTIONS:
         raise NotFoundError
     # The clock is read behind the lock: a ballot that waited for it beyond the closing time is too late.

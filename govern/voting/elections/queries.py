@@ -62,9 +62,8 @@ from govern.voting.elections.rules import (
 )
 from govern.voting.secret_ballots.queries import opened_piles
 from govern.voting.votes.models import Decision, Elector, InRoom, Motion, OptionBallot, Proxy, RollBlock, Vote
-from govern.voting.votes.queries.ballots import MOST_SHOWN, casting_paper
+from govern.voting.votes.queries.ballots import MOST_SHOWN
 from govern.voting.votes.queries.counting import Turnout, turnout_of
-from govern.voting.votes.queries.electors import own
 from govern.voting.votes.queries.lists import in_state, running_votes
 from govern.voting.votes.rules.ballots import BallotPaper, Content, ContentKind, is_blank, numbers_of, parse
 from govern.voting.votes.rules.lifecycle import Choice, VoteState, check_closed, receipt, state_of
@@ -337,11 +336,6 @@ def content_of(ballot: OptionBallot) -> Content:
     return found
 
 
-def find_option_paper(actor: Actor, vote_id: int) -> Any:
-    """What casting between options has to know, in one row (votes.queries.ballots.casting_paper)."""
-    return db.session.execute(casting_paper(OptionBallot, own(actor), vote_id, actor.user_id)).first()
-
-
 def list_named_contents(
     vote: Vote, *, after: str = "", limit: int | None = MOST_SHOWN
 ) -> Sequence[Row[Elector, str | None, str]]:
@@ -592,7 +586,8 @@ def elected_of(decision: Decision, sheet: ContestSheet) -> list[str]:
 def plan_seats(decision: Decision, sheet: ContestSheet, on: date) -> list[Place]:
     """A place for each elected person, in order of election: its own seat, else a vacant one that fits, else any.
 
-    Seats of a college or of a member are given to nobody of another one.
+    Seats of a college or of a member are given to nobody of another one. Where the limit of seats is reached until a
+    colleague's term ends, the person follows that colleague, or else begins then.
     """
     if sheet.contest.body_id is None:
         return []
@@ -611,18 +606,41 @@ def plan_seats(decision: Decision, sheet: ContestSheet, on: date) -> list[Place]
     again = {options[label].user_id for label in elected}
     free = [seat for seat in seats if seat.id not in held or (seat.id in ends and held[seat.id] not in again)]
     vacant = [seat for seat in free if not seat.is_chair]
-    places = []
+    places, inherited, waits = [], {}, {}
+    leaving = _leaving(sheet.contest.body_id, vacant, on)
+    for label in (each for each in elected if options[each].user_id not in held.values()):
+        user_id = options[label].user_id or 0
+        theirs = [seat for member_id in acts_for.get(user_id, ()) for seat in leaving.get(member_id, ())]
+        waits[label] = min((last + timedelta(days=1) for seat in theirs if (last := ends.get(seat.id))), default=on)
+        offered = [seat for seat in vacant if seat in theirs]
+        if found := _take(offered, options[label].college, codes, {None, *acts_for.get(user_id, ())}):
+            inherited[label] = found
+            vacant.remove(found)
     for label in elected:
         option = options[label]
         own = next((seat for seat in seats if option.user_id and held.get(seat.id) == option.user_id), None)
         open_to = {None, *acts_for.get(option.user_id or 0, ())}
-        seat = own or _take(vacant, option.college, codes, open_to)
+        seat = own or inherited.get(label) or _take(vacant, option.college, codes, open_to)
         kept = () if seat else tuple(each for each in vacant if each.member_id not in open_to)
         last = ends.get(seat.id) if seat else None
         first = last + timedelta(days=1) if last else begun[own.id] if own else on
         sits_already = own is not None and not last
-        places.append(Place(label, option.college, option.user_id, seat, sits_already, max(on, first), kept))
+        places.append(
+            Place(label, option.college, option.user_id, seat, sits_already, max(on, first, waits.get(label, on)), kept)
+        )
     return places
+
+
+def _leaving(body_id: int, free: Sequence[Seat], day: date) -> dict[int | None, list[Seat]]:
+    """By member that has as many seats as it may: those of them that come free."""
+    most, sits = get_body_by_id(body_id).most_seats, sitting(day).subquery()
+    if not most:
+        return {}
+    theirs: dict[int | None, list[Seat]] = {}
+    statement = select(sits.c.member_id, Seat).join(Seat, Seat.id == sits.c.seat_id).where(Seat.body_id == body_id)
+    for member_id, seat in db.session.execute(statement):
+        theirs.setdefault(member_id, []).append(seat)
+    return {key: [seat for seat in seats if seat in free] for key, seats in theirs.items() if len(seats) >= most}
 
 
 def _take(vacant: list[Seat], college: str, codes: dict[int, str], open_to: Collection[int | None]) -> Seat | None:

@@ -10,6 +10,7 @@ from sqlalchemy import (
     Row,
     Select,
     and_,
+    bindparam,
     exists,
     func,
     or_,
@@ -176,11 +177,16 @@ class Carried(NamedTuple):
         return self.ballot is not None and self.ballot.rank != PROXY
 
 
+_ANY_HELD = select(Proxy.id).where(Proxy.holder_id == bindparam("holder")).limit(1)
+
+
 def list_ballots_carried(actor: Actor, vote: Vote) -> list[Carried]:
     """What the person casts under accepted proxies in an open vote, the first accepted first.
 
     What was cast under a proxy taken back since stands among them: it fills a place.
     """
+    if vote.room and db.session.scalar(_ANY_HELD, {"holder": actor.user_id}) is None:
+        return []  # most of a hall, for whom composing the question would cost more than their ballot
     return _list_carried(vote, Proxy.holder_id == actor.user_id)
 
 

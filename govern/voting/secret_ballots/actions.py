@@ -22,7 +22,6 @@ from govern.voting.secret_ballots.models import BallotBox, KeyHolder, OpenedBall
 from govern.voting.secret_ballots.queries import (
     find_box,
     find_holder,
-    find_sealing_paper,
     get_box,
     list_commitments,
     list_holders,
@@ -32,6 +31,7 @@ from govern.voting.secret_ballots.queries import (
 from govern.voting.votes.actions.casting import BallotSlot, check_paper, replace_ballot, until_stored
 from govern.voting.votes.actions.room import declare_unsealed
 from govern.voting.votes.models import BallotReceipt, Vote
+from govern.voting.votes.queries.ballots import find_voter
 from govern.voting.votes.queries.votes import get_vote, lock_vote
 from govern.voting.votes.rules import ballots
 from govern.voting.votes.rules.ballots import MOTION, BallotPaper, Content
@@ -94,12 +94,13 @@ def name_holders(actor: Actor, vote: Vote, user_ids: Sequence[int], *, needed: i
 def hand_on_key(actor: Actor, vote: Vote, earlier: Vote) -> None:
     """For votes' signal followed: the holders are named once for all ballots of an election, with their passphrases.
 
-    Each ballot has a key of its own. Passphrases are set anew where the earlier ballots were never opened.
+    The same holds for a motion that starts again in a meeting. Each ballot has a key of its own. Passphrases are set
+    anew where the earlier ballots were never opened.
     """
     box = find_box(earlier.id)
     if (
         box is None
-        or earlier.kind is VoteKind.MOTION
+        or (earlier.kind is VoteKind.MOTION and earlier.room is None)
         or earlier.opens_at is None
         or vote.profile_id != earlier.profile_id
     ):
@@ -165,14 +166,14 @@ def seal_ballot(actor: Actor, vote_id: int, content: Content, *, mandate: str = 
     """
 
     def cast() -> str | None:
-        paper = find_sealing_paper(actor, vote_id)
+        paper = find_voter(actor, vote_id, cast=BallotReceipt)
         if paper is None or not paper.secret:
             raise NotFoundError
         # The clock is read behind the lock: a ballot that waited for it beyond the closing time is too late.
         now = clock.now()
         check_open(state_of(paper, now))
         slot = check_paper(actor, paper, now, mandate)
-        return put_sealed(actor, get_vote(vote_id), content, slot, paper.public_key)
+        return put_sealed(actor, get_vote(vote_id), content, slot, get_box(vote_id).public_key)
 
     return until_stored(cast)
 

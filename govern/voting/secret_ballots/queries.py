@@ -23,8 +23,7 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.secret_ballots import rules as secrecy
 from govern.voting.secret_ballots.models import BallotBox, KeyHolder, OpenedBallot, SealedBallot
 from govern.voting.votes.models import BallotReceipt, Elector, Motion, RollBlock, Vote
-from govern.voting.votes.queries.ballots import casting_paper
-from govern.voting.votes.queries.counting import unnamed
+from govern.voting.votes.queries.counting import unnamed, with_room
 from govern.voting.votes.queries.electors import own
 from govern.voting.votes.queries.lists import in_state, need, readable
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
@@ -124,12 +123,6 @@ def salt_of(actor: Actor, vote_id: int) -> bytes:
     return bytes.fromhex(holder.salt) if holder else b""
 
 
-def find_sealing_paper(actor: Actor, vote_id: int) -> Any:
-    """What casting a secret ballot has to know, with the public key, in one row (votes.queries.ballots)."""
-    statement = casting_paper(BallotReceipt, own(actor), vote_id, actor.user_id).add_columns(BallotBox.public_key)
-    return db.session.execute(statement.outerjoin(BallotBox, BallotBox.vote_id == Vote.id)).first()
-
-
 def find_own_receipt(actor: Actor, vote_id: int) -> Row[BallotReceipt, str] | None:
     """The receipt of whom this actor votes for, and the elector's code."""
     statement = select(BallotReceipt, Elector.code).join(Elector, Elector.id == BallotReceipt.elector_id)
@@ -201,12 +194,13 @@ def secret_groups(vote: Vote) -> list[Group]:
         .order_by(RollBlock.number)
     )
     rows = db.session.execute(statement).all()
-    groups = [
-        _group(rows[place][0], answer, number)
+    parts: list[tuple[RollBlock, str | None, int]] = [
+        (rows[place][0], answer, number)
         for place, answer, number in spread([took_part for _block, took_part in rows], answers)
     ]
-    absent = [(block, block.electors - took_part) for block, took_part in rows]
-    return groups + [_group(block, None, number) for block, number in absent if number]
+    parts += [(block, None, block.electors - took_part) for block, took_part in rows if block.electors > took_part]
+    groups = [_group(*part) for part in parts]
+    return with_room(vote, groups, [block.number for block, _answer, _number in parts]) if vote.room else groups
 
 
 def _group(block: RollBlock, vote: Any, number: int) -> Group:

@@ -29,7 +29,7 @@ from govern.voting.secret_ballots.queries import (
 from govern.voting.votes.forms import BallotForm, read_choice
 from govern.voting.votes.queries.ballots import find_own_elector
 from govern.voting.votes.queries.counting import turnout_of
-from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail, list_extensions
+from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail
 from govern.voting.votes.routes import words
 from govern.voting.votes.routes.ballots import (
     COUNTED,
@@ -39,6 +39,7 @@ from govern.voting.votes.routes.ballots import (
     Secret,
     Sent,
     ask_again,
+    ballot_page,
     common,
     find_marked,
     locked,
@@ -102,19 +103,15 @@ def _ballot(vote: VoteDetail, form: BallotForm | None = None, sent: Sent = NOTHI
     else:
         form.ask_again(own.mandate.number if own.mandate else None)
     lock, shut = locked(vote, own), words.gate_shut(own)
-    return page(
+    return ballot_page(
         "secret_ballots/ballot.html",
+        vote,
+        own,
         form=form,
-        own=own,
         receipt=own.ballot,
-        extensions=list_extensions(vote.vote.id),
         locked=lock,
         gate_shut=shut,
         votes_itself=own.elector is not None and lock is None and not shut,
-        gate_next=url_for("votes.show", vote_id=vote.vote.id),
-        turnout=turnout_of(vote.vote),
-        **common(vote),
-        **papers(vote, own),
         **shown_beside(vote, own, sent),
     )
 

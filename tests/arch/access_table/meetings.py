@@ -37,6 +37,7 @@ TABLE = {
     "meetings.close_ballot": ("may_manage", STAFF),
     "meetings.prepare_amendment": ("may_manage", STAFF),
     "meetings.withdraw_ballot": ("may_manage", STAFF),
+    "meetings.withdraw_candidate": ("may_manage", STAFF),
     "meetings.count_ballots": ("may_manage", STAFF),
     "meetings.remove_vote": ("may_manage", STAFF),
     "meetings.take_up": ("may_manage", STAFF),

@@ -235,7 +235,7 @@ def _read(token: str) -> Sequence[Row[*tuple[Any, ...]]]:
     while True:
         day = clock.today(_zones[0])
         found = _SIGNED_IN.all_at_once(values | {"day": day})
-        zone = cluster_of(found[0]).zone if found else _zones[0]
+        zone = found[0].cluster_zone if found else _zones[0]
         if clock.today(zone) == day:
             return found
         _zones[0] = zone

@@ -86,12 +86,13 @@ def settle(actor: Actor, amendment: Amendment, state: AmendmentState, outcome: s
 
 
 def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
-    actor: Actor, forum: Forum, *, clause_key: str, new_text: str, reason: str, seen: str = ""
+    actor: Actor, forum: Forum, *, clause_key: str, new_text: str, reason: str, seen: str = "", mover: str = ""
 ) -> Amendment:
     """Other words for a clause of the text as it stands; without words the clause is struck.
 
     ``seen``: the hash of the clause the author read, which is then found by its words alone. InputError when nothing
     changes, the reason is missing or the clause is not there any more; RuleBrokenError once the vote has opened.
+    ``mover``: for whom the secretariat enters it.
     """
     lock_vote(forum.vote.id)
     motion = lock_motion(forum.motion.id)
@@ -119,7 +120,7 @@ def propose_amendment(  # noqa: PLR0913 - the fields of an amendment
         distance=texts.size_of(clause.text, new_text),
         user_id=actor.user_id,
         author=actor.name,
-        organisation=actor.label,
+        organisation=(mover.strip() if actor.is_staff else "") or actor.label,
         proposed_at=clock.now(),
         state=AmendmentState.PROPOSED,
     )

@@ -20,7 +20,7 @@ from govern.voting.votes.routes import wording
 from govern.voting.votes.rules import figures
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, editing, flash_message
-from govern.web.pages import page
+from govern.web.pages import page, wants_fragment
 
 
 @bp.route("/<int:vote_id>/amendments/new", methods=["GET", "POST"])
@@ -42,12 +42,15 @@ def new_amendment(vote: Forum) -> Response | Redirect:
             seen=form.seen.data or "",
             new_text=form.words.data or "" if own is None else own.written(),
             reason=form.reason.data or "",
+            mover=form.mover.data or "",
         )
 
     is_valid = [each.validate_on_submit() for each in (form, own) if each is not None]
     made = attempt(form, act) if all(is_valid) else None
     if made is None:
         return _form_page(form, own, clause, vote)
+    if wants_fragment():
+        return Response(status=204, headers={"HX-Trigger": "amended"})
     flash_message(
         _("Your amendment is proposed. If the proposer does not accept it, there is a vote on it before the motion.")
     )
@@ -113,11 +116,14 @@ def _to(vote: Forum, found: Amendment) -> Redirect:
 
 def _form_page(form: AmendmentForm, own: PassageForm | None, clause: texts.Clause | None, vote: Forum) -> Response:
     return page(
-        "discussion/new_amendment.html",
+        "discussion/from_floor.html" if wants_fragment() else "discussion/new_amendment.html",
+        fragment="floor",
         form=own if own is not None and own.errors else form,
         amendment=form,
         passage_form=own,
         clause=clause,
+        clauses=texts.split(vote.sheet.text),
+        for_others=actor().is_staff,
         place=say_it.place_of(clause) if clause else say_it.GONE,
         is_figures=clause is not None and figures.is_line(clause.text),
         **frame(vote),

@@ -26,16 +26,18 @@ from govern.voting.elections.routes import words as contest_words
 from govern.voting.secret_ballots.actions import seal_ballot
 from govern.voting.votes.forms import MarksForm
 from govern.voting.votes.queries.ballots import MOST_SHOWN, OwnElector, find_own_elector
-from govern.voting.votes.queries.counting import turnout_of
-from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_extensions, terms_of_vote
+from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, terms_of_vote
 from govern.voting.votes.routes import words
 from govern.voting.votes.routes.ballots import (
     COUNTED,
     Other,
     Pages,
+    ballot_page,
     common,
     declared,
     find_other,
+    in_place,
+    in_sight,
     locked,
     mark_other,
     opened_beside,
@@ -122,9 +124,8 @@ def check_marks(vote_id: int) -> Response:
     except InputError as refused:
         return _ballot_again(at, fields, refused.faults)
     lines, sent = contest_words.said(content, at.sheet.paper.labels), _sent(fields)
-    return page(
-        "elections/review.html", own=at.own, content=content, lines=lines, fields=sent, **_shown(at.vote, at.sheet)
-    )
+    shown = _shown(at.vote, at.sheet) | {"in_place": in_place(at.vote)}
+    return in_sight(page("elections/review.html", fragment="ballots", own=at.own, lines=lines, fields=sent, **shown))
 
 
 @bp.post("/<int:vote_id>/marks")
@@ -226,10 +227,11 @@ def _ballot(
     secret = vote.vote.secret
     cast = None if secret else own.ballot
     content = content_of(cast) if cast else None
-    return page(
+    return ballot_page(
         "elections/ballot.html",
+        vote,
+        own,
         form=_form(own, fields, faults),
-        own=own,
         me=actor().user_id,
         cast=cast,
         receipt=own.ballot if secret else None,
@@ -237,12 +239,8 @@ def _ballot(
         given=_given(sheet, content, fields),
         locked=locked(vote, own),
         gate_shut=words.gate_shut(own),
-        gate_next=url_for("votes.show", vote_id=vote.vote.id),
-        extensions=list_extensions(vote.vote.id),
-        turnout=turnout_of(vote.vote),
         just_cast=cast is not None and request.args.get("receipt") == cast.receipt,
-        **_shown(vote, sheet),
-        **_texts(vote, own),
+        **_asked(vote, sheet),
         **shown_beside(vote, own),
     )
 
@@ -305,9 +303,12 @@ def _texts(vote: VoteDetail, own: OwnElector) -> dict[str, Any]:
 
 
 def _shown(vote: VoteDetail, sheet: ContestSheet) -> dict[str, Any]:
-    shown = common(vote)
-    quorum = [each.sentence(shown["noun"]) for each in vote.rule.quorum]
-    return shown | {
+    return common(vote) | _asked(vote, sheet)
+
+
+def _asked(vote: VoteDetail, sheet: ContestSheet) -> dict[str, Any]:
+    quorum = [each.sentence(words.noun_of(vote)) for each in vote.rule.quorum]
+    return {
         "sheet": sheet,
         "paper": sheet.paper,
         "contest": sheet.contest,

@@ -119,7 +119,8 @@ def seats_words(sheet: ContestSheet) -> str:
 def rules_of(sheet: ContestSheet) -> list[str]:
     """The contest in sentences, for the rules card."""
     contest, paper = sheet.contest, sheet.paper
-    lines = [f"{ELECTIONS[contest.method]}."]
+    alone = paper.kind is ContentKind.CHOICE
+    lines = [str(_("One person stands: vote for or against.")) if alone else f"{ELECTIONS[contest.method]}."]
     lines += filter(None, [seats_words(sheet)])
     lines += map(str, places_words(contest.asked, contest.seats))
     lines += map(str, reserved_words(list(sheet.reserved.items()), None))

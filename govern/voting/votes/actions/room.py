@@ -26,6 +26,7 @@ from govern.voting.votes.rules.ballots import FIRST, PROXY
 from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind, VoteState, state_of
 from govern.voting.votes.rules.room import (
     LATEST,
+    ON_PHONES,
     TICK,
     WAY_OUT,
     InMeeting,
@@ -77,6 +78,8 @@ def close_in_room(
         raise RuleBrokenError(_("This vote is not held in a meeting. It closes by itself."))
     if state_of(vote, clock.now()) not in {VoteState.OPEN, VoteState.CLOSED} or waits_for_key(vote):
         raise RuleBrokenError(_("This vote is already closed. Reload the page to see its result."))
+    if vote.secret and (hands or numbers):
+        raise RuleBrokenError(ON_PHONES)
     voices = list_voices(vote)
     closed = min(clock.now(), vote.closes_at)
     if numbers is not None:

@@ -85,18 +85,23 @@ def barred_for(actor: Actor, about: Vote | None = None) -> Barred:
     if keeps_record(actor):
         return Barred({}, frozenset())
     mine = {"members": _keys(*actor.members, actor.member_id), "seats": _keys(*actor.seats, actor.seat_id)}
-    own = or_(Elector.member_id.in_(MEMBERS), Elector.seat_id.in_(OWN_SEATS))
-    stored: CompoundSelect[Any] = union_all(
-        select(Elector.vote_id, Elector.recusal_ground).where(Elector.recused.is_(True), own),
-        select(Conflict.vote_id, Conflict.ground).where(Conflict.member_id.in_(MEMBERS)),
-        select(Vote.id, null()).where(closed_to(actor)),
-    )
-    rows = db.session.execute(stored, mine).all()
+    rows = db.session.execute(_stored(actor.capacity, actor.body_id), mine).all()
     grounds = {key: ground for key, ground in rows if ground is not None}
     if any(mine.values()) and (about is None or about.opens_at is None):
         grounds |= _proposed(mine)
         _hand_on(mine, grounds)
     return Barred(grounds, frozenset(key for key, ground in rows if ground is None))
+
+
+@lru_cache(maxsize=64)
+def _stored(capacity: Capacity, body_id: int | None) -> CompoundSelect[Any]:
+    """The conflicts that opened votes have frozen, and without a ground the votes that are closed to such a reader."""
+    own = or_(Elector.member_id.in_(MEMBERS), Elector.seat_id.in_(OWN_SEATS))
+    return union_all(
+        select(Elector.vote_id, Elector.recusal_ground).where(Elector.recused.is_(True), own),
+        select(Conflict.vote_id, Conflict.ground).where(Conflict.member_id.in_(MEMBERS)),
+        select(Vote.id, null()).where(closed_to(Actor(0, "", capacity, body_id=body_id))),
+    )
 
 
 def find_ground(actor: Actor, vote: Vote) -> str | None:

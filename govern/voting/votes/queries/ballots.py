@@ -25,7 +25,7 @@ from govern.voting.votes.models import (
     Vote,
 )
 from govern.voting.votes.queries.access import find_ground
-from govern.voting.votes.queries.electors import Cast, behind_gates, gate_columns, own
+from govern.voting.votes.queries.electors import Cast, behind_gates, gate_columns
 from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_closed, state_of
 
 # --- The roll, who took part, and - after closing only - how the votes fell.
@@ -58,15 +58,8 @@ def find_own_elector(actor: Actor, vote: Vote) -> OwnElector:
     recused, ground = ground is not None, ground or ""
     if vote.opens_at is None or (actor.member_id is None and actor.seat_id is None):
         return OwnElector(None, None, recused, ground)
-    cast = ballots_of(vote)
-    statement = (
-        select(Elector, cast, BallotMandate, BallotReason, *gate_columns(cast, actor.user_id))
-        .outerjoin(cast, cast.elector_id == Elector.id)
-        .outerjoin(BallotMandate, BallotMandate.elector_id == Elector.id)
-        .outerjoin(BallotReason, BallotReason.elector_id == Elector.id)
-        .where(Elector.vote_id == vote.id, own(actor))
-    )
-    line = db.session.execute(behind_gates(statement, actor.user_id)).first()
+    statement = _own_line(ballots_of(vote), by_member=actor.capacity is Capacity.MEMBER)
+    line = db.session.execute(statement, _voter(actor, vote.id)).first()
     if line is None:
         return OwnElector(None, None, recused, ground)
     ballot, said = line[1], line[3]
@@ -74,10 +67,36 @@ def find_own_elector(actor: Actor, vote: Vote) -> OwnElector:
     return OwnElector(line[0], ballot, recused, ground, line[2], reason, line)
 
 
-def casting_paper(cast: Cast, mine: ColumnElement[bool], vote_id: Any, user_id: Any) -> Select[*tuple[Any, ...]]:
+_VOTE, _USER, _HOLDER = (bindparam(name, type_=Integer) for name in ("vote_id", "user_id", "holder"))
+
+
+def _voter(actor: Actor, vote_id: int) -> dict[str, int | None]:
+    holder = actor.member_id if actor.capacity is Capacity.MEMBER else actor.seat_id
+    return {"vote_id": vote_id, "user_id": actor.user_id, "holder": holder}
+
+
+def _mine(*, by_member: bool) -> ColumnElement[bool]:
+    of_member = and_(Elector.member_id == _HOLDER, Elector.kind == ElectorKind.MEMBER)
+    return of_member if by_member else Elector.seat_id == _HOLDER
+
+
+@cache  # composing it takes ten times as long as the answer
+def _own_line(cast: Cast, *, by_member: bool) -> Select[*tuple[Any, ...]]:
+    statement = (
+        select(Elector, cast, BallotMandate, BallotReason, *gate_columns(cast, _USER))
+        .outerjoin(cast, cast.elector_id == Elector.id)
+        .outerjoin(BallotMandate, BallotMandate.elector_id == Elector.id)
+        .outerjoin(BallotReason, BallotReason.elector_id == Elector.id)
+        .where(Elector.vote_id == _VOTE, _mine(by_member=by_member))
+    )
+    return behind_gates(statement, _USER)
+
+
+@cache  # at the first ballot: who is in the room is handed in when the application starts
+def _paper(cast: Cast, *, by_member: bool) -> Compiled:
     """What casting a ballot into the table ``cast`` has to know, in one row; none for an unknown vote.
 
-    The vote's dates, the place on its roll of whom ``mine`` names (null where there is none), and for whom else the
+    The vote's dates, the place on its roll of the voter (null where there is none), and for whom else the
     person has voted. The key lock lets whoever closes or declares wait for ballots under way.
     """
     other, other_elector = aliased(cast), aliased(Elector)
@@ -86,7 +105,7 @@ def casting_paper(cast: Cast, mine: ColumnElement[bool], vote_id: Any, user_id: 
         .join(other, other.elector_id == other_elector.id)
         .where(
             other.vote_id == Vote.id,
-            other.user_id == user_id,
+            other.user_id == _USER,
             or_(Elector.id.is_(None), other.elector_id != Elector.id),
         )
         .correlate(Vote, Elector)
@@ -112,34 +131,20 @@ def casting_paper(cast: Cast, mine: ColumnElement[bool], vote_id: Any, user_id: 
             Elector.recusal_ground,
             elsewhere.label("elsewhere"),
             BallotMandate.number.label("mandate"),
-            *gate_columns(cast, user_id),
+            *gate_columns(cast, _USER),
         )
-        .outerjoin(Elector, and_(Elector.vote_id == Vote.id, mine))
+        .outerjoin(Elector, and_(Elector.vote_id == Vote.id, _mine(by_member=by_member)))
         .outerjoin(cast, cast.elector_id == Elector.id)
         .outerjoin(BallotMandate, BallotMandate.elector_id == Elector.id)
-        .where(Vote.id == vote_id)
+        .where(Vote.id == _VOTE)
         .with_for_update(read=True, key_share=True, of=Vote)
     )
-    return behind_gates(statement, user_id)
+    return Compiled(behind_gates(statement, _USER))
 
 
-@cache  # at the first ballot: who is in the room is handed in when the application starts
-def _paper(*, by_member: bool) -> Compiled:
-    holder = bindparam("holder", type_=Integer)
-    of_member = and_(Elector.member_id == holder, Elector.kind == ElectorKind.MEMBER)
-    mine = of_member if by_member else Elector.seat_id == holder
-    return Compiled(casting_paper(Ballot, mine, bindparam("vote_id"), bindparam("user_id", type_=Integer)))
-
-
-def find_voter(actor: Actor, vote_id: int, work: Work | None = None) -> Any:
+def find_voter(actor: Actor, vote_id: int, work: Work | None = None, cast: Cast = Ballot) -> Any:
     """The vote's dates and the actor's place on its roll (null where there is none); None for an unknown vote."""
-    by_member = actor.capacity is Capacity.MEMBER
-    values = {
-        "vote_id": vote_id,
-        "user_id": actor.user_id,
-        "holder": actor.member_id if by_member else actor.seat_id,
-    }
-    found = _paper(by_member=by_member).all(values, work)
+    found = _paper(cast, by_member=actor.capacity is Capacity.MEMBER).all(_voter(actor, vote_id), work)
     return found[0] if found else None
 
 

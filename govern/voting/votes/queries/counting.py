@@ -167,10 +167,11 @@ def with_room(vote: Vote, groups: Sequence[Group], numbers: Sequence[int]) -> li
 
     Hands that were counted by numbers alone are spread over them, which are alike in all that is counted.
     """
+    cast = ballots_of(vote)
     silent = (
         select(InRoom.block, func.count())
-        .outerjoin(Ballot, Ballot.elector_id == InRoom.elector_id)
-        .where(InRoom.vote_id == vote.id, Ballot.elector_id.is_(None))
+        .outerjoin(cast, cast.elector_id == InRoom.elector_id)
+        .where(InRoom.vote_id == vote.id, cast.elector_id.is_(None))
         .group_by(InRoom.block)
     )
     here = {row[0]: row[1] for row in db.session.execute(silent)}

@@ -43,12 +43,14 @@ class Amendments(NamedTuple):
     """What the discussion of motions adds to a meeting.
 
     ``waiting``: those to these motions, in the order of voting; ``prepare``: the vote on the one with this key, to the
-    motion of this vote. ``propose`` and ``show``: endpoints, by ``vote_id`` and ``number``.
+    motion of this vote. ``propose``, ``form`` and ``show``: endpoints, by ``vote_id`` and ``number``. For htmx ``form``
+    replaces the block ``amend-<vote_id>``, and ends with the event ``amended``.
     """
 
     waiting: Callable[[Collection[int]], Sequence[WaitingAmendment]]
     prepare: Callable[[Actor, int, int], Vote]
     propose: str
+    form: str
     show: str
 
 

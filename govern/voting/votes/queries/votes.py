@@ -6,10 +6,10 @@ from datetime import datetime
 from json import loads
 from typing import Any, Protocol
 
-from sqlalchemy import ColumnElement, Row, Select, and_, exists, func, or_, select
+from sqlalchemy import ColumnElement, Row, Select, and_, bindparam, exists, func, or_, select
 from sqlalchemy.orm import aliased
 
-from govern.counting.rule import Rule, parse_rule
+from govern.counting.rule import Rule
 from govern.counting.versions import NOW
 from govern.database import fetch
 from govern.extensions import db
@@ -20,7 +20,7 @@ from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.models import Department
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries import bylaw_of, terms_of
+from govern.voting.bylaws.queries import bylaw_of, read_rule, terms_of
 from govern.voting.bylaws.rules.roll import NO_QUORUM, EarlierCall
 from govern.voting.bylaws.rules.sentences import Bylaw
 from govern.voting.bylaws.rules.terms import Terms
@@ -109,7 +109,7 @@ class VoteDetail:
     @property
     def rule(self) -> Rule:
         """The frozen rule; before opening the profile's."""
-        return parse_rule(loads(self.vote.rule or self.profile.rule))
+        return read_rule(self.vote.rule or self.profile.rule)
 
     @property
     def text(self) -> str:
@@ -158,9 +158,12 @@ def select_details() -> Select[*tuple[Any, ...]]:
     )
 
 
+_DETAIL = select_details().where(Vote.id == bindparam("vote_id"))
+
+
 def get_vote_detail(vote_id: int) -> VoteDetail:
     """The vote with what stands at its head, or NotFoundError."""
-    found = db.session.execute(select_details().where(Vote.id == vote_id)).one_or_none()
+    found = db.session.execute(_DETAIL, {"vote_id": vote_id}).one_or_none()
     if found is None:
         raise NotFoundError
     return VoteDetail(*found)

@@ -18,7 +18,7 @@ from govern.extensions import db
 from govern.finance.dues.queries.accounts import standing_of
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
-from govern.kernel.errors import InputError, NotAllowedError
+from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.rules.roll import told_later
@@ -67,7 +67,7 @@ from govern.voting.votes.rules.lifecycle import TooLateError, VoteKind, VoteStat
 from govern.voting.votes.rules.recusals import may_see_recusals
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.pages import page
+from govern.web.pages import page, wants_fragment
 
 # --- Ballots that one person casts: its own, and those it casts for others, side by side on one page.
 #
@@ -280,7 +280,7 @@ def or_too_late(view: Callable[..., Any]) -> Callable[..., Any]:
             now = clock.now().astimezone(formats.current().zone)
             came = f"{formats.current().day(now)}, {now:%H:%M:%S}"
             shown: dict[str, Any] = {"title": ended(vote), "told": str(late), "came": came, "written": _written(vote)}
-            return page("votes/late.html", status=409, vote=vote, words=words, **shown)
+            return page("votes/late.html", fragment="main", status=409, vote=vote, words=words, **shown)
 
     return kept
 
@@ -386,7 +386,9 @@ COUNTED = {VoteState.CLOSED, VoteState.DECLARED}
 @bp.get("/<int:vote_id>")
 @allow(may_see, vote=get_vote_detail)
 def show(vote: VoteDetail) -> Response:
-    """The ballot, the result, or what a prepared vote still lacks."""
+    """The ballot, the result, or what a prepared vote still lacks; a meeting's page asks for the ballot alone."""
+    if wants_fragment() and vote.state is not VoteState.OPEN:
+        raise RuleBrokenError(ended(vote))
     if vote.vote.secret:
         return signals.secret_pages.get().show(vote, NOTHING)
     return show_named(vote)
@@ -407,6 +409,9 @@ def cast(vote_id: int) -> Response:
         return ask_again(get_vote_detail(vote_id), show_vote)
     if marked := find_marked(vote_id, OWN):
         return show_again(marked, Sent(cast=OWN))
+    if wants_fragment():
+        shown: dict[str, Any] = {"vote_id": vote_id, "choice": choice, "receipt": receipt, "words": words}
+        return in_sight(page("votes/cast.html", fragment="cast", **shown))
     return Response(status=303, headers={"Location": f"/votes/{vote_id}?receipt={receipt}#ballot"})
 
 
@@ -482,23 +487,47 @@ def _ballot(vote: VoteDetail, own: OwnElector, form: BallotForm | None, sent: Se
     if form is not None:
         form.ask_again(mandate.number if mandate else None)
     lock, shut = locked(vote, own), words.gate_shut(own)
-    return page(
+    return ballot_page(
         "votes/ballot.html",
+        vote,
+        own,
         form=shown,
-        own=own,
         ballot=ballot,
         mandate=mandate,
-        extensions=list_extensions(vote.vote.id),
         locked=lock,
         gate_shut=shut,
         votes_itself=own.elector is not None and lock is None and not shut,
-        gate_next=url_for("votes.show", vote_id=vote.vote.id),
-        turnout=turnout_of(vote.vote),
         just_cast=ballot is not None and (sent.cast == OWN or request.args.get("receipt") == ballot.receipt),
-        **common(vote),
-        **papers(vote, own),
         **shown_beside(vote, own, sent),
     )
+
+
+def ballot_page(template: str, vote: VoteDetail, own: OwnElector, /, **shown: Any) -> Response:
+    """The page of an open vote of any kind, or its ballots alone ``in_place``: for a phone on a meeting's page.
+
+    A whole hall asks for those at once, so nothing is read that stands beside them.
+    """
+    place = in_place(vote)
+    if place:
+        around = _head(vote) | {"hidden": own.recused, "proposal": "" if own.recused else vote.text}
+    else:
+        around = common(vote) | papers(vote, own) | {"extensions": list_extensions(vote.vote.id)}
+    if vote.vote.secret or not place:
+        around["turnout"] = turnout_of(vote.vote)
+    around |= {"own": own, "in_place": place, "gate_next": url_for("votes.show", vote_id=vote.vote.id)}
+    return in_sight(page(template, fragment="ballots", **around | shown))
+
+
+def in_sight(step: Response) -> Response:
+    """A step of a ballot in place may be much shorter than the one before: the phone scrolls to its top."""
+    if wants_fragment():
+        step.headers["HX-Reswap"] = "outerHTML show:top"
+    return step
+
+
+def in_place(vote: VoteDetail) -> str:
+    """The block that a ballot replaces where it is asked for alone, else ""."""
+    return f"ballots-{vote.vote.id}" if wants_fragment() else ""
 
 
 def own_form(given: dict[str, Any], sent: Sent) -> BallotForm:
@@ -576,21 +605,20 @@ def declared(vote: VoteDetail) -> dict[str, Any]:
     }
 
 
+def _head(vote: VoteDetail) -> dict[str, Any]:
+    return {"vote": vote, "terms": terms_of_vote(vote), "noun": words.noun_of(vote), "words": words}
+
+
 def common(vote: VoteDetail) -> dict[str, Any]:
     """What every page of a vote shows."""
-    noun = _("members") if vote.body_kind is BodyKind.ASSEMBLY else _("seats")
     bylaw, other = bylaw_of_vote(vote), signals.kind_pages.find(vote.vote.kind)
-    return {
+    return _head(vote) | {
         "prepare_again": other.new if other else "votes.new",
-        "vote": vote,
         "links": [part.template for part in signals.title_links.all().values()],
         "state": words.stage_tag(vote),
         "stage": words.stage_of_sheet(vote),
         "rule": sentences(bylaw),
         "deciding": deciding(bylaw),
-        "terms": terms_of_vote(vote),
-        "noun": noun,
-        "words": words,
         "may_manage": may_manage(actor()),
         "may_declare": may_declare(actor(), vote),
         "may_see_roll": may_see_roll(actor(), vote),

@@ -19,6 +19,7 @@ from govern.counting.motion import CriterionResult, MotionResult, QuorumResult
 from govern.counting.numbers import readable
 from govern.counting.rule import Criterion, Rule
 from govern.kernel import clock
+from govern.people.bodies.rules import BodyKind
 from govern.people.interests.rules import is_due
 from govern.voting.bylaws.rules.roll import NO_QUORUM, told_later
 from govern.voting.votes.models import Elector, Vote
@@ -81,6 +82,11 @@ def stage_tag(vote: VoteDetail) -> tuple[str, str, str]:
     stage = stage_of_sheet(vote)
     kind, word, icon = OUTCOMES[NO_QUORUM] if vote.vote.inquorate else STAGES.get(stage) or STATES[vote.state]
     return kind, str(word), icon
+
+
+def noun_of(vote: VoteDetail) -> str:
+    """Who votes in it: members or seats."""
+    return str(_("members") if vote.body_kind is BodyKind.ASSEMBLY else _("seats"))
 
 
 def percent(part: Fraction, whole: Fraction) -> str:

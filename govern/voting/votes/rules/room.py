@@ -19,6 +19,7 @@ from govern.voting.votes.rules.lifecycle import Room
 LATEST = timedelta(hours=3)
 """Nobody casts a ballot so long after the opening, even when the chair forgot to close."""
 WAY_OUT = _("It cannot be decided today. Give notice of it under Voting, or put it on the next agenda.")
+ON_PHONES = _("This vote is secret. Everybody votes on a phone.")
 TICK = timedelta(microseconds=1)
 
 
@@ -55,10 +56,8 @@ def is_second_call(terms: Terms, waited: timedelta | None) -> bool:
     return waited is not None and minutes > 0 and waited >= timedelta(minutes=minutes)
 
 
-def why_not_in_room(terms: Terms, *, motion: bool) -> str:
+def why_not_in_room(terms: Terms) -> str:
     """Why a vote is opened on its own page and not while people meet; "" where it can be held in the room."""
-    if motion and terms.secrecy == "secret":
-        return _("A secret vote on a motion is opened on its own page. The result then stands under this item.")
     if terms.least_days:
         return _(
             "By its rule this vote is open at least %(days)s, so it cannot be decided in the meeting. Open it on its "
@@ -70,8 +69,10 @@ def why_not_in_room(terms: Terms, *, motion: bool) -> str:
 
 def check_room(terms: Terms, room: Room, *, motion: bool) -> None:
     """RuleBrokenError where a vote cannot be held in the room, or not in this way."""
-    if why := why_not_in_room(terms, motion=motion):
+    if why := why_not_in_room(terms):
         raise RuleBrokenError(why)
+    if motion and terms.secrecy == "secret" and room is not Room.PHONES:
+        raise RuleBrokenError(ON_PHONES)
     if motion and room is Room.PAPER:
         raise RuleBrokenError(_("Only elections are held on paper. Choose hands or phones."))
     if terms.secrecy == "secret" and room not in {Room.PHONES, Room.PAPER}:

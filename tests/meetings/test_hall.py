@@ -1,0 +1,144 @@
+"""Nobody leaves the meeting's page while it lasts: neither a member's phone nor the secretary."""
+
+import json
+import re
+from types import SimpleNamespace
+
+import lxml.html
+import pytest
+
+from govern.counting.command import run
+from govern.extensions import db
+from govern.meetings.queries.meetings import list_attendance
+from govern.overview.rules.verification import verify
+from govern.people.members.models import Member
+from govern.services.audit.actions import seal
+from govern.voting.bylaws.queries import get_profile
+from govern.voting.bylaws.rules.terms import Terms
+from govern.voting.discussion.queries import list_amendments
+from govern.voting.votes.actions.lifecycle import prepare_vote
+from govern.voting.votes.actions.motions import draft_motion
+from govern.voting.votes.models import Ballot
+from govern.voting.votes.queries.counting import count_bytes, result_of
+from govern.voting.votes.queries.votes import get_vote, get_vote_detail
+from tests import factories as make
+from tests.support import secrecy
+from tests.support.assembly import NAMES, Assembly
+from tests.support.room import SWAP
+
+
+@pytest.fixture
+def hall(app, at_d):
+    return Assembly(app)
+
+
+def send(hall, client, block, **typed):
+    """Send the form of a block as htmx does."""
+    form = lxml.html.fromstring(block).find(".//form[@hx-post]")
+    with hall.at():
+        return client.post(form.get("hx-post"), data=dict(form.form_values()) | typed, headers=SWAP)
+
+
+def test_a_phone_hears_of_the_vote_alone_and_gets_ballot_and_receipt_in_place(hall):
+    vote, hana = hall.prepare(3, "Hours", "It opens at nine."), hall.client("hana")
+    hall.call()
+    hall.mark(*NAMES[:5])
+    assert hall.get("~/now?seen=0", hana, headers=SWAP).status_code == 204
+    counting = hall.press(hall.block(3), "Put to the vote", "On phones")
+    assert f'hx-get="/votes/{vote}"' in hall.get("~/now?seen=0", hana, headers=SWAP).text
+    hall.mark("fay")
+    assert hall.get(f"~/now?seen={vote}", hana, headers=SWAP).status_code == 204
+    ballot, away = (hall.get(f"/votes/{vote}", one, headers=SWAP).text for one in (hana, hall.client("jon")))
+    assert [("It opens at nine." in each, "<form" in each, "<nav" in each) for each in (ballot, away)] == [
+        (True, True, False),
+        (True, False, False),
+    ]
+    unmarked, cast = send(hall, hana, ballot), send(hall, hana, ballot, choice="no")
+    assert [lxml.html.fromstring(each.text).get("id") for each in (unmarked, cast)] == [f"ballots-{vote}"] * 2
+    stored = db.session.scalars(db.select(Ballot)).one()
+    assert (unmarked.status_code, stored.choice, stored.receipt[:4] in cast.text) == (422, "no", True)
+    hall.press(counting, "Close and count", "Close and count")
+    late = send(hall, hana, ballot, choice="yes", reason="Second thoughts")
+    assert (late.status_code, "Second thoughts" in late.text, "<nav" in late.text) == (409, True, False)
+    assert hall.get(f"/votes/{vote}", hana, headers=SWAP).status_code == 409
+    assert "seen=0" in hall.get(f"~/now?seen={vote}", hana, headers=SWAP).text
+
+
+def test_a_secret_motion_is_held_under_its_item_and_counts_those_present(hall, tmp_path, monkeypatch):
+    secrecy.quick(monkeypatch)
+    first = hall.prepare(3, "Discharge", "The board is discharged.", hall.adopt("secret", Terms(secrecy="secret")))
+    secrecy.locked_up(SimpleNamespace(staff=hall.house["staff"]), get_vote(first))
+    hall.call()
+    hall.mark(*NAMES[:6])
+    assert hall.post(f"/meetings/items/{hall.items[2]}/ballot", vote=first, room="hands").status_code == 422
+    block = hall.press(hall.block(3), "Put to the vote", "On phones", "Withdraw the vote", "Vote again", "On phones")
+    vote = hall.votes(3)[-1].id
+    with hall.at():
+        secrecy.set_passphrase(hall.house["staff"], get_vote(vote), secrecy.locked_by(secrecy.PASSPHRASE))
+        db.session.commit()
+    counting = hall.press(block, "Put to the vote", "On phones")
+    for name, choice, status in (("hana", "yes", 303), ("owen", "yes", 303), ("dora", "no", 303), ("jon", "no", 409)):
+        assert hall.post(f"/votes/{vote}/sealed-ballots", hall.client(name), choice=choice).status_code == status
+    sealed = hall.press(counting, "Close and count", "Close and count")
+    block = hall.press(sealed, "Use my passphrase", passphrase=secrecy.PASSPHRASE)
+    with hall.at():
+        result, number, file = result_of(get_vote(vote)), get_vote_detail(vote).decision.number, tmp_path / "vote.json"
+        file.write_bytes(count_bytes(get_vote(vote)))
+        seal()
+        db.session.commit()
+    assert (result.outcome, result.quorum[0].took_part, result.criteria[0].yes) == ("adopted", 6, 2)
+    assert json.loads(run(str(file), "motion", as_json=True)[1])["outcome"] == "adopted"
+    assert verify(hall.get(f"/decisions/{number}/bundle.zip").data).faults == []
+    assert (number in block, number in hall.get("~/minutes").text) == (True, True)
+
+
+def test_an_amendment_from_the_floor_is_typed_under_the_item(hall):
+    vote = hall.prepare(3, "Hours", "It opens at nine.\n\nIt closes at five.")
+    hall.call()
+    hall.mark(*NAMES[:5])
+    asked, told = (
+        lxml.html.fromstring(hall.block(3)).xpath(f"//*[{which}]/@hx-get")[0]
+        for which in (f"@hx-target='#amend-{vote}'", "@hx-trigger='amended'")
+    )
+    second = lxml.html.fromstring(hall.get(asked, headers=SWAP).text).xpath("//option/@value")[1]
+    form = hall.get(f"{asked}?clause={second}", headers=SWAP).text
+    typed = {"words": "It closes at six.", "mover": "Clinic M02"}
+    refused = send(hall, hall.staff, form, **typed)
+    assert (refused.status_code, "It closes at six." in refused.text) == (422, True)
+    assert send(hall, hall.staff, refused.text, reason="Guests come late.").headers["HX-Trigger"] == "amended"
+    hall.adopt_by_hands(hall.press(hall.get(told, headers=SWAP).text, "Put the amendment to the vote"))
+    db.session.expire_all()
+    sheet = get_vote_detail(vote)
+    assert (sheet.text, list_amendments(sheet.motion.id)[0].organisation) == (
+        "It opens at nine.\n\nIt closes at six.",
+        "Clinic M02",
+    )
+
+
+def test_the_register_has_a_line_for_a_member_without_a_delegate(hall):
+    member = make.member(db.session.get_one(Member, hall.house.members["M01"]).category, "M10", "Clinic M10").id
+    hall.call()
+    page = lxml.html.fromstring(hall.get("~/minutes/edit").text)
+    assert page.xpath("//li[starts-with(@id, 'unlisted-')]/@id") == [f"unlisted-{member}"]
+    form = lxml.html.fromstring(hall.get(page.xpath(f"//li[@id='unlisted-{member}']//@href")[0]).text)
+    hall.post("~/attendance/people", name="Rui Paz", member=form.get_element_by_id("member").value, presence="present")
+    after = hall.get("~/minutes/edit").text
+    assert (list_attendance(hall.key)[-1].member_id, "unlisted-" in after) == (member, False)
+    assert ("1 of 10 present" in after, f"{hall.page}/proxies" in after) == (True, True)
+
+
+def test_the_register_offers_no_proxies_where_no_rule_allows_any(hall):
+    for code in ("ordinary", "statutes"):
+        hall.adopt(code, Terms())
+    hall.call()
+    assert re.findall(rf"{hall.page}/(proxies|attendance/people)", hall.get("~/minutes/edit").text) == [
+        "attendance/people"
+    ]
+
+
+@pytest.mark.parametrize(("text", "warned"), [("All clinics fix their prices.", True), ("It opens at nine.", False)])
+def test_the_guard_reads_a_vote_outside_any_meeting(hall, text, warned):
+    motion = draft_motion(hall.house["staff"], title="Brochure", text=text, mover="Board", subjects=())
+    vote = prepare_vote(hall.house["staff"], motion, get_profile(hall.ordinary)).id
+    db.session.commit()
+    assert ('id="sensitive"' in hall.get(f"/votes/{vote}/opening").text) == warned
