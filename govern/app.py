@@ -92,6 +92,8 @@ def _flask_config(settings: Settings) -> dict[str, object]:
 def _locale() -> str:
     if current_user and current_user.is_authenticated:
         return str(current_user.locale)
+    if request and request.args.get("lang") in languages():
+        return request.args["lang"]
     return request.accept_languages.best_match(languages()) or SOURCE if request else SOURCE
 
 

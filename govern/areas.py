@@ -6,6 +6,7 @@ from types import ModuleType
 from flask import Flask
 
 from govern import config
+from govern.conduct import wiring as conduct
 from govern.finance.banking import wiring as banking
 from govern.finance.dues import wiring as dues
 from govern.finance.dunning import wiring as dunning
@@ -24,6 +25,7 @@ from govern.people.interests import wiring as interests
 from govern.people.members import wiring as members
 from govern.people.providers import wiring as providers
 from govern.people.witnesses import wiring as witnesses
+from govern.public import wiring as public
 from govern.reviews import wiring as reviews
 from govern.reviews.actions import record_deemings, remind_departments
 from govern.services.attachments import wiring as attachments
@@ -74,7 +76,7 @@ BEFORE_FEATURES = (
     elections,
     secret_ballots,
 )
-AFTER_FEATURES = (reviews, tasks, meetings, overview)
+AFTER_FEATURES = (reviews, tasks, meetings, overview, conduct, public)
 
 LINKS = {
     "home": "overview.home",

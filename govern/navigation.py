@@ -4,6 +4,7 @@ from collections.abc import Iterable
 
 from flask_babel import gettext as _
 
+from govern.conduct.rules.procedure import may_keep as may_keep_cases
 from govern.finance.banking import rules as banking_rules
 from govern.finance.dues import rules as dues_rules
 from govern.finance.ledger import rules as ledger_rules
@@ -104,6 +105,14 @@ NAVIGATION = (
         rule=member_rules.may_read,
         group="cluster",
         count_key="members",
+    ),
+    NavEntry(
+        label=lambda: _("Complaints"),
+        icon="scale",
+        endpoint="conduct.index",
+        rule=may_keep_cases,
+        group="cluster",
+        count_key="cases",
     ),
     NavEntry(
         label=lambda: _("Bodies"),

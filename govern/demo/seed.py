@@ -7,6 +7,7 @@ from govern.demo import (
     bank,
     books,
     commitments,
+    complaints,
     decisions,
     election,
     gatherings,
@@ -49,6 +50,7 @@ def seed_demo(day: date | None = None) -> bool:
     election.plan(world, record)
     goals.plan(world)
     gatherings.plan(world, record)
+    complaints.plan(world)
     today.plan(world)
     timeline.add(timeline.at(timeline.on(0), 1), count_figures)
     timeline.run()

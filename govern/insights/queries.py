@@ -24,6 +24,7 @@ from sqlalchemy import (
     true,
 )
 
+from govern.conduct.queries.figures import count_breaches
 from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.finance.dues.queries.accounts import list_late
@@ -50,7 +51,9 @@ from govern.people.members.queries.composition import is_inside, list_asked, lis
 from govern.people.members.queries.register import on_the_roll
 from govern.reviews.models import Review
 from govern.services.cluster.queries import get_cluster, list_departments, today_here
+from govern.standards.queries.commitments import list_parties
 from govern.standards.queries.editions import in_force as standards_in_force
+from govern.standards.queries.shown import list_shown
 from govern.tasks.models import Goal, Task
 from govern.tasks.rules import TO_DO, TaskState
 from govern.voting.votes.models import Decision, Elector, Subject, Vote
@@ -602,6 +605,17 @@ def _standards(day: date) -> Sequence[Item]:
     return [Item(held.standard.title) for held in standards_in_force(day)]
 
 
+def _shown(day: date) -> Sequence[Item]:
+    """Of the members that each standard binds, those whose accepted evidence shows that they keep it."""
+    return [
+        Item(each.held.standard.title, len(each.shown), len(each.bound)) for each in list_shown(day, list_parties(day))
+    ]
+
+
+def _breaches(day: date) -> Sequence[Item]:
+    return [Item(clause, found, found) for clause, found in count_breaches(day - YEAR, day).items()]
+
+
 def _thresholds(_day: date) -> Sequence[Item]:
     """The figures of the label; those that the cluster asks something of count."""
     asked = find_thresholds()
@@ -635,6 +649,7 @@ SOURCES: Mapping[str, Source] = {
     "agreed-goals": Source(_("Goals agreed in a meeting or a vote"), _SHARE, _DAY, agreed_goals),
     "judged-goals": Source(_("Goals that were judged, of those due"), _SHARE, _DAY, judged_goals),
     "standards": Source(_("Standards in force"), _COUNT, _DAY, _standards),
+    "standards-shown": Source(_("Standards shown to be kept, by accepted evidence"), _SHARE, _DAY, _shown),
     "own-money": Source(_("Part of the budget that members pay"), _PAID, _BUDGET, own_money),
     "next-budget": Source(_("Budget decided for next year"), Measure.MONEY, _DAY, next_budget),
     "closed-years": Source(_("Years with closed books"), _SHARE, _DAY, closed_years),
@@ -655,6 +670,8 @@ def _by_action(action: Action | None) -> Mapping[str, Source]:
 
 
 BALANCE = {name: source for action in (*Action, None) for name, source in _by_action(action).items()}
+FINDINGS = {"breaches": Source(_("Breaches that a panel has found"), _COUNT, _YEAR, _breaches)}
+"""Like ``BALANCE`` it takes no threshold: more is not better."""
 
 
 def list_open(actor: Actor, kind: str) -> frozenset[int]:
@@ -668,12 +685,12 @@ def list_sources() -> Mapping[str, Source]:
         f"service-{minimum.id}": Source(minimum.label, _COUNT, _DAY, partial(offering, minimum))
         for minimum in list_asked()
     }
-    return {**SOURCES, **BALANCE, **services}
+    return {**SOURCES, **BALANCE, **FINDINGS, **services}
 
 
 def find_source(name: str) -> Source:
     """The list with this name, or NotFoundError."""
-    found = SOURCES.get(name) or BALANCE.get(name) or list_sources().get(name)
+    found = SOURCES.get(name) or BALANCE.get(name) or FINDINGS.get(name) or list_sources().get(name)
     if found is None:
         raise NotFoundError
     return found

@@ -52,6 +52,9 @@ NOT_CERTIFIED = {
         "open_item member_credit search_document standard_waiting figure engagement account_memory"
     ),
     "preferences, which decide nothing": "mail_opt_out calendar_feed saved_mapping setup_skip cluster_logo",
+    "hashed as a whole with a salt that is erased; tests/conduct forges them": (
+        "conduct_case conduct_entry conduct_file conduct_sitter conduct_ruling"
+    ),
     "personal data from lists, which is erased": "contact import_change",
 }
 SAMPLES = Path(__file__).parents[1] / "samples"

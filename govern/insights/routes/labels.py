@@ -116,6 +116,15 @@ def say_answer(kinds: Sequence[Kind]) -> str:
     return _("This is %(kind)s, not a cluster.", kind=either)
 
 
+def say_keeping(shown: Amount, breaches: Amount) -> str:
+    """Whether the standards are kept, in one sentence."""
+    if not shown.part:
+        return _("Nobody has shown yet that a standard is kept.")
+    if shown.part == shown.whole and not breaches.part:
+        return _("The standards are kept: all members have shown it, and no breach was found.")
+    return _("The standards are kept in part.")
+
+
 TAKING_PART = {
     "votes": _("Votes: cast"),
     "meetings": _("Meetings: somebody came"),

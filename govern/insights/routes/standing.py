@@ -107,6 +107,9 @@ def index() -> Response:
         services=[(each, kept.amounts.get(f"service-{each.id}")) for each in list_asked()],
         areas=[_area(name, [line for line in lines if line.indicator in found]) for name, found in AREAS],
         may_manage=rules.may_manage(actor()),
+        keeping=[
+            (name, find_source(name), kept.amounts.get(name, NOTHING)) for name in ("standards-shown", "breaches")
+        ],
     )
 
 

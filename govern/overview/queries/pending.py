@@ -91,7 +91,7 @@ SOURCES: tuple[Source, ...] = (
 KEYS = ("user_id", "member_id", "seat_id", "body_id", "department_id", "left_id")
 """What an actor is known by in the database."""
 PERSONAL = frozenset(
-    {"appointment", "proxy", "carry", "key", "unseal", "nomination", "interests", "answered", "witness"}
+    {"appointment", "proxy", "carry", "key", "unseal", "nomination", "interests", "answered", "witness", "case"}
 )
 """Kinds that wait for the person, whatever it acts as: they are told once."""
 MOST = 200
@@ -241,6 +241,8 @@ BADGES = {
     "agreement": "standards",
     "law": "standards",
     "engagement": "insights",
+    "case": "cases",
+    "case_unkept": "cases",
 }
 """Which badge of the navigation counts a kind of need."""
 

@@ -339,6 +339,8 @@ KINDS = {
         "users",
         lazy("See whom to call"),
     ),
+    "case": Kind(lazy("Case %(title)s waits for you"), "conduct.show", "case_id", "scale", lazy("Open the case")),
+    "case_unkept": Kind(lazy("A case needs somebody else"), "conduct.index", "", "scale", lazy("See why")),
     "law": Kind(lazy("A law used in our standards changes: %(name)s"), "standards.laws", "", "scale", lazy("See it")),
 }
 
@@ -466,7 +468,7 @@ def hand_over(appointment: Appointment) -> Response:
         person=user,
         label=label,
         role=ROLE_NAMES[appointment.role],
-        needs=lines_of(list_pending(like), like),
+        needs=lines_of([need for need in list_pending(like) if need.kind != "case"], like),  # they are confidential
         meetings=list_meetings(like, chosen=MeetingFilter(View.COMING)),
         terms=terms,
         links=may_read_person(actor()),

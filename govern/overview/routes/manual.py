@@ -25,7 +25,7 @@ TASKS = {
     Role.AUDITOR: MONEY,
     Role.CHAIR: MEETINGS,
     Role.LIAISON: ("work-with-ministries",),
-    Role.DELEGATE: ("discuss-a-motion", "commit-to-a-standard"),
+    Role.DELEGATE: ("discuss-a-motion", "commit-to-a-standard", "handle-a-complaint"),
 }
 """Pages of the manual for each role; the secretariat has them all."""
 

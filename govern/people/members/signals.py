@@ -13,6 +13,7 @@ if TYPE_CHECKING:
     from govern.people.members.actions.applications import Proposal
     from govern.people.members.actions.register import Alert
     from govern.people.members.handlers import DuesReader
+    from govern.people.members.models import Restriction, StatusChange
 
 admission_proposer: Slot[Callable[[Actor, Proposal], int]] = Slot()
 """Makes motion and vote out of a proposal, and returns the key of the vote."""
@@ -20,6 +21,8 @@ shortfall: Signal[[Actor, Alert], object] = Signal()
 """The composition has fallen below a minimum."""
 standing_changed: Signal[[int], None] = Signal()
 """The status or a licence of a member (by key) has changed."""
+sanctioned: Signal[[StatusChange | Restriction], None] = Signal()
+"""A member is suspended or excluded, or its vote is restricted."""
 merger_changed: Signal[[Actor, int, int, date], None] = Signal()
 """A merger of a member into its successor on a day was recorded, or taken back."""
 dues_reader: Slot[DuesReader] = Slot()

@@ -193,6 +193,7 @@ def links() -> list[dict[str, str]]:
         found.append({"label": _("To check"), "href": url_for("standards.checks"), "icon": "paperclip"})
     if may_see_network(actor()):
         found.append({"label": _("Agreements"), "href": url_for("standards.network"), "icon": "handshake"})
+    found.append({"label": _("Complaints"), "href": url_for("conduct.index"), "icon": "message-square"})
     return [*found, {"label": _("Laws"), "href": url_for("standards.laws"), "icon": "scale"}]
 
 

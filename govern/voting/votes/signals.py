@@ -12,6 +12,7 @@ from govern.kernel.actor import Actor
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteKind
+from govern.voting.votes.rules.recusals import Tie
 
 if TYPE_CHECKING:
     from govern.voting.votes.actions.motions import Rewording
@@ -29,6 +30,8 @@ A receiver raises RuleBrokenError for what cannot be.
 """
 before_notice: Signal[[Motion], Sequence[str]] = Signal()
 """Asks for the faults of a text, one sentence for each; notice and opening wait until there are none."""
+tied: Signal[[Sequence[SubjectDraft]], Sequence[Tie]] = Signal()
+"""Asks who has a conflict of interest in these subjects without having declared it."""
 announced: Signal[[Vote, bool], None] = Signal()
 """Notice of a vote is given, and whether by mail."""
 reworded: Signal[[Actor, Motion, Rewording], None] = Signal()

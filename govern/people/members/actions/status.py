@@ -92,6 +92,8 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
         end_before_return(actor, lost, on)
     review_composition(actor, cause=_("%(name)s has another status from %(day)s on.", name=member.name, day=on))
     signals.standing_changed.send(member.id)
+    if to in {MemberStatus.SUSPENDED, MemberStatus.EXCLUDED}:
+        signals.sanctioned.send(change)
     return change
 
 
@@ -240,6 +242,7 @@ def restrict_vote(  # noqa: PLR0913 - the facts of a restriction
     db.session.flush()
     after = {"from": valid_from, "to": valid_to, "reason": reason, "document": document}
     record(actor, "member.vote_restricted", "member", member.id, after=after)
+    signals.sanctioned.send(made)
     return made
 
 

@@ -106,7 +106,8 @@ def _grounds(vote: Vote, day: date) -> dict[Holder, str]:
     """Who is tied to what an unopened vote touches, or was kept from the vote that it follows."""
     found = _handed_on(get_vote_detail(vote.follows_id), day) if vote.follows_id else {}
     if subjects := subjects_of(vote.motion_id):
-        found |= read_grounds(subjects, [*(Tie(*row) for row in list_ties(day)), *_competing(subjects, day)])
+        undeclared = [tie for ties in (_competing(subjects, day), *signals.tied.send(subjects)) for tie in ties]
+        found |= read_grounds(subjects, [*(Tie(*row) for row in list_ties(day)), *undeclared])
     return found
 
 

@@ -1,0 +1,10 @@
+"""Conduct: from the complaint that a member broke a clause to the remedy, and the appeal against any sanction.
+
+Words: a *case* has *sides*: the *complainant*, the *member*, the *office* (the secretariat), and two *benches* of three
+*sitters*, the panel and the appeal panel. A side takes *steps*; each leaves an *entry*, which a *circle* of sides
+reads. A *ruling* names a *rung* of the ladder, and perhaps an *undertaking*; a broken one begins a new *round*.
+States: received > talks > answer > panel > ruled > appeal > remedy > closed. A sanction that was decided elsewhere
+begins at "ruled".
+Nobody but its sides finds a case, and whoever has a conflict of interest is no side. Everybody reads the yearly
+figures, and the reports that were published.
+"""

@@ -1,0 +1,238 @@
+"""Shape of what is sent about cases."""
+
+from collections.abc import Mapping
+from secrets import token_hex
+from typing import Any
+
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from flask_wtf.file import MultipleFileField
+from wtforms import (
+    BooleanField,
+    DateField,
+    EmailField,
+    HiddenField,
+    IntegerField,
+    RadioField,
+    SelectField,
+    StringField,
+    TextAreaField,
+)
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import InputRequired, Length, NumberRange, Optional
+
+from govern.people.members.forms import an_email
+from govern.services.attachments.forms import uploads
+from govern.services.files.rules import Checked, check_upload
+from govern.web.forms import CheckboxList, EditForm
+
+LONGEST, LONGEST_LINE = 20_000, 200
+_LONG = Length(max=LONGEST, message=_l("This text is too long. Write at most %(max)d characters, or add a file."))
+_LINE = Length(max=LONGEST_LINE)
+_WRITTEN = InputRequired(_l("Write something here."))
+_CHOSEN = InputRequired(_l("Choose an answer."))
+_DAY = InputRequired(_l("Enter a day."))
+_FILES = _l("Photos, PDF or Word, 8 MB in all. Send no medical records.")
+
+
+def _stripped(text: str | None) -> str:
+    return (text or "").replace("\r\n", "\n").strip()
+
+
+def _text(label: str, *, required: bool = True, hint: str = "") -> Any:
+    return TextAreaField(label, [_WRITTEN, _LONG] if required else [_LONG], [_stripped], description=hint)
+
+
+def offer(field: SelectField, names: Mapping[Any, str]) -> None:
+    field.choices = [SelectChoice(str(key), name) for key, name in names.items()]
+
+
+class StepForm(FlaskForm):
+    """A step that asks for nothing; the names of further fields are those of its action."""
+
+    def values(self) -> dict[str, Any]:
+        """InputError for a file that is not taken."""
+        found = {field.name: field.data for field in self if field.name != "csrf_token"}
+        return found | {"files": self._files()} if "files" in found else found
+
+    def _files(self) -> list[Checked]:
+        return [check_upload(each.name, each.content) for each in uploads(self["files"].data or [])]
+
+
+class ComplaintForm(StepForm):
+    """What happened. ``once`` tells a second press from a second complaint."""
+
+    member_id = SelectField(_l("Who is it about?"), [InputRequired(_l("Choose the organisation."))])
+    happened_on = DateField(
+        _l("When did it happen?"), [_DAY], description=_l("If you are not sure, give a day near it.")
+    )
+    text = _text(
+        _l("What happened?"),
+        hint=_l("The organisation will read this. Leave out names, and details of anybody's health."),
+    )
+    files = MultipleFileField(_l("Files"), description=_FILES)
+    tried = BooleanField(_l("I have already asked them to put it right"))
+    once = HiddenField(default=lambda: token_hex(16))
+
+
+class PublicComplaintForm(ComplaintForm):
+    """The same from anybody."""
+
+    name = StringField(_l("Your name"), [_LINE], [_stripped], description=_l("Only the secretariat reads it."))
+    name_shown = BooleanField(_l("The organisation and the panel may know my name"))
+    email = EmailField(
+        _l("Your e-mail address"),
+        [Optional(), _LINE, an_email],
+        [_stripped],
+        description=_l(
+            "We send you your private link, and tell you when there is news. The organisation never sees it."
+        ),
+    )
+
+
+class NoteForm(StepForm):
+    """A step to which something can be said."""
+
+    text = _text(_l("Note"), required=False)
+
+
+class ReasonForm(StepForm):
+    """A step that needs its reason."""
+
+    text = _text(_l("Reason"))
+
+
+class StatementForm(StepForm):
+    """Words alone."""
+
+    text = _text(_l("Text"))
+
+
+class PapersForm(StatementForm):
+    """Words with what supports them."""
+
+    files = MultipleFileField(_l("Files"), description=_FILES)
+
+
+class MessageForm(PapersForm):
+    """The page says who reads a private one."""
+
+    private = BooleanField()
+
+
+class LetterForm(PapersForm):
+    """An appeal that came on paper."""
+
+    party = RadioField(_l("Who appeals?"), [_CHOSEN])
+
+
+class AdmitForm(StepForm):
+    """The clause, and whether it cannot wait."""
+
+    clause = RadioField(
+        _l("Which clause is it about?"), [InputRequired(_l("Choose the clause that the complaint is about."))]
+    )
+    danger = BooleanField(_l("Somebody may be in danger: ask for the member's answer at once"))
+    text = _text(_l("Reason"), required=False)
+
+
+class CorrectForm(StepForm):
+    """Whom and which day it is about."""
+
+    member_id = SelectField(_l("Who is it about?"), [_CHOSEN], coerce=int)
+    happened_on = DateField(_l("When did it happen?"), [_DAY])
+
+
+class ExtendForm(ReasonForm):
+    """A later last day."""
+
+    day = DateField(_l("New last day"), [_DAY])
+
+
+class SeatForm(StepForm):
+    """Holders of seats who are free."""
+
+    people = CheckboxList(_l("Who sits"), coerce=int)
+
+
+class StandInForm(StepForm):
+    """Anybody else."""
+
+    name = StringField(_l("Name"), [_WRITTEN, _LINE], [_stripped])
+    email = EmailField(_l("E-mail address"), [_WRITTEN, _LINE, an_email], [_stripped])
+
+
+class ReplaceForm(ReasonForm):
+    """Who leaves the bench."""
+
+    user_id = RadioField(_l("Who leaves the panel?"), [_CHOSEN], coerce=int)
+
+
+class AboutDraftForm(StepForm):
+    """``seen``: the key of the draft that stood on the page."""
+
+    seen = HiddenField(filters=[lambda key: int(key) if str(key).isdecimal() and len(str(key)) < LONGEST_LINE else 0])
+
+
+class ConfirmForm(AboutDraftForm):
+    """What a sitter says to the draft."""
+
+    agrees = RadioField(
+        _l("Your answer"),
+        [_CHOSEN],
+        choices=[SelectChoice("yes", _l("I agree")), SelectChoice("no", _l("I do not agree"))],
+    )
+    text = _text(_l("Note"), required=False, hint=_l("Only the panel reads this."))
+
+    def values(self) -> dict[str, Any]:
+        return super().values() | {"agrees": self.agrees.data == "yes"}
+
+
+class VerdictForm(AboutDraftForm):
+    """A ruling on a sanction that was decided elsewhere."""
+
+    rung = RadioField(_l("Ruling"), [_CHOSEN], coerce=int)
+    reasons = _text(_l("Reasons"), hint=_l("Both parties read them."))
+
+
+class RulingForm(VerdictForm):
+    """A ruling on a complaint."""
+
+    claimed = BooleanField(_l("The member claimed to comply with the clause"))
+    remedy = _text(
+        _l("Undertaking: what the member must do, and how it proves that"),
+        required=False,
+        hint=_l("No fine, no compensation, and no order to stop dealing with somebody."),
+    )
+    remedy_by = DateField(_l("Last day of the undertaking"), [Optional()])
+    months = IntegerField(_l("Months without a vote"), [Optional()])
+    departure = _text(_l("Why another measure than the proposed one"), required=False)
+    stop = _text(
+        _l("What must stop now, for danger"), required=False, hint=_l("Only this holds at once, also during an appeal.")
+    )
+
+
+class ReportForm(StepForm):
+    """What the public shall read."""
+
+    report = _text(_l("Report"))
+
+
+def _days(label: str, least: int = 1) -> Any:
+    return IntegerField(label, [InputRequired(_l("Enter a number.")), NumberRange(least, 365)])
+
+
+class ByLawsForm(EditForm):
+    """``rules.procedure.ByLaws``."""
+
+    complain_months = _days(_l("Months to complain"))
+    admit_days = _days(_l("Days to admit a complaint"))
+    talks_days = _days(_l("Days for two members to agree (0 leaves this step out)"), 0)
+    patient_days = _days(_l("Days for a patient and a member to agree (0 leaves this step out)"), 0)
+    answer_days = _days(_l("Days for the member's answer"))
+    panel_days = _days(_l("Days for the panel"))
+    appeal_days = _days(_l("Days to appeal against a ruling or a sanction"))
+    hearing_days = _days(_l("Days for the appeal panel"))
+    report_days = _days(_l("Days to write the report"))
+    preview_days = _days(_l("Days for the parties to read the report"))
+    highest_rung = SelectField(_l("Strongest measure"), [_CHOSEN], coerce=int)

@@ -1,0 +1,96 @@
+"""The list of one's cases, the yearly figures, and the days of the procedure."""
+
+from dataclasses import fields
+from datetime import date
+from typing import Any
+
+from flask import redirect, request, url_for
+from flask.blueprints import BlueprintSetupState
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response
+
+from govern.conduct.actions.complaints import set_by_laws
+from govern.conduct.forms import ByLawsForm, offer
+from govern.conduct.models import Case
+from govern.conduct.queries import cases
+from govern.conduct.queries.figures import COLUMNS, count_by_clause, list_reports
+from govern.conduct.routes import bp, words
+from govern.conduct.rules import procedure as rules
+from govern.conduct.rules.procedure import ByLaws, Rung, State
+from govern.config import address
+from govern.extensions import db
+from govern.services.cluster.queries import today_here
+from govern.services.files.routes import send_table
+from govern.web.access import actor, allow
+from govern.web.forms import editing, submitted
+from govern.web.pages import page
+from govern.web.paging import cut, keyset
+from govern.web.sheets import Cell
+from govern.web.years import asked_year
+
+
+@bp.get("/cases/")
+@allow(cases.may_list)
+def index() -> Response:
+    """What still needs somebody, or with ``?show=all`` all."""
+    me, everything = actor(), request.args.get("show") == "all"
+    own, running = cases.select_cases(me), (Case.state != State.CLOSED) | (Case.waits_for > "")
+    statement, backwards = keyset(own if everything or not me.is_staff else own.where(running), Case.id)
+    return page(
+        "conduct/index.html",
+        cases=cut(db.session.scalars(statement).all(), backwards=backwards),
+        everything=everything,
+        unkept=cases.has_unkept(me),
+        may_complain=rules.may_complain(me),
+        keeps=rules.may_keep(me),
+        reads_figures=rules.may_read_figures(me),
+        public_form=address("/complain"),
+        today=today_here(),
+        words=words,
+    )
+
+
+@bp.get("/cases/figures")
+@allow(rules.may_read_figures)
+def figures() -> Response:
+    """The complaints of a year by clause, with ``?file=`` as a table; and the reports published in it."""
+    today = today_here()
+    year = asked_year() or today.year
+    counted = count_by_clause(date(year, 1, 1), date(year, 12, 31))
+    rows: list[list[Cell]] = [
+        [str(name), each.total(), *(each[column] for column in COLUMNS)] for name, each in counted.items()
+    ]
+    head = [_("Clause"), _("Complaints"), *map(str, COLUMNS.values())]
+    if "file" in request.args:
+        return send_table(f"complaints-{year}", head, rows)
+    reports = [each for each in list_reports(today) if each.published_on.year == year]
+    return page("conduct/figures.html", year=year, today=today, head=head, rows=rows, reports=reports, words=words)
+
+
+@bp.route("/cases/rules", methods=["GET", "POST"])
+@allow(rules.may_keep)
+def by_laws() -> Response:
+    form = editing(ByLawsForm, obj=cases.get_by_laws())
+    offer(form.highest_rung, {rung.value: name for rung, name in words.RUNGS.items() if rung >= Rung.UNDERTAKING})
+
+    def act() -> None:
+        set_by_laws(actor(), ByLaws(**{each.name: form[each.name].data for each in fields(ByLaws)}))
+
+    if submitted(form, act, _("The figures are recorded.")):
+        return redirect(url_for("conduct.index"), code=303)
+    return page(
+        "layouts/form.html",
+        form=form,
+        crumbs=[(_("Complaints"), url_for("conduct.index"))],
+        back=url_for("conduct.index"),
+        title=_("Rules for complaints"),
+        lead=_("Calendar days, as in your by-laws. A last day on a free day moves to the next working day."),
+        submit=_("Save"),
+    )
+
+
+@bp.record_once
+def tell_home(state: BlueprintSetupState) -> None:
+    """Let Home lead a stand-in or a former member, who have no menu, to their cases."""
+    asked: Any = state.app.jinja_env.globals["areas"]
+    asked.has_cases = cases.has_cases

@@ -1,0 +1,259 @@
+"""How cases are said on pages, and which form each step has."""
+
+from typing import NamedTuple
+
+from govern.conduct import forms
+from govern.conduct.rules.procedure import Circle, Outcome, Rung, Side, State, Step
+from govern.conduct.rules.rulings import Promise
+from govern.kernel.messages import gettext as _
+
+
+class Offer(NamedTuple):
+    """A step on the page: its button, what the file says once it is taken, its form, and what it does.
+
+    ``usual``: it is the way on, and stands in front.
+    """
+
+    label: str
+    done: str
+    form: type[forms.StepForm]
+    lead: str = ""
+    usual: bool = False
+
+
+_PLAIN, _NOTE, _REASON, _PAPERS = forms.StepForm, forms.NoteForm, forms.ReasonForm, forms.PapersForm
+OFFERS = {
+    Step.ADMIT: Offer(
+        _("Admit the complaint"),
+        _("Complaint admitted"),
+        forms.AdmitForm,
+        _("From then on the member reads the complaint."),
+        usual=True,
+    ),
+    Step.REFUSE: Offer(
+        _("Refuse the complaint"),
+        _("Complaint refused"),
+        _REASON,
+        _("The complainant reads the reason. Say who else could help."),
+        usual=True,
+    ),
+    Step.CORRECT: Offer(_("Correct the member or the day"), _("Member or day corrected"), forms.CorrectForm),
+    Step.SETTLE: Offer(
+        _("We have agreed"),
+        _("One party says that it is settled"),
+        _NOTE,
+        _("The case closes when both parties say so. Nothing is published."),
+        usual=True,
+    ),
+    Step.DISAGREE: Offer(
+        _("We have not agreed"), _("No agreement"), _NOTE, _("The case goes on, and a panel decides."), usual=True
+    ),
+    Step.ANSWER: Offer(
+        _("Answer the complaint"),
+        _("Answer of the member"),
+        _PAPERS,
+        _("The complainant and the panel read your answer."),
+        usual=True,
+    ),
+    Step.GO_ON: Offer(
+        _("Go on without waiting"),
+        _("The day has passed: the case goes on"),
+        _PLAIN,
+        _("Silence is no breach. The panel rules on the papers that it has."),
+        usual=True,
+    ),
+    Step.SEAT: Offer(
+        _("Appoint the panel"),
+        _("Appointed to the panel"),
+        forms.SeatForm,
+        _("Three people sit. At least two of them act for no member."),
+        usual=True,
+    ),
+    Step.STAND_IN: Offer(
+        _("Appoint a stand-in"),
+        _("Stand-in appointed"),
+        forms.StandInForm,
+        _("For this case only. Ask the person first about any tie to a party. They get an e-mail, and need no seat."),
+        usual=True,
+    ),
+    Step.CONFIRM: Offer(
+        _("Answer to the draft"),
+        _("Answer to the draft given"),
+        forms.ConfirmForm,
+        _("The parties get the ruling when all three have answered and two agree."),
+        usual=True,
+    ),
+    Step.DRAFT: Offer(
+        _("Write the ruling"),
+        _("Ruling drafted"),
+        forms.RulingForm,
+        _("The complainant must show that a breach is more likely than not. The other two answer to your draft."),
+        usual=True,
+    ),
+    Step.ACCEPT: Offer(
+        _("Accept the ruling"),
+        _("Ruling accepted"),
+        _PLAIN,
+        _("It is final when all parties accept it, or after the last day to appeal."),
+        usual=True,
+    ),
+    Step.APPEAL: Offer(
+        _("Appeal"),
+        _("Appeal received"),
+        _PAPERS,
+        _("Say what is wrong. Three other people decide, and their ruling is final."),
+        usual=True,
+    ),
+    Step.PROVE: Offer(
+        _("Send the proof"),
+        _("Proof of the undertaking"),
+        _PAPERS,
+        _("Show that you did what the ruling asks. The complainant does not read this."),
+        usual=True,
+    ),
+    Step.KEPT: Offer(_("Confirm that it is put right"), _("The undertaking is kept"), _NOTE, usual=True),
+    Step.NOT_KEPT: Offer(_("Ask for better proof"), _("The proof is not enough"), _REASON, usual=True),
+    Step.PUBLISH: Offer(
+        _("Publish the report"),
+        _("Report published"),
+        _PLAIN,
+        _("All members can read it then, and everybody if the public pages are on."),
+        usual=True,
+    ),
+    Step.REPORT: Offer(
+        _("Write the report"),
+        _("Report shown to the parties"),
+        forms.ReportForm,
+        _("Say what happened and what others can learn. Name nobody. The parties read it before it is published."),
+        usual=True,
+    ),
+    Step.SEEN: Offer(
+        _("I have read the report"),
+        _("Report read"),
+        _NOTE,
+        _("If something in it is wrong or shows who you are, write a message instead."),
+        usual=True,
+    ),
+    Step.PLEAD: Offer(
+        _("Write to the assembly"),
+        _("Statement for the assembly"),
+        forms.StatementForm,
+        _("Your statement becomes part of the motion, which all members read."),
+        usual=True,
+    ),
+    Step.PROPOSE: Offer(
+        _("Propose the exclusion to the assembly"),
+        _("Exclusion proposed"),
+        _PLAIN,
+        _("Govern prepares a vote with the report and the member's statement. Then announce it as any other vote."),
+        usual=True,
+    ),
+    Step.EXCLUDE: Offer(
+        _("Record the exclusion"),
+        _("Member excluded"),
+        _PLAIN,
+        _("The assembly has decided it. The member leaves the cluster today."),
+        usual=True,
+    ),
+    Step.RESUME: Offer(_("End the pause"), _("The pause has ended"), _NOTE, usual=True),
+    Step.WRITE: Offer(
+        _("Write a message"),
+        _("Message"),
+        forms.MessageForm,
+        _("Everybody in the case reads it, unless you tick the box."),
+    ),
+    Step.NAME: Offer(_("Show my name to the member and the panel"), _("The complainant's name is shown"), _PLAIN),
+    Step.WITHDRAW: Offer(
+        _("Withdraw the complaint"), _("Complaint withdrawn"), _NOTE, _("The case closes. It can be opened again.")
+    ),
+    Step.REOPEN: Offer(_("Open the case again"), _("Case opened again"), _REASON),
+    Step.REPLACE: Offer(_("Take somebody off the panel"), _("Taken off the panel"), forms.ReplaceForm),
+    Step.STEP_DOWN: Offer(
+        _("Leave the panel"),
+        _("Has left the panel"),
+        _REASON,
+        _("Leave if you have any tie to a party, or no time. You can no longer read the case then."),
+    ),
+    Step.DROP_APPEAL: Offer(_("Withdraw the appeal"), _("Appeal withdrawn"), _NOTE),
+    Step.LETTER: Offer(
+        _("Enter an appeal that came by letter"),
+        _("Appeal received by letter"),
+        forms.LetterForm,
+        _("If it came late, say why you accept it. What is in effect stays so until the appeal is decided."),
+    ),
+    Step.BACK: Offer(
+        _("Send a broken undertaking back to the panel"),
+        _("Back to the panel: was the undertaking broken?"),
+        _REASON,
+    ),
+    Step.KEEP_BACK: Offer(_("Do not publish a report"), _("No report is published"), _REASON),
+    Step.EXTEND: Offer(_("Give more time"), _("More time given"), forms.ExtendForm),
+    Step.PAUSE: Offer(_("Pause for a court"), _("Paused for a court"), _REASON, _("The days do not count meanwhile.")),
+    Step.END: Offer(_("Close the case early"), _("Closed early"), _REASON),
+}
+DONE = {step: offer.done for step, offer in OFFERS.items()} | {
+    Step.COMPLAIN: _("Complaint"),
+    Step.SANCTION: _("Decision against the member"),
+    Step.FALL: _("Two do not agree: write another draft"),
+    Step.RULE: _("Ruling told to the parties"),
+    Step.FINAL: _("The ruling is final"),
+}
+STATES = {
+    State.RECEIVED: _("Received"),
+    State.TALKS: _("Between the parties"),
+    State.ANSWER: _("Answer awaited"),
+    State.PANEL: _("With the panel"),
+    State.RULED: _("Open to appeal"),
+    State.APPEAL: _("On appeal"),
+    State.REMEDY: _("Being put right"),
+    State.CLOSED: _("Closed"),
+}
+MEANINGS = {
+    State.RECEIVED: _("The secretariat checks whether the complaint is about a clause of the standards."),
+    State.TALKS: _("The parties try to agree. They can write to each other here."),
+    State.ANSWER: _("The member answers the complaint. Then a panel decides."),
+    State.PANEL: _("Three people who do not compete with the member read the papers and decide."),
+    State.RULED: _("Each party accepts the ruling, or appeals. Without an appeal it is final after the last day."),
+    State.APPEAL: _("Three other people decide. Their ruling is final."),
+    State.REMEDY: _("The member does what the ruling asks and proves it. The secretariat confirms that."),
+    State.CLOSED: _("The case is closed. Its papers and personal data are deleted after twelve months."),
+}
+OUTCOMES = {
+    Outcome.REFUSED: _("Refused"),
+    Outcome.SETTLED: _("Settled by the parties"),
+    Outcome.WITHDRAWN: _("Withdrawn"),
+    Outcome.ENDED: _("Closed early"),
+    Outcome.NO_BREACH: _("No breach"),
+    Outcome.BREACH: _("Breach"),
+    Outcome.STANDS: _("The decision stands"),
+    Outcome.OVERTURNED: _("The decision is overturned"),
+}
+RUNGS = {
+    Rung.NONE: _("No breach"),
+    Rung.ADVICE: _("Breach: advice"),
+    Rung.UNDERTAKING: _("Breach: undertaking"),
+    Rung.REPRIMAND: _("Breach: public reprimand"),
+    Rung.SUSPENSION: _("Breach: vote suspended"),
+    Rung.EXCLUSION: _("Breach: exclusion proposed to the assembly"),
+}
+VERDICTS = {Rung.ADVICE: OUTCOMES[Outcome.STANDS], Rung.NONE: OUTCOMES[Outcome.OVERTURNED]}
+SIDES = {
+    Side.COMPLAINANT: _("Complainant"),
+    Side.MEMBER: _("Member"),
+    Side.OFFICE: _("Secretariat"),
+    Side.PANEL: _("Complaints panel"),
+    Side.APPEAL: _("Appeal panel"),
+}
+CIRCLES = {
+    Circle.COMPLAINANT: _("Only for the complainant and the secretariat"),
+    Circle.MEMBER: _("Not for the complainant"),
+    Circle.PANEL: _("Only for the panel"),
+    Circle.APPEAL: _("Only for the panel"),
+}
+PROMISES = {
+    Promise.KEPT: _("The member had said that it complies."),
+    Promise.OPEN: _("The clause bound the member. It had not said that it complies."),
+    Promise.NOT_IN_FORCE: _("The clause was not yet in force."),
+    Promise.EXCEPTION: _("The member had an exception."),
+    Promise.DISSENT: _("The member had answered “We do not agree”."),
+}

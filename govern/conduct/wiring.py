@@ -1,0 +1,24 @@
+"""What this package adds to the application."""
+
+from flask import Flask
+
+from govern.conduct.handlers import follow_annulment, follow_cases, follow_decision, offer_appeal, tie_accused
+from govern.conduct.queries.cases import pending_items
+from govern.conduct.queries.proof import check_cases
+from govern.conduct.routes import bp
+from govern.overview.signals import pending
+from govern.people.members.signals import sanctioned
+from govern.services.audit.signals import checks
+from govern.services.jobs.signals import daily_jobs
+from govern.voting.votes.signals import annulled, declared, tied
+
+
+def register(app: Flask) -> None:
+    app.register_blueprint(bp)
+    daily_jobs.fill(app, {"conduct.follow_cases": follow_cases})
+    pending.connect(app, pending_items)
+    checks.connect(app, check_cases)
+    sanctioned.connect(app, offer_appeal)
+    tied.connect(app, tie_accused)
+    declared.connect(app, follow_decision)
+    annulled.connect(app, follow_annulment)

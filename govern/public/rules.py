@@ -1,0 +1,35 @@
+"""What may be published, and by whom. Pure."""
+
+from collections.abc import Sequence
+from enum import StrEnum, auto
+
+from govern.kernel.actor import Actor
+from govern.kernel.messages import gettext as _
+
+
+class Published(StrEnum):
+    """What a publication is of."""
+
+    FACE = auto()
+    DECISION = auto()
+    CONSENT = auto()
+
+
+ABOUT_ONE = frozenset({"admission", "sanction"})
+"""Purposes of rules, and kinds of subjects, that concern one member."""
+
+
+def why_not_public(*, closed: bool, held: bool, personal: bool, members: Sequence[str], people: Sequence[str]) -> str:
+    """Why a decision cannot be published; "" where it can. ``members``, ``people``: those that its words name."""
+    if closed:
+        return _("This decision is closed to others, so it cannot be published.")
+    if held:
+        return _("This decision is on hold, or a department has not cleared it. It cannot be published now.")
+    if personal or len(members) == 1:
+        return _("Only a motion that does not concern one member can be published.")
+    return _("This decision names %(names)s, so it cannot be published.", names=people) if people else ""
+
+
+def may_publish(actor: Actor, *_objects: object) -> bool:
+    """The secretariat may switch the public pages on and off, and publish decisions."""
+    return actor.is_staff

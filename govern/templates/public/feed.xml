@@ -1,0 +1,23 @@
+<?xml version="1.0" encoding="utf-8"?>
+{%- from "public/summary.html" import summary with context %}
+<feed xmlns="http://www.w3.org/2005/Atom">
+  <id>{{ own }}</id>
+  <title>{{ cluster.name }}: {{ title }}</title>
+  <updated>{{ updated.isoformat() }}T12:00:00Z</updated>
+  <author><name>{{ cluster.name }}</name></author>
+  <link rel="self" href="{{ own }}"/>
+  <link href="{{ home }}"/>
+  {%- for kind, row, source in entries %}
+  <entry>
+    <id>{{ row.url }}</id>
+    <title>{{ row.title if kind in ("standards", "members") else row.id ~ " · " ~ row.title }}</title>
+    <updated>{{ row.updated.isoformat() }}T12:00:00Z</updated>
+    <link href="{{ row.url }}"/>
+    <category term="{{ kind }}"/>
+    <summary>{{ summary(kind, row, source) }}</summary>
+    {%- if "text" in row %}
+    <content type="text">{{ row.text }}</content>
+    {%- endif %}
+  </entry>
+  {%- endfor %}
+</feed>

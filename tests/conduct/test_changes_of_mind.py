@@ -1,0 +1,118 @@
+"""People withdraw, drop out, leave and miss days, and the case always has a way on."""
+
+from datetime import date
+
+from sqlalchemy import select
+
+from govern.conduct.models import Case
+from govern.conduct.queries.figures import count_by_clause
+from govern.extensions import db
+from govern.kernel.actor import SYSTEM, Capacity, Role
+from govern.people.accounts.queries.people import get_user
+from govern.people.members.actions.status import move_member, restrict_vote
+from govern.people.members.models import Member, Restriction
+from govern.people.members.rules import MemberStatus
+from tests import factories as make
+from tests.support.cases import APPEAL, Matter, on, undertaking
+
+TODAY = date(2026, 11, 20)
+
+
+def clinic(cluster):
+    return db.session.get_one(Member, cluster.members["clinic"])
+
+
+def test_before_the_ruling(cluster):
+    case = cluster.complain(about="rival", name="Ana Reis", name_shown="y").do("patient", "withdraw")
+    late = case.send("office", "refuse", text="Typed with care")
+    assert (late.status_code, "Typed with care" in late.text, case.send("patient", "admit").status_code) == (
+        422,
+        True,
+        403,
+    )
+    case.do("patient", "reopen", text="Again.").do("office", "refuse", text="Not ours.").do(
+        "office", "reopen", text="It is."
+    )
+    case.do("office", "correct", member_id=cluster.members["clinic"], happened_on="2026-11-01").admit()
+    assert [case.page(who).status_code for who in ("clinic", "rival")] == [200, 403]
+    case.do("patient", "settle").do("patient", "disagree")
+    assert (case.row.state, case.row.complainant_says) == ("answer", None)
+    case.do("office", "extend", text="Holidays", day="2026-12-19").do("office", "pause", text="A court has it.")
+    with on(2027, 1, 20):
+        assert (case.row.waits_for, case.do("office", "resume").row.due_on) == ("", date(2027, 2, 22))
+        case.do("clinic", "answer", text="No.").seat().do("judge", "draft", rung=0, reasons="Unfinished thought")
+        assert ["Unfinished" in case.page(who).text for who in ("advocate", "clinic", "office")] == [True, False, False]
+        case.do("clinic", "settle").do("patient", "settle")
+        assert (case.row.outcome, case.row.rulings, case.waits_on_home("judge")) == ("settled", [], False)
+        assert case.do("patient", "reopen", text="They did not keep it.").row.state == "answer"
+
+
+def test_on_the_panel_and_on_appeal(cluster):
+    case = cluster.complain().hear().do("judge", "draft", rung=0, reasons="No.")
+    first = case.row.draft.id
+    case.do("advocate", "confirm", agrees="no", seen=first).do("hotelier", "confirm", agrees="no", seen=first)
+    assert (case.row.state, case.waits_on_home("advocate")) == ("panel", True)
+    case.do("advocate", "draft", rung=2, reasons="Yes.", seen=first, **undertaking(3))
+    assert case.refuses("judge", "confirm", agrees="yes", seen=first)
+    case.do("judge", "confirm", agrees="yes", seen=case.row.draft.id)
+    assert [case.waits_on_home(who) for who in ("judge", "hotelier")] == [False, True]
+    assert case.send("hotelier", "step_down", text="I know her.").location == "/"
+    case.do("office", "stand_in", name="x", email=get_user(cluster.people["board"]).email)
+    case.do("board", "confirm", agrees="no", seen=case.row.draft.id)
+    assert (case.row.state, case.page("hotelier").status_code) == ("ruled", 403)
+    case.do("clinic", "accept").do("clinic", "appeal", text="On second thought.").do(
+        "patient", "appeal", text="Too mild."
+    )
+    assert case.do("clinic", "drop_appeal").row.state == "appeal"
+    case.seat(APPEAL).do("office", "replace", user_id=cluster.people["mayor"], text="Silent.")
+    with on(2026, 12, 10):
+        assert (case.do("patient", "drop_appeal").row.state, case.row.due_on) == ("remedy", date(2026, 12, 24))
+        case.do("clinic", "prove", text="Done.").do("office", "kept").do(
+            "office", "keep_back", text="Nothing to learn."
+        )
+        assert (case.row.outcome, case.row.waits_for) == ("breach", "")
+    counted = count_by_clause(date(2026, 1, 1), date(2026, 12, 31))
+    assert counted == {"Adverts, M-01": {"breach": 1}}
+
+
+def test_a_member_that_leaves_can_still_answer_and_loses_no_vote(cluster):
+    case, other = cluster.complain().admit(), cluster.complain().hear()
+    move_member(SYSTEM, clinic(cluster), MemberStatus.RESIGNED, on=TODAY, reason="Letter")
+    assert (case.waits_on_home("clinic"), cluster.client("clinic").get("/cases/").status_code) == (True, 200)
+    case.do("clinic", "answer", text="We left.").seat().rule(4, months=2).accept()
+    assert (case.row.outcome, db.session.query(Restriction).count()) == ("breach", 0)
+    assert other.do("office", "end", text="It has left.").row.outcome == "ended"
+
+
+def test_an_office_with_a_conflict_reads_nothing_and_is_told_the_way_out(cluster):
+    make.appointment(
+        get_user(cluster.people["office"]), Capacity.MEMBER, Role.DELEGATE, member_id=cluster.members["rival"]
+    )
+    case = cluster.complain()
+    assert (case.page("office").status_code, cluster.mails("office")) == (403, [])
+    assert 'href="/cases/"' in cluster.client("office").get("/").text.partition('id="needs"')[2]
+    cluster.people["other"], cluster.roles["other"] = make.staff("Olga Other").id, "staff"
+    assert case.waits_on_home("other")
+
+
+def test_any_other_sanction_has_the_same_appeal(cluster):
+    def newest():
+        return Matter(cluster, db.session.scalars(select(Case.id).order_by(Case.id.desc())).first())
+
+    restrict_vote(SYSTEM, clinic(cluster), valid_from=TODAY, valid_to=None, reason="Rude", document="B-1")
+    restricted = newest()
+    assert (restricted.row.appeal_by, restricted.waits_on_home("clinic")) == (date(2026, 12, 4), True)
+    restricted.do("clinic", "appeal", text="We were not.").seat(APPEAL).rule(0, APPEAL)
+    assert db.session.scalars(select(Restriction.lifted_on)).one() == TODAY
+    move_member(SYSTEM, clinic(cluster), MemberStatus.SUSPENDED, on=TODAY, reason="No licence")
+    suspended = newest()
+    with on(2026, 12, 5):
+        assert (suspended.row.outcome, suspended.refuses("clinic", "appeal", text="Late.")) == ("stands", True)
+        move_member(
+            SYSTEM, clinic(cluster), MemberStatus.EXCLUDED, on=date(2026, 12, 5), reason="Still none", document="B-2"
+        )
+    with on(2026, 12, 9):
+        excluded = newest().do("clinic", "appeal", text="Here it is.").seat(APPEAL).rule(0, APPEAL)
+        assert (excluded.row.outcome, clinic(cluster).status) == ("overturned", "active")
+        assert cluster.client("clinic").get("/members/").status_code == 200
+    assert count_by_clause(date(2026, 1, 1), date(2026, 12, 31)) == {}
