@@ -7,7 +7,7 @@
     python3 run.py test --all       also the browser, PostgreSQL, and the sweeps over every page and role
     python3 run.py check            ruff, mypy, import-linter, djlint and missing translations alone
     python3 run.py bench [ARGS]     the benchmarks
-    python3 run.py pictures [ARGS]  pictures of every page, as every role
+    python3 run.py pictures [ARGS]  pictures of every page, as every role; --manual renews those of the manual
     python3 run.py oidc             adds the packages for signing in by OpenID Connect, and keeps them up to date
     python3 run.py govern ARGS      any command of Govern, for example: govern count FILE --method irv
 

@@ -13,7 +13,7 @@ from govern.finance.dunning import wiring as dunning
 from govern.finance.invoices import wiring as invoices
 from govern.finance.ledger import wiring as ledger
 from govern.meetings import wiring as meetings
-from govern.navigation import GROUPS, with_entries
+from govern.navigation import PLACES, with_entries
 from govern.overview import wiring as overview
 from govern.overview.handlers import end_exclusions
 from govern.overview.mails import tell_results
@@ -32,7 +32,7 @@ from govern.services.attachments import wiring as attachments
 from govern.services.audit import wiring as audit
 from govern.services.audit.actions import seal
 from govern.services.cluster import wiring as cluster
-from govern.services.cluster.queries import find_cluster
+from govern.services.cluster.queries import find_cluster, uses
 from govern.services.files import wiring as files
 from govern.services.jobs import wiring as jobs
 from govern.services.jobs.actions import plan_daily, run_chains
@@ -91,6 +91,8 @@ LINKS = {
 }
 """What the frame of every page links to: the layout's name of it -> endpoint."""
 UNDER = {
+    "overview.decisions": "votes.index",
+    "overview.decision": "votes",
     "bylaws": "votes",
     "paper_votes": "votes",
     "secret_ballots": "votes",
@@ -98,12 +100,13 @@ UNDER = {
     "discussion": "votes",
     "proxies": "votes",
     "invoices": "dues",
+    "dunning": "dues",
     "direct_debits": "dues",
     "installation": "cluster",
     "witnesses": "audit",
     "providers": "cluster",
 }
-"""Areas without an entry of their own in the navigation: the one whose entry stands for them."""
+"""Areas and pages without an entry of their own in the navigation: the one whose entry stands for them."""
 PERIODIC: tuple[Callable[[], object], ...] = (
     plan_daily,
     run_chains,
@@ -135,5 +138,11 @@ def init_app(app: Flask, features: Sequence[ModuleType]) -> None:
     with app.app_context():
         nav = with_entries(nav_entries.all().values())
     app.extensions["govern_frame"] = Frame(
-        nav=nav, under=UNDER, group_labels=GROUPS, counter=badge_counts, links=LINKS, visitor_cluster=find_cluster
+        nav=nav,
+        under=UNDER,
+        place_labels=PLACES,
+        uses=uses,
+        counter=badge_counts,
+        links=LINKS,
+        visitor_cluster=find_cluster,
     )

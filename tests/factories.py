@@ -19,6 +19,7 @@ from govern.people.members.models import Category, College, Member
 from govern.people.members.rules import MemberStatus
 from govern.services.audit.handlers import enter_as_found
 from govern.services.cluster.models import Cluster, Department
+from govern.services.cluster.rules import Extra
 
 _next = count(1)
 
@@ -37,6 +38,7 @@ def cluster(**given):
         "zone": "Europe/Lisbon",
         "currency": "EUR",
         "help_email": "help@example.org",
+        "extras": " ".join(Extra),
     }
     enter_as_found(Fund.__table__)  # the migrations bring one fund, which founding would have entered
     made = add(Cluster(**values | given))

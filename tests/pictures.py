@@ -1,7 +1,7 @@
 """Pictures of every page, as every role that may open it, on a desktop and on a phone: pictures/index.html shows them.
 
 ``.venv/bin/python -m tests.pictures`` takes all of them; words narrow it to the names that hold each of them, such as
-``delegate votes`` or ``tasks.show``.
+``delegate votes`` or ``tasks.show``. ``--manual`` renews the pictures in docs/pictures instead.
 """
 
 import os
@@ -11,6 +11,7 @@ import tempfile
 import time
 from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from itertools import groupby
 from operator import itemgetter
 from pathlib import Path
@@ -24,6 +25,7 @@ from tests.journeys.conftest import DESKTOP, House, Visitor, chromium
 from tests.support.browsing import BUTTONS, addresses, is_page
 
 FOLDER = Path(__file__).resolve().parents[1] / "pictures"
+MANUAL = FOLDER.with_name("docs") / "pictures"
 WIDTHS = (DESKTOP, 390)
 # What stays on the screen while the page moves would cover the middle of a long picture.
 LET_GO = """document.querySelectorAll(".top, .tabbar").forEach((bar) => { bar.style.position = "static" })"""
@@ -57,6 +59,18 @@ def take(address, wanted):
             who.close()
 
 
+def renew_manual(address):
+    """What a delegate sees first, and the ballot that waits there."""
+    with chromium() as browser:
+        who = Onlooker(browser, address).sign_in(BUTTONS["delegate"])
+        who.page.set_viewport_size({"width": DESKTOP, "height": 720})
+        who.page.screenshot(path=MANUAL / "home.png")
+        who.page.locator("#open-votes a").first.click()
+        who.page.wait_for_load_state()
+        who.page.screenshot(path=MANUAL / "ballot.png")
+        who.close()
+
+
 def show():
     """Write the page that shows each page as its roles see it, side by side."""
     pages = defaultdict(list)
@@ -72,20 +86,31 @@ def show():
     (FOLDER / "index.html").write_text(text)
 
 
-def main(words):
-    started, many = time.monotonic(), os.cpu_count()
-    shutil.rmtree(FOLDER, ignore_errors=True)
+@contextmanager
+def served_demo():
     with tempfile.TemporaryDirectory() as folder, pytest.MonkeyPatch.context() as patch:
         house = House(Path(folder), patch)
         migrate_database(house.app)
         with house.app.app_context():
             seed_demo()
+        yield house
+        house.stop()
+
+
+def main(words):
+    if words == ["--manual"]:
+        with served_demo() as house:
+            renew_manual(house.address)
+        return
+    started, many = time.monotonic(), os.cpu_count()
+    shutil.rmtree(FOLDER, ignore_errors=True)
+    with served_demo() as house:
+        with house.app.app_context():
             found = [(role, name, path) for name, path, roles in addresses(house, make_objects()) for role in roles]
         wanted = sorted(each for each in found if all(word in f"{each[0]}/{each[1]}" for word in words))
         parts = [wanted[len(wanted) * n // many : len(wanted) * (n + 1) // many] for n in range(many)]
         with ThreadPoolExecutor(many) as threads:
             list(threads.map(lambda part: take(house.address, part), parts))
-        house.stop()
     show()
     taken = len(list(FOLDER.glob("*/*.png")))
     print(f"{taken} pictures in {time.monotonic() - started:.0f} s: {FOLDER / 'index.html'}")  # noqa: T201 - a command

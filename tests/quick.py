@@ -20,6 +20,7 @@ from werkzeug.routing import Rule
 
 from govern import database
 from govern.extensions import db
+from govern.kernel import memory
 from govern.web import pdf
 from govern.web.transaction import GovernApp
 
@@ -46,6 +47,7 @@ def install():
     sys.dont_write_bytecode = False
     gc.freeze()  # modules stay, and so do most statements: looking for garbage among them took a fifth of the time
     gc.set_threshold(100_000, 20, 20)
+    memory.collect_rarely = lambda: None  # a command that runs in this process would lower them again
     GovernApp.jinja_options = {**GovernApp.jinja_options, "bytecode_cache": Compiled()}
     Rule._compile_builder = _once(Rule._compile_builder)
     # What was compiled for one engine serves all of its kind.

@@ -41,8 +41,9 @@ from govern.people.members.actions.register import (
     report_units,
 )
 from govern.people.members.models import Category, Member
-from govern.services.cluster.actions import add_department, add_holiday, found_cluster
+from govern.services.cluster.actions import add_department, add_holiday, choose_extras, found_cluster
 from govern.services.cluster.models import Department
+from govern.services.cluster.rules import Extra
 
 
 @dataclass
@@ -128,6 +129,7 @@ def found(world: World) -> None:
         founded_on=founded,
         help_email="secretariat@example.org",
     )
+    choose_extras(SYSTEM, Extra)
     for (month, day), name in HOLIDAYS.items():
         add_holiday(SYSTEM, month=month, day=day, name=name)
     world.departments["tourism"] = add_department(SYSTEM, code="tourism", name="Department of Tourism")

@@ -19,11 +19,7 @@ from govern.web.signals import nav_entries
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     entry = NavEntry(
-        label=lambda: _("How we stand"),
-        icon="chart-column",
-        endpoint="insights.index",
-        rule=may_open,
-        count_key="insights",
+        lambda: _("How we stand"), "chart-column", "insights.index", may_open, "home", count_key="insights"
     )
     nav_entries.fill(app, {"insights": entry})
     daily_jobs.fill(app, {"insights.count_figures": plan_count})

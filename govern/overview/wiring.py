@@ -6,6 +6,7 @@ from govern.finance.dues.handlers import adopt_tariffs, withdraw_tariffs
 from govern.finance.dunning.signals import exclusions_proposed
 from govern.overview.handlers import answer_shortfall, end_tasks, propose_admission, propose_exclusions
 from govern.overview.mails import note_result
+from govern.overview.queries.names import list_names
 from govern.overview.queries.register import check_register
 from govern.overview.queries.search import open_objects, open_with_tasks
 from govern.overview.queries.year import holds_amounts
@@ -15,7 +16,7 @@ from govern.overview.routes.dossiers import decision_href
 from govern.people.members.handlers import decide_application
 from govern.people.members.signals import admission_proposer, shortfall
 from govern.services.attachments.signals import holders
-from govern.services.audit.signals import checks, readable_objects
+from govern.services.audit.signals import checks, object_names, readable_objects
 from govern.services.cluster.signals import has_amounts
 from govern.services.files.signals import makers
 from govern.tasks.signals import readable_sources, source_links
@@ -27,6 +28,7 @@ def register(app: Flask) -> None:
     makers.fill(app, year.MAKERS | attachments.MAKERS)
     holders.fill(app, HOLDERS)
     readable_objects.fill(app, open_with_tasks)
+    object_names.fill(app, list_names)
     readable_sources.fill(app, open_objects)
     source_links.fill(app, {"decision": decision_href})
     admission_proposer.fill(app, propose_admission)

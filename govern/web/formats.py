@@ -34,6 +34,7 @@ FILTERS = (
     "percent",
     "size",
     "day",
+    "full_day",
     "day_short",
     "month_short",
     "day_number",
@@ -57,6 +58,10 @@ class Formats(Writer):
     def day_short(self, value: date) -> str:
         """The same without weekday and year: "24 Nov"."""
         return day_text(self.local(value), "d MMM", self.locale)
+
+    def full_day(self, value: date) -> str:
+        """A day long ago or far ahead, whose weekday says nothing: "24 Nov 2019"."""
+        return day_text(self.local(value), "d MMM y", self.locale)
 
     def month_short(self, value: date) -> str:
         """The month alone: "Nov"."""

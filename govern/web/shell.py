@@ -24,15 +24,20 @@ RIGHT_TO_LEFT = frozenset({"ar", "fa", "he", "ur"})
 
 @dataclass(frozen=True, slots=True)
 class NavEntry:
-    """One destination an area offers: shown when ``rule(actor)`` holds; ``count_key`` names its badge."""
+    """One destination: offered when ``rule(actor)`` holds and its ``extra`` is in use; ``count_key`` names its badge.
+
+    The menu has one line for each ``place``, which leads to the first of its destinations; they link to each other.
+    In the capacities of ``apart_for`` it is a line of its own.
+    """
 
     label: Callable[[], str]
     icon: str
     endpoint: str
     rule: Callable[[Actor], bool]
-    group: str = ""
+    place: str
     count_key: str = ""
-    tab_for: frozenset[Capacity] = frozenset()
+    extra: str = ""
+    apart_for: frozenset[Capacity] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,16 +53,18 @@ class NavItem:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Frame:
-    """What the areas give the page frame; ``group_labels`` in order of appearance, "" = the unnamed first group.
+    """What the areas give the page frame.
 
-    ``under``: areas without an entry of their own -> the area whose entry is current on their pages.
+    ``under``: areas and pages without an entry of their own -> the area or page whose entry is current on them.
+    ``place_labels``: what a place is called once extras have joined its first destination.
 
     Two frames are never equal: what is kept for one says nothing of another.
     """
 
     nav: Sequence[NavEntry] = ()
     under: dict[str, str] = field(default_factory=dict)
-    group_labels: dict[str, Callable[[], str]] = field(default_factory=dict)
+    place_labels: dict[str, Callable[[], str]] = field(default_factory=dict)
+    uses: Callable[[str], bool] = lambda _extra: True
     counter: Callable[[Actor], dict[str, int]] = lambda _actor: {}
     links: dict[str, str] = field(default_factory=dict)
     visitor_cluster: Callable[[], Any] = lambda: None
@@ -72,8 +79,8 @@ class Shell:
     initials: str = ""
     capacity_label: str | None = None
     capacities: Sequence[Any] = ()
-    nav: Sequence[tuple[str | None, Sequence[NavItem]]] = ()
-    tabs: Sequence[NavItem] = ()
+    nav: Sequence[NavItem] = ()
+    beside: Sequence[NavItem] = ()
     theme: str = "auto"
     lang: str = "en"
     dir: str = "ltr"
@@ -86,7 +93,7 @@ class Shell:
 
 
 def build_shell(errors: Sequence[tuple[str, str]] = (), badges: dict[str, int] | None = None) -> Shell:
-    """The frame for this request; one statement for the badges, none else (the sign-in loaded the rest)."""
+    """The frame for this request; the sign-in has loaded all but the badges and the extras in use."""
     frame: Frame = current_app.extensions["govern_frame"]
     lang = str(get_locale() or "en").split("_", 1)[0]
     base = Shell(
@@ -102,10 +109,9 @@ def build_shell(errors: Sequence[tuple[str, str]] = (), badges: dict[str, int] |
         return base if cluster is None else replace(base, cluster_name=cluster.name, help_email=cluster.help_email)
     actor: Actor = current_user.actor
     counts = frame.counter(actor) if badges is None else badges
-    area, _dot, name = (request.endpoint or "").partition(".")
-    here = f"{frame.under.get(area, area)}.{name}"
-    place = (str(get_locale()), request.environ.get("SCRIPT_NAME", "") + acting.kept(), here)
-    nav, tabs = _navigation(frame, actor, place, tuple(counts.items()))
+    offered = tuple(each for each in frame.nav if each.rule(actor) and (not each.extra or frame.uses(each.extra)))
+    where = (str(get_locale()), request.environ.get("SCRIPT_NAME", "") + acting.kept(), request.endpoint or "")
+    nav, beside = _navigation(frame, offered, actor.capacity, where, tuple(counts.items()))
     return replace(
         base,
         cluster_name=current_user.cluster.name,
@@ -117,28 +123,38 @@ def build_shell(errors: Sequence[tuple[str, str]] = (), badges: dict[str, int] |
         capacities=current_user.capacities,
         theme=current_user.theme,
         nav=nav,
-        tabs=tabs,
+        beside=beside,
         links=base.links if actor.capacity is not Capacity.NONE else base.links | {"search": ""},
     )
 
 
 @lru_cache(maxsize=256)
 def _navigation(
-    frame: Frame, actor: Actor, place: tuple[str, str, str], counted: tuple[tuple[str, int], ...]
-) -> tuple[Sequence[tuple[str | None, Sequence[NavItem]]], Sequence[NavItem]]:
-    """The groups of the navigation and the tabs of the phone; kept, because people open page after page.
+    frame: Frame,
+    offered: Sequence[NavEntry],
+    capacity: Capacity,
+    where: tuple[str, str, str],
+    counted: tuple[tuple[str, int], ...],
+) -> tuple[Sequence[NavItem], Sequence[NavItem]]:
+    """The lines of the menu, and on the first page of a destination all those of its place.
 
-    ``place``: language, where the application is mounted, endpoint. Everything else follows from rules, which are pure.
+    Kept, because people open page after page. ``where``: language, where the application is mounted, endpoint.
     """
-    counts = dict(counted)
-    shown = [entry for entry in frame.nav if entry.rule(actor)]
-    items = {entry.endpoint: _item(entry, place[2], counts) for entry in shown}
-    groups = tuple(
-        (label() if label else None, tuple(items[e.endpoint] for e in shown if e.group == group))
-        for group, label in ({"": None} | frame.group_labels).items()
-        if any(e.group == group for e in shown)
-    )
-    return groups, tuple(items[e.endpoint] for e in shown if actor.capacity in e.tab_for)[:4]
+    counts, endpoint = dict(counted), where[2]
+    area = endpoint.partition(".")[0]
+    here = frame.under.get(endpoint) or frame.under.get(area) or endpoint
+    places: dict[str, list[NavEntry]] = {}
+    for entry in offered:
+        places.setdefault(entry.endpoint if capacity in entry.apart_for else entry.place, []).append(entry)
+    menu, beside = [], list[NavItem]()
+    for place, entries in places.items():
+        items = [_item(entry, here, counts) for entry in entries]
+        wider = frame.place_labels.get(place) if any(entry.extra for entry in entries[1:]) else None
+        label, current = wider() if wider else items[0].label, any(item.current for item in items)
+        menu.append(replace(items[0], label=label, current=current, count=sum(item.count for item in items)))
+        if len(entries) > 1 and any(entry.endpoint in {endpoint, frame.under.get(endpoint)} for entry in entries):
+            beside = items
+    return menu, beside
 
 
 def _flashes() -> list[tuple[str, str, str | None, str | None]]:
@@ -156,10 +172,9 @@ def _item(entry: NavEntry, here: str, counts: dict[str, int]) -> NavItem:
 
 
 def _is_current(endpoint: str, shown: str) -> bool:
-    """An area's entry is current on all its pages; each page of the overview belongs to one of several."""
-    area, _dot, name = endpoint.partition(".")
-    here, _dot, page = shown.partition(".")
-    return here == area and (area != "overview" or page.removesuffix("s") == name.removesuffix("s"))
+    """An area's entry is current on all its pages; the overview has several, each for its own page."""
+    area = endpoint.partition(".")[0]
+    return endpoint == shown if area == "overview" else shown.partition(".")[0] == area
 
 
 def init_app(app: Flask) -> None:

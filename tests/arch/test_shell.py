@@ -92,7 +92,8 @@ def test_every_icon_is_in_the_sprite(trees):
 
 
 def test_every_icon_of_the_navigation_is_in_the_sprite():
-    named = {icon for file in GOVERN.rglob("*.py") for icon in re.findall(r'icon="([a-z0-9-]+)"', file.read_text())}
+    found = re.compile(r'(?:icon=|NavEntry\(\s*lambda: _\("[^"]+"\),\s*)"([a-z0-9-]+)"')
+    named = {icon for file in GOVERN.rglob("*.py") for icon in found.findall(file.read_text())}
     assert "house" in named
     assert named <= SYMBOLS
 
@@ -168,8 +169,7 @@ def shell_with(**changes):
         "person_name": "Leila Haddad",
         "initials": "LH",
         "capacity_label": "Al Noor Hospital",
-        "nav": [(None, [item])],
-        "tabs": [item],
+        "nav": [item, item],
         "links": {"home": "/", "search": "/search", "help": "/help", "sign_out": "/out", "sign_in": "/sign-in"},
     }
     return Shell(**{**values, **changes})

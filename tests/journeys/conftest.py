@@ -219,7 +219,8 @@ class Visitor:
     def sign_in(self, name):
         """With the demo's one-press sign-in."""
         self.page.goto(self.address + "/sign-in")
-        self.page.get_by_role("button", name=name).first.click()
+        self.page.locator("#demo summary").click()
+        self.page.locator("#demo details").get_by_role("button", name=name).first.click()
         self.page.wait_for_load_state()
         self.check()
         return self

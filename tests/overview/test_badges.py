@@ -40,14 +40,14 @@ def test_an_instant_that_would_stand_still_is_refused(house, monkeypatch):
     monkeypatch.setattr(pending, "SOURCES", (still,))
     pending._pending_statement.cache_clear()
     with pytest.raises(RuntimeError, match="stand still"):
-        pending.count_pending(house["hana"])
+        pending.badge_counts(house["hana"])
 
 
 def test_people_of_one_kind_ask_one_kept_statement(house):
     pending._pending_statement.cache_clear()
     for name in ("hana", "owen"):
         signed_in = replace(house[name], members=frozenset({house[name].member_id}))
-        pending.count_pending(signed_in)
+        pending.badge_counts(signed_in)
     assert pending._pending_statement.cache_info().misses == 1
 
 

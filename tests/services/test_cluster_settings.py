@@ -10,7 +10,7 @@ from govern.extensions import db
 from govern.finance.dues.actions.tariffs import adopt_tariff
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.overview.rules import Counts, is_over, steps_of
+from govern.overview.rules import Counts, Step, steps_of
 from govern.people.accounts.models import Appointment
 from govern.people.members.models import Member
 from govern.services.audit.models import AuditEntry
@@ -175,7 +175,7 @@ def test_a_department_ends_once(app):
 EMPTY = Counts(
     described=False,
     holidays=0,
-    categories=0,
+    extras=False,
     loose=0,
     members=0,
     vacant=0,
@@ -188,7 +188,7 @@ EMPTY = Counts(
 FULL = Counts(
     described=True,
     holidays=1,
-    categories=2,
+    extras=True,
     loose=0,
     members=3,
     vacant=0,
@@ -201,20 +201,23 @@ FULL = Counts(
 
 
 def test_steps_follow_from_what_there_is():
-    assert not any(state.done for state in steps_of(EMPTY, frozenset()))
-    assert is_over(steps_of(FULL, frozenset()))
-    skipped = steps_of(EMPTY, frozenset({"departments"}))
-    assert [state.step.value for state in skipped if state.done] == ["departments"]
+    assert [state.step for state in steps_of(EMPTY, frozenset())] == [step for step in Step if step != "categories"]
+    assert steps_of(FULL, frozenset()) == []
+    assert [state.step.value for state in steps_of(EMPTY, frozenset(Step) - {"people"})] == ["people"]
+
+
+def steps(client):
+    card = client.get("/").text.partition('id="setup"')[2].partition("</ul>")[0]
+    return [path.partition("?")[0] for path in re.findall(r'class="t" href="([^"]+)', card)]
 
 
 def test_home_of_an_empty_cluster_says_what_to_do_next(petra):
-    page = petra.get("/").text
-    assert "Set up your cluster" in page
-    assert "1 of 9 done" in page
+    first = steps(petra)
+    assert (len(first), first[0], first[-1]) == (7, "/members/imports", "/settings/holidays")
     for step in ("holidays", "tariff", "departments"):
         assert petra.post(f"/set-up/{step}/skip").status_code == 303
     assert petra.post("/set-up/members/skip").status_code == 404
-    assert "4 of 9 done" in petra.get("/").text
+    assert len(steps(petra)) == 4
     petra.post("/settings/profile", data=PROFILE)
     college = factories.college()
     category = factories.category(in_college=college)
@@ -240,8 +243,6 @@ def test_home_of_an_empty_cluster_says_what_to_do_next(petra):
             in_force_from=date(2020, 1, 1),
         ),
     )
-    page = petra.get("/").text
-    assert "8 of 9 done" in page
-    assert "1 member has no delegate" in page
+    assert steps(petra) == ["/members/invitations"]
     factories.delegate(db.session.scalars(select(Member)).one())
-    assert "Set up your cluster" not in petra.get("/").text
+    assert steps(petra) == []

@@ -15,7 +15,8 @@ from govern.finance.dues.rules import may_manage_dues, may_read_ledger
 from govern.finance.invoices.queries.payers import get_payer
 from govern.finance.ledger.forms import ReasonForm
 from govern.people.members.queries.register import get_card, list_names
-from govern.services.cluster.queries import get_cluster, today_here
+from govern.services.cluster.queries import get_cluster, today_here, uses
+from govern.services.cluster.rules import Extra
 from govern.services.files.queries import get_file
 from govern.services.files.routes import send_file
 from govern.web.access import actor, allow
@@ -27,8 +28,8 @@ bp = Blueprint("direct_debits", __name__, url_prefix="/dues")
 
 
 def link() -> dict[str, str] | None:
-    """Return the way here from the dues ledger, where direct debit can work."""
-    if not queries.is_possible():
+    """Return the way here from the dues ledger, where direct debit is used and can work."""
+    if not (queries.is_possible() and uses(Extra.DIRECT_DEBITS)):
         return None
     return {"label": _("Direct debits"), "href": url_for("direct_debits.debits"), "icon": "stamp"}
 

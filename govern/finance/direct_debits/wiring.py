@@ -1,13 +1,17 @@
 """What this package adds to the application."""
 
 from flask import Flask
+from sqlalchemy import exists
 
 from govern.finance.banking.signals import debit_collector
 from govern.finance.direct_debits.handlers import COLLECTOR
+from govern.finance.direct_debits.models import Mandate
 from govern.finance.direct_debits.queries import find_orders, list_running
 from govern.finance.direct_debits.routes import bp, link
 from govern.finance.dues.signals import dues_links, running_debits
 from govern.finance.invoices.signals import debit_orders
+from govern.services.cluster.rules import Extra
+from govern.services.cluster.signals import extra_data
 
 
 def register(app: Flask) -> None:
@@ -16,3 +20,4 @@ def register(app: Flask) -> None:
     debit_collector.fill(app, COLLECTOR)
     running_debits.fill(app, list_running)
     dues_links.connect(app, link)
+    extra_data.fill(app, {Extra.DIRECT_DEBITS: exists(Mandate.id)})

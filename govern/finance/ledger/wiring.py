@@ -1,12 +1,28 @@
 """What this package adds to the application."""
 
 from flask import Flask
+from sqlalchemy import ColumnElement, exists, select
 
+from govern.finance.ledger.actions import BY_HAND
+from govern.finance.ledger.models import Account, Closing, Entry, Leg, Promise
 from govern.finance.ledger.queries.invariants import CHECKS
 from govern.finance.ledger.routes import bp
+from govern.finance.ledger.rules import BANK_CHARGES, WRITTEN_OFF, AccountKind
 from govern.services.audit.signals import checks
+from govern.services.cluster.rules import Extra
+from govern.services.cluster.signals import extra_data
 
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     checks.connect(app, *CHECKS)
+    extra_data.fill(app, {Extra.BOOKS: _holds_more_than_dues()})
+
+
+def _holds_more_than_dues() -> ColumnElement[bool]:
+    """Dues are booked by themselves, with bank charges and what is written off: nobody needs the books for them."""
+    costs = select(Account.code).where(
+        Account.kind == AccountKind.EXPENSE, Account.code.not_in([BANK_CHARGES, WRITTEN_OFF])
+    )
+    spent, typed = exists().where(Leg.account_code.in_(costs)), exists().where(Entry.source == BY_HAND)
+    return exists(Closing.id) | exists(Promise.id) | spent | typed

@@ -1,5 +1,6 @@
 """What home shows: the items pending for a person, the cards beside them, and how far the setup is."""
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
@@ -38,7 +39,7 @@ from govern.meetings.queries.lists import find_next_meeting
 from govern.meetings.queries.lists import pending_items as meeting_needs
 from govern.overview import signals
 from govern.overview.queries.register import newest
-from govern.overview.rules import Counts, StepState, steps_of
+from govern.overview.rules import FOR_MINISTRIES, Counts, StepState, steps_of
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import pending_items as appointment_needs
 from govern.people.bodies.models import Body
@@ -50,7 +51,8 @@ from govern.people.members.queries.composition import pending_items as member_ne
 from govern.people.witnesses.queries import pending_items as witness_needs
 from govern.reviews.queries import pending_items as review_needs
 from govern.services.cluster.models import Cluster, Department, Holiday, SetupSkip
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import get_cluster, today_here, uses
+from govern.services.cluster.rules import Extra
 from govern.services.notifications.queries import pending_items as mail_needs
 from govern.services.notifications.queries import pending_pause as pause_needs
 from govern.tasks.queries import list_kept, tasks_late
@@ -61,8 +63,8 @@ from govern.voting.bylaws.queries import pending_items as paper_vote_needs
 from govern.voting.elections.queries import pending_items as nomination_needs
 from govern.voting.secret_ballots.queries import pending_items as key_needs
 from govern.voting.votes.queries.counting import needs_of_recounts
+from govern.voting.votes.queries.lists import list_open, turnout_lately
 from govern.voting.votes.queries.lists import pending_items as vote_needs
-from govern.voting.votes.queries.lists import turnout_lately
 
 # --- Home's union.
 
@@ -95,7 +97,7 @@ PERSONAL = frozenset(
 )
 """Kinds that wait for the person, whatever it acts as: they are told once."""
 MOST = 200
-"""More than anybody has to do; the badges of home are counted from the same rows."""
+"""More than anybody has to do; the badges of the menu are counted from the same rows."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,25 +118,20 @@ class PendingItem:
 
 def list_pending(*roles: Actor) -> Sequence[PendingItem]:
     """What needs a person under these roles, the most urgent first. One statement, and some for tasks of bodies."""
-    found: dict[tuple[str, int, int], PendingItem] = {}
-    for row in _ask(roles, counting=False):
+    found: dict[PendingItem, PendingItem] = {}
+    for row in _ask(roles):
         need = PendingItem(row.kind, row.object_id, row.title, row.detail, row.due_at, row.due_on, row.role)
-        found.setdefault((need.kind, need.object_id, 0 if need.kind in PERSONAL else need.role), need)
+        found.setdefault(replace(need, role=0) if need.kind in PERSONAL else need, need)
     seat = next((role for role in roles if role.body_id is not None), None)
     of_bodies = [need for need in found.values() if need.kind == "task" and roles[need.role].body_id is not None]
     kept = list_kept(seat, [need.object_id for need in of_bodies]) if seat else set()
     return [need for need in found.values() if not (need in of_bodies and need.object_id in kept)]
 
 
-def count_pending(actor: Actor) -> dict[str, int]:
-    """How many of each kind; ``{"vote": 2, "task": 1}``."""
-    return {str(kind): int(count) for kind, count in _ask([actor], counting=True)}
-
-
-def _ask(roles: Sequence[Actor], *, counting: bool) -> Sequence[Any]:
+def _ask(roles: Sequence[Actor]) -> Sequence[Any]:
     keys = {f"{name}_{at}": getattr(role, name) for at, role in enumerate(roles) for name in KEYS}
     sources = (*SOURCES, *signals.pending.receivers())
-    statement = _pending_statement(sources, tuple(map(_like, roles)), today_here(), counting=counting)
+    statement = _pending_statement(sources, tuple(map(_like, roles)), today_here())
     return [] if statement is None else db.session.connection().execute(statement, keys).all()
 
 
@@ -145,9 +142,7 @@ def _like(actor: Actor) -> Actor:
 
 
 @lru_cache(maxsize=64)
-def _pending_statement(
-    sources: Sequence[Source], likes: Sequence[Actor], _day: date, *, counting: bool
-) -> Select[Any] | None:
+def _pending_statement(sources: Sequence[Source], likes: Sequence[Actor], _day: date) -> Select[Any] | None:
     """What everybody like these asks on one day: every page asks it, and composing it costs ten times the answer.
 
     The values are the roles' ``KEYS``. RuntimeError when a source asks for an instant of its own, which would stand
@@ -159,8 +154,6 @@ def _pending_statement(
     rows = (union_all(*parts) if len(parts) > 1 else parts[0]).subquery()
     if any(isinstance(getattr(part, "value", None), datetime) for part in _elements(rows)):
         raise RuntimeError("a need asks for an instant that would stand still: take govern.database.at_this_instant")
-    if counting:
-        return select(rows.c.kind, func.count()).group_by(rows.c.kind).order_by(rows.c.kind)
     due = nulls_last(func.coalesce(func.date(rows.c.due_at), rows.c.due_on))
     return select(rows).order_by(due, nulls_last(rows.c.due_at), rows.c.kind, rows.c.object_id, rows.c.role).limit(MOST)
 
@@ -203,7 +196,7 @@ BADGES = {
     "paper_vote": "votes",
     "nomination": "votes",
     "unseal": "votes",
-    "recount": "decisions",
+    "recount": "votes",
     "review": "reviews",
     "question": "reviews",
     "deputy": "reviews",
@@ -248,25 +241,16 @@ BADGES = {
 
 
 def badge_counts(actor: Actor) -> dict[str, int]:
-    if actor.body_id is not None:  # some tasks of its body may be kept from it
-        return badges_of(list_pending(actor))
-    return _by_badge(count_pending(actor).items())
+    return badges_of(list_pending(actor))
 
 
 def badges_of(needs: Iterable[PendingItem]) -> dict[str, int]:
-    return _by_badge((need.kind, 1) for need in needs)
-
-
-def _by_badge(kinds: Iterable[tuple[str, int]]) -> dict[str, int]:
-    counts: dict[str, int] = {}
-    for kind, count in kinds:
-        counts[BADGES[kind]] = counts.get(BADGES[kind], 0) + count
-    return counts
+    return dict(Counter(BADGES[need.kind] for need in needs))
 
 
 # --- What stands beside the list of needs on home.
 
-SHOWN = 4
+SHOWN, OPEN_VOTES = 4, 5
 VOTES = 6
 """How many of the last votes the turnout is counted over."""
 
@@ -292,6 +276,7 @@ class Cards:
     meeting: Any = None
     standing: Standing | None = None
     votes: int = 0
+    open_votes: Sequence[Any] = ()
 
 
 def find_figures(actor: Actor, today: date) -> Figures | None:
@@ -304,27 +289,25 @@ def find_figures(actor: Actor, today: date) -> Figures | None:
 
 
 def home_cards(actor: Actor, today: date) -> Cards:
-    """At most five statements; nothing for somebody without an appointment."""
+    """Nothing for somebody without an appointment."""
     if actor.capacity is Capacity.NONE:
         return Cards()
-    decisions, effects = newest(actor, SHOWN, today)
-    meeting = find_next_meeting(actor)
+    cards = Cards(*newest(actor, SHOWN, today), find_next_meeting(actor), open_votes=list_open(actor, OPEN_VOTES))
     if actor.member_id is None:
-        return Cards(decisions, effects, meeting)
-    standing = standing_of(actor.member_id, today)
-    return Cards(decisions, effects, meeting, standing, weights(today.year).get(actor.member_id, 0))
+        return cards
+    votes = weights(today.year).get(actor.member_id, 0) if uses(Extra.WEIGHTS) else 0
+    return replace(cards, standing=standing_of(actor.member_id, today), votes=votes)
 
 
 # --- How far a new installation has come.
 
 
 def list_steps(day: date) -> list[StepState]:
-    """Every step of the set-up list with its state on ``day``."""
-    row = db.session.execute(_setup_statement(day)).one()
-    skipped = frozenset(name for name in str(row.skipped or "").split(",") if name)
-    fields = row._asdict()
-    fields.pop("skipped")
-    return steps_of(Counts(**fields | {"described": bool(row.described)}), skipped)
+    """The steps of the set-up list that are left on ``day``."""
+    fields = db.session.execute(_setup_statement(day)).one()._asdict()
+    skipped = frozenset(str(fields.pop("skipped") or "").split(","))
+    counts = Counts(**fields | {"described": bool(fields["described"]), "extras": bool(get_cluster().extras)})
+    return steps_of(counts, skipped if uses(Extra.MINISTRIES) else skipped | FOR_MINISTRIES)
 
 
 def _count(source: Any, *where: Any) -> ScalarSelect[Any]:
@@ -343,7 +326,6 @@ def _setup_statement(day: date) -> Any:
     return select(
         _count(Cluster, described).label("described"),
         _count(Holiday).label("holidays"),
-        _count(Category).label("categories"),
         _count(Category, Category.college_id.is_(None), exists(select(College.id))).label("loose"),
         _count(Member).label("members"),
         _count(Member, Member.status == "active", ~has_delegate).label("vacant"),

@@ -12,6 +12,7 @@ from flask_babel import ngettext
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
+from govern.finance.banking.rules import may_manage_bank
 from govern.finance.dues.queries.totals import YearTotals
 from govern.finance.dues.rules import may_manage_dues, may_read_ledger, may_read_totals
 from govern.finance.invoices.rules import title_of
@@ -31,7 +32,8 @@ from govern.people.accounts.queries.terms import Term, list_terms
 from govern.people.accounts.rules import may_read_person
 from govern.people.bodies.queries import get_seat
 from govern.people.installation.rules import ALARMS, Event
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import today_here, uses
+from govern.services.cluster.rules import Extra
 from govern.services.notifications.actions.queue import send_again, settle
 from govern.services.notifications.queries import find_pause, list_undelivered
 from govern.voting.votes.rules.access import may_manage as may_manage_votes
@@ -52,12 +54,18 @@ class Daily(NamedTuple):
     rule: Callable[[Actor], bool]
 
 
+def _keeps_books(actor: Actor) -> bool:
+    return actor.has(Role.TREASURER) and uses(Extra.BOOKS)
+
+
 DAILY = (
     Daily(lambda: _("Record a payment"), "dues.new_payment", "banknote", may_manage_dues),
+    Daily(lambda: _("Bank"), "banking.index", "upload", may_manage_bank),
     Daily(lambda: _("New vote"), "votes.new", "vote", may_manage_votes),
     Daily(lambda: _("New meeting"), "meetings.new", "calendar", may_manage_meetings),
-    Daily(lambda: _("Record an expense"), "ledger.new_entry", "receipt-text", lambda actor: actor.has(Role.TREASURER)),
-    Daily(lambda: _("Income and expense"), "ledger.income", "chart-column", lambda actor: actor.has(Role.TREASURER)),
+    Daily(lambda: _("Record an expense"), "ledger.new_entry", "receipt-text", _keeps_books),
+    Daily(lambda: _("Income and expense"), "ledger.income", "chart-column", _keeps_books),
+    Daily(lambda: _("Audit log"), "audit.index", "scroll-text", lambda actor: actor.has(Role.AUDITOR)),
     Daily(lambda: _("Propose an item"), "meetings.proposals", "message-square", lambda actor: actor.has(Role.CHAIR)),
 )
 
@@ -76,8 +84,8 @@ def daily_work(actor: Actor) -> list[Daily]:
     return [each for each in DAILY if each.rule(actor)]
 
 
-def share_bars(actor: Actor, found: Figures | None, currency: str) -> list[Share]:
-    """Dues, tasks and turnout; what there is nothing to tell of is left out."""
+def share_bars(found: Figures | None) -> list[Share]:
+    """Tasks and turnout; what there is nothing to tell of is left out."""
     if found is None:
         return []
     tasks = ngettext(
@@ -94,10 +102,9 @@ def share_bars(actor: Actor, found: Figures | None, currency: str) -> list[Share
     )
     bars = [
         Share(_("Overdue tasks"), url_for("tasks.index", owner="all", show="overdue"), tasks, found.late, found.to_do),
-        Share(_("Turnout"), url_for("votes.index", view="closed"), votes, found.took_part, found.could),
+        Share(_("Turnout"), url_for("overview.decisions"), votes, found.took_part, found.could),
     ]
-    dues = [_dues(actor, found.dues, currency)] if found.dues else []
-    return [bar for bar in (*dues, *bars) if bar.whole]
+    return [bar for bar in bars if bar.whole]
 
 
 def _dues(actor: Actor, year: YearTotals, currency: str) -> Share:
@@ -365,10 +372,18 @@ def home() -> Response:
     others = [capacity for capacity in current_user.capacities if not capacity.current]
     cards, needs = home_cards(current, today), list_pending(current, *map(current_user.actor_as, others))
     needs = sorted(needs, key=lambda need: need.kind not in {"alarm", "witness"})  # it has no deadline, and cannot wait
+    badges, figures = badges_of(need for need in needs if need.role == 0), find_figures(current, today)
+    to_cast = {need.object_id: need for need in needs if need.kind == "vote" and need.role == 0}
+    votes = [_vote_line(vote, to_cast.get(vote.id), [current, *others]) for vote in cards.open_votes]
+    told = [to_cast.get(vote.id) for vote in cards.open_votes]
+    needs = [need for need in needs if need not in told]
+    currency = current_user.cluster.currency
     return page(
         "overview/home.html",
         greeting=_greeting(),
-        badges=badges_of(need for need in needs if need.role == 0),
+        badges=badges,
+        votes=votes,
+        has_to_vote=any(told),
         needs=[_line(need, [current, *others]) for need in needs if not _is_old(need)],
         old=[_line(need, [current, *others]) for need in needs if _is_old(need)],
         cards=cards,
@@ -376,10 +391,21 @@ def home() -> Response:
         deputy_of=current.member_id if current.has(Role.DELEGATE) else None,
         setup=setup_lines(),
         recent=decision_rows(cards.decisions, cards.effects),
-        currency=current_user.cluster.currency,
+        currency=currency,
         daily=daily_work(current),
-        shares=share_bars(current, find_figures(current, today), current_user.cluster.currency),
+        dues=_dues(current, figures.dues, currency) if figures and figures.dues else None,
+        shares=share_bars(figures),
     )
+
+
+def _vote_line(vote: Any, need: PendingItem | None, roles: Sequence[Any]) -> Line:
+    """An open vote with its turnout; ``need``: the reader has yet to vote."""
+    turnout = _("%(part)s of %(all)s have voted", part=vote.took_part, all=vote.could)
+    if need is not None:
+        line = _line(need, roles)
+        return replace(line, sub=f"{line.sub} · {turnout}")
+    until = _when(PendingItem("", vote.id, vote.title, "", vote.closes_at, None, 0))
+    return Line(vote.title, url_for("votes.show", vote_id=vote.id), f"{until} · {turnout}", "vote", "mute", "")
 
 
 def _greeting() -> str:

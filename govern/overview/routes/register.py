@@ -28,6 +28,7 @@ from govern.voting.votes.queries.counting import Corrected, get_corrected
 from govern.voting.votes.queries.decisions import DECISION_KEY, RegisterFilter, get_act, get_decision, list_years
 from govern.voting.votes.queries.votes import VoteDetail
 from govern.voting.votes.routes import words as votes
+from govern.voting.votes.routes.votes import list_frame
 from govern.voting.votes.routes.words import result_words
 from govern.voting.votes.rules.decisions import ActKind, may_manage_register, steps_of
 from govern.web import formats
@@ -143,6 +144,7 @@ def decisions() -> Response:
         here=here,
         choices=_choices(),
         corrected={r.Decision.number: r.Decision.id for r in shown.rows if getattr(r, "corrected", False)},
+        **list_frame("decided"),
     )
 
 

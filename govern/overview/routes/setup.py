@@ -12,7 +12,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import NotFoundError
 from govern.overview.queries.pending import list_steps
 from govern.overview.routes import bp
-from govern.overview.rules import SKIPPABLE, Step, StepState, is_over
+from govern.overview.rules import SKIPPABLE, Step, StepState
 from govern.services.cluster.actions import skip_step
 from govern.services.cluster.queries import today_here
 from govern.services.cluster.rules import may_administer
@@ -62,7 +62,7 @@ WAYS = {
     ),
     Step.TARIFF: Way(
         lambda: _("Choose dues"),
-        lambda: _("what members pay, and how many votes they get for it"),
+        lambda: _("what members pay"),
         "dues.new_draft",
         "coins",
     ),
@@ -77,6 +77,12 @@ WAYS = {
         lambda: _("who votes, with which majority and quorum"),
         "bylaws.index",
         "scale",
+    ),
+    Step.EXTRAS: Way(
+        lambda: _("Choose what else you use"),
+        lambda: _("standards, budget, books, ministries and more"),
+        "cluster.extras",
+        "list-checks",
     ),
     Step.DEPARTMENTS: Way(
         lambda: _("Add departments"),
@@ -95,31 +101,23 @@ class Line:
     sub: str
     href: str
     icon: str
-    done: bool
-    skipped: bool
     skip: str
 
 
 def setup_lines() -> list[Line]:
-    """The set-up list, or nothing when it is over or somebody else's."""
-    if not may_administer(actor()):
-        return []
-    states = list_steps(today_here())
-    return [] if is_over(states) else [_line(state) for state in states]
+    """The steps that are left, for whoever keeps the settings."""
+    return [_line(state) for state in list_steps(today_here())] if may_administer(actor()) else []
 
 
 def _line(state: StepState) -> Line:
     way = WAYS[state.step]
-    skippable = state.step in SKIPPABLE and not state.done
     first_a_body = state.step is Step.RULES and state.left
     return Line(
         _("Add the assembly") if first_a_body else way.title(),
         _left(state) or way.why(),
         url_for("bodies.index" if first_a_body else way.endpoint),
         way.icon,
-        state.done,
-        state.skipped,
-        url_for("overview.skip_step", step=state.step.value) if skippable else "",
+        url_for("overview.skip_step", step=state.step.value) if state.step in SKIPPABLE else "",
     )
 
 

@@ -103,19 +103,21 @@ def state_of(outcome: str, *, annulled: bool, act: ActKind | None, effect: Effec
 class Step(StrEnum):
     """One step of the set-up list."""
 
-    PROFILE = "profile"
-    HOLIDAYS = "holidays"
-    CATEGORIES = "categories"
     MEMBERS = "members"
+    CATEGORIES = "categories"
     PEOPLE = "people"
     TARIFF = "tariff"
     BILLING = "billing"
     RULES = "rules"
+    EXTRAS = "extras"
+    PROFILE = "profile"
     DEPARTMENTS = "departments"
+    HOLIDAYS = "holidays"
 
 
-SKIPPABLE = frozenset({Step.HOLIDAYS, Step.TARIFF, Step.DEPARTMENTS})
-"""Steps a cluster may not need: no working-day deadlines, no dues, no public department."""
+SKIPPABLE = frozenset({Step.HOLIDAYS, Step.TARIFF, Step.DEPARTMENTS, Step.EXTRAS})
+"""Steps a cluster may not need: no working-day deadlines, no dues, no public department, nothing more."""
+FOR_MINISTRIES = frozenset({Step.DEPARTMENTS, Step.HOLIDAYS})
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,7 +129,7 @@ class Counts:
 
     described: bool
     holidays: int
-    categories: int
+    extras: bool
     loose: int
     members: int
     vacant: int
@@ -140,24 +142,23 @@ class Counts:
 
 @dataclass(frozen=True, slots=True)
 class StepState:
-    """A step and whether it is done (or said not to be needed); ``left``: how many things stand in the way, if known.
+    """A step that is still to do; ``left``: how many things stand in the way, if known.
 
     These are categories without a college, members without a delegate, or the body that a rule needs first.
     """
 
     step: Step
-    done: bool
-    skipped: bool
     left: int = 0
 
 
 def steps_of(counts: Counts, skipped: frozenset[str]) -> list[StepState]:
-    """All steps with their state, derived from what there is. Without dues no invoice needs a bank account."""
+    """The steps that are left, derived from what there is. Without dues no invoice needs a bank account."""
     skipped |= {Step.BILLING} if Step.TARIFF in skipped else set()
     done = {
         Step.PROFILE: counts.described,
         Step.HOLIDAYS: counts.holidays > 0,
-        Step.CATEGORIES: counts.categories > 0 and counts.loose == 0,
+        Step.CATEGORIES: counts.loose == 0,
+        Step.EXTRAS: counts.extras,
         Step.MEMBERS: counts.members > 0,
         Step.PEOPLE: counts.members > 0 and counts.vacant == 0,
         Step.TARIFF: counts.tariffs > 0,
@@ -166,15 +167,7 @@ def steps_of(counts: Counts, skipped: frozenset[str]) -> list[StepState]:
         Step.DEPARTMENTS: counts.departments > 0,
     }
     left = {Step.CATEGORIES: counts.loose, Step.PEOPLE: counts.vacant, Step.RULES: int(counts.bodies == 0)}
-    return [
-        StepState(step, done[step] or step in skipped, step in skipped and not done[step], left.get(step, 0))
-        for step in Step
-    ]
-
-
-def is_over(states: list[StepState]) -> bool:
-    """Nothing is left to do, so the list goes."""
-    return all(state.done for state in states)
+    return [StepState(step, left.get(step, 0)) for step in Step if not (done[step] or step in skipped)]
 
 
 # --- What a year of the cluster consists of, and how far each part is.

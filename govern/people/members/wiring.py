@@ -1,12 +1,16 @@
 """What this package adds to the application."""
 
 from flask import Flask
+from sqlalchemy import exists
 
 from govern.people.members.actions.importing import JOB, apply_in_worker
 from govern.people.members.actions.invitations import forget_contacts
 from govern.people.members.actions.mails import tell_of_staff_votes, warn_of_licences
 from govern.people.members.actions.status import apply_due_changes
+from govern.people.members.models import College
 from govern.people.members.routes import bp
+from govern.services.cluster.rules import Extra
+from govern.services.cluster.signals import extra_data
 from govern.services.jobs.signals import daily_jobs, jobs, slow_jobs
 
 
@@ -22,3 +26,4 @@ def register(app: Flask) -> None:
             "members.forget_contacts": forget_contacts,
         },
     )
+    extra_data.fill(app, {Extra.COLLEGES: exists(College.id)})

@@ -8,7 +8,7 @@ from flask_login import current_user
 from sqlalchemy import Row
 
 from govern.kernel.errors import NotFoundError
-from govern.services.audit import queries, rules
+from govern.services.audit import queries, rules, signals
 from govern.services.audit.forms import offered_actions, read_filters
 from govern.services.audit.models import AuditEntry
 from govern.services.audit.queries import is_open, list_for
@@ -43,10 +43,13 @@ def index() -> Response:
     year = asked_year()
     filters = read_filters(request.args, year, current_user.cluster.zone)
     statement, backwards = keyset(list_for(actor(), filters), queries.ENTRY_KEY)
+    found = cut(queries.run(statement), backwards=backwards)
     return page(
         "audit/index.html",
         fragment="list",
-        found=cut(queries.run(statement), backwards=backwards),
+        found=found,
+        names=signals.object_names.get()((row.object_kind, row.object_id) for row in found.rows if row.open),
+        page_of=page_of,
         asked={name: request.args.get(name, "").strip() or None for name in ("q", "action", "object")} | {"year": year},
         actions=offered_actions(request.args.get("action", "").strip()),
         name_of=name_of,

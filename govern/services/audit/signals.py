@@ -1,6 +1,6 @@
 """What packages above this one hear of it, and answer for it."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 
 from sqlalchemy import Select
 
@@ -10,5 +10,7 @@ from govern.kernel.findings import Finding
 
 readable_objects: Slot[Callable[[Actor], Mapping[str, Select[int]]]] = Slot()
 """Selects the keys of the objects that an actor may open, by kind. Of other kinds only hashes are shown."""
+object_names: Slot[Callable[[Iterable[tuple[str, str]]], Mapping[tuple[str, str], str]]] = Slot()
+"""Tells what objects are called, by kind and key; it leaves out the kinds that it does not know."""
 checks: Signal[[], Finding] = Signal()
 """What ``govern check`` verifies."""

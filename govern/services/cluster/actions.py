@@ -1,5 +1,6 @@
 """Changes of the cluster's profile, and the drawing of gapless numbers."""
 
+from collections.abc import Iterable
 from datetime import date
 from itertools import count
 from typing import Any
@@ -18,6 +19,7 @@ from govern.services.audit.actions import record
 from govern.services.audit.handlers import enter_as_found
 from govern.services.cluster import queries, rules, signals
 from govern.services.cluster.models import Cluster, Department, Holiday, Logo, NumberSeries, SetupSkip, StageChange
+from govern.services.cluster.queries import get_cluster
 
 
 def found_cluster(  # noqa: PLR0913 - one keyword per field of the profile
@@ -93,6 +95,17 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
         told = ({field: values[field] for field in changed} for values in (before, after))
         record(actor, "cluster.changed", "cluster", cluster.id, before=next(told), after=next(told))
     return bool(changed)
+
+
+def choose_extras(actor: Actor, extras: Iterable[rules.Extra]) -> None:
+    """Switch these extras on and the others off. A budget is spent through the books, so it brings them along."""
+    chosen, cluster = set(extras), get_cluster()
+    if rules.Extra.BUDGETS in chosen:
+        chosen.add(rules.Extra.BOOKS)
+    before, cluster.extras = cluster.extras, " ".join(sorted(chosen))
+    db.session.flush()
+    if cluster.extras != before:
+        record(actor, "cluster.changed", "cluster", 1, before={"extras": before}, after={"extras": cluster.extras})
 
 
 def set_logo(actor: Actor, png: bytes | None) -> None:

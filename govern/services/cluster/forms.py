@@ -1,7 +1,7 @@
 """Shapes of what is typed on the settings pages."""
 
 from calendar import monthrange
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import date
 from typing import Any
 
@@ -9,11 +9,23 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from flask_wtf.file import FileField
-from wtforms import BooleanField, DateField, Field, RadioField, SelectField, StringField, TextAreaField
+from wtforms import (
+    BooleanField,
+    DateField,
+    Field,
+    RadioField,
+    SelectField,
+    SelectMultipleField,
+    StringField,
+    TextAreaField,
+)
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import DataRequired, Length, Optional, Regexp, StopValidation, ValidationError
+from wtforms.widgets import CheckboxInput, ListWidget
 
 from govern.kernel.clock import is_zone
 from govern.services.cluster.queries import today_here
+from govern.services.cluster.rules import Extra
 from govern.web.forms import EditForm, text_value
 
 LONG, SHORT = 300, 20
@@ -66,6 +78,30 @@ def _a_currency(_form: FlaskForm, field: Field) -> None:
     field.data = text_value(field).upper()
     if field.data not in list_currencies():
         raise ValidationError(_l("Type the three letters of the currency, such as EUR."))
+
+
+EXTRAS = {
+    Extra.STANDARDS: (_l("Standards"), _l("Rules of quality that members adopt, keep and prove.")),
+    Extra.BUDGETS: (_l("Budget"), _l("Adopt a budget line by line, and see what is left of it. It needs the books.")),
+    Extra.BOOKS: (_l("Books"), _l("Expenses, balance sheet and annual accounts.")),
+    Extra.MINISTRIES: (_l("Ministries"), _l("Departments review decisions about their money or licences.")),
+    Extra.COLLEGES: (_l("Colleges"), _l("Groups of members that vote apart.")),
+    Extra.WEIGHTS: (_l("Votes by dues"), _l("Members that pay more have more votes.")),
+    Extra.DIRECT_DEBITS: (_l("Direct debits"), _l("Collect dues in euros from the bank accounts of members.")),
+}
+"""The name of each extra, and what it is for."""
+
+
+class ExtrasForm(EditForm):
+    """Which extras are switched on."""
+
+    extras = SelectMultipleField(_l("We also use"), widget=ListWidget(), option_widget=CheckboxInput())
+
+    def offer(self, extras: Collection[Extra]) -> "ExtrasForm":
+        self.extras.choices = [
+            SelectChoice(extra.value, name) for extra, (name, _use) in EXTRAS.items() if extra in extras
+        ]
+        return self
 
 
 class ProfileForm(EditForm):

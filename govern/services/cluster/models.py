@@ -26,6 +26,7 @@ class Cluster(Model):
     """The one cluster this installation serves (row 1).
 
     ``competition_statement``: what is read out in meetings of competitors, "" for the usual words.
+    ``extras``: those that are switched on, with spaces between.
     """
 
     __tablename__ = "cluster"
@@ -41,6 +42,7 @@ class Cluster(Model):
     locale: Mapped[str] = mapped_column(default="en")
     help_email: Mapped[str] = mapped_column(default="")
     competition_statement: Mapped[str] = mapped_column(default="", server_default="")
+    extras: Mapped[str] = mapped_column(default="", server_default="")
     has_logo: Mapped[bool] = column_property(select(Logo.id).exists())
 
 

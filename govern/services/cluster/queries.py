@@ -16,7 +16,9 @@ from govern.kernel import clock
 from govern.kernel.countries import country_of_zone
 from govern.kernel.errors import GovernError, NotFoundError
 from govern.kernel.messages import Message
+from govern.services.cluster import signals
 from govern.services.cluster.models import Cluster, Department, Holiday, Logo, StageChange
+from govern.services.cluster.rules import Extra
 from govern.tables.sheet import Written, written_in
 
 _PREFIX = "cluster_"
@@ -40,6 +42,7 @@ class ClusterProfile(NamedTuple):
     locale: str
     help_email: str
     competition_statement: str
+    extras: str
     has_logo: bool
 
 
@@ -92,6 +95,21 @@ def written_here(given: Mapping[str, Any]) -> Written:
 def find_cluster() -> Cluster | None:
     """The cluster's profile, or None before ``govern setup``."""
     return db.session.get(Cluster, 1)
+
+
+def uses(extra: str) -> bool:
+    """Whether pages show this extra. One statement a request, and none for what is switched on."""
+    if Extra(extra) in get_cluster().extras.split():
+        return True
+    if "extras" not in db.session.info:
+        db.session.info["extras"] = list_extras_with_data()
+    return extra in db.session.info["extras"]
+
+
+def list_extras_with_data() -> frozenset[Extra]:
+    conditions = signals.extra_data.all()
+    found = db.session.execute(select(*conditions.values())).one()
+    return frozenset(extra for extra, has_data in zip(conditions, found, strict=True) if has_data)
 
 
 def find_logo() -> bytes | None:

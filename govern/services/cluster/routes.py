@@ -17,8 +17,10 @@ from govern.kernel.catalogues import languages
 from govern.kernel.errors import NotFoundError
 from govern.services.cluster import actions, queries, rules, signals
 from govern.services.cluster.forms import (
+    EXTRAS,
     DepartmentForm,
     EndForm,
+    ExtrasForm,
     HolidayForm,
     HolidayListForm,
     LogoForm,
@@ -88,6 +90,28 @@ def _change(form: ProfileForm) -> None:
         locale=text_value(form.locale),
         help_email=text_value(form.help_email),
         competition_statement=text_value(form.competition_statement),
+    )
+
+
+# -- Parts
+
+
+@bp.route("/extras", methods=["GET", "POST"])
+@allow(rules.may_administer)
+def extras() -> Response | Redirect:
+    """Choose among the extras without data; the others stay."""
+    kept, switched = queries.list_extras_with_data(), set(map(rules.Extra, queries.get_cluster().extras.split()))
+    form = editing(ExtrasForm, extras=sorted(switched - kept)).offer(signals.extra_data.all().keys() - kept)
+
+    def act() -> None:
+        actions.choose_extras(actor(), [*map(rules.Extra, form.extras.data or ()), *(kept & switched)])
+        actions.skip_step(actor(), "extras")
+
+    if submitted(form, act, _("The changes are saved.")):
+        return _to("overview.home")
+    meanings = {extra.value: use for extra, (_name, use) in EXTRAS.items()}
+    return page(
+        "cluster/extras.html", form=form, meanings=meanings, kept=[EXTRAS[one][0] for one in EXTRAS if one in kept]
     )
 
 

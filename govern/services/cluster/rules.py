@@ -25,6 +25,18 @@ _PATTERNS = (
 _BETWEEN = " \t,;:\N{EN DASH}-|"
 
 
+class Extra(StrEnum):
+    """What a small cluster does without. It shows nowhere until it is switched on or has data."""
+
+    STANDARDS = "standards"
+    BUDGETS = "budgets"
+    BOOKS = "books"
+    MINISTRIES = "ministries"
+    COLLEGES = "colleges"
+    WEIGHTS = "weights"
+    DIRECT_DEBITS = "direct_debits"
+
+
 class Stage(StrEnum):
     """How far the cluster has come."""
 

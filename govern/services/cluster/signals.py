@@ -4,8 +4,11 @@ from collections.abc import Callable, Sequence
 from datetime import date
 from typing import Any
 
+from sqlalchemy import ColumnElement
+
 from govern.config import Settings
-from govern.hooks import Slot
+from govern.hooks import KeyedSlot, Slot
+from govern.services.cluster.rules import Extra
 
 server_signs: Slot[Callable[[Settings], Sequence[Any]]] = Slot()
 """Looks at the server: each sign has a ``level`` (ok, warn, bad) and a ``text``."""
@@ -13,3 +16,5 @@ has_amounts: Slot[Callable[[], bool]] = Slot()
 """Tells whether a tariff or the books hold amounts, so that the currency is fixed."""
 liaison_posts: Slot[Callable[[date], Sequence[Any]]] = Slot()
 """Lists the appointments of liaisons on a day, each with its ``user``, by name."""
+extra_data: KeyedSlot[Extra, ColumnElement[bool]] = KeyedSlot()
+"""For each extra of this installation the condition that it has data."""

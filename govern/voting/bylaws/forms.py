@@ -45,7 +45,8 @@ from govern.counting.parameters import (
 from govern.counting.rule import Criterion, Quorum, Rule
 from govern.kernel import messages
 from govern.kernel.errors import InputError
-from govern.services.cluster.queries import in_cluster_language
+from govern.services.cluster.queries import in_cluster_language, uses
+from govern.services.cluster.rules import Extra
 from govern.voting.bylaws.rules.sentences import COURSE, Bylaw
 from govern.voting.bylaws.rules.terms import Terms, read_share, third_meant
 
@@ -232,6 +233,15 @@ TITLES = dict(
 )
 
 
+EXTRA_OF = {
+    "counting": Extra.WEIGHTS,
+    "count": Extra.WEIGHTS,
+    "weight_cap": Extra.WEIGHTS,
+    "within": Extra.COLLEGES,
+    "review_days": Extra.MINISTRIES,
+}
+
+
 class BylawForm(FlaskForm):
     """A version of a rule. Made by ``bylaw_form``, with a field for each parameter."""
 
@@ -307,6 +317,15 @@ class BylawForm(FlaskForm):
                 ]
         parts["election"] += [field for field in self if field.short_name.startswith(RESERVE)]
         return [(TITLES[part], fields) for part, fields in parts.items()]
+
+    def is_unused(self, field: Any) -> bool:
+        """Whether the field belongs to an extra that the cluster does not use, and says nothing of it."""
+        if "colleges" in field.short_name:
+            return not (self["has_colleges"].data or uses(Extra.COLLEGES))
+        extra = EXTRA_OF.get(field.short_name)
+        if extra is None or field.errors or uses(extra):
+            return False
+        return extra is Extra.MINISTRIES or field.data in {None, "", "heads"}
 
     @property
     def is_special(self) -> bool:

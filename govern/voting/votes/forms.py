@@ -113,7 +113,17 @@ class MotionForm(EditForm):
     confidential = BooleanField(_l("Closed to others"))
     follows = HiddenField()
     part = HiddenField()
+    closes_on = DayToCome(_l("Last day of voting"), validators=[Optional()])
     subjects: "FieldList[Any]"
+
+    @property
+    def has_subjects(self) -> bool:
+        return "subjects" in self and not all(row.form.is_blank for row in self.subjects)
+
+    @property
+    def is_special(self) -> bool:
+        """Whether something stands in the fields that are folded away."""
+        return bool(self.mover.data or self.confidential.data or self.has_subjects)
 
     def drafts(self, currency: str) -> list[SubjectDraft]:
         """The rows that were filled in; InputError naming the row for an amount that is none."""

@@ -4,6 +4,7 @@ STAFF = {"secretariat"}
 NAMES = (
     "index",
     "edit",
+    "extras",
     "logo",
     "set_logo",
     "stage",

@@ -200,6 +200,12 @@ def list_targets(actor: Actor) -> Sequence[tuple[Capacity, int, str]]:
     return [(Capacity(row[0]), row[1], row[2]) for row in found]
 
 
+def list_invited(member_ids: Collection[int], day: date) -> set[int | None]:
+    """Those of the members whose delegate is invited, and has yet to accept."""
+    waits = Appointment.role == Role.DELEGATE, Appointment.awaits == Awaits.PERSON, stands_on(day)
+    return set(db.session.scalars(select(Appointment.member_id).where(Appointment.member_id.in_(member_ids), *waits)))
+
+
 def list_demo_people(day: date) -> list[DemoPerson]:
     """One person per role, whoever was appointed first, in the order of DEMO_ROLES; the seat is not the chair's."""
     chairs = select(Appointment.user_id).where(Appointment.role == Role.CHAIR)

@@ -267,6 +267,17 @@ def running_votes(kind: str, told: ColumnElement[bool]) -> Select[*tuple[Any, ..
 # --- How often a member took part in the votes it could vote in.
 
 
+def list_open(actor: Actor, most: int) -> Sequence[Row[*tuple[Any, ...]]]:
+    """The open online votes that the actor sees, the next to close first: id, title, closes_at, took_part, could."""
+    could = select(func.count()).where(Elector.vote_id == Vote.id, Elector.entitled, Elector.recused.is_(False))
+    turnout = could.where(TOOK_PART).scalar_subquery().label("took_part"), could.scalar_subquery().label("could")
+    found = select(Vote.id, Motion.title, Vote.closes_at, *turnout).join(Motion, Motion.id == Vote.motion_id)
+    found = found.join(Body, Body.id == Vote.body_id).where(
+        visible(actor), in_state(VoteState.OPEN), Vote.room.is_(None)
+    )
+    return db.session.execute(found.order_by(Vote.closes_at, Vote.id).limit(most)).all()
+
+
 def turnout_lately(votes: int) -> Select[int, int, int]:
     """One row for others to join: (took_part, could, votes) over the last ``votes`` declared ones of members.
 

@@ -1,7 +1,7 @@
 """Announce, open, extend, certify and annul a vote; object to a recusal."""
 
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from fractions import Fraction
 from json import loads
 from typing import Any, NamedTuple
@@ -19,6 +19,7 @@ from govern.finance.dues.queries.accounts import list_late
 from govern.finance.dunning.queries import bank_known_until
 from govern.kernel import clock
 from govern.kernel.errors import NotFoundError
+from govern.people.accounts.queries.people import list_invited
 from govern.people.members.rules.admission import SUBJECT as ADMISSION
 from govern.services.audit.queries.checkpoints import list_cosignatures
 from govern.services.cluster.queries import list_departments, today_here
@@ -108,12 +109,17 @@ def remarks(closes_at: datetime, usual_days: int) -> list[Remark]:
 @bp.get("/<int:vote_id>/opening")
 @allow(may_manage_prepared, vote=get_vote_detail)
 def opening(vote: VoteDetail) -> Response:
-    """The form, with the closing the rule proposes, and who could not vote before the vote was withdrawn."""
+    """The form, with the closing the rule proposes, and who could not vote before the vote was withdrawn.
+
+    With ``?closes_on=`` and nobody to recuse it is filled in already, and its check is shown.
+    """
     earlier = get_vote(vote.vote.follows_id) if vote.vote.follows_id else None
     recused = list_recused(earlier.id) if earlier and earlier.withdrawn_at else {}
     recusals = "\n".join(f"{code}: {ground}" for code, ground in recused.items())
-    closes_on = today_here() + timedelta(days=days_proposed(vote))
-    return _form_page(OpeningForm(data={"closes_on": closes_on, "recusals": recusals}), vote)
+    chosen = request.args.get("closes_on", type=date.fromisoformat)
+    closes_on = chosen or today_here() + timedelta(days=days_proposed(vote))
+    form = OpeningForm(data={"closes_on": closes_on, "recusals": recusals})
+    return _check_page(form, vote) if chosen and not recusals else _form_page(form, vote)
 
 
 @bp.post("/<int:vote_id>/check")
@@ -121,7 +127,11 @@ def opening(vote: VoteDetail) -> Response:
 def check(vote: VoteDetail) -> Response:
     """Everything that opening would freeze; nothing is written."""
     form = OpeningForm()
-    planned = attempt(form, lambda: _plan(form, vote)) if form.validate_on_submit() else None
+    return _check_page(form, vote) if form.validate_on_submit() else _form_page(form, vote)
+
+
+def _check_page(form: OpeningForm, vote: VoteDetail) -> Response:
+    planned = attempt(form, lambda: _plan(form, vote))
     if planned is None:
         return _form_page(form, vote)
     return page("votes/check.html", vote=vote, form=form, **_shown(planned, vote))
@@ -246,15 +256,25 @@ def _arrears(planned: Opening) -> list[Remark]:
 
 def _voiceless(planned: Opening) -> list[Remark]:
     """Members that could vote, if only they had somebody to do it."""
-    names = [line.label for line in list_without_voter(_voting(planned), planned.day)]
-    if not names:
-        return []
-    title = ngettext("%(num)s member has no delegate", "%(num)s members have no delegate", len(names))
-    told = _(
-        "Nobody can vote for %(names)s. Invite a delegate: it can vote until the vote closes.",
-        names=formats.current().value(names),
-    )
-    return [Remark(title, told)]
+    without = list_without_voter(_voting(planned), planned.day)
+    invited = list_invited({line.member_id for line in without if line.member_id}, planned.day) if without else set()
+    found = []
+    if names := [line.label for line in without if line.member_id in invited]:
+        title = ngettext(
+            "%(num)s delegate has not accepted the invitation yet",
+            "%(num)s delegates have not accepted the invitation yet",
+            len(names),
+        )
+        told = _("They can vote once they have accepted: %(names)s.", names=formats.current().value(names))
+        found.append(Remark(title, told))
+    if names := [line.label for line in without if line.member_id not in invited]:
+        title = ngettext("%(num)s member has no delegate", "%(num)s members have no delegate", len(names))
+        told = _(
+            "Nobody can vote for %(names)s. Invite a delegate: it can vote until the vote closes.",
+            names=formats.current().value(names),
+        )
+        found.append(Remark(title, told))
+    return found
 
 
 def _reviewing(planned: Opening) -> list[str]:

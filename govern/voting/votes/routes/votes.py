@@ -63,9 +63,13 @@ def index() -> Response:
         words=words,
         state_of=lambda vote: state_of(vote, clock.now()),
         own=_own,
-        may_manage=may_manage(actor()),
-        others=signals.kind_pages.all().values(),
+        **list_frame(chosen.view),
     )
+
+
+def list_frame(view: str) -> dict[str, Any]:
+    """What votes/list.html wants."""
+    return {"view": view, "may_manage": may_manage(actor()), "others": signals.kind_pages.all().values()}
 
 
 def _chosen() -> VoteFilter:
@@ -119,7 +123,15 @@ def new() -> Response | Redirect:
     earlier = get_vote_detail(key) if key else None
     form = _form(earlier) if request.method == "POST" else _form(earlier, _taken_up(earlier) if earlier else {})
     vote = attempt(form, lambda: _draft(form, earlier)) if form.validate_on_submit() else None
-    return _form_page(form, None, earlier) if vote is None else _prepared(vote)
+    if vote is None:
+        return _form_page(form, None, earlier)
+    if form.closes_on.data is None:
+        return _prepared(vote)
+    terms = terms_of(chosen_rule(form.profile.data))
+    if terms.notice_days or terms.consultation_days:
+        flash_message(_("The vote is prepared. Its rule asks for notice first: choose the last day when you open it."))
+        return redirect(url_for("votes.show", vote_id=vote.id), code=303)
+    return redirect(url_for("votes.opening", vote_id=vote.id, closes_on=form.closes_on.data), code=303)
 
 
 def _taken_up(earlier: VoteDetail) -> dict[str, Any]:

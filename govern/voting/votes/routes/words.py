@@ -104,6 +104,7 @@ class Bar:
     parts: list[tuple[str, str, int]]
     outside: list[tuple[str, str, int]]
     threshold: tuple[int, int]
+    note: str = ""
 
 
 def base_name(count: Count, base: Base) -> str:
@@ -145,7 +146,8 @@ def bar_of(criterion: Criterion, found: CriterionResult, took_no_part: Fraction 
         needed=needed_share(criterion),
     )
     sentence = _("%(yes)s for, %(no)s against", yes=readable(found.yes), no=readable(found.no))
-    return Bar(said, f"{said}. {sentence}.", parts, outside, criterion.threshold.as_integer_ratio())
+    note = _("These figures are votes, not members: a member can have several.") if criterion.count == "weight" else ""
+    return Bar(said, f"{said}. {sentence}.", parts, outside, criterion.threshold.as_integer_ratio(), note)
 
 
 def headline(rule: Rule, result: MotionResult) -> str:

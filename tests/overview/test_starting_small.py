@@ -1,0 +1,103 @@
+"""A cluster sees what it uses: a short menu, no word of the rest, and a Home that says what is going on."""
+
+import re
+from datetime import timedelta
+
+import lxml.html
+import pytest
+from sqlalchemy import select
+
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Role
+from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.signed_in import capacity_of
+from govern.voting.votes.models import Vote
+from tests import factories
+from tests.support import votes
+
+UNUSED = re.compile(
+    r"colleg|department|ministr|own share|by dues|direct debit|budget|standard|\bbooks\b", re.IGNORECASE
+)
+
+
+def links(client, path, block):
+    return lxml.html.fromstring(client.get(path).text).xpath(f"//*[@id='{block}']/ul//a/@href")
+
+
+def seen(client, path):
+    """The words of a page, with its menu, that are not hidden."""
+    tree = lxml.html.fromstring(client.get(path).text)
+    return " ".join(tree.xpath("//body//text()[not(ancestor::*[@hidden or @id='setup'])]"))
+
+
+def holder(app, role):
+    post = db.session.scalars(select(Appointment).where(Appointment.role == role).order_by(Appointment.id)).first()
+    return app.test_client().as_user(post.user_id, capacity_of(post))
+
+
+def test_who_uses_everything_has_nine_entries_at_most_and_a_delegate_six(demo_app):
+    for role in (Role.SECRETARIAT, Role.TREASURER, Role.AUDITOR, Role.CHAIR, Role.LIAISON, Role.DELEGATE):
+        assert 5 <= len(links(holder(demo_app, role), "/", "menu")) <= (6 if role is Role.DELEGATE else 9), role
+    staff = holder(demo_app, Role.SECRETARIAT)
+    assert links(staff, "/bank/", "beside") == ["/dues/", "/bank/", "/ledger/"]
+    assert {"/people", "/bodies/"} < set(links(staff, "/members/", "beside"))
+
+
+def test_a_thing_has_one_count_on_every_page(demo_app):
+    for role in (Role.SECRETARIAT, Role.DELEGATE):
+        client = holder(demo_app, role)
+        home, other = (
+            lxml.html.fromstring(client.get(path).text).xpath("//*[@id='menu']/ul//text()") for path in ("/", "/help")
+        )
+        assert home == other
+        assert any(text.strip().isdecimal() for text in home)
+
+
+@pytest.fixture
+def small(lite_app):
+    """The secretariat of a cluster that has chosen nothing."""
+    factories.cluster(extras="")
+    category = factories.category()
+    for number in range(3):
+        factories.delegate(factories.member(category, f"M{number}", f"Clinic {number}"))
+    return lite_app.test_client().as_user(factories.staff())
+
+
+def test_a_new_cluster_meets_no_word_of_what_it_does_not_use(small):
+    pages = ["/", "/members/", "/members/1", "/members/categories", "/votes/", "/decisions", "/dues/", "/bodies/"]
+    assert {path: UNUSED.findall(seen(small, path)) for path in pages} == {path: [] for path in pages}
+    assert links(small, "/", "menu") == ["/", "/votes/", "/meetings/", "/tasks/", "/dues/", "/members/", "/settings/"]
+    small.post("/settings/extras", data={"extras": ["colleges", "standards", "budgets"]})
+    assert {"Colleg", "Standard"} <= set(UNUSED.findall(seen(small, "/members/categories")))
+    assert links(small, "/dues/", "beside") == ["/dues/", "/bank/", "/ledger/"]
+    assert {"/standards/", "/budgets/"} < set(links(small, "/", "menu"))
+    small.post("/settings/extras", data={})
+    assert links(small, "/dues/", "beside") == ["/dues/", "/bank/"]
+
+
+def test_what_has_data_shows_and_cannot_be_switched_off(small):
+    assert 'value="ministries"' in small.get("/settings/extras").text
+    factories.department()
+    small.post("/settings/extras", data={})
+    assert links(small, "/votes/", "beside") == ["/votes/", "/reviews/"]
+    assert 'value="ministries"' not in small.get("/settings/extras").text
+
+
+def test_a_vote_takes_four_fields_and_home_tells_how_many_have_voted(lite_app):
+    house = votes.found()
+    rule = votes.adopt(house, votes.simple())
+    staff = lite_app.test_client().as_user(house.staff.user_id)
+    last = (clock.now() + timedelta(days=14)).date().isoformat()
+    typed = {"title": "A second hall", "text": "We rent it.", "profile": rule.code, "closes_on": last}
+    checked = staff.post("/votes/new", data=typed, follow_redirects=True)
+    vote = db.session.scalars(select(Vote)).one()
+    assert f'action="/votes/{vote.id}/open"' in checked.text
+    assert f'name="closes_on" value="{last}"' in checked.text
+    staff.post(f"/votes/{vote.id}/open", data={"closes_on": last})
+    delegate = lite_app.test_client().as_user(house.delegates["M01"])
+    assert delegate.get("/").text.count(f'href="/votes/{vote.id}"') == 1
+    delegate.post(f"/votes/{vote.id}/ballots", data={"choice": "yes"})
+    assert links(staff, "/", "open-votes") == [f"/votes/{vote.id}"]
+    assert "1 of 24" in staff.get("/").text
+    assert f'<a href="/votes/{vote.id}"><bdi>A second hall' in staff.get("/audit/").text
