@@ -2,6 +2,8 @@
 
 from contextlib import ExitStack
 from datetime import timedelta
+from threading import Thread
+from wsgiref.simple_server import make_server
 
 import pytest
 from sqlalchemy import select
@@ -132,6 +134,21 @@ def test_a_witness_refuses_a_rewritten_log_and_auditor_and_chair_are_told_once(d
         assert admin.post(NEW, data={"address": address, "key": key}).status_code == 303
         assert work() == (None, True)
     assert 'href="/audit/witnesses' not in auditor.get("/").text
+
+
+def test_a_redirect_of_a_witness_is_not_followed(admin):
+    asked = []
+
+    def answer(environ, start):
+        asked.append((environ["PATH_INFO"], environ["wsgi.input"].read(int(environ["CONTENT_LENGTH"] or 0))[:7]))
+        start("302 Found", [("Location", "/inside")])
+        return []
+
+    with make_server("127.0.0.1", 0, answer) as server:
+        Thread(target=server.serve_forever, args=[0.01]).start()
+        refused = admin.post(NEW, data={"address": f"http://127.0.0.1:{server.server_port}", "key": STRANGER})
+        server.shutdown()
+    assert (refused.status_code, asked) == (422, [("/add-checkpoint", b"old 0\n\n")])
 
 
 def test_a_witness_that_cannot_be_asked_is_not_kept(admin):

@@ -3,8 +3,7 @@
 import re
 from http import HTTPStatus
 from http.client import HTTPException
-from urllib.error import HTTPError
-from urllib.request import Request, urlopen
+from urllib.request import HTTPHandler, HTTPSHandler, OpenerDirector, ProxyHandler, Request
 
 from govern import database
 from govern.extensions import db
@@ -116,13 +115,13 @@ def _ask(address: str, key: str, old: int) -> Cosignature | Fault:
 
 
 def _post(url: str, body: str) -> tuple[int, str]:
-    """Status and text of the answer; 0 for none. An answer from where a redirect led is none."""
+    """Status and text of the answer; 0 for none. No redirect is followed: a witness may be a competitor's."""
+    opener = OpenerDirector()
+    for handler in (ProxyHandler(), HTTPHandler(), HTTPSHandler()):
+        opener.add_handler(handler)
     try:
-        try:
-            answer = urlopen(Request(url, body.encode(), {"Content-Type": "text/plain"}), timeout=SECONDS)  # noqa: S310
-        except HTTPError as refusal:
-            answer = refusal
-        with answer:
-            return answer.status if answer.url == url else 0, answer.read(LONGEST_ANSWER).decode(errors="replace")
+        asked = Request(url, body.encode(), {"Content-Type": "text/plain"})  # noqa: S310 - HTTP(S) alone is handled
+        with opener.open(asked, timeout=SECONDS) as answer:
+            return answer.status, answer.read(LONGEST_ANSWER).decode(errors="replace")
     except (OSError, HTTPException, ValueError):
         return 0, ""
