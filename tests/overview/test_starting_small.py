@@ -88,6 +88,7 @@ def test_a_vote_takes_four_fields_and_home_tells_how_many_have_voted(lite_app):
     house = votes.found()
     rule = votes.adopt(house, votes.simple())
     staff = lite_app.test_client().as_user(house.staff.user_id)
+    delegate = lite_app.test_client().as_user(house.delegates["M01"])
     last = (clock.now() + timedelta(days=14)).date().isoformat()
     typed = {"title": "A second hall", "text": "We rent it.", "profile": rule.code, "closes_on": last}
     checked = staff.post("/votes/new", data=typed, follow_redirects=True)
@@ -95,7 +96,6 @@ def test_a_vote_takes_four_fields_and_home_tells_how_many_have_voted(lite_app):
     assert f'action="/votes/{vote.id}/open"' in checked.text
     assert f'name="closes_on" value="{last}"' in checked.text
     staff.post(f"/votes/{vote.id}/open", data={"closes_on": last})
-    delegate = lite_app.test_client().as_user(house.delegates["M01"])
     assert delegate.get("/").text.count(f'href="/votes/{vote.id}"') == 1
     delegate.post(f"/votes/{vote.id}/ballots", data={"choice": "yes"})
     assert links(staff, "/", "open-votes") == [f"/votes/{vote.id}"]
