@@ -33,8 +33,8 @@ from govern.voting.bylaws.queries import get_profile
 from govern.voting.votes.models import Ballot
 
 WITHIN, MOST_MILLISECONDS, MOST_OF_A_CORE = 30, 1000, 0.5
-POLL, LOOK_UP, READ = 10, (0, 12), (2, 6)
-"""Seconds between the polls of a phone, until its owner presses the button, and until the ballot is cast."""
+POLL, LOOK_UP, READ = 10, (0, 15), (2, 4)
+"""Seconds until a phone polls first, until its owner presses the button, and until the ballot is cast: 29 at most."""
 SMALL = 0.24
 POLLED = re.compile(r'hx-get="([^"]+)"[^>]*hx-trigger="every (\d+)s"')
 OFFERED, FORM = re.compile(r'hx-get="(/votes/\d+)"'), re.compile(r'hx-post="([^"#]+)')

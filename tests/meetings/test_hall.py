@@ -10,8 +10,10 @@ import pytest
 from govern.counting.command import run
 from govern.extensions import db
 from govern.meetings.queries.meetings import list_attendance
+from govern.meetings.rules.minutes import text_mark
 from govern.overview.rules.verification import verify
 from govern.people.members.models import Member
+from govern.people.members.rules import MemberStatus
 from govern.services.audit.actions import seal
 from govern.voting.bylaws.queries import get_profile
 from govern.voting.bylaws.rules.terms import Terms
@@ -20,7 +22,7 @@ from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Ballot
 from govern.voting.votes.queries.counting import count_bytes, result_of
-from govern.voting.votes.queries.votes import get_vote, get_vote_detail
+from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_recused
 from tests import factories as make
 from tests.support import secrecy
 from tests.support.assembly import NAMES, Assembly
@@ -142,3 +144,20 @@ def test_the_guard_reads_a_vote_outside_any_meeting(hall, text, warned):
     vote = prepare_vote(hall.house["staff"], motion, get_profile(hall.ordinary)).id
     db.session.commit()
     assert ('id="sensitive"' in hall.get(f"/votes/{vote}/opening").text) == warned
+
+
+def test_a_suspension_a_part_of_a_name_and_a_text_that_was_never_combined(hall):
+    hall.call()
+    hall.mark(*NAMES[:7])
+    db.session.get_one(Member, hall.house.members["M02"]).status = MemberStatus.SUSPENDED
+    db.session.get_one(Member, hall.house.members["M04"]).name = "BlueGate Travel Ltd"
+    db.session.commit()
+    rows = lxml.html.fromstring(hall.get("~/minutes/edit").text).xpath("//ul[@id='attendees']/li[.//b='no vote']")
+    assert [row.findtext(".//bdi") for row in rows] == ["Owen"]
+    hall.press(hall.block(3), "Put to the vote", "Show of hands", recusals="BlueGate: supplier")
+    assert list_recused(hall.votes(3)[0].id) == {"M04": "supplier"}
+    item = hall.items[0]
+    for text in ("The first one wrote this.", "The second one wrote that."):
+        typed = {f"minute{item}-minute": text, f"minute{item}-seen": text_mark("")}
+        hall.post(f"/meetings/items/{item}/typed", **typed)
+    assert "Item 1: a text by Petra" in hall.get("~/circulate").text
