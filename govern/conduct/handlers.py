@@ -33,9 +33,13 @@ def follow_cases(_arguments: object = None) -> None:
         if case.state is State.RULED and case.appeal_by is not None and case.appeal_by < today:
             with changing(case):
                 make_final(case)
-        turn = note_turn(case)
-        if case.due_on is not None and today >= case.due_on - REMINDED:
-            mails.tell(case, f"{case.state}:{case.due_on}:{'late' if today > case.due_on else 'soon'}", turn, turn)
+        waited, turn = case.waits_for.split(), note_turn(case)
+        if case.due_on is not None and today > case.due_on:
+            mails.tell(case, f"{case.state}:{case.due_on}:late", turn, turn)
+        elif new := turn.difference(waited):  # a sitter has declared an interest, say
+            mails.tell(case, f"{case.state}:{today}:turn", new, turn)
+        elif case.due_on is not None and today >= case.due_on - REMINDED:
+            mails.tell(case, f"{case.state}:{case.due_on}:soon", turn, turn)
     old = select(Case).where(Case.closed_on <= add_months(today, -KEPT_MONTHS), Case.erased_on.is_(None))
     for case in db.session.scalars(old).all():
         _erase(case)

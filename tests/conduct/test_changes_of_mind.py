@@ -1,5 +1,6 @@
 """People withdraw, drop out, leave and miss days, and the case always has a way on."""
 
+import re
 from datetime import date
 
 from sqlalchemy import select
@@ -12,8 +13,10 @@ from govern.people.accounts.queries.people import get_user
 from govern.people.members.actions.status import move_member, restrict_vote
 from govern.people.members.models import Member, Restriction
 from govern.people.members.rules import MemberStatus
+from govern.services.jobs.actions import run_due
+from govern.services.notifications.models import Mail
 from tests import factories as make
-from tests.support.cases import APPEAL, Matter, on, undertaking
+from tests.support.cases import APPEAL, PANEL, Matter, on, undertaking
 
 TODAY = date(2026, 11, 20)
 
@@ -116,3 +119,22 @@ def test_any_other_sanction_has_the_same_appeal(cluster):
         assert (excluded.row.outcome, clinic(cluster).status) == ("overturned", "active")
         assert cluster.client("clinic").get("/members/").status_code == 200
     assert count_by_clause(date(2026, 1, 1), date(2026, 12, 31)) == {}
+
+
+def test_a_stand_in_without_any_role_signs_in_and_finds_the_case(cluster):
+    case = cluster.complain().admit().do("clinic", "answer", text="No.").seat(PANEL[:2])
+    case.do("office", "stand_in", name="Ida Free", email="ida@example.org")
+    ida = cluster.client("ida")
+    ida.post("/sign-in/link", data={"email": "ida@example.org"})
+    run_due()
+    texts = " ".join(db.session.scalars(select(Mail.text).where(Mail.to == "ida@example.org")))
+    assert ida.post(re.search(r"/sign-in/link/\S+", texts)[0]).status_code == 303
+    assert (case.waits_on_home("ida"), "draft" in case.offered("ida")) == (True, True)
+    assert [ida.get(path).status_code for path in ("/cases/", "/cases/figures", "/members/")] == [200, 403, 403]
+
+
+def test_the_office_hears_when_a_sitter_can_sit_no_longer(cluster):
+    case, before = cluster.complain().hear(), len(cluster.mails("office"))
+    get_user(cluster.people["judge"]).active = False
+    with on(2026, 11, 23):
+        assert (case.row.waits_for, len(cluster.mails("office"))) == ("office", before + 1)

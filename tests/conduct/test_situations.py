@@ -1,6 +1,8 @@
 """Twelve situations that a complaints procedure must get right."""
 
+from dataclasses import replace
 from datetime import date, timedelta
+from unittest.mock import patch
 
 import lxml.html
 from sqlalchemy import select, update
@@ -9,6 +11,7 @@ from govern.conduct.models import Case, CaseEntry, CaseFile
 from govern.conduct.queries.cases import proposed_rung
 from govern.conduct.queries.figures import list_reports
 from govern.conduct.queries.proof import check_cases
+from govern.conduct.routes.limits import COMPLAINTS_AN_HOUR
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
@@ -73,7 +76,8 @@ def test_the_public_form_has_limits(cluster):
     )
     assert [client.post("/complain", data=sent | each).status_code for each in wrong] == [422] * 4
     assert client.post("/complain", data=PDF * 1_000_000, mimetype="multipart/form-data; boundary=a").status_code == 413
-    assert [client.post("/complain", data=sent).status_code for _ in range(7)][-3:] == [303, 429, 429]
+    with patch("govern.conduct.routes.limits.COMPLAINTS_AN_HOUR", replace(COMPLAINTS_AN_HOUR, hits=6)):
+        assert [client.post("/complain", data=sent).status_code for _ in range(2)] == [303, 429]
 
 
 def test_members_talk_first_and_what_both_call_settled_is_not_published(cluster):
@@ -302,6 +306,7 @@ def test_the_parties_see_the_report_first_and_a_year_later_the_papers_are_gone(c
         assert case.page("patient").status_code == 200
     with on(2027, 11, 20):
         assert [case.page(who).status_code for who in ("patient", "judge", "office")] == [404, 403, 200]
+        assert all(case.refuses("office", step) for step in ("admit", "seat", "write"))
     stored = " ".join(str(db.session.execute(select(table)).all()) for table in db.metadata.tables.values())
     assert [
         each for each in ("Quill", "rita@", "They promise", "We read the", "%PDF", salt, case.token) if each in stored

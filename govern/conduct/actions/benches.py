@@ -19,6 +19,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.actions.people import add_user
 from govern.people.accounts.models import User
+from govern.people.accounts.queries.people import find_person
 from govern.services.cluster.queries import today_here
 
 
@@ -42,6 +43,8 @@ def seat(doing: Doing, *, people: Sequence[int]) -> None:
 def stand_in(doing: Doing, *, name: str, email: str) -> None:
     """Appoint anybody for this case alone. An address that is known is that person's, however the name is written."""
     known = list_people(doing.case, func.lower(User.email) == email.lower())
+    if not known and find_person(email.lower(), name) is not None:
+        raise RuleBrokenError(_("The account of %(name)s is closed. Use another e-mail address.", name=name))
     named = [each for each in known if each.user.name == name]
     _appoint(doing, named or known or list_people(doing.case, User.id == add_user(SYSTEM, email=email, name=name).id))
 

@@ -87,6 +87,9 @@ def _take_effect(case: Case, ruling: Ruling) -> None:
 def _decide_sanction(case: Case) -> None:
     """An exclusion that is overturned never was: the member keeps its people and its seats."""
     told = case.told_rulings
+    if not told and is_moot(case):
+        close(case, Outcome.ENDED)
+        return
     overturned = bool(told) and told[-1].rung == Rung.NONE
     for ruling in told:
         ruling.final_on = today_here()

@@ -1,6 +1,5 @@
 """A case on one page, for those who are signed in and for the holder of its private link."""
 
-from datetime import timedelta
 from typing import Any
 
 from flask import redirect, request, url_for
@@ -14,13 +13,12 @@ from govern.conduct.queries.cases import Opened
 from govern.conduct.queries.figures import report_of
 from govern.conduct.queries.people import list_bench, list_readers
 from govern.conduct.routes import bp, words
+from govern.conduct.routes.limits import count_step
 from govern.conduct.routes.steps import form_of
 from govern.conduct.rules.procedure import BENCHES, STEPS, Report, Side, State, Step, check_step, may_take, whose_turn
 from govern.config import address
 from govern.extensions import csrf
 from govern.kernel.errors import NotAllowedError, NotFoundError
-from govern.people.accounts.actions.login import count_attempt
-from govern.people.accounts.rules import Limit
 from govern.services.cluster.queries import today_here
 from govern.services.files.routes import send
 from govern.services.files.rules import SUFFIXES
@@ -28,7 +26,6 @@ from govern.web.access import actor, allow, public
 from govern.web.forms import accepted, submitted
 from govern.web.pages import page
 
-BY_LINK = Limit("case-link", 30, timedelta(hours=1))
 LINK = "Whoever holds the private link of a complaint may follow it, and take the complainant's steps"
 
 
@@ -59,7 +56,7 @@ def _opened(case: Case) -> Opened:
 @public(LINK)
 def follow(token: str) -> Response:
     if request.method == "POST":
-        count_attempt((BY_LINK, token))
+        count_step(token)
     return _page(cases.get_by_token(token), Hand(Side.COMPLAINANT), {"token": token}, meta={"csrf": False})
 
 

@@ -1,8 +1,5 @@
 """Making a complaint: anybody without an account, or a member or the secretariat in its own name."""
 
-import hmac
-from datetime import timedelta
-
 from flask import redirect, request, url_for
 from flask_babel import get_locale
 from flask_babel import gettext as _
@@ -15,24 +12,14 @@ from govern.conduct.forms import ComplaintForm, PublicComplaintForm, offer
 from govern.conduct.models import Case
 from govern.conduct.queries.cases import get_by_laws, may_open
 from govern.conduct.routes import bp
+from govern.conduct.routes.limits import count_complaint
 from govern.conduct.routes.steps import members_today
 from govern.conduct.rules.procedure import Side, Source, may_complain
-from govern.config import secret
 from govern.extensions import csrf
-from govern.people.accounts.actions.login import count_attempt
-from govern.people.accounts.rules import Limit
 from govern.services.jobs.rules import submission_key
 from govern.web.access import actor, allow, public
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
-
-BY_NETWORK = Limit("complaint-network", 10, timedelta(hours=1))
-BY_ALL = Limit("complaint-all", 100, timedelta(days=1))
-
-
-def _network() -> str:
-    """One of 4,096 groups of addresses: enough to stop a machine, too few to tell who complained."""
-    return hmac.new(secret().encode(), (request.remote_addr or "").encode(), "sha256").hexdigest()[:3]
 
 
 @bp.route("/complain", methods=["GET", "POST"])
@@ -41,8 +28,7 @@ def _network() -> str:
 def complain() -> Response:
     """Whoever is signed in stays unknown here too."""
     if request.method == "POST":
-        count_attempt((BY_NETWORK, _network()))
-        count_attempt((BY_ALL, ""))  # what one network is refused does not use up everybody's
+        count_complaint()
     form = _offered(PublicComplaintForm(meta={"csrf": False}))
     if form.validate_on_submit() and (case := attempt(form, lambda: _receive(form))):
         return redirect(url_for("conduct.follow", token=case.token), code=303)

@@ -15,7 +15,7 @@ from govern.conduct.queries.cases import Opened
 from govern.conduct.queries.clauses import list_clauses
 from govern.conduct.queries.people import list_bench, list_seat_holders
 from govern.conduct.routes import words
-from govern.conduct.rules.procedure import BENCH, BENCHES, Position, Side, Source, Step, own_circle
+from govern.conduct.rules.procedure import BENCH, BENCHES, Position, Side, Source, State, Step, own_circle
 from govern.conduct.rules.rulings import Terms, propose_bench
 from govern.services.cluster.queries import today_here
 from govern.standards.queries.commitments import list_parties
@@ -43,14 +43,14 @@ def _stored(opened: Opened, step: Step) -> dict[str, Any]:
     return {"report": case.report_text} if step is Step.REPORT else {}
 
 
-def _admit(form: StepForm, opened: Opened, _at: Position) -> Notes:
+def _admit(form: StepForm, opened: Opened, at: Position) -> Notes:
     names = {}
     for key, (question, in_force) in list_clauses(opened.case).items():
         later = "" if in_force else " " + _("(not yet in force on that day)")
         names[key] = f"{question.held.standard.title}, {question.clause.code}{later}: {question.clause.words}"
     offer(form.clause, names)
     none = [] if names else [_("No clause binds this member. Refuse the complaint, or first enter your standards.")]
-    return [*doubts_of(opened.case), *none]
+    return [*doubts_of(opened.case), *none] if at.state is State.RECEIVED else []
 
 
 def _correct(form: StepForm, opened: Opened, _at: Position) -> Notes:

@@ -186,7 +186,7 @@ OFFERS = {
         _("Back to the panel: was the undertaking broken?"),
         _REASON,
     ),
-    Step.KEEP_BACK: Offer(_("Do not publish a report"), _("No report is published"), _REASON),
+    Step.KEEP_BACK: Offer(_("Keep back or withdraw the report"), _("No report is published"), _REASON),
     Step.EXTEND: Offer(_("Give more time"), _("More time given"), forms.ExtendForm),
     Step.PAUSE: Offer(_("Pause for a court"), _("Paused for a court"), _REASON, _("The days do not count meanwhile.")),
     Step.END: Offer(_("Close the case early"), _("Closed early"), _REASON),

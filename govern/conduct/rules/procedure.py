@@ -333,7 +333,9 @@ def _may_end(at: Position, _side: Side) -> bool:
 
 
 def _may_enter_appeal(at: Position, _side: Side) -> bool:
-    return (at.state is State.RULED or at.is_final or at.outcome is Outcome.STANDS) and not at.heard
+    """Also a late one, unless the matter is with the assembly already."""
+    ruled = at.state is State.RULED or at.is_final or at.outcome is Outcome.STANDS
+    return ruled and not at.heard and at.exclusion is Exclusion.NONE
 
 
 def _in(*states: State) -> Callable[[Position, Side], bool]:
