@@ -320,7 +320,7 @@ class BylawForm(FlaskForm):
 
     def is_unused(self, field: Any) -> bool:
         """Whether the field belongs to an extra that the cluster does not use, and says nothing of it."""
-        if "colleges" in field.short_name:
+        if "colleges" in field.short_name and "has_colleges" in self:
             return not (self["has_colleges"].data or uses(Extra.COLLEGES))
         extra = EXTRA_OF.get(field.short_name)
         if extra is None or field.errors or uses(extra):
