@@ -6,6 +6,7 @@ from types import ModuleType
 from flask import Flask
 
 from govern import config
+from govern.circulars import wiring as circulars
 from govern.conduct import wiring as conduct
 from govern.finance.banking import wiring as banking
 from govern.finance.dues import wiring as dues
@@ -76,7 +77,7 @@ BEFORE_FEATURES = (
     elections,
     secret_ballots,
 )
-AFTER_FEATURES = (reviews, tasks, meetings, overview, conduct, public)
+AFTER_FEATURES = (reviews, tasks, meetings, overview, circulars, conduct, public)
 
 LINKS = {
     "home": "overview.home",

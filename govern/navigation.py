@@ -4,6 +4,7 @@ from collections.abc import Iterable
 
 from flask_babel import gettext as _
 
+from govern.circulars.rules import may_list as may_list_circulars
 from govern.conduct.rules.procedure import may_keep as may_keep_cases
 from govern.finance.banking import rules as banking_rules
 from govern.finance.dues import rules as dues_rules
@@ -25,6 +26,8 @@ from govern.web.shell import NavEntry
 NAVIGATION = (
     NavEntry(lambda: _("Home"), "house", "overview.home", overview_rules.may_open_home, "home"),
     NavEntry(lambda: _("The year"), "calendar-clock", "overview.year", dues_rules.may_read_totals, "home"),
+    NavEntry(lambda: _("Messages"), "mail", "circulars.index", may_list_circulars, "home"),
+    NavEntry(lambda: _("Statutes and contracts"), "folder", "overview.shelf", overview_rules.may_open_shelf, "home"),
     NavEntry(lambda: _("Audit log"), "scroll-text", "audit.index", audit_rules.may_see_hashes, "home"),
     NavEntry(lambda: _("Voting"), "vote", "votes.index", may_read, "votes", count_key="votes"),
     NavEntry(

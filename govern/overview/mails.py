@@ -4,14 +4,16 @@ It goes to the roll, the auditors and the liaisons; where something follows for 
 """
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
+from fractions import Fraction
 from json import loads
 
 from sqlalchemy import delete, select
 
 from govern import config
+from govern.counting.numbers import readable
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Role
@@ -29,6 +31,7 @@ from govern.services.audit.queries.checkpoints import find_decision_entry, sign_
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.rules import MailKind
+from govern.voting.bylaws.rules.roll import NO_QUORUM
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
 from govern.voting.votes.queries.votes import get_vote
@@ -107,9 +110,16 @@ def _say(user: User, result: Result) -> list[str]:
     decision = result.decision
     if _is_kept_from(user, result):
         return [str(_("Decision %(number)s was taken", number=decision.number))]
-    winners = ", ".join(winners_of(loads(decision.result)))
+    stored = loads(decision.result)
+    figures = [_figures(first) for first in stored.get("criteria", [])[:1] if decision.outcome != NO_QUORUM]
+    winners = ", ".join(winners_of(stored))
     head = f"{OUTCOMES[decision.outcome][1]}: {decision.title} ({decision.number})"
-    return [head, *filter(None, [winners]), *map(str, result.follows)]
+    return [head, *figures, *filter(None, [winners]), *map(str, result.follows)]
+
+
+def _figures(criterion: Mapping[str, str]) -> str:
+    votes = {answer: readable(Fraction(criterion[answer])) for answer in ("yes", "no", "abstain")}
+    return str(_("%(yes)s for, %(no)s against, %(abstain)s abstained", **votes))
 
 
 def _write(user: User, results: Sequence[Result], checkpoint: str) -> None:

@@ -15,7 +15,9 @@ from govern.voting.votes.queries.ballots import Exported
 from govern.voting.votes.queries.votes import VoteDetail
 
 if TYPE_CHECKING:
+    from govern.overview.queries.search import Search
     from govern.overview.routes.dossiers import Before
+    from govern.overview.routes.search import Group
 
 budget_lines: Slot[Callable[[int, date], Sequence[Any]]] = Slot()
 """Knows the budget of a year as it stood on a day: lines with code, title, minor and number."""
@@ -29,3 +31,5 @@ pending: Signal[[Actor], Select[Any] | None] = Signal()
 """Asks what waits for an actor; the statement is kept for a day and serves all actors like this one."""
 before_vote: KeyedSlot[str, Before] = KeyedSlot()
 """What a dossier tells of the time before the vote, by the feature's name."""
+searches: KeyedSlot[str, Callable[[Actor, Search], Group]] = KeyedSlot()
+"""What higher packages find for the search, by its kind."""

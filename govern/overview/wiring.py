@@ -13,12 +13,15 @@ from govern.overview.queries.year import holds_amounts
 from govern.overview.routes import attachments, bp, year
 from govern.overview.routes.attachments import HOLDERS
 from govern.overview.routes.dossiers import decision_href
+from govern.overview.routes.shelf import SHELF
+from govern.overview.routes.summary import send_summaries
 from govern.people.members.handlers import decide_application
 from govern.people.members.signals import admission_proposer, shortfall
 from govern.services.attachments.signals import holders
 from govern.services.audit.signals import checks, object_names, readable_objects
 from govern.services.cluster.signals import has_amounts
 from govern.services.files.signals import makers
+from govern.services.jobs.signals import daily_jobs
 from govern.tasks.signals import readable_sources, source_links
 from govern.voting.votes.signals import annulled, declared
 
@@ -26,7 +29,8 @@ from govern.voting.votes.signals import annulled, declared
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
     makers.fill(app, year.MAKERS | attachments.MAKERS)
-    holders.fill(app, HOLDERS)
+    holders.fill(app, HOLDERS | {"body": SHELF})
+    daily_jobs.fill(app, {"overview.send_summaries": send_summaries})
     readable_objects.fill(app, open_with_tasks)
     object_names.fill(app, list_names)
     readable_sources.fill(app, open_objects)

@@ -4,7 +4,7 @@ from flask import Flask, url_for
 from flask_babel import gettext as _
 from sqlalchemy import exists
 
-from govern.overview.signals import consequences, member_leaving, pending
+from govern.overview.signals import consequences, member_leaving, pending, searches
 from govern.people.members.signals import standing_changed
 from govern.reviews.signals import ended
 from govern.services.attachments.signals import holders
@@ -22,6 +22,7 @@ from govern.standards.queries.pending import held_by, pending_items
 from govern.standards.routes import bp
 from govern.standards.routes.evidence import PAPERS
 from govern.standards.routes.notation import NOTATION
+from govern.standards.routes.search import find_clauses
 from govern.standards.rules.clauses import may_read
 from govern.tasks.signals import source_links
 from govern.voting.votes.signals import before_notice, declared, notations
@@ -56,3 +57,4 @@ def register(app: Flask) -> None:
     pending.connect(app, pending_items)
     checks.connect(app, check_editions)
     extra_data.fill(app, {Extra.STANDARDS: exists(Standard.id)})
+    searches.fill(app, {"clause": find_clauses})

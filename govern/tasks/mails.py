@@ -13,7 +13,7 @@ from govern.people.accounts.queries.people import get_user, list_holders, list_r
 from govern.people.accounts.rules import capacity_key
 from govern.people.bodies.queries import list_seats
 from govern.services.cluster.queries import today_here, translated_for
-from govern.services.notifications.actions.queue import day_text, link, queue_mail
+from govern.services.notifications.actions.queue import day_text, link, queue_mail, wants_summary
 from govern.services.notifications.rules import MailKind
 from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.queries import list_kept
@@ -52,11 +52,13 @@ def assigned(actor: Actor, task: Task, event: TaskEvent) -> None:
             day = day_text(task.due_on)
             subject = _("Task until %(day)s: %(title)s", day=day, title=task.title)
             text = _("You have a new task, due at the end of %(day)s: %(title)s", title=task.title, day=day)
+            why = _("It comes from: %(source)s", source=task.source_label) if task.source_label else ""
             queue_mail(
                 key=f"task-assigned:{event.id}:{reader.id}",
                 to=reader.email,
                 subject=subject,
                 text=text,
+                more="\n\n".join(filter(None, [_("Given by %(name)s.", name=event.by), why, task.detail])),
                 button=(_("Accept or decline the task"), link(f"/tasks/{task.id}", role)),
                 user_id=reader.id,
             )
@@ -99,6 +101,8 @@ def ask_judge(task: Task, goal: Goal) -> None:
 
 def remind(reader: User, tasks: Sequence[tuple[Task, str]], today: date) -> None:
     """All tasks of a reader that are late or nearly due (each with the role that opens it), in one mail a day."""
+    if wants_summary(reader.id):
+        return
     with translated_for(reader):
         late = sum(1 for task, _role in tasks if task.due_on < today)
         if late:
@@ -145,7 +149,7 @@ def _tell(actor: Actor, task: Task, event: TaskEvent, subject: LazyString, reade
                 key=f"task-event:{event.id}:{reader.id}",
                 to=reader.email,
                 subject=told,
-                text="\n\n".join(str(part) for part in (event.by, event.note, asked, due) if part),
+                text="\n\n".join(str(part) for part in (told, event.by, event.note, asked, due) if part),
                 button=opens,
                 user_id=reader.id,
             )

@@ -51,7 +51,9 @@ NOT_CERTIFIED = {
     "computed again from what is certified": (
         "open_item member_credit search_document standard_waiting figure engagement account_memory"
     ),
-    "preferences, which decide nothing": "mail_opt_out calendar_feed saved_mapping setup_skip cluster_logo",
+    "preferences, which decide nothing": (
+        "mail_opt_out summary_reader calendar_feed saved_mapping setup_skip cluster_logo"
+    ),
     "hashed as a whole with a salt that is erased; tests/conduct forges them": (
         "conduct_case conduct_entry conduct_file conduct_sitter conduct_ruling"
     ),

@@ -57,7 +57,7 @@ class Walk:
         self.marked = {(name.removeprefix("hidden_"), key) for name, key in keys.items() if name != "entries"}
         self.marked |= {("entry_id", key) for key in keys["entries"]}
         self.seen, self.kinds = set(), Counter()
-        self.told, self.refused = {}, {}
+        self.told, self.refused, self.links = {}, {}, {}
 
     def go(self, addresses):
         """Open these, and then what they link to."""
@@ -74,8 +74,18 @@ class Walk:
             for secret in secrets_in(text_of(answer)):
                 self.told.setdefault((secret, way_of(address, answer)), address)
             if answer.mimetype == "text/html":
-                waiting += [(html.unescape(link), address) for link in LINK.findall(answer.text)]
+                links = [html.unescape(link) for link in LINK.findall(answer.text)]
+                self.links.setdefault(address.partition("?")[0], set()).update(link.partition("?")[0] for link in links)
+                waiting += [(link, address) for link in links]
         return self
+
+    def out_of_reach(self):
+        """The pages that opened, name no object, and to which no links lead from Home."""
+        reached, new = set(), {"/"}
+        while new:
+            reached |= new
+            new = {link for page in new for link in self.links.get(page, ())} - reached
+        return {page for page in self.links.keys() - reached if not self.adapter.match(page, method="GET")[1]}
 
     def read_mails(self):
         """Every mail that was written to this person."""
@@ -173,3 +183,9 @@ def test_each_role_reads_of_others_what_it_may_and_nothing_else(walks, role):
 @pytest.mark.parametrize("role", [*PERSONAS, "nobody"])
 def test_no_page_offers_what_it_refuses(walks, role):
     assert walks[role].refused == {}
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("role", PERSONAS)
+def test_links_lead_from_home_to_every_page(walks, role):
+    assert walks[role].out_of_reach() == set()

@@ -92,12 +92,12 @@ def test_a_vote_takes_four_fields_and_home_tells_how_many_have_voted(lite_app):
     last = (clock.now() + timedelta(days=14)).date().isoformat()
     typed = {"title": "A second hall", "text": "We rent it.", "profile": rule.code, "closes_on": last}
     checked = staff.post("/votes/new", data=typed, follow_redirects=True)
-    vote = db.session.scalars(select(Vote)).one()
-    assert f'action="/votes/{vote.id}/open"' in checked.text
+    key = db.session.scalars(select(Vote.id)).one()
+    assert f'action="/votes/{key}/open"' in checked.text
     assert f'name="closes_on" value="{last}"' in checked.text
-    staff.post(f"/votes/{vote.id}/open", data={"closes_on": last})
-    assert delegate.get("/").text.count(f'href="/votes/{vote.id}"') == 1
-    delegate.post(f"/votes/{vote.id}/ballots", data={"choice": "yes"})
-    assert links(staff, "/", "open-votes") == [f"/votes/{vote.id}"]
+    staff.post(f"/votes/{key}/open", data={"closes_on": last})
+    assert delegate.get("/").text.count(f'href="/votes/{key}"') == 1
+    delegate.post(f"/votes/{key}/ballots", data={"choice": "yes"})
+    assert links(staff, "/", "open-votes") == [f"/votes/{key}"]
     assert "1 of 24" in staff.get("/").text
-    assert f'<a href="/votes/{vote.id}"><bdi>A second hall' in staff.get("/audit/").text
+    assert f'<a href="/votes/{key}"><bdi>A second hall' in staff.get("/audit/").text

@@ -27,16 +27,23 @@ from sqlalchemy import (
 
 from govern.database import Instant, holds_text, in_year
 from govern.extensions import db
-from govern.kernel.actor import Actor
+from govern.finance.invoices.models import Invoice
+from govern.finance.ledger.rules import may_read_books
+from govern.kernel.actor import VOTING_ROLES, Actor
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.access import conflicted_items
 from govern.meetings.queries.lists import readable_items, readable_meetings
+from govern.overview.rules import reads_shelf
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.signed_in import valid_on
+from govern.people.accounts.rules import may_read_person
 from govern.people.bodies.models import Body, Seat
+from govern.people.bodies.queries import list_bodies
 from govern.people.members.queries.register import member_card
 from govern.reviews.models import Review
 from govern.reviews.queries import readable_reviews
 from govern.services.attachments.models import Attachment
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.search.queries import DOCUMENT, hits
 from govern.services.search.rules import words_of
 from govern.tasks.queries import Sources, found_tasks, readable_tasks
@@ -115,7 +122,16 @@ def readable(actor: Actor, barred: Barred) -> list[ColumnElement[bool]]:
     """Which texts the actor may find: one condition for each kind, one of them must hold."""
     open_to, items = DOCUMENT.vote_id.in_(readable_votes(actor)), readable_items(actor, barred)
     minutes = DOCUMENT.meeting_id.in_(readable_meetings(actor, minutes=True))
-    papers = select(Attachment.id).where(Attachment.on_kind == "agenda_item", Attachment.on_id.in_(items))
+    motions = select(Vote.motion_id).where(Vote.id.in_(readable_votes(actor)))
+    places: dict[str, Any] = {
+        "agenda_item": items,
+        "motion": motions.where(
+            Vote.motion_id.not_in(select(Vote.motion_id).where(Vote.id.in_(barred.votes)).correlate(None))
+        ),
+        "body": [body.id for body in list_bodies() if reads_shelf(actor, body.id, body.kind)],
+    }
+    hung = (and_(Attachment.on_kind == kind, Attachment.on_id.in_(keys)) for kind, keys in places.items())
+    papers = select(Attachment.id).where(or_(*hung))
     return [
         and_(DOCUMENT.kind == "vote", open_to),
         and_(DOCUMENT.kind == "papers", open_to, DOCUMENT.vote_id.not_in(barred.votes)),
@@ -126,7 +142,7 @@ def readable(actor: Actor, barred: Barred) -> list[ColumnElement[bool]]:
 
 
 def search_everything(actor: Actor, asked: Search) -> Sequence[Found]:
-    """Members, decisions, votes, minutes, meetings and tasks that hold the words; empty below two letters."""
+    """Everything that holds the words, of the kinds that lie below this package; empty below two letters."""
     if len(asked.words) < SHORTEST:
         return []
     words, barred = words_of(asked.words), barred_for(actor)
@@ -134,6 +150,8 @@ def search_everything(actor: Actor, asked: Search) -> Sequence[Found]:
         *([_texts(words, readable(actor, barred))] if words else []),
         _numbers(asked.words, barred),
         _members(asked.words),
+        _people(actor, asked.words),
+        _invoices(actor, asked.words),
         _meetings(actor, asked.words),
         _tasks(actor, asked.words, barred),
     ]
@@ -221,6 +239,23 @@ def _members(words: str) -> Select[*tuple[Any, ...]]:
     card = member_card.c
     named = holds_text(words, card.name, card.code)
     return _hit(literal("member"), card.id, card.name, card.category_name).where(named)
+
+
+def _people(actor: Actor, words: str) -> Select[*tuple[Any, ...]]:
+    """Who may open the pages of people finds them, also by address; the others find for which member somebody acts."""
+    if may_read_person(actor):
+        return _hit(literal("person"), User.id, User.name, "").where(holds_text(words, User.name, User.email))
+    card = member_card.c
+    found = _hit(literal("member"), card.id, card.name, User.name).select_from(Appointment).join(Appointment.user)
+    found = found.join(member_card, card.id == Appointment.member_id)
+    return found.where(holds_text(words, User.name), Appointment.role.in_(VOTING_ROLES), valid_on(today_here()))
+
+
+def _invoices(actor: Actor, words: str) -> Select[*tuple[Any, ...]]:
+    card = member_card.c
+    found = _hit(literal("invoice"), Invoice.id, Invoice.number, card.name, day=Invoice.issued_on)
+    found = found.join_from(Invoice, member_card, card.id == Invoice.member_id).where(holds_text(words, Invoice.number))
+    return found if may_read_books(actor) else found.where(Invoice.member_id == (actor.pays_for or 0))
 
 
 def _meetings(actor: Actor, words: str) -> Select[*tuple[Any, ...]]:

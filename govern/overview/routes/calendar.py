@@ -156,9 +156,14 @@ def _calendar(events: "Iterable[Event]", name: str) -> Response:
 def reminders() -> Response | Redirect:
     """Choose the kinds of mails, and show the calendar's address."""
     me = actor().user_id
-    form = editing(MailsForm, kinds=[kind.value for kind in set(MailKind) - queue.list_unwanted(me)])
-    wanted = {kind for kind in MailKind if kind.value in (form.kinds.data or ())}
-    if submitted(form, lambda: queue.choose_mails(me, wanted), _("Saved.")):
+    kinds = [kind.value for kind in set(MailKind) - queue.list_unwanted(me)]
+    form = editing(MailsForm, kinds=kinds, weekly=queue.wants_summary(me))
+
+    def act() -> None:
+        queue.choose_mails(me, {kind for kind in MailKind if kind.value in (form.kinds.data or ())})
+        queue.choose_summary(me, wanted=form.weekly.data)
+
+    if submitted(form, act, _("Saved.")):
         return redirect(url_for(".reminders"), code=303)
     return page("overview/reminders.html", form=form, meanings=MEANINGS, feed=queue.feed_address(me))
 

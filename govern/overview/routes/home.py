@@ -32,7 +32,7 @@ from govern.people.accounts.queries.terms import Term, list_terms
 from govern.people.accounts.rules import may_read_person
 from govern.people.bodies.queries import get_seat
 from govern.people.installation.rules import ALARMS, Event
-from govern.services.cluster.queries import today_here, uses
+from govern.services.cluster.queries import get_cluster, today_here, uses
 from govern.services.cluster.rules import Extra
 from govern.services.notifications.actions.queue import send_again, settle
 from govern.services.notifications.queries import find_pause, list_undelivered
@@ -231,7 +231,7 @@ KINDS = {
     ),
     "task_longer": Kind(lazy("More time requested: %(title)s"), "tasks.show", "task_id", "hourglass", lazy("Answer")),
     "invoice": Kind(
-        lambda minor: _("Pay %(amount)s", amount=formats.current().money(int(minor), current_user.cluster.currency)),
+        lambda minor: _("Pay %(amount)s", amount=formats.current().money(int(minor), get_cluster().currency)),
         "dues.mine",
         "",
         "wallet",
@@ -488,7 +488,7 @@ def hand_over(appointment: Appointment) -> Response:
     known = next((term for term in terms if term.user.id == appointment.user_id), None)
     user = known.user if known else get_user(appointment.user_id)
     label = known.label if known else get_appointment_label(appointment)
-    like = _acting(appointment, user.name, label)
+    like = replace(acting_in(appointment, actor()), name=user.name, label=label)
     return page(
         "overview/handover.html",
         person=user,
@@ -514,17 +514,19 @@ def _promises(post: Appointment) -> list[tuple[str, str]]:
     return found
 
 
-def _acting(post: Appointment, name: str, label: str) -> Actor:
-    seat = get_seat(post.seat_id) if post.seat_id else None
-    like = Actor(user_id=post.user_id, name=name, capacity=post.kind, label=label, roles=frozenset({post.role}))
-    return replace(
-        like,
+def acting_in(post: Appointment, reader: Actor) -> Actor:
+    """Return the holder of the post as an actor, with the conflicts of interest of ``reader``."""
+    return Actor(
+        user_id=post.user_id,
+        name="",
+        capacity=post.kind,
+        roles=frozenset({post.role}),
         member_id=post.member_id,
         department_id=post.department_id,
         seat_id=post.seat_id,
-        body_id=seat.body_id if seat else None,
-        members=actor().members,
-        seats=actor().seats,
+        body_id=get_seat(post.seat_id).body_id if post.seat_id else None,
+        members=reader.members,
+        seats=reader.seats,
     )
 
 

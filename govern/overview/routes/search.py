@@ -9,8 +9,8 @@ from flask import Response, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 
-from govern.overview import rules
-from govern.overview.queries.search import MOST, Found, Search, search_everything
+from govern.overview import rules, signals
+from govern.overview.queries.search import EACH, MOST, SHORTEST, Found, Search, search_everything
 from govern.overview.routes import bp
 from govern.services.search.rules import excerpt, words_of
 from govern.texts import plain
@@ -32,6 +32,8 @@ class Place(NamedTuple):
 
 PLACES = {
     "member": Place("members.show", "member_id", "building-2", lazy("Members")),
+    "person": Place("people.show", "user_id", "user", lazy("People")),
+    "invoice": Place("dues.invoice", "invoice_id", "receipt-text", lazy("Invoices")),
     "decision": Place("overview.decision", "decision_id", "gavel", lazy("Decisions")),
     "vote": Place("votes.show", "vote_id", "vote", lazy("Voting")),
     "meeting": Place("meetings.show", "meeting_id", "calendar", lazy("Meetings")),
@@ -67,12 +69,21 @@ class Group:
 @bp.get("/search")
 @allow(rules.may_read_register)
 def search() -> Response:
-    """Find members, decisions, votes, minutes, meetings, papers and tasks by the words in them."""
-    kind = request.args.get("kind", "")
-    asked = Search(request.args.get("q", "").strip(), asked_year(), kind if kind in PLACES else "")
+    """Find by its words whatever the reader may open."""
+    kind, more = request.args.get("kind", ""), signals.searches.all()
+    asked = Search(request.args.get("q", "").strip(), asked_year(), kind if kind in PLACES or kind in more else "")
     found = {kind: list(hits) for kind, hits in groupby(search_everything(actor(), asked), lambda hit: hit.kind)}
     groups = [_group(asked, kind, found[kind]) for kind in PLACES if kind in found]
-    return page("overview/search.html", fragment="results", asked=asked, groups=groups)
+    if len(asked.words) >= SHORTEST:
+        groups += [find(actor(), asked) for kind, find in more.items() if asked.kind in {"", kind}]
+    return page("overview/search.html", fragment="results", asked=asked, groups=[each for each in groups if each.hits])
+
+
+def group_of(asked: Search, kind: str, name: str, hits: Sequence[Hit]) -> Group:
+    """Return as many of all ``hits`` as are shown."""
+    shown = hits[: MOST if asked.kind else EACH]
+    more = url_for("overview.search", q=asked.words, year=asked.year, kind=kind)
+    return Group(kind, name, shown, len(hits), more if len(shown) < min(len(hits), MOST) else "")
 
 
 def _group(asked: Search, kind: str, found: Sequence[Found]) -> Group:
@@ -87,6 +98,7 @@ def _hit(found: Found, place: Place, words: list[str]) -> Hit:
     day = formats.current().day(found.on) if found.on else ""
     if found.kind == "task":
         day = _("due %(day)s", day=day)
-    told = (day, found.place if found.place != found.title else "", excerpt(plain(readable(found.text)), words))
+    text = found.text if found.kind == "paper" else plain(readable(found.text))
+    told = (day, found.place if found.place != found.title else "", excerpt(text, words))
     key: dict[str, Any] = {place.argument: found.key}
     return Hit(title, url_for(place.endpoint, **key), " · ".join(filter(None, told)), place.icon)

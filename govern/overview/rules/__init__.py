@@ -7,8 +7,9 @@ from typing import Protocol
 
 from govern.kernel.actor import Actor, Capacity
 from govern.people.accounts.rules import holds
+from govern.people.bodies.rules import BodyKind
 from govern.reviews.rules import EffectState
-from govern.voting.votes.rules.access import VoteHead, keeps_record, may_see
+from govern.voting.votes.rules.access import VoteHead, belongs_to, keeps_record, may_see
 from govern.voting.votes.rules.decisions import TAKES_EFFECT, ActKind
 
 
@@ -49,6 +50,17 @@ def may_see_undelivered(actor: Actor, *_objects: object) -> bool:
 def may_read_handover(actor: Actor, post: object) -> bool:
     """Whoever has an office, while it lasts, and the secretariat may read what the next one takes over."""
     return actor.is_staff or holds(actor, post)
+
+
+def may_open_shelf(actor: Actor) -> bool:
+    """Everybody may see the statutes and contracts that they may read."""
+    return actor.capacity is not Capacity.NONE
+
+
+def reads_shelf(actor: Actor, body_id: int, kind: BodyKind) -> bool:
+    """The assembly's papers are for everybody; those of another body for its seats, the secretariat and auditors."""
+    is_common = kind is BodyKind.ASSEMBLY and may_open_shelf(actor)
+    return is_common or keeps_record(actor) or belongs_to(actor, body_id, kind)
 
 
 SOON_DAYS = 3

@@ -12,12 +12,21 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.attachments import queries
 from govern.services.attachments.models import Attachment
-from govern.services.attachments.rules import LONGEST_TITLE, PACK, Place, check_changing, check_paper, title_of
+from govern.services.attachments.rules import (
+    LONGEST_TITLE,
+    PACK,
+    SEARCHED,
+    Place,
+    check_changing,
+    check_paper,
+    title_of,
+)
 from govern.services.audit.actions import record
 from govern.services.files.actions import copy_file, drop_file, forget_kind, put_file
 from govern.services.files.models import StoredFile
 from govern.services.files.queries import get_file
 from govern.services.files.rules import Checked
+from govern.services.jobs.actions import enqueue
 
 
 class Upload:
@@ -165,4 +174,10 @@ def _store(actor: Actor, place: Place, title: str, earlier: Attachment | None, f
     before = {"paper": earlier.id, "title": earlier.title, "sha256": earlier.sha256} if earlier else None
     after = {"on": place.id, "title": paper.title, "name": paper.name, "sha256": paper.sha256, "size": paper.size}
     record(actor, "paper.replaced" if earlier else "paper.added", "paper", paper.id, before=before, after=after)
+    if place.kind in SEARCHED:
+        plan_reading(paper)
     return paper
+
+
+def plan_reading(paper: Attachment) -> None:
+    enqueue(f"paper-words:{paper.id}:{paper.at.isoformat()}", "papers.read_words", {"paper": paper.id})

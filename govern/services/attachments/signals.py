@@ -6,6 +6,7 @@ from govern.services.attachments.rules import Holder
 holders: KeyedSlot[str, Holder] = KeyedSlot()
 """What papers can hang on, by its kind; each ``Holder`` says who may open and add them. They stand in ``routes`` of:
 
-overview (attachments.py): motions, tasks, reviews. meetings (agenda.py): items. discussion (comments.py): comments.
-bylaws (paper_votes.py): minutes. standards (commitments.py), budgets (spending.py), insights (elsewhere.py): proofs.
+overview (attachments.py): motions, tasks, reviews; (shelf.py): bodies. meetings (agenda.py): items.
+discussion (comments.py): comments. bylaws (paper_votes.py): minutes.
+standards (commitments.py), budgets (spending.py), insights (elsewhere.py): proofs.
 """

@@ -1,6 +1,7 @@
 """Which mails somebody wants."""
 
 from flask_babel import lazy_gettext as _l
+from wtforms import BooleanField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 
 from govern.services.notifications.rules import MailKind
@@ -22,3 +23,7 @@ class MailsForm(EditForm):
     """The kinds that a person can do without."""
 
     kinds = CheckboxList(_l("You also get"), choices=[SelectChoice(*one) for one in NAMES.items()])
+    weekly = BooleanField(
+        _l("One summary on Mondays instead of single reminders"),
+        description=_l("Notices, and the reminder on the last day of a vote, still come at once."),
+    )

@@ -55,6 +55,14 @@ class MailOptOut(Model):
     kind: Mapped[str] = mapped_column(primary_key=True)
 
 
+class SummaryReader(Model):
+    """Somebody who wants one mail a week instead of single reminders."""
+
+    __tablename__ = "summary_reader"
+
+    user_id: Mapped[int] = mapped_column(ForeignKey("user.id"), primary_key=True, autoincrement=False)
+
+
 class CalendarFeed(Model):
     """A person's private calendar address, signed over ``version``: a new version makes the old address stop."""
 

@@ -7,10 +7,10 @@ from govern.extensions import Model
 
 
 class SearchDocument(Model):
-    """One text. Written by triggers only; keys of other tables without foreign keys, because triggers keep them true.
+    """One text, written by triggers; the worker adds the words of papers. Triggers keep the keys of other tables true.
 
     ``kind``: vote (title alone), papers (the text put to the vote, and what can be chosen), item (agenda), minute,
-    paper (its title and file name). ``source_id``: the vote, the agenda item or the paper; ``vote_id``: whose recusals
+    paper (title, file name, words). ``source_id``: the vote, the agenda item or the paper; ``vote_id``: whose recusals
     hide it.
     """
 

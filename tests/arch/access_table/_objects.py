@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from sqlalchemy import select
 
 from govern.budgets.actions import add_limit
+from govern.circulars.actions import send_circular
 from govern.extensions import db
 from govern.finance.banking.actions.past import record_past, upload_past
 from govern.finance.dues.models import TariffDraft
@@ -20,6 +21,7 @@ from govern.meetings.models import Proposal
 from govern.people.accounts.actions.closing import request_erasure
 from govern.people.accounts.actions.people import add_user
 from govern.people.accounts.models import Appointment, Rescue, User
+from govern.people.bodies.models import Body
 from govern.people.members.actions.importing import apply_import, upload_import
 from govern.people.members.actions.people import appoint_representative, name_deputy
 from govern.people.members.models import Contact, Member
@@ -135,6 +137,7 @@ def make_objects():
         "paper_vote": enter_tariff(staff, db.session.get_one(TariffDraft, 1), source="Assembly of 3 May"),
         "budget_limit": _limit(staff),
         "stay": _stay(staff, day),
+        "circular": send_circular(staff, db.session.get_one(Body, 1), subject="Doors", text="They open."),
         "proposal": _proposal(delegate),
         "paper": db.session.scalars(select(Attachment).where(Attachment.on_kind == "agenda_item")).first(),
         **_agreement(delegate, day),

@@ -48,6 +48,7 @@ TABLE = {
     "overview.bundle_file": ("may_export", {"secretariat", "auditor"}, NUMBER),
     "overview.certificate": ("may_read_dossier", EVERYBODY, NUMBER),
     "overview.certificate_pdf": ("may_read_dossier", EVERYBODY, NUMBER),
+    "overview.shelf": ("may_open_shelf", EVERYBODY),
     "overview.search": ("may_read_register", EVERYBODY),
     "overview.year": ("may_read_totals", {"secretariat", "treasurer", "auditor", "seat", "chair"}),
     "overview.skip_step": ("may_administer", {"secretariat"}, {"step": "holidays"}),

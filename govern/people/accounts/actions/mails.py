@@ -31,6 +31,15 @@ ROLE_NAMES = {
     Role.OBSERVER: lazy("observer"),
     Role.LIAISON: lazy("liaison of a department"),
 }
+WORK = {
+    Role.DELEGATE: lazy(
+        "You vote for your organisation and get the notices of meetings. An e-mail tells you when you are needed."
+    ),
+    Role.ALTERNATE: lazy("You can vote for your organisation when its delegate does not."),
+    Role.DUES_CONTACT: lazy("You get the invoices of your organisation and see what it has paid."),
+    Role.LIAISON: lazy("You answer for your department when a decision is about its money or its licences."),
+}
+"""What somebody from outside the office will do here."""
 
 
 def post_text(held: Appointment) -> str:
@@ -90,6 +99,7 @@ def invitation(actor: Actor, user: User, held: Appointment, label: str, token: s
                 target=", ".join(filter(None, [label, span(held)])),
             ),
             button=(_("Accept the invitation"), config.address(f"/invitations/{token}")),
+            more=str(WORK.get(held.role, "")),
             small=_("The link works once and for 14 days. Is this not meant for you? Then do nothing."),
             user_id=user.id,
             secret=True,

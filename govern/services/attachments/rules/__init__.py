@@ -16,6 +16,8 @@ LARGEST = 25 * MEGABYTE
 MOST_AT_ONCE = 50 * MEGABYTE
 """Bytes of all files that one form may send."""
 LONGEST_TITLE = 200
+SEARCHED = ("agenda_item", "motion", "body")
+"""The places whose papers the search finds."""
 PACK = "papers.pack"
 """The kind of exports that join the papers of a meeting."""
 

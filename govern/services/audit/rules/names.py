@@ -78,6 +78,7 @@ ACTIONS = {
     "category.changed": _("Category changed"),
     "class.added": _("Membership class added"),
     "class.changed": _("Membership class changed"),
+    "circular.sent": _("Message sent"),
     "cluster.changed": _("Cluster profile changed"),
     "cluster.founded": _("Cluster created"),
     "cluster.logo_set": _("Logo changed"),

@@ -9,7 +9,7 @@ from babel import Locale
 from flask_babel import get_locale
 from flask_babel import gettext as _
 from itsdangerous import BadSignature, URLSafeSerializer
-from sqlalchemy import and_, delete, exists, or_, select, update
+from sqlalchemy import and_, delete, exists, insert, or_, select, update
 from sqlalchemy.orm import aliased
 
 from govern import database
@@ -23,7 +23,7 @@ from govern.kernel.writing import Writer, city_of
 from govern.services.cluster.queries import find_cluster
 from govern.services.jobs.rules import wait_before_next
 from govern.services.notifications import signals
-from govern.services.notifications.models import CalendarFeed, Mail, MailOptOut
+from govern.services.notifications.models import CalendarFeed, Mail, MailOptOut, SummaryReader
 from govern.services.notifications.queries import refused
 from govern.services.notifications.rules import LEASE, MOST_TRIES, PAUSES, WIPED, Cause, MailKind, as_text, one_line
 
@@ -45,6 +45,16 @@ def choose_mails(user_id: int, wanted: Collection[MailKind]) -> None:
     db.session.execute(delete(MailOptOut).where(MailOptOut.user_id == user_id))
     db.session.add_all(MailOptOut(user_id=user_id, kind=kind.value) for kind in MailKind if kind not in wanted)
     db.session.flush()
+
+
+def wants_summary(user_id: int) -> bool:
+    return db.session.get(SummaryReader, user_id) is not None
+
+
+def choose_summary(user_id: int, *, wanted: bool) -> None:
+    db.session.execute(delete(SummaryReader).where(SummaryReader.user_id == user_id))
+    if wanted:
+        db.session.execute(insert(SummaryReader).values(user_id=user_id))
 
 
 def unsubscribe_address(user_id: int, kind: MailKind) -> str:

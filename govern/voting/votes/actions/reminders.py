@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from datetime import date, datetime
 from functools import partial
+from textwrap import shorten
 
 from flask_babel import gettext as _
 from sqlalchemy import Row
@@ -18,13 +19,18 @@ from govern.people.accounts.rules import is_deputy
 from govern.services.cluster.models import Cluster
 from govern.services.cluster.queries import find_cluster, get_cluster, translated_for
 from govern.services.jobs.actions import do_each
-from govern.services.notifications.actions.queue import closing_text, queue_mail, zone_text
+from govern.services.notifications.actions.queue import closing_text, queue_mail, wants_summary, zone_text
 from govern.services.notifications.actions.queue import link as link_to
 from govern.services.notifications.rules import MailKind
-from govern.voting.votes.models import Elector, Vote, VoteReminder
+from govern.texts import plain
+from govern.voting.votes.models import Elector, Motion, Vote, VoteReminder
 from govern.voting.votes.queries.lists import list_open_votes, list_reminded, list_silent
+from govern.voting.votes.queries.motions import readable
 from govern.voting.votes.queries.votes import get_motion, lock_vote
 from govern.voting.votes.rules.lifecycle import ReminderStage, due_stage, may_be_switched_off, tells_alternates
+
+FIRST_WORDS = 300
+"""So many characters of a text stand in a mail."""
 
 
 def remind_due() -> int:
@@ -69,6 +75,8 @@ def remind(vote: Vote, stage: ReminderStage) -> int:
     told = 0
     for elector in electors:
         for post, user in _recipients(elector, posts, stage):
+            if stage is ReminderStage.THREE_DAYS and wants_summary(user.id):
+                continue
             _mail(cluster, vote, elector, post, user, stage)
             told += 1
     return told
@@ -94,7 +102,8 @@ def _recipients(
 
 def _mail(cluster: Cluster, vote: Vote, elector: Elector, post: Appointment, user: User, stage: ReminderStage) -> None:  # noqa: PLR0913, PLR0917 - what a mail is about
     about = _about(vote, stage)
-    title = get_motion(vote.motion_id).title
+    motion = get_motion(vote.motion_id)
+    title = motion.title
     if vote.closes_at is None:
         raise AssertionError("an open vote closes")
     path = f"/votes/{vote.id}"
@@ -120,12 +129,19 @@ def _mail(cluster: Cluster, vote: Vote, elector: Elector, post: Appointment, use
                 zone=zone_text(cluster.zone),
             ),
             button=(_("Open your ballot"), link),
-            more=away if post.role is Role.DELEGATE else "",
+            more="\n\n".join(filter(None, [_beginning(motion), away if post.role is Role.DELEGATE else ""])),
             small=small,
             user_id=user.id,
             secret=True,
             kind=MailKind.VOTES if may_be_switched_off(stage) else None,
         )
+
+
+def _beginning(motion: Motion) -> str:
+    """Who proposes it, and its first words."""
+    first = shorten(plain(readable(motion.text)[: 4 * FIRST_WORDS]), FIRST_WORDS, placeholder=" …")
+    mover = f"{_('Proposed by')}: {motion.mover}" if motion.mover else ""
+    return "\n".join(filter(None, [mover, first]))
 
 
 def ballots_waiting(user: User, post: Appointment) -> str:

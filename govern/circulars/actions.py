@@ -1,0 +1,61 @@
+"""Send a circular."""
+
+from datetime import timedelta
+
+from sqlalchemy import select
+
+from govern.circulars.models import Circular
+from govern.circulars.queries import Recipients, list_recipients
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import Actor
+from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.messages import gettext as _
+from govern.meetings.rules.competition import sensitive_words
+from govern.people.bodies.models import Body
+from govern.services.audit.actions import record
+from govern.services.cluster.queries import translated_for
+from govern.services.notifications.actions.queue import link, queue_mail
+
+TWICE_WITHIN = timedelta(hours=1)
+
+
+def send_circular(actor: Actor, body: Body, *, subject: str, text: str, release_reason: str = "") -> Circular:
+    """Keep it and queue its mails. What the competition guard holds needs a ``release_reason``."""
+    said = {"body_id": body.id, "subject": subject.strip(), "text": text.strip()}
+    held = sensitive_words(subject, text)
+    if held and not release_reason.strip():
+        raise InputError(_("It mentions: %(words)s. Change the text, or say why competitors may read it.", words=held))
+    if db.session.scalar(select(Circular.id).filter_by(**said).where(Circular.sent_at > clock.now() - TWICE_WITHIN)):
+        raise RuleBrokenError(_("This message was sent a moment ago. It is not sent twice."))
+    recipients = list_recipients(actor, body)
+    if not recipients.people and not any(member.addresses for member in recipients.others):
+        raise RuleBrokenError(_("Nobody would get this message. Appoint people first."))
+    reason = release_reason.strip() if held else ""
+    circular = Circular(**said, release_reason=reason, sent_at=clock.now(), sent_by=actor.signature)
+    db.session.add(circular)
+    db.session.flush()
+    record(actor, "circular.sent", "circular", circular.id, after={"body": body.id, "subject": circular.subject})
+    _mail(circular, recipients)
+    return circular
+
+
+def _mail(circular: Circular, recipients: Recipients) -> None:
+    """Everybody gets it once, alone: competitors do not see each other's addresses."""
+    sender = _("From %(name)s, to: %(body)s", name=circular.sent_by, body=circular.body.name)
+    for person in recipients.people:
+        with translated_for(person):
+            queue_mail(
+                key=f"circular:{circular.id}:{person.user_id}",
+                to=person.email,
+                subject=circular.subject,
+                text=circular.text,
+                button=(_("See the message"), link(f"/messages/{circular.id}", person.role)),
+                small=sender,
+                user_id=person.user_id,
+            )
+    others = (address for member in recipients.others for address in member.addresses)
+    with translated_for():
+        for at, address in enumerate(dict.fromkeys(others)):
+            key = f"circular:{circular.id}:other:{at}"
+            queue_mail(key=key, to=address, subject=circular.subject, text=circular.text, small=sender)

@@ -1,0 +1,41 @@
+"""Reads of circulars, and whom one would reach."""
+
+from typing import NamedTuple
+
+from sqlalchemy import Select, select
+
+from govern.circulars.models import Circular
+from govern.database import fetch, holds_text
+from govern.kernel.actor import Actor
+from govern.meetings.queries.attendance import Addressee, list_participants, list_without_delegate
+from govern.meetings.rules.lifecycle import Participant
+from govern.people.bodies.models import Body
+from govern.services.cluster.queries import today_here
+from govern.voting.votes.queries.lists import outside
+
+
+class Recipients(NamedTuple):
+    """``others``: members without a delegate, at the addresses that are known of them."""
+
+    people: list[Participant]
+    others: list[Addressee]
+
+    @property
+    def unreached(self) -> list[str]:
+        return [member.name for member in self.others if not member.addresses]
+
+
+def get_circular(circular_id: int) -> Circular:
+    return fetch(Circular, circular_id)
+
+
+def select_readable(actor: Actor, words: str = "") -> Select[Circular]:
+    """Select those that the actor may read and that hold the words, the newest first."""
+    found = select(Circular).where(~outside(actor, Circular.body_id)).order_by(Circular.id.desc())
+    return found.where(holds_text(words, Circular.subject, Circular.text)) if words else found
+
+
+def list_recipients(actor: Actor, body: Body) -> Recipients:
+    today = today_here()
+    people = list(list_participants(actor, body, today))
+    return Recipients(people, list_without_delegate(body, today, {person.member_id for person in people}))

@@ -1,0 +1,77 @@
+"""The messages that were sent, and a new one."""
+
+from flask import Blueprint, Response, redirect, url_for
+from flask_babel import gettext as _
+from werkzeug.wrappers import Response as Redirect
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+
+from govern.circulars import queries, rules
+from govern.circulars.actions import send_circular
+from govern.circulars.forms import CircularForm
+from govern.circulars.models import Circular
+from govern.database import in_year
+from govern.extensions import db
+from govern.kernel.actor import Actor
+from govern.meetings.rules.competition import sensitive_words
+from govern.overview.queries.search import MOST, Search
+from govern.overview.routes.search import Group, Hit, group_of
+from govern.people.bodies.models import Body
+from govern.people.bodies.queries import list_bodies
+from govern.people.bodies.rules import BodyKind
+from govern.services.cluster.queries import get_cluster
+from govern.web import formats, paging
+from govern.web.access import actor, allow
+from govern.web.forms import attempt, flash_message, text_value
+from govern.web.pages import page
+
+bp = Blueprint("circulars", __name__, url_prefix="/messages")
+
+
+@bp.get("/")
+@allow(rules.may_list)
+def index() -> Response:
+    statement, backwards = paging.keyset(queries.select_readable(actor()), Circular.id)
+    found = paging.cut(db.session.scalars(statement).all(), backwards=backwards)
+    return page("circulars/index.html", found=found, to_whom=_to_whom, may_send=rules.may_send(actor()))
+
+
+@bp.get("/<int:circular_id>")
+@allow(rules.may_read, circular=queries.get_circular)
+def show(circular: Circular) -> Response:
+    return page("circulars/show.html", circular=circular, to_whom=_to_whom(circular.body))
+
+
+@bp.route("/new", methods=["GET", "POST"])
+@allow(rules.may_send)
+def new() -> Response | Redirect:
+    form, bodies = CircularForm(), {body.id: body for body in list_bodies()}
+    form.body.choices = [SelectChoice(key, _to_whom(body)) for key, body in bodies.items()]
+    said = {
+        "subject": text_value(form.subject),
+        "text": text_value(form.text),
+        "release_reason": text_value(form.reason),
+    }
+    if form.validate_on_submit() and (
+        sent := attempt(form, lambda: send_circular(actor(), bodies[form.body.data], **said))
+    ):
+        flash_message(_("The message is being sent."))
+        if unreached := queries.list_recipients(actor(), sent.body).unreached:
+            flash_message(_("No e-mail address is known for: %(names)s.", names=", ".join(unreached)), kind="warn")
+        return redirect(url_for(".show", circular_id=sent.id), code=303)
+    return page("circulars/new.html", form=form, held=sensitive_words(said["subject"], said["text"]))
+
+
+def _to_whom(body: Body) -> str:
+    return _("All members") if body.kind is BodyKind.ASSEMBLY else body.name
+
+
+def find_circulars(reader: Actor, asked: Search) -> Group:
+    """The part of the search."""
+    wanted = queries.select_readable(reader, asked.words)
+    if asked.year:
+        wanted = wanted.where(in_year(Circular.sent_at, asked.year, get_cluster().zone))
+    hits = [
+        Hit(each.subject, url_for("circulars.show", circular_id=each.id), formats.current().day(each.sent_at), "mail")
+        for each in db.session.scalars(wanted.limit(MOST))
+    ]
+    return group_of(asked, "message", _("Messages"), hits)
