@@ -41,8 +41,11 @@ class Writer:
         return _decimal_text(minor, places, self.locale)
 
     def money(self, minor: int, currency: str) -> str:
-        """``minor`` units of ``currency`` with its ISO 4217 code, kept on one line: "EUR 12,000.00"."""
-        return f"{currency}\N{NO-BREAK SPACE}{self.amount(minor, currency)}"
+        """``minor`` units of ``currency`` on one line: "EUR 12,000.00"; where the sign follows, "12 000,00 €"."""
+        amount = self.amount(minor, currency)
+        if self.locale.currency_formats["standard"].pattern.endswith("¤"):
+            return f"{amount}\N{NO-BREAK SPACE}{self.locale.currency_symbols.get(currency, currency)}"
+        return f"{currency}\N{NO-BREAK SPACE}{amount}"
 
     def number(self, value: int) -> str:
         return _decimal_text(value, 0, self.locale)

@@ -55,7 +55,9 @@ def _call(lines: Sequence[tuple[ReviewLine, str]], again: bool, role: str) -> Wo
     if again:
         subject = _("Reminder: answer by %(day)s, decision %(number)s", **told)
         lead = _("%(title)s (decision %(number)s) has no answer yet.", **told)
-    rule = _("The %(department)s can answer until the end of %(day)s. No answer counts as no objection.", **told)
+    rule = _(
+        "The %(department)s can answer until the end of %(day)s. If it does not answer, it does not object.", **told
+    )
     parts = []
     for line, away in lines:
         parts.append(f"- {line.review.subject_code} {line.review.subject_title}: {_link(line.id, role)}")

@@ -22,7 +22,7 @@ from govern.voting.votes.queries.access import seat_holder
 
 CANCELLED = _l("Task cancelled: %(title)s")
 CORRECTED = _l("Task corrected: %(title)s")
-ASKED_LONGER = _l("More time is asked for: %(title)s")
+ASKED_LONGER = _l("More time requested: %(title)s")
 LONGER = _l("You have more time: %(title)s")
 NOT_LONGER = _l("No more time: %(title)s")
 COMMENT = _l("Comment on the task: %(title)s")

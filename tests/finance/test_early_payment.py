@@ -106,5 +106,5 @@ def test_invoice_and_pages_say_both_amounts(billed):
     contact = factories.delegate(member, role=Role.DUES_CONTACT)
     db.session.commit()
     own = current_app.test_client().as_user(contact, f"member:{member.id}")
-    assert "Less for paying early" in own.get(f"/dues/invoices/{invoice.id}").text
+    assert "Discount for paying early" in own.get(f"/dues/invoices/{invoice.id}").text
     assert own.get("/dues/mine").status_code == 200

@@ -76,7 +76,7 @@ def test_more_time_is_asked_for_and_given_by_one_press(world, app):
     assert hana.post(f"/tasks/{task}/longer", data=wish | {"longer-note": ""}).status_code == 422
     assert hana.post(f"/tasks/{task}/longer", data=wish | {"longer-until": "2026-11-25"}).status_code == 422
     assert hana.post(f"/tasks/{task}/longer", data=wish).status_code == 303
-    asked = db.session.scalars(select(Mail).where(Mail.subject.startswith("More time is asked for"))).one()
+    asked = db.session.scalars(select(Mail).where(Mail.subject.startswith("More time requested"))).one()
     assert asked.user_id == world["petra"], "who gave the task"
     assert "until Sun 20 Dec 2026" in asked.text
     assert "More time requested: Send the hygiene report" in petra.get("/").text
@@ -106,7 +106,7 @@ def test_nobody_waits_for_more_time_once_a_task_has_ended(world, app, end):
     who, said = world["staff" if end is cancel else "owner"], "note" if end is complete else "reason"
     end(who, task, **{said: "It is over."})
     db.session.commit()
-    assert "More time is asked for" not in app.test_client().as_user(world["petra"]).get(f"/tasks/{task.id}").text
+    assert "More time requested" not in app.test_client().as_user(world["petra"]).get(f"/tasks/{task.id}").text
     told = db.session.scalars(select(Mail.text).order_by(Mail.id.desc())).first()
     assert ("It is over." in told, "Asked for: until" in told) == (True, False)
 

@@ -58,7 +58,7 @@ class LimitForm(FlaskForm):
         choices=[SelectChoice(key, PROOF_NAMES[key]) for key in PROOFS],
         default=sorted(USUAL),
     )
-    from_year = IntegerField(_l("From the budget of"), [InputRequired(_l("Give the year.")), NumberRange(*YEARS)])
+    from_year = IntegerField(_l("From the budget of"), [InputRequired(_l("Type the year.")), NumberRange(*YEARS)])
 
     def offer(self, departments: Sequence[tuple[int, str]], kinds: Sequence[str]) -> "LimitForm":
         """Fill the lists; 0 stands for all public payers together."""

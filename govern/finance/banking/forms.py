@@ -51,7 +51,7 @@ BANK_FIELDS = {
     "status": _l("Status"),
     "value_date": _l("Day of value"),
     "account": _l("Our account"),
-    "end_to_end": _l("Reference of the sender"),
+    "end_to_end": _l("Sender's reference"),
     "bank_reference": _l("Reference of the bank"),
     "mandate": _l("Mandate"),
 }

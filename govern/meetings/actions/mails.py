@@ -48,7 +48,7 @@ def circulated(meeting: Meeting, body: str, people: Sequence[Participant], lines
         def letter(role: str, own: Sequence[Participant] = own) -> Words:
             text = _(
                 "The minutes of the %(body)s are ready. You can ask for corrections until the end of %(day)s. "
-                "No answer counts as consent.",
+                "If you do not answer, you agree.",
                 body=body,
                 day=day_text(until),
             )

@@ -370,7 +370,7 @@ class AppealForm(FlaskForm):
 class CriterionForm(FlaskForm):
     """A published question."""
 
-    question = StringField(_l("Question"), [InputRequired(_l("Type the question.")), Length(max=LONG)])
+    question = StringField(_l("Question"), [InputRequired(_l("Write the question.")), Length(max=LONG)])
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
     category = SelectField(_l("Asked of"))
 

@@ -69,7 +69,7 @@ def in_year_to_come(day: date, today: date) -> date:
 
 def _a_zone(_form: FlaskForm, field: Field) -> None:
     if not is_zone(text_value(field)):
-        raise ValidationError(_l("Type a time zone such as Europe/Lisbon."))
+        raise ValidationError(_l("Type a time zone, such as Europe/Lisbon."))
 
 
 def _a_currency(_form: FlaskForm, field: Field) -> None:

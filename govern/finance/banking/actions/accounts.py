@@ -28,7 +28,7 @@ def add_account(actor: Actor, *, name: str, number: str, currency: str, ledger_a
     plain = plain_number(number)
     account = db.session.scalar(select(BankAccount).where(BankAccount.number == plain)) or BankAccount(number=plain)
     if account.id is not None and account.closed_on is None:
-        raise RuleBrokenError(_("The account %(plain)s exists already.", plain=plain))
+        raise RuleBrokenError(_("Account %(plain)s exists already.", plain=plain))
     try:
         kind = get_ledger_account(ledger_account).kind
     except NotFoundError:

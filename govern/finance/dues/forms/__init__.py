@@ -147,7 +147,7 @@ class RecordUnitsForm(UnitsForm):
 class QueryForm(FlaskForm):
     """What the secretariat asks about a declared figure."""
 
-    remark = TextAreaField(_l("Question"), [InputRequired(_l("Type your question.")), Length(max=LONG)])
+    remark = TextAreaField(_l("Question"), [InputRequired(_l("Write the question.")), Length(max=LONG)])
 
 
 class ReliefForm(FlaskForm):

@@ -189,7 +189,10 @@ SHARING = (
         "proration-apply",
         _l("Shared"),
         "choice",
-        (("", _l("Part by part, before the cap")), ("after_cap", _l("The whole fee, after the cap"))),
+        (
+            ("", _l("Reduce each part first, then apply the highest amount")),
+            ("after_cap", _l("The whole fee, after the cap")),
+        ),
     ),
     Spot("proration-until_day", _l("Last day of a month that counts")),
     Spot("proration-started", _l("A period begun counts"), "choice", YES_NO),

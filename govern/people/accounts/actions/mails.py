@@ -120,7 +120,7 @@ def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> Non
                 role=ROLE_NAMES[held.role],
                 target=", ".join(filter(None, [label, span(held)])),
             ),
-            button=(_("Accept or refuse"), config.address(f"/appointments/{held.id}")),
+            button=(_("Accept or decline"), config.address(f"/appointments/{held.id}")),
             user_id=user.id,
         )
 

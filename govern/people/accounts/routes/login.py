@@ -276,7 +276,7 @@ def second_step() -> Response:
             if still_sealed(user, state):
                 method = f"{state['method']}+code"
                 return let_in(user, method=method, next_url=state["next"], capacity_key=state.get("hat", ""))
-        form.code.errors = [_("This code is not right, or was used before. Type the one your authenticator shows now.")]
+        form.code.errors = [_("This code is wrong or was used before. Type the one your authenticator shows now.")]
     return page("accounts/second_step.html", form=form)
 
 

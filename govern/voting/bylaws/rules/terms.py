@@ -488,7 +488,7 @@ def check_body(rule: Rule, terms: Terms, *, by_seats: bool) -> None:
     if rule.tie == "casting_vote" and not by_seats:
         faults.append(_("In an assembly nobody has a casting vote. Let a tie reject the motion."))
     if terms.proxies and by_seats:
-        faults.append(_("Seats cannot vote by proxy. Allow 0 proxies."))
+        faults.append(_("In a body with seats nobody votes by proxy. Set the number of proxies to 0."))
     if by_seats and terms.electorate.startswith(("category:", "class:")):
         faults.append(_("Seats have no category and no class. Let all in good standing vote, or one college."))
     if rule.weight_cap is not None and (terms.purpose == "election" or terms.method != "motion"):
