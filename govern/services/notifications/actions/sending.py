@@ -53,9 +53,14 @@ from govern.services.notifications.rules import (
 
 
 class _Whole(EmailPolicy):
-    """Keeps every space of a long subject: Python 3.11 loses those between two encoded words."""
+    """Keeps every space of a long subject, and a long link as it is.
+
+    Python 3.11 loses the spaces between two encoded words, and encodes a link that is longer than a line.
+    """
 
     def fold(self, name: str, value: str) -> str:
+        if name == "List-Unsubscribe" and value.isascii():
+            return f"{name}: {value}{self.linesep}"
         if name != "Subject" or value.isascii():
             return str(super().fold(name, value))
         return f"{name}: {Header(str(value), 'utf-8', header_name=name).encode(linesep=self.linesep)}{self.linesep}"
