@@ -54,7 +54,7 @@ def export(number: str | None, out: Path, *, everything: bool) -> None:
 
 @click.command()
 @click.argument("file", type=click.Path(path_type=Path, exists=True, dir_okay=False))
-@click.option("--key", default=None, help="Fingerprint of the signing key you trust.")
+@click.option("--key", default=None, help="Signing key you trust: its fingerprint, or the key of the log.")
 @click.option(
     "--witness",
     type=click.Path(path_type=Path, exists=True, dir_okay=False),

@@ -103,7 +103,7 @@ def _tell(report: dict[str, Any], *, dry_run: bool, written: bool) -> None:
     )
     if report["new_categories"]:
         names = ", ".join(report["new_categories"])
-        click.echo(f"New categories without a college: {names}. Their members have no vote until one is assigned.")
+        click.echo(f"New categories: {names}. Where your members vote in colleges, assign one to each.")
     if report["ignored_columns"]:
         click.echo(f"Columns left out: {', '.join(report['ignored_columns'])}. Name them with --map if they matter.")
     if people := report.get("people"):

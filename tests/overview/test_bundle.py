@@ -15,6 +15,7 @@ from govern.overview.rules.verification import verify
 from govern.people.accounts.models import User
 from govern.services.audit.actions import seal
 from govern.services.audit.queries import find_latest_head
+from govern.services.audit.queries.checkpoints import find_log_key
 from govern.services.audit.rules.heads import head_document, parse_head
 from govern.voting.votes.queries.decisions import get_decision_by_number, list_decisions
 from tests.support.audit import refusal, seal_all
@@ -89,6 +90,8 @@ def test_a_pinned_key_and_a_witness(budget, demo_app):
     head = find_latest_head()
     assert verify(budget, key=head.key_id).trust == ""
     assert verify(budget, key=head.public_key.hex(" ", 2).upper()).faults == []  # as a certificate prints it
+    ours = find_log_key()  # as a mail prints it
+    assert [len(verify(budget, key=str(key)).faults) for key in (ours, replace(ours, public=bytes(32)))] == [0, 1]
     forged = verify(budget, key="0" * 64)
     assert ("not by the key you named" in forged.faults[0], "you named" in " ".join(forged.checked)) == (True, False)
     kept = parse_head(json.dumps(head_document(head)))

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from click.testing import CliRunner
-from sqlalchemy import select
+from sqlalchemy import select, text
 
 from govern.cli.bundles import verify
 from govern.extensions import db
@@ -85,7 +85,8 @@ def test_page_and_command_say_whether_the_record_continues_a_mail(demo_app, tmp_
     db.session.commit()
     due, kept, export = claim(), tmp_path / "kept.eml", tmp_path / "export.zip"
     kept.write_bytes(saved := compose(due, "govern@example.org", read_letterhead()).as_bytes())
-    name = find_log_key().name
+    name, title = find_log_key().name, db.session.get(Decision, 1).title
+    assert f"\r\nList-Unsubscribe: <{due.unsubscribe}>\r\n".encode() in saved
 
     def answers():
         export.write_bytes(bundle([db.session.get(Decision, 1)], in_folders=False))
@@ -99,6 +100,11 @@ def test_page_and_command_say_whether_the_record_continues_a_mail(demo_app, tmp_
     assert (answers(), find_log_key().name) == ((True, False, 0), name)
     altered = demo_app.test_client().post("/check", data={"mail": due.text.replace(f"{name}\n", f"{name}\n1")})
     assert altered.status_code == 422
+    db.session.execute(text("UPDATE decision SET title = 'Buy a yacht' WHERE id = 1"))
+    db.session.commit()
+    assert answers() == (True, False, 1)  # the page speaks of the log alone, the command of the decision too
+    db.session.execute(text("UPDATE decision SET title = :title WHERE id = 1"), {"title": title})
+    db.session.commit()
     rewrite_log()
     assert answers() == (False, True, 1)
     assert kept.read_bytes() == saved

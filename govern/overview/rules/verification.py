@@ -37,7 +37,7 @@ from govern.overview.rules.vote_verification import (
     secret_faults,
 )
 from govern.reviews.rules import STARTED, differences
-from govern.services.audit.rules.checkpoints import Checkpoint, Key
+from govern.services.audit.rules.checkpoints import LOG, Checkpoint, Key, encode
 from govern.services.audit.rules.heads import Head, fingerprint, parse_head, signs
 from govern.services.audit.rules.merkle import includes, leaf_hash
 from govern.voting.elections.rules import contest_to_dict
@@ -169,10 +169,7 @@ def proxy_faults(
         yield f"{folder}{PROXIES}: its ballots are not those that the log says were cast by proxy."
 
 
-# --- Recompute an exported decision from its bundle alone: hashes, proofs, signatures, the result. Pure.
-#
-# What it trusts: the signing key, unless a fingerprint is pinned or a witness (a signed head kept earlier) is given;
-# the report says so plainly.
+# --- The bundle as a whole.
 
 FORMAT = "govern-bundle/1"
 Recount = Callable[[int], Mapping[str, Any]]
@@ -207,8 +204,7 @@ class Report:
 
 def verify(data: bytes, *, key: str | None = None, witness: Kept = None, cosigners: Sequence[Key] = ()) -> Report:
     """Check a bundle; InputError when it cannot even be read. ``key``: the signing key that is trusted,
-    as its fingerprint or as the public key itself, which certificates show. ``cosigners``: witnesses that must have
-    signed for each decision.
+    as its fingerprint, or as certificates or mails show it. ``cosigners``: witnesses that must have seen each decision.
     """
     report = Report()
     files = unpack(data)
@@ -262,7 +258,9 @@ def _check_extract(report: Report, files: Mapping[str, bytes], *, key: str | Non
 
 
 def _is_key(named: str, public_key: bytes) -> bool:
-    return "".join(named.lower().split()).removeprefix("sha256:") in {sha256_hex(public_key), public_key.hex()}
+    text = "".join(named.split())
+    in_hex = text.lower().removeprefix("sha256:") in {sha256_hex(public_key), public_key.hex()}
+    return in_hex or text.endswith(f"+{encode(LOG + public_key)}")
 
 
 @contextmanager

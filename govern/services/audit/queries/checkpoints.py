@@ -42,7 +42,7 @@ def check_mail(kept: Checkpoint) -> tuple[bool, str]:
     if kept.signer(ours) not in ours:
         return False, _("No: this mail is from another cluster, or this record and its key were replaced.")
     if root == kept.root and verify_log().holds:
-        return True, _("Yes: today's record continues this mail, and nothing that it covers was changed.")
+        return True, _("Yes: today's audit log continues this mail, and no entry that it covers was changed.")
     return False, _("No: since this mail the record was changed, or restored from an older backup.")
 
 

@@ -93,7 +93,7 @@ def read_checkpoint(data: bytes) -> Checkpoint:
     text = re.sub(r"<[a-z/][^<>]{0,200}>|[\s>\u200b]", "", "".join(texts))
     found = set(_IN_MAIL.findall(text))
     if not found:
-        raise InputError(_("There is no checkpoint in this text. Use the whole mail with the result of a vote."))
+        raise InputError(_("The lines to check are missing or cut off. Use the whole mail with the result of a vote."))
     if len(found) > 1:
         raise InputError(_("There are several checkpoints in this text. Check one mail at a time."))
     origin, size, root, signature = found.pop()
