@@ -30,6 +30,7 @@ def rule(sitter, case, names, measure, **typed):
     for name in names:
         sitter.context.clear_cookies()
         sitter.goto("/sign-in")
+        sitter.page.locator("details:has(#somebody-else) > summary").click()
         everybody = sitter.page.locator("select")
         everybody.select_option(everybody.locator("option", has_text=name).get_attribute("value"))
         sitter.press("Sign in as this person")
