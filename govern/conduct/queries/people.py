@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 from sqlalchemy import ColumnElement, Select, String, and_, cast, exists, func, or_, select
@@ -78,10 +79,14 @@ class Person(NamedTuple):
 
 def list_people(case: Case, wanted: ColumnElement[bool]) -> list[Person]:
     """The people with an account who fulfil the condition, by key."""
-    day = today_here()
-    told = has_conflict(User.id, day), ~_members_of(User.id, day).exists(), User.id.in_(_staff(day))
-    statement = select(User, *told).join(Case, Case.id == case.id).where(wanted, User.active).order_by(User.id)
+    statement = _select_people(today_here()).join(Case, Case.id == case.id).where(wanted)
     return [Person(*row) for row in db.session.execute(statement)]
+
+
+@lru_cache(maxsize=2)  # composing it takes longer than the database does with it
+def _select_people(day: date) -> Select[*tuple[Any, ...]]:
+    told = has_conflict(User.id, day), ~_members_of(User.id, day).exists(), User.id.in_(_staff(day))
+    return select(User, *told).where(User.active).order_by(User.id)
 
 
 def _staff(day: date) -> Select[int]:
