@@ -53,7 +53,7 @@ def test_a_message_is_stored_in_english(portuguese):
 
 
 def test_a_refusal_is_shown_in_the_language_of_the_reader(portuguese):
-    shown = "Pague EUR\N{NO-BREAK SPACE}2\N{NO-BREAK SPACE}040,00 até 28 fev. 2027 (dom.)."
+    shown = "Pague 2\N{NO-BREAK SPACE}040,00\N{NO-BREAK SPACE}€ até 28 fev. 2027 (dom.)."
     assert str(RuleBrokenError(ask())) == f"{ask()}" == "%s" % ask() == shown  # noqa: UP031 - as Flask-Babel does
     assert render_template_string("{{ told }}", told=ask()) == shown
 

@@ -49,7 +49,7 @@ def shown(client, **asked):
     """(kind of deed or "Entry 5", number of its object) of every line of the list."""
     text = client.get("/audit/", query_string=asked).text
     return re.findall(
-        r'<th scope="row">\s*<a href="[^"]*">([^<]*)</a>\s*<small>(?:<code dir="ltr">#([^<]*)</code>)?', text
+        r'<th scope="row">\s*<a href="[^"]*">([^<]*)</a>\s*<small>(?:(?:<code dir="ltr">#|<a href="/\w+/)(\w*))?', text
     )
 
 

@@ -1,5 +1,6 @@
 """The weekly summary: what Home would list, for who wants it instead of single reminders."""
 
+from calendar import MONDAY
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -24,10 +25,8 @@ from govern.web import formats
 
 def send_summaries(_arguments: object = None) -> None:
     """On Mondays; nobody gets an empty one."""
-    if today_here().weekday():
-        return
     for user in db.session.scalars(select(User).join(SummaryReader).where(User.active.is_(True))).all():
-        if (roles := _roles_of(user)) and (items := list_pending(*roles)):
+        if today_here().weekday() == MONDAY and (roles := _roles_of(user)) and (items := list_pending(*roles)):
             with translated_for(user), formats.in_zone(get_cluster().zone):
                 _write(user, items)
 
