@@ -63,7 +63,7 @@ class SeatForm(EditForm):
 
     label = StringField(_l("Name of the seat"), validators=[InputRequired(_l("Name the seat.")), Length(max=LONGEST)])
     member = SelectField(_l("Belongs to"), coerce=int)
-    college = SelectField(_l("College"), coerce=int)
+    college = SelectField(_l("College"), coerce=int, default=0)
 
     def offer(self, members: Sequence[tuple[int, str]], colleges: Sequence[tuple[int, str]]) -> None:
         """Fill the lists; 0 stands for none."""

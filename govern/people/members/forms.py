@@ -260,7 +260,7 @@ class CategoryForm(EditForm):
     code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as HOS.")), Length(max=SHORT)])
     name = StringField(_l("Name"), [InputRequired(_l("Type the name of the category.")), Length(max=LONG)])
     unit = StringField(_l("Unit for dues"), [Length(max=SHORT)])
-    college = SelectField(_l("College"))
+    college = SelectField(_l("College"), default="")
 
     def offer(self, colleges: Iterable[Any]) -> "CategoryForm":
         self.college.choices = {"": _("None: its members have no vote")} | {c.code: c.name for c in colleges}

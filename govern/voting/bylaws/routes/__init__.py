@@ -16,7 +16,8 @@ from govern.people.bodies.models import Body
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import list_categories, list_colleges
-from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.services.cluster.queries import in_cluster_language, today_here, uses
+from govern.services.cluster.rules import Extra
 from govern.voting.bylaws import signals
 from govern.voting.bylaws.actions import ProfileDraft, adopt_on_paper, enter_rule
 from govern.voting.bylaws.forms import LONGEST_CODE, BylawForm, bylaw_form, start_data, taken
@@ -36,7 +37,7 @@ from govern.voting.bylaws.queries import (
     simulate_today,
     terms_of,
 )
-from govern.voting.bylaws.rules.patterns import PATTERNS
+from govern.voting.bylaws.rules.patterns import PATTERNS, pattern_for
 from govern.voting.bylaws.rules.sentences import Bylaw, compare, sentences_alone
 from govern.voting.bylaws.rules.terms import PURPOSES, ProfileStatus, check_method, check_terms, may_read, may_write
 from govern.web.access import actor, allow
@@ -157,7 +158,7 @@ def _copied(newest: RuleProfile) -> dict[str, Any]:
 
 def _begun(purpose: str, bodies: Sequence[Body]) -> dict[str, Any]:
     """A usual by-law, decided by the first body of its kind."""
-    pattern = PATTERNS[purpose]
+    pattern = pattern_for(purpose, by_dues=uses(Extra.WEIGHTS))
     kind = BodyKind.BOARD if pattern.by_board else BodyKind.ASSEMBLY
     start = start_data(parse_rule(dict(pattern.rule)), pattern.terms, today_here())
     kept = {name: getattr(pattern, name) for name in ("counting", "opening_days", "review_days", "mandate_days")}

@@ -4,7 +4,7 @@ The figures are those most associations use; none is in force until somebody ado
 """
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from fractions import Fraction
 from typing import Any
 
@@ -76,3 +76,9 @@ PATTERNS: Mapping[str, Pattern] = {
     ),
 }
 """By purpose, in the order in which they are offered."""
+
+
+def pattern_for(purpose: str, *, by_dues: bool) -> Pattern:
+    """The usual by-law; in a cluster that gives no votes ``by_dues`` each member has one, whatever is decided."""
+    pattern = PATTERNS[purpose]
+    return pattern if by_dues or pattern.counting == BY_HEADS else replace(pattern, rule=ORDINARY, counting=BY_HEADS)

@@ -1,0 +1,34 @@
+"""Forms that hide a field in a cluster without extras are saved as a browser sends them."""
+
+import lxml.html
+
+from govern.counting.rule import parse_rule
+from govern.extensions import db
+from govern.kernel.actor import Role
+from govern.people.bodies.models import Seat
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.models import Category
+from govern.voting.bylaws.queries import find_newest_profile, rule_data
+from govern.voting.bylaws.rules.patterns import ORDINARY
+from tests import factories
+
+
+def save(client, address, **typed):
+    form = next(form for form in lxml.html.fromstring(client.get(address).text).forms if set(typed) <= set(form.fields))
+    assert "college" not in form.fields
+    return client.post(address.partition("?")[0], data=dict(form.form_values()) | typed).status_code
+
+
+def test_seats_categories_and_the_usual_rule_for_the_budget(app):
+    factories.cluster(extras="")
+    factories.body("GA", "Assembly", BodyKind.ASSEMBLY)
+    board, staff = factories.body("BOARD", "Board", BodyKind.BOARD).id, factories.officer(Role.SECRETARIAT).id
+    db.session.commit()
+    client = app.test_client().as_user(staff, "staff")
+    assert save(client, f"/bodies/{board}/seats/new", label="President", member="0") == 303
+    assert save(client, f"/bodies/seats/{db.session.scalar(db.select(Seat.id))}", label="Chair", member="0") == 303
+    assert save(client, "/members/categories/new", code="HOS", name="Hospital") == 303
+    assert save(client, f"/members/categories/{db.session.scalar(db.select(Category.id))}/edit", name="Clinic") == 303
+    assert save(client, "/votes/rules/new?like=budget", code="budget", source="Statutes") == 303
+    profile = find_newest_profile("budget")
+    assert (profile.counting, parse_rule(rule_data(profile))) == ("heads", parse_rule(ORDINARY))
