@@ -8,6 +8,7 @@ import pytest
 
 from govern import texts
 from govern.extensions import db
+from govern.finance.dues.models import Assessment, AssessmentVotes
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.zips import pack, unpack
@@ -57,10 +58,10 @@ def part(page, key):
     return " ".join(lxml.html.fromstring(page).get_element_by_id(key).text_content().split())
 
 
-def elect(hall, position):
+def elect(hall, position, text="The assembly elects its auditor."):
     """An election of two candidates under an item."""
     staff = hall.house["staff"]
-    motion = draft_motion(staff, title="Auditor", text="The assembly elects its auditor.", mover="", subjects=())
+    motion = draft_motion(staff, title="Auditor", text=text, mover="", subjects=())
     draft = ContestDraft(Asked.PERSONS, Method.PLURALITY, [OptionDraft("Ada Reis"), OptionDraft("Bo Lind")])
     vote = prepare_contest(staff, motion, get_profile(hall.ordinary), draft)
     for option in list_options(vote.id):
@@ -295,4 +296,58 @@ def test_recusals_and_closed_items_hold_on_the_wall_and_in_the_extract(hall):
         assert verify(hall.get("~/minutes/extract?item=2&form=file", reader).data).faults == []
     told = json.loads(unpack(hall.get("~/minutes/extract?item=3&form=file").data)["extract.json"])
     assert told["parts"]["item 3"]["votes"][0]["recused"] == ["Clinic M02"]
-    assert "owns the house" not in hall.get("~/minutes/extract?item=3&form=print").text
+    printed = hall.get("~/minutes/extract?item=3&form=print").text
+    assert ("owns the house" in printed, part(printed, "held").endswith("item 3.")) == (False, True)
+
+
+def test_the_wall_shows_the_candidates_of_an_election_without_a_text(hall):
+    elect(hall, 1, text="")
+    hall.call()
+    wall = lxml.html.fromstring(hall.get("~/projector").text)
+    assert [each.text_content() for each in wall.xpath("//*[@id='worded']//li")] == ["Ada Reis", "Bo Lind"]
+
+
+def test_votes_by_dues_that_nobody_has_are_named_before_the_call(hall):
+    rule = hall.adopt("money", Terms(notice_days=3))
+    hall.prepare(1, "Accounts", "They are approved.")
+    hall.prepare(3, "Budget", "It is adopted.", rule)
+    get_profile(rule).counting = "weight"
+    db.session.execute(db.delete(AssessmentVotes))
+    db.session.execute(db.delete(Assessment))
+    db.session.commit()
+    hall.now = START - timedelta(days=10)
+    assert part(hall.get("~/call").text, "without-dues") == "3. Budget"
+    hall.call()
+    hall.now = START
+    hall.mark(*NAMES[:7])
+    refused = hall.press(hall.block(3), "Put to the vote", "Show of hands")
+    assert ("nobody is entitled" in refused, "Give notice" in refused) == (True, False)
+
+
+def test_a_phone_shows_an_amendment_whole_and_asks_for_no_quorum_of_ballots(hall):
+    vote = hall.prepare(3, "Hours", HOURS + " It is closed on holidays." * 8)
+    hall.call()
+    hall.mark(*NAMES[:7])
+    forum, hana = get_forum(vote), hall.client("hana")
+    with hall.at():
+        clause = texts.split(forum.motion.text)[1]
+        propose_amendment(
+            hall.house["hana"], forum, clause_key=clause.key, new_text="It closes at six.", reason="Work."
+        )
+        db.session.commit()
+    counting = hall.press(hall.block(3), "Put the amendment to the vote", "On phones")
+    amendment = next(each.id for each in hall.votes(3) if each.id != vote)
+    page = hall.get(f"/votes/{amendment}", hana).text
+    assert ("at six" in page, 'id="whole-text"' in page) == (True, False)
+    assert ("must vote" in page, "needed for the quorum" in page) == (False, False)
+    hall.press(counting, "Close and count", "Close and count")
+    hall.press(hall.block(3), "Put to the vote", "On phones")
+    assert 'id="whole-text"' in hall.get(f"/votes/{vote}", hana).text
+
+
+def test_the_holder_finds_a_proxy_on_the_page_of_the_meeting(hall):
+    hall.call()
+    hall.now = START - timedelta(days=2)
+    hall.post("~/proxies", hall.client("dora"), member=hall.house["dora"].member_id, holder=hall.house.people["hana"])
+    key = f'id="held-{db.session.scalars(db.select(Proxy.id)).one()}"'
+    assert [key in hall.get("~/proxies", hall.client(name)).text for name in ("hana", "emil")] == [True, False]

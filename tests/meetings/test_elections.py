@@ -128,7 +128,9 @@ def test_whoever_is_elected_while_a_colleague_still_sits_follows_that_colleague(
     meet(hall, vote)
     numbers = {"marks1": 6, "marks2": 5, "marks3": 1, "valid": 7, "blank": 0}
     hall.press(hall.block(3), "Put to the vote", "Show of hands", "Close with these numbers", **numbers)
+    assert f"/votes/{vote}/seats" in hall.get("/").text
     assert hall.post(f"/votes/{vote}/seats").status_code == 303
+    assert f"/votes/{vote}/seats" not in hall.get("/").text
     seated = list_seat_holders(seats, hall.now.date(), coming=True)
     assert [(user.name, post.seat_id, post.valid_from) for post, user in seated if user.name != "Colleague"] == [
         ("Emil", seats[0], hall.now.date()),

@@ -173,7 +173,7 @@ def test_minutes_wait_for_the_meeting_and_for_everything_to_be_there(house):
     with pytest.raises(RuleBrokenError, match="once the meeting has started"):
         write_minute(house["staff"], item, "Too early.")
     with clock.frozen_at(AFTER):
-        with pytest.raises(RuleBrokenError, match="Still empty: 1 and 2"):
+        with pytest.raises(RuleBrokenError, match=r"Still empty: no\. 1 and 2"):
             circulate(house["staff"], meeting)
         minute(house, meeting)
         task = {"title": "Order the signs", "due_on": date(2027, 1, 15), "member_id": house.members["M01"]}

@@ -60,7 +60,7 @@ def test_needs_you_and_the_next_meeting(house, at_d):
         assert not [row for row in needs("staff") if row[0] == "minutes"]
     with clock.frozen_at(AFTER + timedelta(days=11)):
         assert not [row for row in needs("owen_seat") if row[0] == "minutes"]
-        assert ("minutes", "Board meeting", until) in needs("staff")
+        assert [row[0] for row in needs("staff") if row[0] in {"minutes", "approval"}] == ["approval"]
 
 
 def test_lists_show_what_may_be_read(house, at_d):

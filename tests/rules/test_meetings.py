@@ -142,7 +142,7 @@ def test_minutes_go_out_when_items_and_people_are_accounted_for():
         check_circulating(met, NOW, items, presences)
 
     circulate([Item(minute="Agreed."), Item(3, outcome=Outcome.NOT_REACHED)])
-    with pytest.raises(RuleBrokenError, match="Still empty: 2"):
+    with pytest.raises(RuleBrokenError, match=r"Still empty: no\. 2"):
         circulate([Item(minute="Agreed."), Item(2, minute=" ")])
     with pytest.raises(RuleBrokenError, match="1 of 3 people"):
         circulate([Item(minute="Agreed.")], [*here, Presence.INVITED])

@@ -172,7 +172,7 @@ def pending_items(actor: Actor) -> Select[Any] | None:
     agenda ("proposal"), approved minutes to sign ("signature").
 
     Minutes wait for people of the body while corrections are taken, for the secretariat when a correction waits for its
-    answer or the time for corrections is over.
+    answer; when the time for corrections is over, they wait for its "approval".
     """
     if actor.capacity is Capacity.NONE or actor.has(Role.OBSERVER):
         return None
@@ -185,6 +185,8 @@ def pending_items(actor: Actor) -> Select[Any] | None:
         circulated = Meeting.minutes_state == MinutesState.CIRCULATED
         parts.append(_need("minutes", due_on=Meeting.corrections_until).where(circulated, waiting))
     if actor.is_staff:
+        over = (Meeting.minutes_state == MinutesState.CIRCULATED, Meeting.corrections_until < today_here())
+        parts.append(_need("approval").where(*over, ~_has_correction()))
         parts.append(_proposed_items().where(Proposal.answered_at.is_(None)))
     if (presided := _presided(actor)) is not None:
         unsigned = (Meeting.minutes_state == MinutesState.APPROVED, Meeting.signed_at.is_(None), ~Meeting.recorded)
@@ -200,15 +202,16 @@ def held_by(member_id: int) -> Select[Any]:
     return _need("meeting", due_at=Meeting.starts_at).where(*_called(), Meeting.starts_at > at_this_instant(), invited)
 
 
+def _has_correction() -> ColumnElement[bool]:
+    return exists().where(Correction.meeting_id == Meeting.id, Correction.answered_at.is_(None))
+
+
 def _minutes_waiting(actor: Actor) -> ColumnElement[bool] | None:
-    today = today_here()
-    running = Meeting.corrections_until >= today
     if actor.is_staff:
-        unanswered = exists().where(Correction.meeting_id == Meeting.id, Correction.answered_at.is_(None))
-        return or_(unanswered, ~running)
+        return _has_correction()
     if not actor.has(*CORRECTING_ROLES):
         return None
-    return and_(running, _of_body(actor))
+    return and_(Meeting.corrections_until >= today_here(), _of_body(actor))
 
 
 def _presided(actor: Actor) -> ColumnElement[bool] | None:

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import NamedTuple
 
+from govern.finance.dues.queries.tariffs import weights
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.meetings.models import Meeting
@@ -14,27 +15,31 @@ from govern.meetings.rules.lifecycle import Participant
 from govern.meetings.rules.planning import days_for_vote
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.voting.bylaws.queries import list_in_force, list_profiles, terms_of
+from govern.voting.bylaws.rules.roll import BY_WEIGHT
 from govern.voting.votes.queries.roll import holidays_between
 
 
 class Wait(NamedTuple):
-    """A prepared vote under an item cannot open until so many days have passed."""
+    """A prepared vote under an item cannot open until so many days have passed; ``by_dues``: dues give its votes."""
 
     days: int
     position: int
     title: str
+    by_dues: bool
 
 
 @dataclass(frozen=True, slots=True)
 class Notice:
     """Days ``given`` if it goes out today, and ``asked`` by the body or the vote that needs most.
 
-    ``too_early``: the votes that could not open on the day of the meeting.
+    ``too_early``: the votes that could not open on the day of the meeting; ``without_dues``: those in which nobody
+    would have a vote, as the dues of that year are not calculated.
     """
 
     given: int
     asked: int
     too_early: Sequence[Wait]
+    without_dues: Sequence[Wait]
     participants: Sequence[Participant]
     others: Sequence[Addressee]
 
@@ -58,7 +63,9 @@ def plan_notice(actor: Actor, meeting: Meeting) -> Notice:
     participants = list_participants(actor, meeting.body, max(today, meets_on))
     others = list_without_delegate(meeting.body, max(today, meets_on), {one.member_id for one in participants})
     too_early = [wait for wait in waits if wait.days > given]
-    return Notice(given, days_asked(meeting, waits), too_early, participants, others)
+    by_dues = [wait for wait in waits if wait.by_dues]
+    without_dues = by_dues if by_dues and not weights(meets_on.year) else []
+    return Notice(given, days_asked(meeting, waits), too_early, without_dues, participants, others)
 
 
 def days_asked(meeting: Meeting, waits: Sequence[Wait]) -> int:
@@ -78,8 +85,8 @@ def list_waits(meeting: Meeting, meets_on: date) -> list[Wait]:
     )
     holidays, found = holidays_between(today - timedelta(days=366), today + timedelta(days=366)), []
     for vote, item, motion in prepared:
-        profile = profiles[vote.profile_id]
+        profile = in_force.get(profiles[vote.profile_id].code, profiles[vote.profile_id])
         announced = clock.local_day(vote.announced_at, zone) if vote.announced_at else None
-        days = days_for_vote(terms_of(in_force.get(profile.code, profile)), announced, today, holidays)
-        found.append(Wait(days, item.position, motion.title))
+        days = days_for_vote(terms_of(profile), announced, today, holidays)
+        found.append(Wait(days, item.position, motion.title, profile.counting == BY_WEIGHT))
     return found

@@ -44,14 +44,18 @@ def projector(meeting: Meeting) -> Response:
 
 
 def _votes(line: ItemLine) -> dict[str, Any]:
-    """``last``: the vote that is open or was held last; ``worded``: the one whose words the room needs now."""
+    """``last``: the vote that is open or was held last; ``worded``: the one whose words the room needs now.
+
+    ``text``: those words, None where somebody in the room may not read them. An election may have none.
+    """
     last = next((each for each in reversed(line.held) if each.sheet.opened), None)
     coming = next((each for each in line.held if each.sheet.state is VoteState.PREPARED), None)
     worded = last if last and (last.in_room or coming is None) else coming
+    is_shown = worded is not None and _is_for_the_room(worded)
     return {
         "last": last and ballot_of(last),
         "worded": worded and ballot_of(worded),
-        "text": worded.sheet.text if worded and _is_for_the_room(worded) else "",
+        "text": worded.sheet.text if worded and is_shown else None,
     }
 
 

@@ -31,10 +31,10 @@ def takes_proxies(meeting: Meeting, most: int | None = None) -> bool:
 @bp.route("/<int:meeting_id>/proxies", methods=["GET", "POST"])
 @allow(may_give_proxy, meeting=get_meeting)
 def proxies(meeting: Meeting) -> Response | Redirect:
-    """Give a proxy, and see those given: the secretariat all of them, a delegate its own."""
+    """Give a proxy, and see those given: the secretariat all of them, a delegate those it gave or holds."""
     me, offered = actor(), signals.proxies.find()
     if offered is None:  # an installation without proxies
-        return page("meetings/proxies.html", meeting=meeting, given=[], most=0, staff=me.is_staff)
+        return page("meetings/proxies.html", meeting=meeting, given=[], held=[], most=0, staff=me.is_staff)
     form = prefilled(ProxyForm, member=me.member_id or 0)
     members = [(each.id, each.name) for each in list_roll(today_here()) if me.is_staff or each.id == me.member_id]
     form.offer(members, [(key, f"{person}, {member}") for key, person, member in offered.holders(me.member_id)])
@@ -46,7 +46,13 @@ def proxies(meeting: Meeting) -> Response | Redirect:
     done = _("The proxy is entered.") if me.is_staff else _("The proxy is given. It counts once it is accepted.")
     if submitted(form, act, done):
         return redirect(url_for(".proxies", meeting_id=meeting.id), code=303)
-    given = [each for each in list_given(meeting, today_here()) if me.is_staff or each.member_id == me.member_id]
+    every = list_given(meeting, today_here())
     return page(
-        "meetings/proxies.html", form=form, meeting=meeting, given=given, most=most_proxies(meeting), staff=me.is_staff
+        "meetings/proxies.html",
+        form=form,
+        meeting=meeting,
+        given=[each for each in every if me.is_staff or each.member_id == me.member_id],
+        held=[each for each in every if each.holder_id == me.user_id and not me.is_staff],
+        most=most_proxies(meeting),
+        staff=me.is_staff,
     )

@@ -118,7 +118,10 @@ def check_circulating(meeting: Running, now: datetime, items: Sequence[Minuted],
     bare = [str(i.position) for i in items if not i.minute.strip() and i.outcome is None]
     if bare:
         raise RuleBrokenError(
-            _("Write the minutes of every item first, or mark it as not reached. Still empty: %(items)s.", items=bare)
+            _(
+                "Write the minutes of every item first, or mark it as not reached. Still empty: no. %(items)s.",
+                items=bare,
+            )
         )
     unmarked = sum(1 for presence in presences if presence is Presence.INVITED)
     if unmarked:

@@ -61,6 +61,7 @@ from govern.tasks.queries import pending_items as task_needs
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import pending_items as paper_vote_needs
 from govern.voting.elections.queries import pending_items as nomination_needs
+from govern.voting.elections.queries import pending_seats as seat_needs
 from govern.voting.secret_ballots.queries import pending_items as key_needs
 from govern.voting.votes.queries.counting import needs_of_recounts
 from govern.voting.votes.queries.lists import list_open, turnout_lately
@@ -74,6 +75,7 @@ SOURCES: tuple[Source, ...] = (
     key_needs,
     paper_vote_needs,
     nomination_needs,
+    seat_needs,
     review_needs,
     task_needs,
     goal_needs,
@@ -196,6 +198,7 @@ BADGES = {
     "paper_vote": "votes",
     "nomination": "votes",
     "unseal": "votes",
+    "seats": "votes",
     "recount": "votes",
     "review": "reviews",
     "question": "reviews",
@@ -207,6 +210,7 @@ BADGES = {
     "task_longer": "tasks",
     "meeting": "meetings",
     "minutes": "meetings",
+    "approval": "meetings",
     "held": "meetings",
     "held_cost": "budgets",
     "overspent": "budgets",

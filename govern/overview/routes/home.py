@@ -176,6 +176,13 @@ KINDS = {
         "user-plus",
         lazy("Accept or decline"),
     ),
+    "seats": Kind(
+        lazy("Those elected have no seats yet: %(title)s"),
+        "elections.seats",
+        "vote_id",
+        "user-plus",
+        lazy("Assign the seats"),
+    ),
     "comment": Kind(
         lazy("Answer the comments: %(title)s"), "discussion.index", "vote_id", "message-square", lazy("Answer")
     ),
@@ -209,6 +216,9 @@ KINDS = {
     "goal": Kind(lazy("Goal to judge: %(title)s"), "tasks.show", "task_id", "target", lazy("Judge it")),
     "meeting": Kind(lazy("Meeting: %(title)s"), "meetings.show", "meeting_id", "calendar", lazy("See the agenda")),
     "minutes": Kind(lazy("Minutes: %(title)s"), "meetings.minutes", "meeting_id", "file-text", lazy("Read minutes")),
+    "approval": Kind(
+        lazy("Approve the minutes: %(title)s"), "meetings.minutes", "meeting_id", "stamp", lazy("Read minutes")
+    ),
     "signature": Kind(
         lazy("Sign the minutes: %(title)s"), "meetings.minutes", "meeting_id", "stamp", lazy("Sign them")
     ),
@@ -339,7 +349,9 @@ KINDS = {
     ),
     "engagement": Kind(
         lambda number: ngettext(
-            "%(num)s member takes part less than before", "%(num)s members take part less than before", int(number)
+            "%(num)s member takes part little, or less than before",
+            "%(num)s members take part little, or less than before",
+            int(number),
         ),
         "insights.members",
         "",

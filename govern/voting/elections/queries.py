@@ -9,12 +9,12 @@ from functools import cached_property
 from json import loads
 from typing import Any, NamedTuple
 
-from sqlalchemy import Row, Select, exists, func, or_, select
+from sqlalchemy import Row, Select, String, cast, exists, func, or_, select
 
 from govern.counting.ballots import Ballots, parse_ballots
 from govern.counting.rankings import marks_of
 from govern.counting.versions import FIRST, NOW
-from govern.database import fetch
+from govern.database import at_this_instant, fetch
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -33,6 +33,7 @@ from govern.people.bodies.queries import get_body_by_id, list_seats
 from govern.people.bodies.rules import SOON
 from govern.people.members.models import Member
 from govern.people.members.queries.register import list_colleges
+from govern.services.audit.models import AuditEntry
 from govern.services.audit.queries import read_afterwards
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.models import RuleProfile
@@ -548,6 +549,31 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]]:
             ContestOption.user_id == actor.user_id,
             ContestOption.standing == Standing.NOMINATED,
             in_state(VoteState.PREPARED),
+        )
+    )
+
+
+def pending_seats(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+    """Kind "seats", for the secretariat: those lately elected were not given their seats, and a seat is vacant."""
+    if not actor.is_staff:
+        return None
+    seated = exists().where(
+        AuditEntry.object_kind == "decision",
+        AuditEntry.object_id == cast(Decision.id, String),
+        AuditEntry.action == "elected.seated",
+    )
+    held = exists().where(Appointment.seat_id == Seat.id, valid_on(today_here()))
+    return (
+        select_item("seats", Vote.id, Decision.title)
+        .select_from(Decision)
+        .join(Vote, Vote.id == Decision.vote_id)
+        .join(Contest, Contest.vote_id == Vote.id)
+        .where(
+            Decision.outcome == "elected",
+            Decision.declared_at > at_this_instant(-SOON),
+            Vote.annulled_at.is_(None),
+            exists().where(Seat.body_id == Contest.body_id, Seat.votes, ~held),
+            ~seated,
         )
     )
 

@@ -28,7 +28,6 @@ from govern.voting.votes.rules.room import (
     LATEST,
     ON_PHONES,
     TICK,
-    WAY_OUT,
     InMeeting,
     Numbers,
     check_list,
@@ -52,12 +51,7 @@ def open_in_room(
     if called_at is not None and not terms.consultation_days:
         vote.announced_at = min(called_at, vote.announced_at or called_at)
     db.session.flush()
-    try:
-        open_vote(actor, vote, closes_at=clock.now() + LATEST, recusals=recusals, held=held)
-    except RuleBrokenError as refused:
-        if not (terms.notice_days or terms.consultation_days):
-            raise
-        raise RuleBrokenError(*refused.args, WAY_OUT) from refused
+    open_vote(actor, vote, closes_at=clock.now() + LATEST, recusals=recusals, held=held)
 
 
 def close_in_room(

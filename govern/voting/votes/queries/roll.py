@@ -47,7 +47,7 @@ from govern.voting.votes.queries.votes import (
 from govern.voting.votes.rules import recusals
 from govern.voting.votes.rules.lifecycle import Room, SubjectDraft, VoteKind, VoteState, check_opening, state_of
 from govern.voting.votes.rules.recusals import Holder, Proposal, Tie, by_code, settled
-from govern.voting.votes.rules.room import InMeeting, is_second_call, minutes_to_second_call
+from govern.voting.votes.rules.room import WAY_OUT, InMeeting, is_second_call, minutes_to_second_call
 
 # --- Recusals proposed from the register of interests, with what became of objections.
 
@@ -302,7 +302,12 @@ def _check_days(vote: Vote, planned: Opening, last: date, zone: str) -> None:
     terms, day = planned.terms, planned.day
     announced = clock.local_day(vote.announced_at, zone) if vote.announced_at else None
     holidays = holidays_between(announced or day, last)
-    roll_rules.check_notice(terms, announced, day, holidays)
+    try:
+        roll_rules.check_notice(terms, announced, day, holidays)
+    except RuleBrokenError as refused:
+        if planned.room is None:
+            raise
+        raise RuleBrokenError(*refused.args, WAY_OUT) from refused
     roll_rules.check_days(terms, day, last, holidays)
 
 
