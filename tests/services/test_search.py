@@ -33,7 +33,7 @@ def test_the_newest_come_first_each_with_its_day_and_the_rest_one_press_away(cli
     more = re.search(r'href="(/search\?[^"]*kind=task[^"]*)"', page)[1].replace("&amp;", "&")
     every = client.get(more).text
     assert len(titles(every)) == 12
-    assert "/meetings/" not in every.partition('id="results"')[2]
+    assert "/meetings/" not in every.partition('id="results"')[2].partition("</main>")[0]
 
 
 def test_one_year_alone(client):

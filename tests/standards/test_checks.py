@@ -31,7 +31,9 @@ def test_a_file_shows_nothing_until_it_is_accepted_and_the_verdict_can_be_taken_
     assert state(world, "lumen", "C-05") == "unproven"
     assert mails(world["people"]["lumen"]) == ["Evidence returned: Log"]
     assert "March is missing" in lumen.get(piece).text
+    assert f'href="{piece}"' in lumen.get("/").text
     staff.post(f"{piece}/verdict", data={"verdict": "accepted"})
+    assert f'href="{piece}"' not in lumen.get("/").text
     assert mails(world["people"]["lumen"])[1:] == ["Evidence accepted: Log"]
 
 

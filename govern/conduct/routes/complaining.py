@@ -15,16 +15,19 @@ from govern.conduct.routes import bp
 from govern.conduct.routes.limits import count_complaint
 from govern.conduct.routes.steps import members_today
 from govern.conduct.rules.procedure import Side, Source, may_complain
+from govern.database import start_writing
 from govern.extensions import csrf
 from govern.services.jobs.rules import submission_key
 from govern.web.access import actor, allow, public
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
+from govern.web.transaction import reads_first
 
 
 @bp.route("/complain", methods=["GET", "POST"])
 @csrf.exempt  # type: ignore[untyped-decorator]  # it acts for nobody, and no cookie is needed
 @public("Anybody may complain about a member, with or without a name")
+@reads_first
 def complain() -> Response:
     """Whoever is signed in stays unknown here too."""
     if request.method == "POST":
@@ -49,7 +52,9 @@ def _offered(form: ComplaintForm) -> ComplaintForm:
 
 
 def _complaint(form: ComplaintForm) -> Complaint:
+    """Read the files; only then the write lock is taken."""
     said = form.values()
+    start_writing()
     once = said.pop("once") or ""
     sent = submission_key(once, "complaint", 0, {name: str(value) for name, value in said.items() if name != "files"})
     return Complaint(**said | {"member_id": int(said["member_id"])}, locale=str(get_locale()), sent=sent)
@@ -57,6 +62,7 @@ def _complaint(form: ComplaintForm) -> Complaint:
 
 @bp.route("/cases/new", methods=["GET", "POST"])
 @allow(may_complain)
+@reads_first
 def new() -> Response:
     form = _offered(ComplaintForm())
     if form.validate_on_submit() and (case := attempt(form, lambda: _file(_complaint(form)))):

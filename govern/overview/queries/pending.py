@@ -235,6 +235,7 @@ BADGES = {
     "commitments": "standards",
     "checks": "standards",
     "no_partner": "standards",
+    "returned": "standards",
     "agreement": "standards",
     "law": "standards",
     "engagement": "insights",

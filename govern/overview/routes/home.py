@@ -336,6 +336,9 @@ KINDS = {
         "handshake",
         lazy("See why"),
     ),
+    "returned": Kind(
+        lazy("Your evidence was returned: %(title)s"), "standards.evidence", "evidence_id", "undo-2", lazy("See why")
+    ),
     "checks": Kind(
         lambda number: ngettext(
             "%(num)s answer of a member to check",

@@ -3,7 +3,8 @@
 from datetime import date
 from typing import Any
 
-from sqlalchemy import Date, Select, case, func, literal, select, union_all
+from sqlalchemy import Date, Select, case, exists, func, literal, select, union_all
+from sqlalchemy.orm import aliased
 
 from govern.kernel.actor import Actor, Capacity
 from govern.pending import select_item
@@ -12,11 +13,12 @@ from govern.services.cluster.queries import today_here
 from govern.standards.models import Answer, Evidence, Instrument, SourceChange, Waiting
 from govern.standards.queries.editions import NAME, UNSETTLED, binds
 from govern.standards.queries.evidence import concerns, in_effect, unchecked_evidence, unchecked_requests
+from govern.standards.rules.commitments import Verdict
 from govern.tasks.rules import answers_for
 
 
 def pending_items(actor: Actor) -> Select[Any] | None:
-    """Kinds "commitments", "agreement", "no_partner" and "law" for members, "checks" for those who check."""
+    """Kinds "commitments", "agreement", "no_partner", "returned" and "law" for members, "checks" for those who check."""
     own, today, parts = answers_for(actor).member_id, today_here(), []
     if own is not None:
         clauses, due_on = func.sum(Waiting.clauses), func.min(Waiting.due_on, type_=Date)
@@ -26,6 +28,7 @@ def pending_items(actor: Actor) -> Select[Any] | None:
             waiting.where(Waiting.member_id == own),
             _agreements("agreement", own, today).where(Evidence.partner_id == own, Evidence.confirmed_at.is_(None)),
             _agreements("no_partner", own, today).where(Evidence.lapse_told_to == own),
+            _returned(own, today),
             law.join(Instrument).where(UNSETTLED, binds(own)),
         ]
     if actor.is_staff or actor.capacity is Capacity.SEAT:
@@ -36,6 +39,14 @@ def pending_items(actor: Actor) -> Select[Any] | None:
         number = select(func.count().label("number")).select_from(unchecked).subquery()
         parts.append(select_item("checks", literal(0), number.c.number).where(number.c.number > 0))
     return select(union_all(*parts).subquery("standard_needs")) if parts else None
+
+
+def _returned(member_id: int, day: date) -> Select[Any]:
+    """Evidence that was sent back, until the member ends it or hands in something else."""
+    later = aliased(Evidence)
+    followed = exists().where(later.member_id == member_id, later.added_at > Evidence.checked_at)
+    found = select_item("returned", Evidence.id, Evidence.title).where(Evidence.member_id == member_id)
+    return found.where(Evidence.verdict == Verdict.RETURNED, in_effect(day), ~followed)
 
 
 def held_by(member_id: int, day: date) -> Select[Any]:
