@@ -195,7 +195,7 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
     ada.come_back()
     ada.goto("/settings/extras").locator("[value=books]").check()
     ada.press("Save")
-    ada.press("Money", role="link", exact=True)
+    ada.press("Money", role="link")
     ada.press("Books", role="link")
     ada.press("Periods", role="link")
     ada.press("Close the period")

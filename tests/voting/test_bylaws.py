@@ -117,7 +117,7 @@ def test_what_a_body_cannot_hold_is_refused_and_reserved_seats_are_copied(client
     db.session.commit()
     for change, said in (
         (HALF | {"tie": "casting_vote"}, "nobody has a casting vote"),
-        ({"body": board, "proxies": "1"}, "Seats cannot vote by proxy"),
+        ({"body": board, "proxies": "1"}, "nobody votes by proxy"),
         ({"body": board, "electorate": "category:HOS"}, "Seats have no category"),
         ({"purpose": "election", "weight_cap": "1/5"}, "Elections do not limit what one member counts for"),
     ):
