@@ -6,7 +6,8 @@ from govern.conduct.handlers import follow_annulment, follow_cases, follow_decis
 from govern.conduct.queries.cases import pending_items
 from govern.conduct.queries.proof import check_cases
 from govern.conduct.routes import bp
-from govern.overview.signals import pending
+from govern.conduct.routes.search import find_cases
+from govern.overview.signals import pending, searches
 from govern.people.members.signals import sanctioned
 from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs
@@ -17,6 +18,7 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     daily_jobs.fill(app, {"conduct.follow_cases": follow_cases})
     pending.connect(app, pending_items)
+    searches.fill(app, {"case": find_cases})
     checks.connect(app, check_cases)
     sanctioned.connect(app, offer_appeal)
     tied.connect(app, tie_accused)

@@ -28,6 +28,7 @@ from govern.conduct.queries.figures import count_breaches
 from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.finance.dues.queries.accounts import list_late
+from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.queries.closing import closed_through, first_booked_on
 from govern.insights.models import Engagement, Figure, LineAction, Threshold
 from govern.insights.rules import INDICATORS, NEVER, NOTHING, Amount, Item, Measure, Often, TakingPart, action_of
@@ -303,7 +304,7 @@ def years(day: date) -> Sequence[Item]:
 # --- How far members took part in a year, and whom the secretariat should speak with.
 
 QUARTERS = tuple(timedelta(days=days) for days in (0, 91, 182, 273))
-"""Before the last day of the year: when it is asked whether dues were overdue."""
+"""Before the last day of the year: when it is asked whether dues were overdue, from the first invoice on."""
 SUSPENDED = "late, and the vote is suspended"
 """Why a member with overdue dues has no vote, as the roll keeps it."""
 REST = timedelta(days=180)
@@ -316,7 +317,8 @@ def measure(day: date) -> dict[int, TakingPart]:
     votes, came, did = (
         _read(statement) for statement in (_votes(day), _meetings_by_member(day), _tasks_by_member(day))
     )
-    late = {day - before: list_late(day - before) for before in QUARTERS}
+    billed_since = db.session.scalar(select(func.min(Invoice.issued_on))) or date.max
+    late = {on: list_late(on) for before in QUARTERS if (on := day - before) >= billed_since}
     return {
         key: TakingPart(
             votes=votes.get(key, NEVER),

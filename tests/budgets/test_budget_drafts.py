@@ -101,7 +101,7 @@ def test_a_draft_that_breaks_a_limit_is_kept_and_refused_with_its_figures_until_
     assert 'value="45,000.00"' in client.get("/budgets/2027/draft").text
 
     sent = client.post("/budgets/2027/draft", data=typed(house, SECOND | REST, profile=rule))
-    assert sent.location == "/votes/1/opening"
+    assert sent.location.startswith("/votes/1/opening?closes_on=")
     page = client.get("/votes/1")
     assert (
         "Total: EUR 164,000.00 Own share : EUR 93,000.00 (56.71 %) Department of Health : EUR 28,000.00 (17.07 %) "
@@ -246,7 +246,7 @@ def test_a_sponsor_in_a_sheet_gets_a_share_and_neither_a_review_nor_a_liaison(ho
     asked = sent_back(client, client.get("/budgets/2027/draft"), cells=cells)
     assert (asked.status_code, "Say what these columns are: Sun Air." in asked.text) == (422, True)
     preview = sent_back(client, asked, **{"column-2-sun-air": "new-private"})
-    assert sent_back(client, preview, profile=rule, propose="1").location == "/votes/1/opening"
+    assert sent_back(client, preview, profile=rule, propose="1").location.startswith("/votes/1/opening?closes_on=")
     (sponsor,) = {each.id for each in list_payers()} - {each.id for each in list_departments()}
     lines = subjects_of(find_draft(2027).id)
     assert [(each.code, each.own_minor, each.shares) for each in lines] == [

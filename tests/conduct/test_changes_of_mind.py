@@ -138,3 +138,20 @@ def test_the_office_hears_when_a_sitter_can_sit_no_longer(cluster):
     get_user(cluster.people["judge"]).active = False
     with on(2026, 11, 23):
         assert (case.row.waits_for, len(cluster.mails("office"))) == ("office", before + 1)
+
+
+def test_each_side_is_told_where_it_stands_and_the_office_keeps_a_name_to_itself(cluster):
+    case = cluster.complain(name="Olga Paciente").hear()
+    assert case.refuses("office", "write", text="As OLGA PACIENTE told me")
+    case.do("office", "write", text="Dear Olga Paciente", private="y").do("clinic", "write", text="Olga Paciente?")
+    found = [cluster.client(who).get("/search?q=c-2026-001").text for who in ("office", "rival")]
+    assert ['href="/cases/1"' in each for each in found] == [True, False]
+    case.do("judge", "draft", rung=0, reasons="No.")
+    assert ["Your turn" in case.page(who).text for who in ("judge", "advocate")] == [False, True]
+    case.do("office", "replace", user_id=cluster.people["judge"], text="Silent.").seat(["judge"])
+    case.rule(4, months=2, departure="Grave.", seen=case.row.draft.id, **undertaking()).accept()
+    assert 'id="no-vote"' in cluster.client("clinic").get("/").text
+    listed = cluster.client("rival").get("/members/?show=suspended").text
+    assert re.findall(r'<th scope="row"><a href="/members/(\d+)"', listed) == [str(cluster.members["clinic"])]
+    assert case.do("office", "back", text="It ran again.").waits_on_home("clinic")
+    assert not case.do("clinic", "answer", text="It did not.").waits_on_home("clinic")

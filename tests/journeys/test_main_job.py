@@ -26,7 +26,6 @@ def draft(petra):
 
 def open_it(petra):
     """Opened for the rule's period, after a page that shows what will be frozen."""
-    petra.press("Check before opening")
     assert "58 votes" in petra.page.get_by_role("main").inner_text()
     petra.press("Open the vote now")
     return re.search(r"/votes/(\d+)", petra.page.url).group(1)

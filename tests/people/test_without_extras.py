@@ -32,3 +32,16 @@ def test_seats_categories_and_the_usual_rule_for_the_budget(app):
     assert save(client, "/votes/rules/new?like=budget", code="budget", source="Statutes") == 303
     profile = find_newest_profile("budget")
     assert (profile.counting, parse_rule(rule_data(profile))) == ("heads", parse_rule(ORDINARY))
+
+
+def test_no_page_of_a_first_vote_or_tariff_speaks_of_what_is_not_used(app):
+    factories.cluster(extras="")
+    factories.body("GA", "Assembly", BodyKind.ASSEMBLY)
+    staff = factories.officer(Role.SECRETARIAT).id
+    db.session.commit()
+    client = app.test_client().as_user(staff, "staff")
+    assert save(client, "/votes/rules/new?like=budget", code="budget", source="Statutes") == 303
+    for address in ("/votes/rules", "/meetings/new", "/people/invite", "/cases/figures", "/dues/tariffs/drafts/new"):
+        shown = lxml.html.fromstring(client.get(address).text).xpath("//main//text()[not(ancestor::*[@hidden])]")
+        said = " ".join(shown).lower()
+        assert [word for word in ("department", "college", "votes by dues") if word in said] == [], address

@@ -63,7 +63,7 @@ def test_a_pasted_text_is_checked_paragraph_by_paragraph_and_amended_in_its_own_
     assert client.post(f"{draft}/vote", data=GAP).status_code == 422
     assert client.post(f"{draft}/clause?code=3.b", data=turned | {"level": "MUST NOT"}).status_code == 303
 
-    vote = client.post(f"{draft}/vote", data=GAP).location
+    vote = client.post(f"{draft}/vote", data=GAP).location.partition("/opening")[0]
     assert "Page 1" not in _newest(Motion.text)
     assert client.post(f"{vote}/notice", data={}).status_code == 303
     stray = _amend(client, vote, "3-adverts/p1", words="Each clinic must name a nurse.")
@@ -98,7 +98,7 @@ def test_a_new_edition_shows_first_what_changes(demo_app):
             client.post(f"{draft}/clause?code={code}", data=given | {"sources-0-instrument": "FLR"}).status_code == 303
         )
     assert read_clauses(_newest(Edition.text))[0].hash == before["C-01"].hash  # nobody answers the same words again
-    vote = client.post(f"{draft}/vote").location
+    vote = client.post(f"{draft}/vote").location.partition("/opening")[0]
     assert client.post(f"{vote}/notice", data={}).status_code == 303
     for address in (vote, f"{vote}/discussion", f"{vote}/versions"):
         page = client.get(address).text

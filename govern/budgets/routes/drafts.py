@@ -28,11 +28,11 @@ from govern.services.cluster.actions import add_payer
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import in_cluster_language, list_payers, today_here
 from govern.tables.sheet import ZIP
-from govern.voting.bylaws.queries import find_profile_for, terms_of
+from govern.voting.bylaws.queries import find_profile_for
 from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.votes import get_vote_detail, subjects_of, votes_of
-from govern.voting.votes.routes.votes import chosen_rule, offered_rules, say_saved
+from govern.voting.votes.routes.votes import chosen_rule, offered_rules, say_saved, to_opening
 from govern.voting.votes.routes.wording import readable
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.access import may_manage
@@ -181,10 +181,7 @@ def _to_opening(vote: Vote, year: int) -> Redirect:
     if not may_manage(actor()):
         flash_message(_("The vote is prepared. The secretariat checks and opens it."))
         return redirect(url_for("budgets.show", year=year), code=303)
-    flash_message(_("The vote is prepared. Check it, then open it."))
-    terms = terms_of(chosen_rule(request.form["profile"]))
-    needs_notice = terms.notice_days or terms.consultation_days
-    return redirect(url_for("votes.show" if needs_notice else "votes.opening", vote_id=vote.id), code=303)
+    return to_opening(vote)
 
 
 def _guard(form: DraftForm, begun: Motion | None) -> DraftForm:

@@ -5,10 +5,12 @@ from typing import Any
 
 from govern.conduct.actions import benches, complaints, remedies, reports
 from govern.conduct.actions.keeping import Doing, Hand, add_entry, changing, close
-from govern.conduct.models import Case, Sitter
+from govern.conduct.models import Case, CaseEntry, Sitter
 from govern.conduct.queries.cases import position_of
-from govern.conduct.rules.procedure import Outcome, Side, Step, check_step
-from govern.kernel.errors import NotAllowedError
+from govern.conduct.rules.procedure import READERS, Outcome, Side, Step, check_step
+from govern.conduct.rules.rulings import names_in
+from govern.kernel.errors import InputError, NotAllowedError
+from govern.kernel.messages import gettext as _
 from govern.services.files.rules import Checked
 
 EFFECTS: Mapping[Step, Callable[..., None]] = {
@@ -59,4 +61,13 @@ def take(hand: Hand, case: Case, step: Step, text: str = "", files: Sequence[Che
         check_step(position_of(case), step, hand.side)
         if hand.side is Side.OFFICE and all(each.user_id != hand.user_id for each in case.sitters):
             case.sitters.append(Sitter(user_id=hand.user_id, side=Side.OFFICE))
-        EFFECTS[step](Doing(hand, case, add_entry(case, hand, step, text, files)), **given)
+        entry = add_entry(case, hand, step, text, files)
+        EFFECTS[step](Doing(hand, case, entry), **given)
+        _check_name_withheld(case, entry)
+
+
+def _check_name_withheld(case: Case, entry: CaseEntry) -> None:
+    """Only the office is stopped: to any other side the refusal would confirm a guess."""
+    passed_on = entry.side is Side.OFFICE and Side.MEMBER in READERS[entry.circle]
+    if passed_on and not case.name_shown and names_in(entry.text, [case.name, case.email]):
+        raise InputError(_("The member must not learn who complained. Write “the complainant” instead."))

@@ -65,6 +65,10 @@ def select_cases(actor: Actor) -> Select[Case]:
     return select(Case).where(side_of(actor).is_not(None)).options(joinedload(Case.member))
 
 
+def list_numbered(actor: Actor, numbers: Sequence[str]) -> Sequence[Case]:
+    return db.session.scalars(select_cases(actor).where(Case.number.in_(numbers)).order_by(Case.id)).all()
+
+
 def may_list(actor: Actor) -> bool:
     """Everybody may list the cases in which they take part, and no others."""
     return actor.capacity is not Capacity.NONE or has_cases(actor)

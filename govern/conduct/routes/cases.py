@@ -101,6 +101,9 @@ def _page(opened: Opened, hand: Hand, where: dict[str, Any], **options: Any) -> 
         link=address(f"/complaint/{case.token}") if by_link else "",
         at=at,
         turn=whose_turn(at),
+        has_answered=any(
+            each.user_id == hand.user_id and each.side is side and each.agrees is not None for each in case.sitters
+        ),
         offered=[each for each in STEPS if may_take(at, each, side)],
         words=words,
         **_papers(opened),

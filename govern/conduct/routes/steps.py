@@ -69,8 +69,9 @@ def _seat(form: StepForm, opened: Opened, _at: Position) -> Notes:
     bench = [person for _sitter, person in list_bench(case, side)]
     others = [each for each in list_seat_holders(case, side) if each not in bench] if side else []
     free = [each for each in others if not why_not(case, each)]
-    offer(form.people, {each.user.id: each.user.name for each in free})
     left = {each.user_id for each in case.sitters}  # who has left can be chosen, and is not proposed
+    gone = " " + _("(was on this panel before)")
+    offer(form.people, {each.user.id: each.user.name + (gone if each.user.id in left else "") for each in free})
     fresh = [(each.user.id, each.independent) for each in free if each.user.id not in left]
     proposed = propose_bench([each.independent for each in bench], fresh)
     if not form.is_submitted():

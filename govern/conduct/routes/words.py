@@ -40,7 +40,7 @@ OFFERS = {
     Step.CORRECT: Offer(_("Correct the member or the day"), _("Member or day corrected"), forms.CorrectForm),
     Step.SETTLE: Offer(
         _("We have agreed"),
-        _("One party says that it is settled"),
+        _("Agreement confirmed"),
         _NOTE,
         _("The case closes when both parties say so. Nothing is published."),
         usual=True,
@@ -112,7 +112,13 @@ OFFERS = {
         usual=True,
     ),
     Step.KEPT: Offer(_("Confirm that it is put right"), _("The undertaking is kept"), _NOTE, usual=True),
-    Step.NOT_KEPT: Offer(_("Ask for better proof"), _("The proof is not enough"), _REASON, usual=True),
+    Step.NOT_KEPT: Offer(
+        _("Ask for better proof"),
+        _("The proof is not enough"),
+        _REASON,
+        _("The complainant does not read this."),
+        usual=True,
+    ),
     Step.PUBLISH: Offer(
         _("Publish the report"),
         _("Report published"),
@@ -191,6 +197,8 @@ OFFERS = {
     Step.PAUSE: Offer(_("Pause for a court"), _("Paused for a court"), _REASON, _("The days do not count meanwhile.")),
     Step.END: Offer(_("Close the case early"), _("Closed early"), _REASON),
 }
+SAYS_WHO_READS = frozenset({Step.REFUSE, Step.ANSWER, Step.CONFIRM, Step.PROVE, Step.NOT_KEPT, Step.PLEAD, Step.WRITE})
+"""Steps whose text has readers of its own, which their form names. Every other form says that all sides read it."""
 DONE = {step: offer.done for step, offer in OFFERS.items()} | {
     Step.COMPLAIN: _("Complaint"),
     Step.SANCTION: _("Decision against the member"),

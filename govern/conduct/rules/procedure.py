@@ -291,7 +291,7 @@ def whose_turn(at: Position) -> frozenset[Side]:
         State.RECEIVED: _OFFICE,
         State.TALKS: at.without(Stance.SETTLED),
         State.ANSWER: _MEMBER,
-        State.PANEL: sitting,
+        State.PANEL: sitting | _MEMBER if at.round and not at.answered else sitting,
         State.RULED: at.without(Stance.ACCEPTS),
         State.APPEAL: sitting,
         State.REMEDY: (_OFFICE if at.proved else _MEMBER) | (_turn_in_report(at) if public else _NOBODY),

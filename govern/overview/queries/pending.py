@@ -48,6 +48,7 @@ from govern.people.installation.queries import pending_items as alarm_needs
 from govern.people.interests.queries import pending_items as interest_needs
 from govern.people.members.models import Category, College, Member
 from govern.people.members.queries.composition import pending_items as member_needs
+from govern.people.members.queries.register import get_card
 from govern.people.witnesses.queries import pending_items as witness_needs
 from govern.reviews.queries import pending_items as review_needs
 from govern.services.cluster.models import Cluster, Department, Holiday, SetupSkip
@@ -280,6 +281,7 @@ class Cards:
     effects: Mapping[int, Any] = field(default_factory=dict)
     meeting: Any = None
     standing: Standing | None = None
+    no_vote: str = ""
     votes: int = 0
     open_votes: Sequence[Any] = ()
 
@@ -301,7 +303,8 @@ def home_cards(actor: Actor, today: date) -> Cards:
     if actor.member_id is None:
         return cards
     votes = weights(today.year).get(actor.member_id, 0) if uses(Extra.WEIGHTS) else 0
-    return replace(cards, standing=standing_of(actor.member_id, today), votes=votes)
+    no_vote = get_card(actor.member_id).no_vote
+    return replace(cards, standing=standing_of(actor.member_id, today), no_vote=no_vote, votes=0 if no_vote else votes)
 
 
 # --- How far a new installation has come.

@@ -1,5 +1,7 @@
 """What this package adds to the application."""
 
+from typing import Any
+
 from flask import Flask
 from sqlalchemy import exists
 
@@ -12,5 +14,6 @@ from govern.services.cluster.signals import extra_data
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
-    app.jinja_env.globals["uses"] = uses
+    macros_ask: Any = app.jinja_env.globals["areas"]
+    app.jinja_env.globals["uses"] = macros_ask.uses = uses
     extra_data.fill(app, {Extra.MINISTRIES: exists().where(Department.reviews)})

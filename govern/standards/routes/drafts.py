@@ -26,6 +26,7 @@ from govern.standards.rules.levels import Level
 from govern.standards.rules.reading import free_code
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_motion
+from govern.voting.votes.routes.votes import to_opening
 from govern.voting.votes.rules import figures
 from govern.web.access import actor, allow
 from govern.web.forms import accepted, attempt, editing, flash_message, run_and_flash, submitted, text_value
@@ -277,7 +278,7 @@ def move(draft: Draft) -> Response | Redirect:
     vote = attempt(form, act) if form.validate_on_submit() else None
     if vote is None:
         return _shown(draft, source=form)
-    flash_message(_("The vote is prepared. The secretariat can now give notice of it."))
     if actor().is_staff:
-        return redirect(url_for("votes.show", vote_id=vote.id), code=303)
+        return to_opening(vote)
+    flash_message(_("The vote is prepared. The secretariat can now give notice of it."))
     return redirect(url_for(".show", standard_id=draft.standard.code), code=303)

@@ -24,7 +24,8 @@ from govern.people.bodies.models import Body
 from govern.people.bodies.queries import list_seat_lines
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import list_colleges, list_roll
-from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.services.cluster.queries import in_cluster_language, today_here, uses
+from govern.services.cluster.rules import Extra
 from govern.voting.bylaws.models import PaperVote, RuleDraft, RuleProfile
 from govern.voting.bylaws.rules import roll as roll_rules
 from govern.voting.bylaws.rules.roll import BY_WEIGHT, RollLine, check_alike, groups, member_line, restrict, seat_line
@@ -148,6 +149,11 @@ def bylaw_of(profile: RuleProfile) -> Bylaw:
         review_days=profile.review_days,
         mandate_days=profile.mandate_days,
     )
+
+
+def as_shown(bylaw: Bylaw) -> Bylaw:
+    """The by-law for a page, which speaks of no review where no department reviews. Records keep all of it."""
+    return bylaw if not bylaw.review_days or uses(Extra.MINISTRIES) else replace(bylaw, review_days=0)
 
 
 def find_draft(motion_id: int) -> Row[RuleDraft, RuleProfile] | None:

@@ -299,6 +299,12 @@ def text_of_draft(draft: TariffDraft) -> str:
         return "\n\n".join([str(begins), *parts])
 
 
+def terms_of_draft(draft: TariffDraft) -> Sequence[tuple[str, str]]:
+    """When dues are due under the draft and what follows when they are late, also where it leaves that to defaults."""
+    made = read_document(draft.document)
+    return [term for term in _terms(terms_in_force(made), made) if term[1]]
+
+
 def words_of(tariff: Tariff) -> TariffWords:
     """The tariff's document in words; categories by the names they have now."""
     return _words(tariff, engine_of(tariff))

@@ -14,7 +14,7 @@ from govern.finance.dues.forms.editor import EditorForm, editor, node_of, sent_n
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries import declarations as queries
 from govern.finance.dues.queries.needs import first_unbilled
-from govern.finance.dues.queries.tariffs import document_of, list_tariffs
+from govern.finance.dues.queries.tariffs import document_of, list_tariffs, terms_of_draft
 from govern.finance.dues.queries.years import try_draft
 from govern.finance.dues.routes import bp
 from govern.people.members.queries.register import list_categories
@@ -155,6 +155,7 @@ def _draft_page(found: TariffDraft, form: DecisionForm) -> Response:
         draft=found,
         form=form,
         trial=trial,
+        terms=terms_of_draft(found),
         keeps=keeps,
         needs_vote=found.proposed_at is not None or queries.find_voted_tariff(found.from_year) is not None,
         currency=get_cluster().currency,

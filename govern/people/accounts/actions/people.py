@@ -206,6 +206,8 @@ def invite(  # noqa: PLR0913 - what an invitation says
 def ask_or_tell(actor: Actor, user: User, held: Appointment) -> None:
     """Ask whoever has to agree to a new appointment, or tell the person where nobody has."""
     label = get_appointment_label(held)
+    if held.seat_id is not None:
+        label = ", ".join(dict.fromkeys([label, db.session.get_one(Seat, held.seat_id).body.name]))
     if held.awaits is Awaits.MEMBER:
         ask_member(actor, held)
     elif held.awaits is Awaits.SECRETARIAT:

@@ -58,7 +58,8 @@ from govern.people.accounts.queries.terms import (
 from govern.people.accounts.routes import bp, people_bp
 from govern.people.accounts.routes.login import candidate_of, first_step_done, home
 from govern.people.accounts.rules import Awaits
-from govern.services.cluster.queries import today_here
+from govern.services.cluster.queries import today_here, uses
+from govern.services.cluster.rules import Extra
 from govern.services.files.routes import send_table
 from govern.services.notifications.actions.queue import day_text
 from govern.services.notifications.queries import list_undelivered
@@ -98,7 +99,8 @@ def index() -> Response:
 def _invitation() -> InvitationForm:
     """The form with the roles and targets this actor may choose; a target is written ``member:3``."""
     form = InvitationForm()
-    roles = {role.value: str(ROLE_NAMES[role]) for role in rules.roles_to_give(actor())}
+    given = [role for role in rules.roles_to_give(actor()) if role is not Role.LIAISON or uses(Extra.MINISTRIES)]
+    roles = {role.value: str(ROLE_NAMES[role]) for role in given}
     form.role.choices = {"": _("Choose a role")} | roles
     nobody = {"": _("The cluster (secretariat, treasurer, auditor, observer)")} if actor().is_staff else {}
     form.target.choices = nobody | _targets()

@@ -29,7 +29,7 @@ from govern.people.members.models import (
     Succession,
 )
 from govern.people.members.queries.membership import class_on, recorded_status, restricted_on, status_on
-from govern.people.members.rules import FULL, GONE, JOINING, ON_THE_ROLL, Rights, RollMember
+from govern.people.members.rules import FULL, GONE, JOINING, ON_THE_ROLL, Rights, RollMember, why_no_vote
 from govern.people.members.rules.importing import last_code
 from govern.people.members.rules.persons import Person, not_known
 from govern.services.cluster.queries import today_here
@@ -230,6 +230,26 @@ class Card:
     college: College | None
     rights: Rights = FULL
     successor: tuple[int, str] | None = None
+
+    @property
+    def no_vote(self) -> str:
+        """Why membership gives it no vote today; "" when it does (dues are another matter)."""
+        member, category, college = self.member, self.category, self.college
+        return why_no_vote(
+            RollMember(
+                member.id,
+                member.code,
+                member.name,
+                category.code,
+                category.name,
+                college.code if college else None,
+                college.name if college else None,
+                member.status,
+                member.needs_mandate,
+                member.public_body,
+                self.rights,
+            )
+        )
 
 
 @dataclass(frozen=True, slots=True)

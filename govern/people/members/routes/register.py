@@ -45,6 +45,7 @@ from govern.people.members.queries.register import (
     list_colleges,
     list_members,
     list_public,
+    list_roll,
 )
 from govern.people.members.routes import bp
 from govern.people.members.rules import MemberStatus, warning_due
@@ -164,7 +165,8 @@ SORT_LABELS = {"name": _l("Member"), "category": _l("Category"), "joined": _l("J
 def index() -> Response:
     """Members by name, narrowed by words, category, college, status and standing."""
     late = find_late()
-    view, chosen = chosen_members(late or {})
+    suspended, voteless = _without_vote(late)
+    view, chosen = chosen_members(suspended)
     number, sort = max(1, request.args.get("page", 1, type=int)), request.args.get("sort", "name")
     rows = list_members(chosen, sort=sort, limit=PAGE_SIZE + 1, offset=(number - 1) * PAGE_SIZE)
     then = list_statuses([row[0].id for row in rows], chosen.on) if chosen.on else {}
@@ -174,6 +176,8 @@ def index() -> Response:
         rows=rows[:PAGE_SIZE],
         more=len(rows) > PAGE_SIZE,
         late=late or {},
+        suspended=suspended,
+        voteless=voteless,
         then=then,
         on=chosen.on,
         sees_state=late is not None and chosen.on is None,
@@ -198,15 +202,24 @@ def find_late() -> Mapping[int, Any] | None:
     return dues.list_late(today_here()) if dues else None
 
 
+def _without_vote(late: Mapping[int, Any] | None) -> tuple[frozenset[int], frozenset[int]]:
+    """Keys of the members whose vote is suspended (for dues or by a decision), and of those that have none by right."""
+    if late is None:
+        return frozenset(), frozenset()
+    voteless = [each for each in list_roll(today_here()) if rules.why_no_vote(each)]
+    decided = {each.id for each in voteless if each.rights.restricted or each.status is MemberStatus.SUSPENDED}
+    unpaid = {key for key, found in late.items() if not found.good}
+    return frozenset(decided | unpaid), frozenset(each.id for each in voteless)
+
+
 def shows_vote(late: Mapping[int, Any] | None, chosen: MemberFilter) -> bool:
     """Whether the list says who may vote: that of today alone, and not of those who left or are joining."""
     return late is not None and not (chosen.on or chosen.gone or chosen.joining)
 
 
-def chosen_members(late: Mapping[int, Any]) -> tuple[str, MemberFilter]:
+def chosen_members(suspended: frozenset[int]) -> tuple[str, MemberFilter]:
     """The saved view and what it and the filter fields leave."""
     view = request.args.get("show", "")
-    suspended = frozenset(key for key, found in late.items() if not found.good)
     return view, MemberFilter(
         text=request.args.get("q", "").strip(),
         category=request.args.get("category", ""),
@@ -266,7 +279,7 @@ def show(member: Card) -> Response:
         keeps=rules.may_manage_members(who),
         awaited=AWAITED,
         names_deputy=may_name_deputy(who, member.member),
-        no_vote=rules.why_no_vote(_on_roll(member)),
+        no_vote=member.no_vote,
         warning_due=warning_due,
     )
 
@@ -276,23 +289,6 @@ def _is_new(member: Member, today: date) -> bool:
     joined = member.joined_on
     return member.status is MemberStatus.ADMITTED or (
         member.status is MemberStatus.ACTIVE and joined is not None and joined.year == today.year
-    )
-
-
-def _on_roll(card: Card) -> rules.RollMember:
-    member, college = card.member, card.college
-    return rules.RollMember(
-        member.id,
-        member.code,
-        member.name,
-        card.category.code,
-        card.category.name,
-        college.code if college else None,
-        college.name if college else None,
-        member.status,
-        member.needs_mandate,
-        member.public_body,
-        card.rights,
     )
 
 
@@ -343,7 +339,8 @@ def edit(member: Card) -> Response:
 @allow(rules.may_read)
 def export() -> Response:
     late = find_late()
-    _view, chosen = chosen_members(late or {})
+    suspended, voteless = _without_vote(late)
+    _view, chosen = chosen_members(suspended)
     rows = list_members(chosen, sort=request.args.get("sort", "name"))
     then = list_statuses([row[0].id for row in rows], chosen.on) if chosen.on else {}
     head = [_("Code"), _("Member"), _("Category"), _("College"), _("Joined"), _("Status")]
@@ -361,13 +358,15 @@ def export() -> Response:
     if late is not None and shows_vote(late, chosen):
         head.append(_("Vote"))
         for line, (member, *_more) in zip(table, rows, strict=True):
-            line.append(_vote(late.get(member.id)))
+            line.append(_vote(late.get(member.id), suspended=member.id in suspended, voteless=member.id in voteless))
     return send_table(f"members-{today_here()}", head, table)
 
 
-def _vote(late: Any) -> str:
-    if late and not late.good:
+def _vote(late: Any, *, suspended: bool, voteless: bool) -> str:
+    if suspended:
         return str(_("Suspended"))
+    if voteless:
+        return str(_("No vote"))
     if late and rules.may_see_money(actor(), 0):
         return str(_("Late"))
     return str(_("In good standing"))

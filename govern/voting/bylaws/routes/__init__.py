@@ -23,6 +23,7 @@ from govern.voting.bylaws.actions import ProfileDraft, adopt_on_paper, enter_rul
 from govern.voting.bylaws.forms import LONGEST_CODE, BylawForm, bylaw_form, start_data, taken
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import (
+    as_shown,
     bylaw_of,
     find_newest_profile,
     find_profile_in_force,
@@ -180,7 +181,7 @@ def _preview(form: BylawForm, *, on_roll: bool = True) -> dict[str, Any]:
         bylaw = Bylaw(rule, terms, **beside)
         presided = body.kind is not BodyKind.ASSEMBLY or form["tie"].data == "casting_vote"
         return {
-            "sentences": sentences_alone(bylaw),
+            "sentences": sentences_alone(as_shown(bylaw)),
             "simulation": simulate_today(body, rule, bylaw.counting, terms) if on_roll else None,
             "casting": rule.can_tie and presided,
             "trouble": [],
@@ -224,4 +225,4 @@ def _free_code(name: str) -> str:
 
 
 def _said(profile: RuleProfile) -> list[str]:
-    return sentences_alone(bylaw_of(profile))
+    return sentences_alone(as_shown(bylaw_of(profile)))

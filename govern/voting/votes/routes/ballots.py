@@ -21,6 +21,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import today_here
+from govern.voting.bylaws.queries import as_shown
 from govern.voting.bylaws.rules.roll import told_later
 from govern.voting.bylaws.rules.sentences import deciding, sentences
 from govern.voting.votes import signals
@@ -617,7 +618,7 @@ def common(vote: VoteDetail) -> dict[str, Any]:
         "links": [part.template for part in signals.title_links.all().values()],
         "state": words.stage_tag(vote),
         "stage": words.stage_of_sheet(vote),
-        "rule": sentences(bylaw),
+        "rule": sentences(as_shown(bylaw)),
         "deciding": deciding(bylaw),
         "may_manage": may_manage(actor()),
         "may_declare": may_declare(actor(), vote),

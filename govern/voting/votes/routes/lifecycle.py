@@ -23,7 +23,7 @@ from govern.people.accounts.queries.people import list_invited
 from govern.people.members.rules.admission import SUBJECT as ADMISSION
 from govern.services.audit.queries.checkpoints import list_cosignatures
 from govern.services.cluster.queries import list_departments, today_here
-from govern.voting.bylaws.queries import bylaw_of, terms_of
+from govern.voting.bylaws.queries import as_shown, bylaw_of, terms_of
 from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.bylaws.rules.sentences import sentences
 from govern.voting.bylaws.rules.terms import HELD
@@ -212,7 +212,7 @@ def _shown(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "votes": sum(line.weight for line in voting),
         "recused": [line for line in planned.roll if line.recused],
         "without": [line for line in planned.roll if not line.entitled],
-        "sentences": sentences(bylaw),
+        "sentences": sentences(as_shown(bylaw)),
         "majority": None if kind else words.majority(bylaw.rule),
         "method": next((each for each in bylaw.question if each in HELD.values()), None),
         "quorum": [words.quorum_words(each) for each in count_motion(planned.rule, electors).quorum],

@@ -1,5 +1,6 @@
 """List, draft, withdraw and declare votes."""
 
+from datetime import timedelta
 from typing import Any
 
 from flask import Response, redirect, request, url_for
@@ -33,6 +34,7 @@ from govern.voting.votes.queries.motions import (
     rule_for_bylaws,
     write_text,
 )
+from govern.voting.votes.queries.roll import days_proposed
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_reviewers, subjects_of
 from govern.voting.votes.routes import bp, words
 from govern.voting.votes.routes.wording import find_editor, readable
@@ -147,6 +149,18 @@ def _taken_up(earlier: VoteDetail) -> dict[str, Any]:
 def propose_tariff(draft: TariffDraft) -> Redirect:
     """Put a drafted tariff to the vote."""
     return _prepared(lifecycle.propose_tariff(actor(), draft))
+
+
+def to_opening(vote: Vote) -> Redirect:
+    """Lead on from a vote just prepared: to the check for the days that its rule proposes, or to its notice."""
+    detail = get_vote_detail(vote.id)
+    terms = terms_of(detail.profile)
+    if terms.notice_days or terms.consultation_days:
+        flash_message(_("The vote is prepared. The secretariat can now give notice of it."))
+        return redirect(url_for("votes.show", vote_id=vote.id), code=303)
+    flash_message(_("The vote is prepared. Check it, then open it."))
+    closes_on = today_here() + timedelta(days=days_proposed(detail))
+    return redirect(url_for("votes.opening", vote_id=vote.id, closes_on=closes_on), code=303)
 
 
 def _prepared(vote: Vote) -> Redirect:
