@@ -22,7 +22,7 @@ UNUSED = re.compile(
 
 
 def links(client, path, block):
-    return lxml.html.fromstring(client.get(path).text).xpath(f"//*[@id='{block}']/ul//a/@href")
+    return lxml.html.fromstring(client.get(path).text).xpath(f"//*[@id='{block}']/*[self::ul or self::ol]//a/@href")
 
 
 def seen(client, path):
