@@ -39,7 +39,6 @@ def test_from_a_sheet_to_an_open_vote_in_six_clicks(house, visitor):
     assert len(TOTAL.findall(page.get_by_text("O seu total é").inner_text())) == 2
     petra.check()
     petra.press("Pôr à votação")
-    petra.press("Verificar antes de abrir")
     petra.press("Abrir a votação agora")
 
     ballot = miguel.goto(re.search(r"/votes/\d+", page.url)[0])

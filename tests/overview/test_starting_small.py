@@ -99,5 +99,5 @@ def test_a_vote_takes_four_fields_and_home_tells_how_many_have_voted(lite_app):
     assert delegate.get("/").text.count(f'href="/votes/{key}"') == 1
     delegate.post(f"/votes/{key}/ballots", data={"choice": "yes"})
     assert links(staff, "/", "open-votes") == [f"/votes/{key}"]
-    assert "1 of 24" in staff.get("/").text
+    assert "1 of 23" in staff.get("/").text  # M19 is suspended
     assert f'<a href="/votes/{key}"><bdi>A second hall' in staff.get("/audit/").text
