@@ -18,7 +18,7 @@ from govern.tasks.rules import answers_for
 
 
 def pending_items(actor: Actor) -> Select[Any] | None:
-    """Kinds "commitments", "agreement", "no_partner", "returned" and "law" for members, "checks" for those who check."""
+    """Kinds "commitments", "agreement", "no_partner", "returned" and "law" for members, "checks" for checkers."""
     own, today, parts = answers_for(actor).member_id, today_here(), []
     if own is not None:
         clauses, due_on = func.sum(Waiting.clauses), func.min(Waiting.due_on, type_=Date)
