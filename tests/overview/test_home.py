@@ -100,7 +100,7 @@ def test_help_fits_who_asks(app, keys):
     db.session.get(User, keys["staff"]).locale = "pt_PT"
     db.session.commit()
     staff = app.test_client().as_user(keys["staff"], "staff").get("/help").text
-    assert 'how-to/import-members.md">Importar membros</a>' in staff
+    assert 'how-to/import-members.md">Importar associados</a>' in staff
     page = app.test_client().get("/help/manual/how-to/set-up.md").text
     assert "<h1><bdi>Set up a new cluster</bdi></h1>" in page
     assert "<table>" in page
