@@ -33,6 +33,17 @@ ANY = re.compile("|".join(TOLD))
 LINK = re.compile(r'(?:href|src|value)="(?:http://127.0.0.1:8000)?(/[^"#]*)')
 EACH = 2
 """So many pages of a kind are opened, and all those about what was planted."""
+WHEN_NEEDED = {
+    "/dues/restore": "to a member that has lost its vote",
+    "/dues/totals": "to those who may not read the ledger, which shows the same sums",
+    "/interests/confirmation": "when a confirmation is due",
+    "/members/apply": "to visitors, by the cluster's own site",
+    "/public/": "to visitors, by the cluster's own site",
+    "/sign-in/link-sent": "after a link was asked for",
+    "/styleguide": "to developers",
+    "/undelivered": "when a mail has come back",
+}
+"""Pages that are not always offered, and to whom they are."""
 NO_PLACE = {"static", "accounts.sign_out"}
 
 
@@ -188,4 +199,5 @@ def test_no_page_offers_what_it_refuses(walks, role):
 @pytest.mark.sweep
 @pytest.mark.parametrize("role", PERSONAS)
 def test_links_lead_from_home_to_every_page(walks, role):
-    assert walks[role].out_of_reach() == set()
+    lost = walks[role].out_of_reach() - WHEN_NEEDED.keys()
+    assert not lost, " ".join(sorted(lost))

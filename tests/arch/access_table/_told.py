@@ -79,19 +79,20 @@ TOLD = {
     # A committee has decided on what the delegate's member supplies; that member has no seat there.
     "Sedgetext": Told("the text of the decision", LISTENERS, search=LISTENERS, exports=LISTENERS),
     # A closed item of the board, voted on without quorum and carried to the next agenda.
-    "Mosstitle": Told("what it is called", BOARD, search=BOARD, exports=BOARD | INVITED, mails=INVITED),
+    "Mosstitle": Told("what it is called", BOARD, BOARD, search=BOARD, exports=BOARD | INVITED, mails=INVITED),
     "Moss(?:purpose|text|paper|minute)": Told("what it says", BOARD, search=BOARD, exports=BOARD),
     "Mosstask": Told(
-        "a task of the board from it", BOARD | INVITED, search=BOARD, exports=BOARD | INVITED, mails=INVITED
+        "a task of the board from it", BOARD | INVITED, BOARD, search=BOARD, exports=BOARD | INVITED, mails=INVITED
     ),
     # A closed item of the assembly, which departments and observers follow.
-    "Ivytitle": Told("what it is called", MEMBERS, KEEPS, search=MEMBERS, exports=MEMBERS, mails=INVITED),
-    "Ivy(?:purpose|paper|minute|task)": Told("what it says", MEMBERS, KEEPS, search=MEMBERS, exports=MEMBERS),
+    "Ivytitle": Told("what it is called", MEMBERS, BOARD, search=MEMBERS, exports=MEMBERS, mails=INVITED),
+    "Ivy(?:purpose|paper|minute|task)": Told("what it says", MEMBERS, BOARD, search=MEMBERS, exports=MEMBERS),
     # An item of the board from which the seat is recused, without quorum and carried to the next agenda.
     "Thyme(?:purpose|paper|minute)": Told("what it says", UNTOUCHED, search=UNTOUCHED, exports=UNTOUCHED),
     "Thymetask": Told(
         "a task of the board from it",
         UNTOUCHED | {"delegate"},
+        log=UNTOUCHED,
         search=UNTOUCHED,
         exports=UNTOUCHED | {"delegate"},
         mails=INVITED - {"seat"},
