@@ -114,12 +114,14 @@ class Worker:
     def run(self) -> None:
         """Work round after round; after a failure wait as long as after a round without."""
         mailing = threading.Thread(target=self._mail, name="govern-mail", daemon=True)
+        asking = threading.Thread(target=self._witness, name="govern-witnesses", daemon=True)
         mailing.start()
-        threading.Thread(target=self._witness, name="govern-witnesses", daemon=True).start()
+        asking.start()
         while not self.stopping.is_set():
             _run_periodic(self.app)
             self.stopping.wait(PAUSE_SECONDS)
         mailing.join(STOP_SECONDS)  # a mail on its way is not cut off, unless its server is very slow
+        asking.join(STOP_SECONDS)
 
     def _mail(self) -> None:
         while not self.stopping.is_set():

@@ -4,6 +4,7 @@ import os
 import signal
 import subprocess
 import sys
+import threading
 import time
 from datetime import timedelta
 from pathlib import Path
@@ -252,7 +253,7 @@ def test_the_worker_thread_works_and_stops(app, seen, monkeypatch):
     while not seen and time.monotonic() < until:
         time.sleep(0.05)
     worker.stop()
-    assert not worker.thread.is_alive()
+    assert not {"govern-work", "govern-mail", "govern-witnesses"} & {each.name for each in threading.enumerate()}
     assert len(seen) == 1
 
 
