@@ -77,6 +77,12 @@ def _is_wanted(item, *, everything):
     return everything and (named or bool(ON_POSTGRESQL.search(item.nodeid.partition("::")[0])))
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup():
+    """A request in an earlier test may have left the process reading; fixtures of any scope write."""
+    database.set_mode(database.WRITE)
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item, call):
     """Where everything is said to be there, a test that skips itself has failed."""
@@ -132,7 +138,7 @@ def running_app(instance, url):
 def sqlite_template(tmp_path_factory):
     folder = tmp_path_factory.mktemp("template")
     app = make_app(folder, f"sqlite:///{folder / 'govern.db'}")
-    database.set_mode(database.WRITE)  # a check in an earlier test may have left it reading
+    database.set_mode(database.WRITE)
     with app.app_context():
         upgrade(directory=str(config.MIGRATIONS))
         db.session.remove()

@@ -7,7 +7,6 @@ from contextlib import closing
 import pytest
 from sqlalchemy import select
 
-from govern import database
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.models import Appointment, User
@@ -34,7 +33,6 @@ def house(demo_file, tmp_path_factory):
     folder = tmp_path_factory.mktemp("doors") / "demo"
     shutil.copytree(demo_file.parent, folder)
     app = make_app(folder, f"sqlite:///{folder / 'govern.db'}")
-    database.set_mode(database.WRITE)  # a request in an earlier test may have left it reading
     with app.app_context():
         yield app
         db.session.remove()
