@@ -246,11 +246,13 @@ def test_a_round_goes_on_after_a_failure_and_names_it(app, monkeypatch):
 def test_the_worker_thread_works_and_stops(app, seen, monkeypatch):
     monkeypatch.setattr(areas, "PERIODIC", (run_due,))
     monkeypatch.setattr(work, "PAUSE_SECONDS", 0.05)
+    asked = threading.Event()
+    monkeypatch.setattr(work, "_ask_witnesses", lambda _app: (asked.set(), time.sleep(1)))  # a slow witness
     add()
     db.session.remove()
     worker = work.start_worker_thread(app)
     until = time.monotonic() + 60
-    while not seen and time.monotonic() < until:
+    while not (seen and asked.is_set()) and time.monotonic() < until:
         time.sleep(0.05)
     worker.stop()
     assert not {"govern-work", "govern-mail", "govern-witnesses"} & {each.name for each in threading.enumerate()}
