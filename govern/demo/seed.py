@@ -15,6 +15,7 @@ from govern.demo import (
     interests,
     membership,
     money,
+    office,
     reminders,
     spending,
     standards,
@@ -51,6 +52,7 @@ def seed_demo(day: date | None = None) -> bool:
     goals.plan(world)
     gatherings.plan(world, record)
     complaints.plan(world)
+    office.plan(world)
     today.plan(world)
     timeline.add(timeline.at(timeline.on(0), 1), count_figures)
     timeline.run()
