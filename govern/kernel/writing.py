@@ -43,9 +43,14 @@ class Writer:
     def money(self, minor: int, currency: str) -> str:
         """``minor`` units of ``currency`` on one line: "EUR 12,000.00"; where the sign follows, "12 000,00 €"."""
         amount = self.amount(minor, currency)
-        if self.locale.currency_formats["standard"].pattern.endswith("¤"):
-            return f"{amount}\N{NO-BREAK SPACE}{self.locale.currency_symbols.get(currency, currency)}"
+        if sign := self.sign_after(currency):
+            return f"{amount}\N{NO-BREAK SPACE}{sign}"
         return f"{currency}\N{NO-BREAK SPACE}{amount}"
+
+    def sign_after(self, currency: str) -> str:
+        """The sign of ``currency`` where this language writes it after an amount, else ""."""
+        follows = self.locale.currency_formats["standard"].pattern.endswith("¤")
+        return self.locale.currency_symbols.get(currency, currency) if follows else ""
 
     def number(self, value: int) -> str:
         return _decimal_text(value, 0, self.locale)

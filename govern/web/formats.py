@@ -29,6 +29,7 @@ ALWAYS = 10**9
 FILTERS = (
     "amount",
     "money",
+    "sign_after",
     "country",
     "number",
     "percent",
