@@ -220,7 +220,7 @@ def _tell_overspent(cause: str, year: int, line: Line, usage: Usage, payers: Ite
         sums = {"planned": usage.planned, "used": usage.spent + usage.ordered, "over": usage.over}
         told = {name: Money(minor, get_cluster().currency) for name, minor in sums.items()}
         return Words(
-            subject=_("Over budget: %(line)s", line=f"{line.code} {line.title}"),
+            subject=_("Over budget: %(title)s", title=f"{line.code} {line.title}"),
             text=_(
                 "This line has %(planned)s, and %(used)s are spent or ordered: %(over)s too much. "
                 "No payer is charged more than its share.",

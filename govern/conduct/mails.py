@@ -44,7 +44,7 @@ def _queue(case: Case, key: str, to: str, address: str, *, waits: bool, user_id:
     subject = _("Case %(number)s: there is news", number=case.number)
     text = _("The case is confidential, so this e-mail says nothing about it.")
     if waits:
-        subject = _("Case %(number)s waits for you", number=case.number)
+        subject = _("Case %(title)s waits for you", title=case.number)
         if case.due_on:
             text = _("Your last day is %(day)s.", day=day_text(case.due_on)) + " " + text
     queue_mail(

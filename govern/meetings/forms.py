@@ -33,7 +33,7 @@ from govern.voting.votes.forms import RecusingForm
 from govern.voting.votes.queries.room import Voice
 from govern.voting.votes.rules.lifecycle import Choice
 from govern.voting.votes.rules.room import Numbers
-from govern.web.forms import EditForm, text_value
+from govern.web.forms import EditForm, Required, text_value
 from govern.web.paging import read_cursor
 from govern.web.years import asked_year
 
@@ -47,14 +47,14 @@ LONGEST_NOTE = 2000
 class NameForm(EditForm):
     """How a person on the attendance list is written."""
 
-    name = StringField(_l("Name"), validators=[InputRequired(_l("Give the name.")), Length(max=LONGEST_TITLE)])
+    name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST_TITLE)])
     organisation = StringField(_l("Organisation"), validators=[Length(max=LONGEST_TITLE)])
 
 
 class GuestForm(FlaskForm):
     """Somebody who was not invited; a member chosen stands for its name."""
 
-    name = StringField(_l("Name"), validators=[InputRequired(_l("Give the name.")), Length(max=LONGEST_TITLE)])
+    name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST_TITLE)])
     member = SelectField(_l("Member"), coerce=int, default=0)
     organisation = StringField(_l("Other organisation"), validators=[Length(max=LONGEST_TITLE)])
     presence = SelectField(
@@ -106,7 +106,7 @@ class CorrectionForm(FlaskForm):
     item = SelectField(_l("Which part"), coerce=int)
     text = TextAreaField(
         _l("What should be corrected"),
-        validators=[InputRequired(_l("Say what should be corrected.")), Length(max=LONGEST_NOTE)],
+        validators=[Required(), Length(max=LONGEST_NOTE)],
     )
 
     def offer(self, items: Sequence[tuple[int, str]]) -> None:
@@ -119,7 +119,7 @@ class AddendumForm(FlaskForm):
 
     text = TextAreaField(
         _l("What is to be added"),
-        validators=[InputRequired(_l("Write what is to be added.")), Length(max=LONGEST_NOTE)],
+        validators=[Required(), Length(max=LONGEST_NOTE)],
     )
 
 
@@ -222,9 +222,7 @@ class BodyForm(FlaskForm):
 class TimeForm(BodyForm):
     """When and where a body meets; times are local to the cluster. A meeting may end after midnight."""
 
-    title = StringField(
-        _l("Title"), validators=[InputRequired(_l("Give the meeting a title.")), Length(max=LONGEST_TITLE)]
-    )
+    title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
     place = StringField(_l("Place"), validators=[Length(max=LONGEST_TITLE)])
 
     def period(self, zone: str) -> tuple[datetime, datetime]:
@@ -239,9 +237,9 @@ class MeetingForm(TimeForm, EditForm):
     """A meeting to plan, with its agenda."""
 
     body = SelectField(_l("Who meets"), coerce=int)
-    day = DayToCome(_l("Day"), validators=[InputRequired(_l("Choose the day."))], may_pass=True)
-    starts = TimeField(_l("Starts at"), validators=[InputRequired(_l("Say when it starts."))])
-    ends = TimeField(_l("Ends at"), validators=[InputRequired(_l("Say when it ends."))])
+    day = DayToCome(_l("Day"), validators=[Required()], may_pass=True)
+    starts = TimeField(_l("Starts at"), validators=[Required()])
+    ends = TimeField(_l("Ends at"), validators=[Required()])
     mode = SelectField(_l("How people take part"), choices=[SelectChoice(m.value, text) for m, text in MODES.items()])
     dial_in = StringField(_l("Link and password of the video call"), validators=[Length(max=LONGEST_NOTE)])
     short_notice = TextAreaField(_l("Why the notice is shorter"), validators=[Length(max=LONGEST_NOTE)])
@@ -255,9 +253,7 @@ class MeetingForm(TimeForm, EditForm):
 class ItemForm(EditForm):
     """An agenda item."""
 
-    title = StringField(
-        _l("Title"), validators=[InputRequired(_l("Say what the item is about.")), Length(max=LONGEST_TITLE)]
-    )
+    title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
     purpose = TextAreaField(_l("Purpose"), validators=[Length(max=LONGEST_NOTE)])
     kind = RadioField(
         _l("Kind"),
@@ -287,9 +283,9 @@ class RecordForm(TimeForm):
     """A meeting that was held already."""
 
     body = SelectField(_l("Who met"), coerce=int)
-    day = DateField(_l("Day"), validators=[InputRequired(_l("Choose the day."))])
-    starts = TimeField(_l("Began at"), validators=[InputRequired(_l("Say when it began."))])
-    ends = TimeField(_l("Ended at"), validators=[InputRequired(_l("Say when it ended."))])
+    day = DateField(_l("Day"), validators=[Required()])
+    starts = TimeField(_l("Began at"), validators=[Required()])
+    ends = TimeField(_l("Ended at"), validators=[Required()])
     people = TextAreaField(_l("Who came"), validators=[Length(max=LONGEST_TEXT)])
     text = TextAreaField(_l("Minutes"), validators=[Length(max=LONGEST_TEXT)])
     files = MultipleFileField(_l("Files"))
@@ -311,12 +307,8 @@ class ProposalForm(BodyForm):
     """An item for the next meeting of a body."""
 
     body = SelectField(_l("For whom"), coerce=int)
-    title = StringField(
-        _l("Title"), validators=[InputRequired(_l("Say what the item is about.")), Length(max=LONGEST_TITLE)]
-    )
-    purpose = TextAreaField(
-        _l("Purpose"), validators=[InputRequired(_l("Say what the item is for.")), Length(max=LONGEST_NOTE)]
-    )
+    title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
+    purpose = TextAreaField(_l("Purpose"), validators=[Required(), Length(max=LONGEST_NOTE)])
     demands = BooleanField(_l("We demand that an assembly is called for it"))
 
 
@@ -378,10 +370,8 @@ class MotionForm(OpeningForm):
     """The words that are decided about, and the rule. ``doubted``: the rule of which the page has asked."""
 
     doubted = HiddenField()
-    title = StringField(_l("Title"), validators=[InputRequired(_l("Give the title.")), Length(max=LONGEST_TITLE)])
-    text = TextAreaField(
-        _l("What is decided"), validators=[InputRequired(_l("Write what is decided.")), Length(max=LONGEST_TEXT)]
-    )
+    title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
+    text = TextAreaField(_l("What is decided"), validators=[Required(), Length(max=LONGEST_TEXT)])
     rule = SelectField(_l("Rule"), coerce=int)
     confidential = BooleanField(_l("Closed to others"))
 

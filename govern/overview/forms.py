@@ -12,6 +12,7 @@ from wtforms.validators import InputRequired, Length, Optional, ValidationError
 
 from govern.people.members.rules import MemberStatus
 from govern.voting.votes.rules.decisions import ActKind
+from govern.web.forms import Required
 
 LONGEST_REASON = 2000
 LONGEST_DOCUMENT = 200
@@ -25,11 +26,11 @@ KINDS = [
 class ActForm(FlaskForm):
     """What happened to a decision, from when, and why."""
 
-    kind = RadioField(_l("What happened"), choices=KINDS, validators=[InputRequired(_l("Choose what happened."))])
+    kind = RadioField(_l("What happened"), choices=KINDS, validators=[Required()])
     by = StringField(_l("Number of the later decision"), validators=[Optional(), Length(max=20)])
-    effective_on = DateField(_l("From"), validators=[InputRequired(_l("Give the first day."))])
+    effective_on = DateField(_l("From"), validators=[Required()])
     ends_on = DateField(_l("Last day of the suspension"), validators=[Optional()])
-    reason = TextAreaField(_l("Reason"), validators=[InputRequired(_l("Give the reason.")), Length(max=LONGEST_REASON)])
+    reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=LONGEST_REASON)])
 
 
 class ConfirmationForm(FlaskForm):
@@ -52,11 +53,11 @@ WAYS = [
 class LeavingForm(FlaskForm):
     """How a member leaves, from which day on, and why."""
 
-    how = RadioField(_l("How it leaves"), choices=WAYS, validators=[InputRequired(_l("Choose how it leaves."))])
+    how = RadioField(_l("How it leaves"), choices=WAYS, validators=[Required()])
     into = SelectField(_l("Successor"), default="")
-    on = DateField(_l("First day without membership"), validators=[InputRequired(_l("Choose the first day."))])
+    on = DateField(_l("First day without membership"), validators=[Required()])
     notice_on = DateField(_l("Day of the notice"), validators=[Optional()])
-    reason = TextAreaField(_l("Reason"), validators=[InputRequired(_l("Say why.")), Length(max=LONGEST_REASON)])
+    reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=LONGEST_REASON)])
     document = StringField(_l("Document"), validators=[Optional(), Length(max=LONGEST_DOCUMENT)])
 
     def validate_into(self, field: SelectField) -> None:
@@ -80,5 +81,5 @@ class LeavingForm(FlaskForm):
 class EndForm(FlaskForm):
     """From when an entry no longer holds, and why."""
 
-    effective_on = DateField(_l("From"), validators=[InputRequired(_l("Give the first day."))])
-    reason = TextAreaField(_l("Reason"), validators=[InputRequired(_l("Give the reason.")), Length(max=LONGEST_REASON)])
+    effective_on = DateField(_l("From"), validators=[Required()])
+    reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=LONGEST_REASON)])

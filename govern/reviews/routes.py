@@ -121,7 +121,7 @@ def _record(review: Review, form: AnswerForm) -> None:
     flash_message(
         _("Your answer on %(subject)s is saved.", subject=review.subject_title),
         href=url_for(".show", review_id=review.id),
-        href_text=_("Correct it"),
+        href_text=_("Correct"),
     )
 
 

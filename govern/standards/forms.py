@@ -37,7 +37,7 @@ from govern.standards.rules.reading import Reading, read_standard
 from govern.texts.files import read_file
 from govern.texts.markers import read_marker, without_marker
 from govern.voting.votes.forms import PassageForm
-from govern.web.forms import CheckboxList, EditForm, text_value
+from govern.web.forms import CheckboxList, EditForm, Required, text_value
 
 # --- Shape of an answer to a clause.
 
@@ -110,7 +110,7 @@ def _one_line(field: Field) -> str:
 class StandardForm(EditForm):
     """A standard without its text."""
 
-    title = StringField(_l("Name"), [InputRequired(_l("Give the name.")), Length(max=200)])
+    title = StringField(_l("Name"), [Required(), Length(max=200)])
     body = SelectField(_l("Who can also draft it"), default="")
     reviewers = CheckboxList(_l("Departments that review every edition"))
 
@@ -204,11 +204,11 @@ class ParagraphForm(EditForm, PassageForm):
     binds = CheckboxList(_l("Applies to"), description=_l("None selected means every member."))
     why = TextAreaField(_l("Why"), [Length(max=LONGEST)])
     judged = TextAreaField(_l("Judged by"), [Length(max=LONGEST)])
-    proof = StringField(_l("Proof"), [Length(max=LONGEST)], description=_l("The document that proves it."))
+    proof = StringField(_l("Proof"), [Length(max=LONGEST)])
     partner = BooleanField(_l("Another member must confirm it"))
     sources = FieldList(FormField(SourceFields), max_entries=10)
     added = TextAreaField(_l("Words of the new clause"), [Length(max=LONGEST_PARAGRAPH)])
-    added_code = StringField(_l("Code of the new clause"), description=_l("One that no other clause has."))
+    added_code = StringField(_l("Code of the new clause"))
 
     @classmethod
     def of(cls, block: Block, categories: Mapping[str, str], laws: Mapping[str, str], *, sent: bool) -> Self:
@@ -269,9 +269,9 @@ class ParagraphForm(EditForm, PassageForm):
 class EvidenceForm(FlaskForm):
     """``source``: "papers", "licence-3" or "member-9"; ``clauses``: standards and codes, such as "2-C-07"."""
 
-    source = SelectField(_l("Proof"), validators=[InputRequired(_l("Choose the kind of evidence."))])
-    title = StringField(_l("What it is"), [InputRequired(_l("Say what it is.")), Length(max=LONGEST_TITLE)])
-    covers_from = DateField(_l("Valid from"), [InputRequired(_l("Choose the first day that it covers."))])
+    source = SelectField(_l("Proof"), validators=[Required()])
+    title = StringField(_l("What it is"), [Required(), Length(max=LONGEST_TITLE)])
+    covers_from = DateField(_l("Valid from"), [Required()])
     covers_to = DateField(_l("Last day"), [Optional()])
     files = MultipleFileField(_l("Files"))
     clauses = CheckboxList(_l("Evidence for"))
@@ -301,10 +301,8 @@ class EvidenceForm(FlaskForm):
 class LawForm(FlaskForm):
     """A law that clauses can name."""
 
-    code = StringField(
-        _l("Code"), [InputRequired(_l("Give a short code.")), Length(max=12)], description=_l("Such as FLR.")
-    )
-    title = StringField(_l("Name"), [InputRequired(_l("Give the name."))])
+    code = StringField(_l("Code"), [Required(), Length(max=12)], description=_l("Such as FLR."))
+    title = StringField(_l("Name"), [Required()])
     level = SelectField(_l("Where it applies"))
     link = StringField(
         _l("Link to the text"),
@@ -315,7 +313,7 @@ class LawForm(FlaskForm):
 class ChangeForm(FlaskForm):
     """An article that will say something else."""
 
-    instrument = SelectField(_l("Law"), [InputRequired(_l("Choose the law."))])
+    instrument = SelectField(_l("Law"), [Required()])
     article = StringField(_l("Article"), [InputRequired(_l("Name the article, such as art. 22."))])
-    from_on = DateField(_l("Changes on"), [InputRequired(_l("Choose the day."))])
+    from_on = DateField(_l("Changes on"), [Required()])
     note = TextAreaField(_l("What changes"))

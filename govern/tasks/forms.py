@@ -9,14 +9,14 @@ from flask_wtf import FlaskForm
 from werkzeug.datastructures import MultiDict
 from wtforms import BooleanField, Field, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length
+from wtforms.validators import Length
 
 from govern.kernel.actor import Actor
 from govern.services.cluster.forms import DayToCome
 from govern.tasks.models import TaskDraft
 from govern.tasks.queries import Show, TaskFilter
 from govern.tasks.rules import SECRETARIAT, Owner, answers_for
-from govern.web.forms import EditForm
+from govern.web.forms import EditForm, Required
 from govern.web.paging import read_cursor
 from govern.web.years import asked_year
 
@@ -40,7 +40,7 @@ class OwnerForm(FlaskForm):
     """Who owns a task ("0" the secretariat, "7" a member, "body:2", "department:1"), and by when it is due."""
 
     owner = SelectField(_l("Owner"))
-    due_on = DayToCome(_l("Due"), validators=[InputRequired(_l("Give a due day."))], may_pass=True)
+    due_on = DayToCome(_l("Due"), validators=[Required()], may_pass=True)
 
     def offer(self, owners: Sequence[tuple[int | str, str]]) -> None:
         """Fill the list of owners: the secretariat first."""
@@ -68,7 +68,7 @@ def key_of(owner: Owner) -> str:
 class LongerForm(FlaskForm):
     """A later day, and why."""
 
-    until = DayToCome(_l("I need until"), validators=[InputRequired(_l("Choose the day."))])
+    until = DayToCome(_l("I need until"), validators=[Required()])
     note = TextAreaField(_l("Reason"), validators=[Length(max=LONGEST)])
 
 
@@ -81,9 +81,7 @@ class ReassignForm(OwnerForm, EditForm):
 class TaskForm(OwnerForm, EditForm):
     """A new task, on a page of its own or under an item of the minutes."""
 
-    title = StringField(
-        _l("What has to be done"), validators=[InputRequired(_l("Say what has to be done.")), Length(max=LONGEST_TITLE)]
-    )
+    title = StringField(_l("What has to be done"), validators=[Required(), Length(max=LONGEST_TITLE)])
     detail = TextAreaField(_l("Details"), validators=[Length(max=LONGEST)])
 
     @property
@@ -101,13 +99,13 @@ class TaskForm(OwnerForm, EditForm):
 class GoalForm(TaskForm):
     """A goal: a task with a measure and a judge who is not its owner."""
 
-    title = StringField(_l("Goal"), validators=[InputRequired(_l("Say what the goal is.")), Length(max=LONGEST_TITLE)])
+    title = StringField(_l("Goal"), validators=[Required(), Length(max=LONGEST_TITLE)])
     measure = StringField(
         _l("Measured by"),
-        validators=[InputRequired(_l("Say how you will measure the goal.")), Length(max=LONGEST)],
+        validators=[Required(), Length(max=LONGEST)],
     )
-    owner = SelectField(_l("Owner"), validators=[InputRequired(_l("Choose the owner of the goal."))])
-    judge = SelectField(_l("Judge"), validators=[InputRequired(_l("Choose who judges the goal."))])
+    owner = SelectField(_l("Owner"), validators=[Required()])
+    judge = SelectField(_l("Judge"), validators=[Required()])
 
     def offer(self, owners: Sequence[tuple[int | str, str]]) -> None:
         """Fill both lists; nobody is chosen beforehand, and the secretariat owns no goal."""

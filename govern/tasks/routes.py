@@ -95,7 +95,7 @@ def new() -> Response | Redirect:
     """Assign a task that comes from no meeting; an address may name its ``title``."""
     form = _with_owners(prefilled(TaskForm, title=request.args.get("title")))
     if form.validate_on_submit() and (task := attempt(form, lambda: assign_task(actor(), **form.draft))):
-        flash_message(_("The task is assigned."))
+        flash_message(_("Task assigned"))
         return redirect(url_for(".show", task_id=task.id), code=303)
     return page("tasks/new.html", form=form)
 
@@ -131,16 +131,14 @@ def new_goal() -> Response | Redirect:
 @allow(rules.may_judge, goal=queries.get_goal)
 def judge(goal: Goal) -> Response | Redirect:
     task, met = queries.get_task(goal.task_id), "met" in request.form
-    said = (
-        _("The goal is reached.") if met else _("The goal was missed. It will be on the agenda of the next assembly.")
-    )
+    said = _("Goal reached") if met else _("The goal was missed. It will be on the agenda of the next assembly.")
     return _do(task, "finding", lambda note: judge_goal(actor(), task, met=met, finding=note), said)
 
 
 @bp.post("/goals/<int:goal_id>/closure")
 @allow(rules.may_assign, goal=queries.get_goal)
 def close_goal(goal: Goal) -> Response | Redirect:
-    task, said = queries.get_task(goal.task_id), _("The goal is closed.")
+    task, said = queries.get_task(goal.task_id), _("Goal closed")
     return _do(task, "closure", lambda note: actions.close_goal(actor(), task, reason=note), said)
 
 
@@ -157,7 +155,7 @@ def show(task: Row[*tuple[Any, ...]]) -> Response:
 @bp.post("/<int:task_id>/accept")
 @allow(rules.may_answer, task=queries.get_task)
 def accept(task: Task) -> Response | Redirect:
-    return _do(task, TaskAction.ACCEPT, lambda _note: actions.accept(actor(), task), _("You accepted the task."))
+    return _do(task, TaskAction.ACCEPT, lambda _note: actions.accept(actor(), task), _("Task accepted"))
 
 
 @bp.post("/<int:task_id>/decline")
@@ -170,22 +168,20 @@ def decline(task: Task) -> Response | Redirect:
 @bp.post("/<int:task_id>/complete")
 @allow(rules.may_report, task=queries.get_task)
 def complete(task: Task) -> Response | Redirect:
-    return _do(
-        task, TaskAction.COMPLETE, lambda note: actions.complete(actor(), task, note=note), _("The task is done.")
-    )
+    return _do(task, TaskAction.COMPLETE, lambda note: actions.complete(actor(), task, note=note), _("Task done"))
 
 
 @bp.post("/<int:task_id>/reopen")
 @allow(rules.may_report, task=queries.get_task)
 def reopen(task: Task) -> Response | Redirect:
-    said = _("The task is open again.")
+    said = _("Task opened again")
     return _do(task, TaskAction.REOPEN, lambda note: actions.reopen(actor(), task, reason=note), said)
 
 
 @bp.post("/<int:task_id>/cancel")
 @allow(rules.may_assign, task=queries.get_task)
 def cancel(task: Task) -> Response | Redirect:
-    form, said = CancelForm(prefix=TaskAction.CANCEL), _("The task is cancelled.")
+    form, said = CancelForm(prefix=TaskAction.CANCEL), _("Task cancelled")
     end = partial(actions.cancel, actor(), task, by_mistake=bool(form.mistake.data))
     return _do(task, TaskAction.CANCEL, lambda note: end(reason=note), said, form)
 
@@ -202,7 +198,7 @@ def reassign(task: Task) -> Response | Redirect:
 @allow(rules.may_answer, task=queries.get_task)
 def ask_longer(task: Task) -> Response | Redirect:
     form = LongerForm(prefix="longer")
-    said = _("Your request was sent to the secretariat. You will get an answer by e-mail.")
+    said = _("Your request is with the secretariat. You get the answer by e-mail.")
     ask = partial(actions.ask_longer, actor(), task, until=date_value(form.until))
     return _do(task, "longer", lambda note: ask(reason=note), said, form)
 

@@ -11,6 +11,8 @@ from flask_babel import gettext as _
 from flask_wtf import FlaskForm
 from wtforms import BooleanField, Field, FieldList, FileField, HiddenField, SelectField, SelectMultipleField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.form import BaseForm
+from wtforms.validators import InputRequired, StopValidation
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from govern.kernel.canonical import digest
@@ -21,6 +23,20 @@ from govern.web.transaction import release
 T = TypeVar("T")
 F = TypeVar("F", bound=FlaskForm)
 E = TypeVar("E", bound="EditForm")
+
+
+class Required(InputRequired):
+    """Refuses a field that is empty or holds only spaces, and names it by its label."""
+
+    def __call__(self, form: BaseForm, field: Field) -> None:  # noqa: ARG002 - as WTForms calls it
+        given = field.raw_data[0] if field.raw_data else None
+        if given.strip() if isinstance(given, str) else given:
+            return
+        field.errors = []
+        label = field.label.text
+        if isinstance(field, SelectField):
+            raise StopValidation(_("%(label)s: choose one.", label=label))
+        raise StopValidation(_("%(label)s: fill this in.", label=label))
 
 
 class PlainForm(FlaskForm):
@@ -82,7 +98,7 @@ def _inputs(fields: Iterable[Field], row: str = "") -> Iterator[tuple[str, Field
     for field in fields:
         if isinstance(field, FieldList):
             for number, entry in enumerate(field, 1):
-                yield from _inputs(entry.form, _("Row %(row)s", row=number) + ", ")
+                yield from _inputs(entry.form, _("Row %(number)s", number=number) + ", ")
         elif not isinstance(field, HiddenField | FileField):
             yield f"{row}{field.label.text}", field
 

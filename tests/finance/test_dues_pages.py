@@ -46,7 +46,7 @@ def test_the_ledger_shows_figures_ages_and_states(app, keys):
     overdue = browse(app, keys["staff"]).get("/dues/?show=overdue").text
     assert "Clinic 002" in overdue
     assert "Clinic 001" not in overdue
-    assert "No invoice matches" in browse(app, keys["staff"]).get("/dues/?q=nobody").text
+    assert "No results" in browse(app, keys["staff"]).get("/dues/?q=nobody").text
     assert "No invoice was issued for this year" in browse(app, keys["staff"]).get("/dues/?year=2020").text
     assert browse(app, keys["staff"]).get("/dues/?before=nonsense&year=all").status_code == 200
 
@@ -113,7 +113,7 @@ def test_one_button_assesses_issues_and_sends(app, keys, email, then):
     db.session.execute(db.text("UPDATE member SET email = :email"), {"email": email})
     client = browse(app, keys["staff"])
     early = client.post("/dues/years/2027/bill", data={"issued_on": "2027-01-02"})
-    assert "This day has not come yet" in early.text, "they would be sent to nobody"
+    assert "Choose today or an earlier day" in early.text, "they would be sent to nobody"
     assert '<details class="more" open>' in early.text, "its field is shown"
     started = client.post("/dues/years/2027/bill", data={"issued_on": "2026-11-20"})
     assert run_chains() == 1
@@ -229,11 +229,11 @@ def test_an_invoice_is_cancelled_and_issued_again(app, keys):
     assert client.post(f"{base}/cancel", data=typed).status_code == 303
     text = client.get(base).text
     assert "2026-0003" in text
-    assert "Issue it again" in text
+    assert "Issue again" in text
     assert f'action="{base}/send"' not in text
     assert "is cancelled" in client.post(f"{base}/send").text, "it would ask for money nobody owes"
     assert issue_invoices(SYSTEM, 2026, issued_on=TODAY) == [], "it would ask for the wrong amount once more"
-    assert "Issue it again" in client.get("/dues/years/2026").text
+    assert "Issue again" in client.get("/dues/years/2026").text
     assert first_unbilled(TODAY) == 2027
     note = db.session.scalar(select(Invoice.id).where(Invoice.number == "2026-0003"))
     assert f'href="{base}"' in client.get(f"/dues/invoices/{note}").text

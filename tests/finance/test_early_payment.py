@@ -1,4 +1,4 @@
-"""Discounts for paying early in the books: credited when earned, taken back when not, never an edited invoice."""
+"""Discounts for early payment in the books: credited when earned, taken back when not, never an edited invoice."""
 
 import json
 from datetime import date

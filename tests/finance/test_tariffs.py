@@ -260,7 +260,7 @@ def test_the_pages(at_d, cluster):
     assert staff.post("/dues/units/record", data=known | {"evidence": "Letter"}).status_code == 303
     assert delegate.post("/dues/units/record", data=known).status_code == 403
     made = db.session.scalar(select(UnitDeclaration.id))
-    for said in ("The figure is approved", "This figure was answered already"):
+    for said in ("Declared figure approved", "This figure was answered already"):
         assert staff.post(f"/dues/units/{made}/approve").status_code == 303
         assert said in staff.get("/dues/units").text
     assert staff.post("/dues/reliefs/1/approve").status_code == 303

@@ -198,7 +198,7 @@ def test_from_a_spreadsheet_to_the_first_year_on_paper(founded, ada):
     ada.press("Money", role="link")
     ada.press("Books", role="link")
     ada.press("Periods", role="link")
-    ada.press("Close the period")
+    ada.press("Close a period")
     ada.press("Close anyway")
     paper = ada.page.get_by_role("link", name="on paper").first.get_attribute("href")
     answer = ada.context.request.get(house.address + paper)

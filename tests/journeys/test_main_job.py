@@ -21,7 +21,7 @@ def draft(petra):
     page.get_by_label("Text above the lines").fill("The cluster pays a night nurse from line L6.")
     page.get_by_label("Row 6, Own share").fill("8000.00")
     page.get_by_label("Row 6, Department of Health").fill("")
-    petra.press("Put it to the vote")
+    petra.press("Put to the vote")
 
 
 def open_it(petra):

@@ -50,7 +50,7 @@ def call(petra, house, day):
     page.get_by_label("How people take part").select_option(label="In person and online")
     page.locator("#place").fill("City hall of Port Aurel, and online")
     page.get_by_label("Agenda").fill(AGENDA)
-    petra.press("Plan the meeting")
+    petra.press("Plan a meeting")
     meeting = int(re.search(r"/meetings/(\d+)", page.url).group(1))
     assembly.prepare_votes(house, meeting, day.year + 2)
     petra.press("Call the meeting", role="link")
@@ -106,7 +106,7 @@ def amend_from_the_floor(petra):
     card.get_by_label("Proposed by").fill(DELEGATE)
     card.locator("#reason").fill("Two days are too long.")
     petra.check()
-    card.get_by_role("button", name="Propose the amendment").click()
+    card.get_by_role("button", name="Propose an amendment").click()
 
 
 def elect(petra, miguel, house, meeting, ballots):
@@ -254,7 +254,7 @@ def call_the_next(petra, meeting):
     """Five presses, and nothing is typed again."""
     petra.goto(f"/meetings/{meeting}")
     petra.press("Plan the next meeting", role="link")
-    petra.press("Plan the meeting")
+    petra.press("Plan a meeting")
     agenda = main(petra)
     petra.press("Call the meeting", role="link")
     petra.press(re.compile(r"^Send the notice to \d+ people"))

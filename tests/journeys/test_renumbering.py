@@ -20,7 +20,7 @@ def announce(petra):
     page.get_by_label("Question").fill(TITLE)
     page.get_by_label("Text above the lines").fill(numbered(CONSENT, RECORD, LOG))
     page.get_by_label("Row 5, Own share").fill("9000")
-    petra.press("Put it to the vote")
+    petra.press("Put to the vote")
     petra.press("Cancel", role="link")
     give_notice(petra)
     return re.search(r"/votes/\d+", page.url).group(0)
@@ -39,7 +39,7 @@ def propose(member, vote, place, old, new):
     assert old in words.input_value()
     words.fill(words.input_value().replace(old, new))
     page.get_by_label("Reason").fill("Our insurer asks for it.")
-    member.press("Propose the amendment")
+    member.press("Propose an amendment")
     member.check_on_a_phone()
     return page.url.partition("/votes/")[2]
 

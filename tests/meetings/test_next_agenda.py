@@ -60,7 +60,7 @@ def test_the_next_meeting_is_called_in_five_presses_with_nothing_typed(house, si
         key, board, staff = meeting.id, house.board.id, sign_in("petra")
         page = staff.get(f"/meetings/{key}").text
         assert "is already planned" not in staff.get(f"/meetings/new?after={key}").text
-        for button in ("Plan the next meeting", "Plan the meeting", "Call the meeting", "Send the notice"):
+        for button in ("Plan the next meeting", "Plan a meeting", "Call the meeting", "Send the notice"):
             page = pressed(staff, page, button)
         assert "The meeting is called" in page
         plan(house, body=get_body_by_id(board), start=START + timedelta(weeks=9))
@@ -198,7 +198,7 @@ def test_a_cancelled_meeting_is_planned_anew_with_its_whole_agenda(house, sign_i
     cancel_meeting(house["staff"], meeting, reason="Storm")
     key, staff = meeting.id, sign_in("petra")
     page = staff.get(f"/meetings/{key}").text
-    for button in ("Plan it again", "Plan the meeting"):
+    for button in ("Plan it again", "Plan a meeting"):
         page = pressed(staff, page, button)
     again = get_meeting(key + 1)
     assert again.starts_at == START + timedelta(weeks=1)
@@ -310,9 +310,9 @@ def test_a_vote_that_went_along_stays_when_its_item_is_edited(house, sign_in):
         note_outcome(house["staff"], first, Outcome.NOT_REACHED)
         db.session.commit()
         staff = sign_in("petra")
-        pressed(staff, staff.get(f"/meetings/new?after={meeting}").text, "Plan the meeting")
+        pressed(staff, staff.get(f"/meetings/new?after={meeting}").text, "Plan a meeting")
         again = next(item.id for item in list_items(meeting + 1) if list_votes(item))
-        pressed(staff, staff.get(f"/meetings/items/{again}/edit").text, "Save the item")
+        pressed(staff, staff.get(f"/meetings/items/{again}/edit").text, "Save")
         assert [[each.id for each in list_votes(item)] for item in (get_item(again), list_items(meeting)[0])] == [
             [vote],
             [],

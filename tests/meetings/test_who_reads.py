@@ -114,7 +114,7 @@ def test_a_recusal_follows_its_item_to_the_next_meeting_and_into_the_vote_there(
     assert room.vote().inquorate
     with room.at():
         page = room.staff.get(f"/meetings/{room.meeting}").text
-        for button in ("Plan the next meeting", "Plan the meeting", "Call the meeting", "Send the notice"):
+        for button in ("Plan the next meeting", "Plan a meeting", "Call the meeting", "Send the notice"):
             page = pressed(room.staff, page, button)
     room.meeting += 1
     room.item, room.now = list_items(room.meeting)[-1].id, get_meeting(room.meeting).starts_at

@@ -211,7 +211,7 @@ def test_an_import_is_undone_as_a_whole(cluster):
     ]
     assert db.session.scalars(select(Category.code)).all() == ["GOLD"]
     assert count(UnitReport) == 0
-    with pytest.raises(RuleBrokenError, match="undone already"):
+    with pytest.raises(RuleBrokenError, match="already undone"):
         undo_import(SYSTEM, run)
     with pytest.raises(RuleBrokenError, match="no import"):
         last_run()

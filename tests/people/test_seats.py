@@ -159,7 +159,7 @@ def test_the_secretariat_changes_whom_a_seat_belongs_to(lite_app, house):
     form = client.get(f"/bodies/seats/{seat_id}")
     assert f'value="Board: Member {OPERATOR}"' in form.text
     refused = client.post(f"/bodies/seats/{seat_id}", data={"label": "", "member": "0", "college": "0"})
-    assert (refused.status_code, "Name the seat." in refused.text) == (422, True)
+    assert (refused.status_code, "Name of the seat: fill this in." in refused.text) == (422, True)
     changed = {"label": "College II, first seat", "member": "0", "college": "0"}
     assert client.post(f"/bodies/seats/{seat_id}", data=changed).status_code == 303
     assert f"College II, first seat (Member {HOTEL})" in client.get(f"/bodies/{board_id}").text

@@ -94,7 +94,7 @@ def test_filters_narrow_the_list(people):
     assert shown(object="task 3") == 1
     assert shown(q='sam"') == 2
     assert shown(q="%") == 0
-    assert "No entry matches" in client.get("/audit/?q=nobody").text
+    assert "No results" in client.get("/audit/?q=nobody").text
 
 
 @pytest.mark.parametrize(
@@ -159,7 +159,7 @@ def test_an_entry_leads_to_all_entries_about_the_same_thing_and_back(people):
     address = unescape(re.search(r'href="([^"]*object=[^"]*)"', client.get("/audit/3").text)[1])
     found = client.get(address).text
     assert found.count('<th scope="row">') == found.count("#2<") == 2
-    assert "Show all entries" in found
+    assert "Show all" in found
 
 
 def test_verification_says_what_it_found(people):
@@ -210,4 +210,4 @@ def test_the_year_and_the_action_are_chosen_and_sign_ins_do_not_drown_the_rest(p
     ):
         assert client.get("/audit/", query_string=asked).text.count('<th scope="row">') == number, asked
     assert client.get(f"/audit/?year={year}").text.count('<th scope="row">') == 2
-    assert "No entry matches" in client.get(f"/audit/?year={year - 1}").text
+    assert "No results" in client.get(f"/audit/?year={year - 1}").text

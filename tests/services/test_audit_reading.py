@@ -90,7 +90,7 @@ def test_no_filter_tells_that_there_is_something_hidden(app, house):
         {"object": f"vote {house.touched}"},
     ):
         assert shown(client, **asked) == []
-        assert "No entry matches" in client.get("/audit/", query_string=asked).text
+        assert "No results" in client.get("/audit/", query_string=asked).text
     assert not any(line.startswith("Entry") for line, _ in shown(client, q="Petra"))
 
 

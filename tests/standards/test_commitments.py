@@ -40,7 +40,7 @@ def test_an_exception_needs_a_day_to_come_and_a_reason_and_asks_again_after_it(w
     client = client_of(world, "lumen")
     refused = say(client, world, "lumen", "C-05", "exception", reason="The new device comes in March.")
     assert refused.status_code == 422
-    assert "Choose a last day after today" in refused.text
+    assert "Choose a day after today" in refused.text
     assert "The new device comes in March." in refused.text
     assert say(client, world, "lumen", "C-05", "exception").text.count("Say why.") == 1  # both faults at once
     last = TODAY + timedelta(days=30)

@@ -88,11 +88,11 @@ def test_everything_that_a_new_goal_lacks_is_said_at_once(app, world):
     db.session.commit()
     page = app.test_client().as_user(world["staff"].user_id, "staff").post("/tasks/goals/new", data={})
     said = (
-        "Say what the goal is",
+        "Goal: fill this in",
         "how you will measure",
-        "Give a due day",
-        "Choose the owner of",
-        "Choose who judges",
+        "Due: fill this in",
+        "Owner: choose",
+        "Judge: choose",
     )
     assert [each in page.text for each in said] == [True] * 5
 

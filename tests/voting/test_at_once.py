@@ -190,7 +190,7 @@ def apply(key):
 
 def test_an_import_is_applied_once(app, run):
     apply(run)
-    assert "This import is closed" in meanwhile(app, lambda: apply(run))()[0]
+    assert "This import is finished" in meanwhile(app, lambda: apply(run))()[0]
     assert db.session.scalar(select(func.count()).select_from(Member)) == 1
 
 
@@ -202,7 +202,7 @@ def test_an_import_is_undone_once(app, run):
         undo_import(SYSTEM, db.session.get_one(ImportRun, run))
 
     undo()
-    assert "is undone already" in meanwhile(app, undo)()[0]
+    assert "already undone" in meanwhile(app, undo)()[0]
     assert db.session.scalar(select(func.count()).select_from(Member)) == 0
 
 

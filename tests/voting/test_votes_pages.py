@@ -103,7 +103,7 @@ def test_a_recused_member_sees_no_papers_before_or_after(lite_app, house):
     page = reader(lite_app, others).get(address).text
     assert all(word in page for word in paper)
     page = reader(lite_app, recused).get(address).text
-    assert "You may not vote: conflict of interest" in page
+    assert "You may not vote on this: conflict of interest" in page
     assert "supplier for line L3" in page
     assert not any(word in page for word in paper)
     assert "<fieldset" not in page
@@ -257,7 +257,7 @@ def test_from_draft_to_decision(lite_app, house):
     assert client.get("/votes/new").status_code == 200
     refused = client.post("/votes/new", data=form | {"title": "", "subjects-0-own": "12,5"})
     assert refused.status_code == 422
-    assert "Write the question." in refused.text
+    assert "Question: fill this in." in refused.text
     assert "We shall." in refused.text
     refused = client.post("/votes/new", data=form | {"subjects-0-own": "1.0055"})
     assert "1.0055 is not an amount in EUR" in refused.text

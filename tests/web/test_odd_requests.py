@@ -41,7 +41,7 @@ def test_what_is_typed_holds_no_control_characters(petra):
 def test_blanks_alone_are_no_name(petra):
     category = factories.category()
     refused = petra.post("/members/new", data={"name": " \x07 ", "code": "M01", "category": category.code})
-    assert (refused.status_code, "Type the name of the organisation" in refused.text) == (422, True)
+    assert (refused.status_code, "Name: fill this in" in refused.text) == (422, True)
 
 
 def test_reloading_the_address_of_a_ballot_leads_back_to_the_vote(app):

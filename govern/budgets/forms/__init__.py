@@ -12,7 +12,7 @@ from wtforms.validators import InputRequired, Length, NumberRange
 from govern.budgets.rules.limits import name_of_kind
 from govern.budgets.rules.spending import PROOFS, USUAL
 from govern.finance.ledger.forms import LONG
-from govern.web.forms import CheckboxList, EditForm
+from govern.web.forms import CheckboxList, EditForm, Required
 
 PROOF_NAMES = {"invoice": _l("Invoice"), "payment": _l("Proof of payment"), "advert": _l("The advert itself")}
 
@@ -20,15 +20,15 @@ PROOF_NAMES = {"invoice": _l("Invoice"), "payment": _l("Proof of payment"), "adv
 class OrderForm(FlaskForm):
     """What is ordered, from whom, for how much."""
 
-    what = StringField(_l("What"), [InputRequired(_l("Say what is ordered.")), Length(max=LONG)])
-    supplier = StringField(_l("Supplier"), [InputRequired(_l("Name the supplier.")), Length(max=LONG)])
-    amount = StringField(_l("Amount"), [InputRequired(_l("Type the amount.")), Length(max=40)])
+    what = StringField(_l("What"), [Required(), Length(max=LONG)])
+    supplier = StringField(_l("Supplier"), [Required(), Length(max=LONG)])
+    amount = StringField(_l("Amount"), [Required(), Length(max=40)])
 
 
 class CostForm(EditForm):
     """What a cost was for."""
 
-    use = SelectField(_l("Budget line"), [InputRequired(_l("Choose the line."))], validate_choice=False)
+    use = SelectField(_l("Budget line"), [Required()], validate_choice=False)
     supplier = StringField(_l("Supplier"), [Length(max=LONG)])
     invoice = StringField(_l("Number of the invoice"), [Length(max=LONG)])
 
@@ -58,7 +58,7 @@ class LimitForm(FlaskForm):
         choices=[SelectChoice(key, PROOF_NAMES[key]) for key in PROOFS],
         default=sorted(USUAL),
     )
-    from_year = IntegerField(_l("From the budget of"), [InputRequired(_l("Type the year.")), NumberRange(*YEARS)])
+    from_year = IntegerField(_l("From the budget of"), [Required(), NumberRange(*YEARS)])
 
     def offer(self, departments: Sequence[tuple[int, str]], kinds: Sequence[str]) -> "LimitForm":
         """Fill the lists; 0 stands for all public payers together."""
@@ -76,5 +76,5 @@ class LimitForm(FlaskForm):
 class PayerForm(FlaskForm):
     """Somebody who pays shares and is no department."""
 
-    name = StringField(_l("Name"), [InputRequired(_l("Type the name of the payer.")), Length(max=LONGEST)])
+    name = StringField(_l("Name"), [Required(), Length(max=LONGEST)])
     public = BooleanField(_l("Its money is public money"))

@@ -8,18 +8,18 @@ from flask_babel import lazy_gettext as _l
 from flask_wtf.file import FileField
 from wtforms import HiddenField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length
+from wtforms.validators import Length
 
 from govern.kernel.canonical import digest
 from govern.voting.votes.forms import LONGEST_TEXT, LONGEST_TITLE
-from govern.web.forms import EditForm, text_value
+from govern.web.forms import EditForm, Required, text_value
 
 
 class DraftForm(EditForm):
     """``taken``: a fingerprint of the sheet whose lines stand in the grid; any other is read before it is saved."""
 
     question = StringField(_l("Question"), [Length(max=LONGEST_TITLE)])
-    text = TextAreaField(_l("Text above the lines"), [InputRequired(_l("Write the text.")), Length(max=LONGEST_TEXT)])
+    text = TextAreaField(_l("Text above the lines"), [Required(), Length(max=LONGEST_TEXT)])
     mover = StringField(_l("Proposed by"), [Length(max=LONGEST_TITLE)])
     file = FileField(_l("A CSV or XLSX file"))
     cells = TextAreaField(_l("Or paste the cells"))

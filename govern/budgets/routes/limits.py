@@ -44,7 +44,7 @@ def remove_limit(limit: Limit) -> Redirect:
     """Take it away."""
     year = limit.from_year
     actions.remove_limit(actor(), limit)
-    flash_message(_("The limit is removed."))
+    flash_message(_("Removed."))
     return redirect(url_for("budgets.limits", year=year), code=303)
 
 

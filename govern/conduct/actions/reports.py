@@ -68,7 +68,7 @@ def propose_exclusion(doing: Doing) -> None:
     statements = [each.text for each in case.entries if each.step is Step.PLEAD]
     with translated_for():
         named = {"name": case.member.name, "number": case.number}
-        title, mover = gettext("Exclusion of %(name)s", **named), gettext("Complaints panel")
+        title, mover = gettext("Exclusion of %(names)s", names=case.member.name), gettext("Complaints panel")
         parts = [
             gettext("%(name)s is excluded from the cluster. The reason is the report of case %(number)s:", **named),
             case.report_text,

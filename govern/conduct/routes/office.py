@@ -76,7 +76,7 @@ def by_laws() -> Response:
     def act() -> None:
         set_by_laws(actor(), ByLaws(**{each.name: form[each.name].data for each in fields(ByLaws)}))
 
-    if submitted(form, act, _("The figures are recorded.")):
+    if submitted(form, act, _("Saved.")):
         return redirect(url_for("conduct.index"), code=303)
     return page(
         "layouts/form.html",

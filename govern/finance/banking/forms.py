@@ -14,7 +14,7 @@ from wtforms.validators import InputRequired, Length
 from govern.finance.ledger.forms import offer_use
 from govern.kernel.errors import InputError
 from govern.web.amounts import minor_typed
-from govern.web.forms import text_value
+from govern.web.forms import Required, text_value
 
 LONG = 300
 
@@ -57,7 +57,7 @@ BANK_FIELDS = {
 }
 PAST_FIELDS = {
     "member": _l("Code of the member"),
-    "invoice": _l("Number of an invoice"),
+    "invoice": _l("Number of the invoice"),
     "date": _l("Day"),
     "amount": _l("Amount"),
     "currency": _l("Currency"),
@@ -87,7 +87,7 @@ class AccountForm(FlaskForm):
     """One of the cluster's accounts."""
 
     name = StringField(_l("Name"), [InputRequired(_l("Type a name, such as Main account.")), Length(max=LONG)])
-    number = StringField(_l("IBAN or number"), [InputRequired(_l("Type the IBAN of the account.")), Length(max=60)])
+    number = StringField(_l("IBAN or number"), [Required(), Length(max=60)])
 
 
 class LineForm(FlaskForm):
@@ -122,7 +122,7 @@ class AsideForm(FlaskForm):
 class OtherForm(FlaskForm):
     """What money is that no member paid."""
 
-    account = SelectField(_l("Account of the books"), [InputRequired(_l("Choose the account."))], validate_choice=False)
+    account = SelectField(_l("Account of the books"), [Required()], validate_choice=False)
     fund = SelectField(_l("Fund"), validate_choice=False)
     text = StringField(_l("What it is"), [Length(max=LONG)])
     use = SelectField(_l("Budget line"), validate_choice=False)
@@ -131,7 +131,7 @@ class OtherForm(FlaskForm):
     def offer(self, accounts: Iterable[Any], funds: Iterable[Any], uses: Iterable[tuple[str, str]]) -> "OtherForm":
         """Fill in the accounts and funds to choose from, and what a cost can be for."""
         self.use.choices = offer_use(uses)
-        self.account.choices = [SelectChoice(value="", label=_("Choose an account"))]
+        self.account.choices = [SelectChoice(value="", label=_("Choose"))]
         self.account.choices += [SelectChoice(value=one.code, label=f"{one.code} {one.name}") for one in accounts]
         self.fund.choices = [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
         return self

@@ -9,6 +9,7 @@ from wtforms.validators import InputRequired, Length
 from govern.finance.direct_debits.rules import VERSIONS
 from govern.finance.dues.forms import LONG
 from govern.services.cluster.forms import DayToCome
+from govern.web.forms import Required
 
 SCHEMES = [SelectChoice("CORE", _l("CORE")), SelectChoice("B2B", _l("B2B, between businesses"))]
 
@@ -17,11 +18,11 @@ class MandateForm(FlaskForm):
     """A signed direct debit mandate."""
 
     member = StringField(_l("Member"), [InputRequired(_l("Type the name or the code of the member."))])
-    scheme = RadioField(_l("Scheme"), choices=SCHEMES, default="CORE", validators=[InputRequired(_l("Choose."))])
+    scheme = RadioField(_l("Scheme"), choices=SCHEMES, default="CORE", validators=[Required()])
     iban = StringField(_l("IBAN"), [InputRequired(_l("Type the account to collect from.")), Length(max=LONG)])
     bic = StringField(_l("BIC"), [Length(max=LONG)])
     holder = StringField(_l("Account holder"), [Length(max=70)])
-    signed_on = DateField(_l("Signed on"), [InputRequired(_l("Choose the day it was signed."))])
+    signed_on = DateField(_l("Signed on"), [Required()])
     reference = StringField(_l("Mandate reference"), [Length(max=35)])
     one_off = BooleanField(_l("For one collection only"))
 
@@ -29,26 +30,26 @@ class MandateForm(FlaskForm):
 class BatchForm(FlaskForm):
     """What is to be collected when."""
 
-    scheme = RadioField(_l("Scheme"), choices=SCHEMES, default="CORE", validators=[InputRequired(_l("Choose."))])
-    collect_on = DayToCome(_l("Collect on"), [InputRequired(_l("Choose the day of collection."))])
+    scheme = RadioField(_l("Scheme"), choices=SCHEMES, default="CORE", validators=[Required()])
+    collect_on = DayToCome(_l("Collect on"), [Required()])
     version = RadioField(
         _l("File"),
         choices=[SelectChoice(version, version) for version in VERSIONS],
         default=VERSIONS[0],
-        validators=[InputRequired(_l("Choose."))],
+        validators=[Required()],
     )
 
 
 class DayForm(FlaskForm):
     """The day on which something happened."""
 
-    on = DateField(_l("Day"), [InputRequired(_l("Choose the day."))])
+    on = DateField(_l("Day"), [Required()])
 
 
 class ReturnForm(FlaskForm):
     """A debit that the bank took back."""
 
-    on = DateField(_l("Day"), [InputRequired(_l("Choose the day."))])
+    on = DateField(_l("Day"), [Required()])
     reason = StringField(_l("Reason"), [InputRequired(_l("Type the reason the bank gives.")), Length(max=LONG)])
-    charges = StringField(_l("Charges of the bank"))
+    charges = StringField(_l("Bank charges"))
     pass_on = BooleanField(_l("Invoice the charges to the member"))

@@ -72,7 +72,7 @@ def end_mandate(mandate: Mandate) -> Response:
     if submitted(
         form,
         lambda: actions.end_mandate(actor(), mandate, on=date_value(form.on), reason=text_value(form.reason)),
-        _("The mandate has ended."),
+        _("Direct debit mandate ended"),
     ):
         return redirect(url_for("direct_debits.mandates"), code=303)
     return page("direct_debits/end_mandate.html", form=form, mandate=mandate, card=get_card(mandate.member_id))
@@ -223,7 +223,7 @@ def return_debit(debit: Debit) -> Response:
             pass_on=bool(form.pass_on.data),
         )
 
-    if submitted(form, act, _("The payment is reversed. What it paid is owed again.")):
+    if submitted(form, act, _("The payment is taken back; what it paid is owed again.")):
         return redirect(url_for("direct_debits.batch", batch_id=debit.batch_id), code=303)
     invoice, card = debit.invoice, get_card(debit.mandate.member_id)
     return page("direct_debits/return_debit.html", form=form, debit=debit, invoice=invoice, card=card)

@@ -13,7 +13,7 @@ from govern.kernel.currency import major_text
 from govern.kernel.errors import InputError
 from govern.services.cluster.forms import DayToCome
 from govern.web.amounts import minor_typed
-from govern.web.forms import EditForm, text_value
+from govern.web.forms import EditForm, Required, text_value
 
 LINE = re.compile(r"(\d{1,4})(?:\s+(\S+))?")
 
@@ -24,9 +24,7 @@ class TermsForm(EditForm):
     levels = TextAreaField(_l("Levels"), [InputRequired(_l("Write each level on its own line."))])
     tolerance = StringField(_l("No reminder for this amount or less"))
     bank_days = IntegerField(_l("Newest bank statement at most this many days old"), [Optional(), NumberRange(0, 90)])
-    gap_days = IntegerField(
-        _l("Days between two reminders"), [InputRequired(_l("Type a number of days.")), NumberRange(0, 365)]
-    )
+    gap_days = IntegerField(_l("Days between two reminders"), [Required(), NumberRange(0, 365)])
 
     def show(self, terms: Terms, currency: str) -> "TermsForm":
         self.levels.data = "\n".join(
@@ -57,8 +55,8 @@ class TextForm(FlaskForm):
 
     level = IntegerField(_l("Level"), [InputRequired(_l("Type the level, such as 1.")), NumberRange(1, 5)])
     language = StringField(_l("Language"), [InputRequired(_l("Type its code, such as en.")), Length(min=2, max=8)])
-    subject = StringField(_l("Subject"), [InputRequired(_l("Type a subject.")), Length(max=200)])
-    body = TextAreaField(_l("Text"), [InputRequired(_l("Write the text.")), Length(max=8000)])
+    subject = StringField(_l("Subject"), [Required(), Length(max=200)])
+    body = TextAreaField(_l("Text"), [Required(), Length(max=8000)])
 
 
 class OverrideForm(EditForm):
@@ -72,5 +70,5 @@ class OverrideForm(EditForm):
 class HoldForm(FlaskForm):
     """No reminders until a day."""
 
-    until_on = DayToCome(_l("Until"), [InputRequired(_l("Choose the last day of the pause."))])
-    reason = StringField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=200)])
+    until_on = DayToCome(_l("Until"), [Required()])
+    reason = StringField(_l("Reason"), [Required(), Length(max=200)])

@@ -80,7 +80,7 @@ def print_letter(notice: DunningNotice) -> Response:
 @bp.post("/notices/<int:notice_id>/posted")
 @allow(rules.may_remind, notice=queries.get_notice)
 def post_letter(notice: DunningNotice) -> Response:
-    run_and_flash(lambda: actions.note_posted(actor(), notice, on=today_here()), _("The letter is marked as posted."))
+    run_and_flash(lambda: actions.note_posted(actor(), notice, on=today_here()), _("Saved."))
     return redirect(url_for("dunning.sent"), code=303)
 
 
@@ -109,9 +109,7 @@ def _terms_in_force() -> TermsForm:
 def terms() -> Response:
     """Set levels, fees and what stops reminders; the texts stand beside them."""
     form = TermsForm().guard(_terms_in_force()) if request.method == "POST" else _terms_in_force()
-    if submitted(
-        form, lambda: actions.set_terms(actor(), form.read(get_cluster().currency)), _("The terms are saved.")
-    ):
+    if submitted(form, lambda: actions.set_terms(actor(), form.read(get_cluster().currency)), _("Saved.")):
         return redirect(url_for("dunning.terms"), code=303)
     return _terms(form, TextForm(formdata=None), form)
 
@@ -121,7 +119,7 @@ def terms() -> Response:
 def set_text() -> Response:
     form = TextForm()
     if form.validate_on_submit() and accepted(form, lambda: _set_text(form)):
-        flash_message(_("The text is saved."))
+        flash_message(_("Saved."))
         return redirect(url_for("dunning.terms"), code=303)
     return _terms(_terms_in_force(), form, form)
 
@@ -168,7 +166,7 @@ def member(member: Card) -> Response:
 def set_override(member: Card) -> Response:
     form, key = OverrideForm().guard(_override_of(member.member.id)), member.member.id
     if form.validate_on_submit() and accepted(form, lambda: _set_override(member, form)):
-        flash_message(_("The exception is saved."))
+        flash_message(_("Saved."))
         return redirect(url_for("dunning.member", member_id=key), code=303)
     return _member(get_card(key), form, HoldForm(formdata=None), form)
 

@@ -11,7 +11,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, Optional, Regexp
 
 from govern.finance.invoices.rules import EXEMPT, OUTSIDE, TAXED, Sender, rate_text
-from govern.web.forms import EditForm, countries, text_value
+from govern.web.forms import EditForm, Required, countries, text_value
 
 LONG = 300
 
@@ -25,9 +25,9 @@ class OrderForm(EditForm):
 class SenderForm(FlaskForm):
     """What no invoice lacks: who bills, and the account to pay to."""
 
-    seller = StringField(_l("Name"), [InputRequired(_l("Type the name for invoices.")), Length(max=LONG)])
+    seller = StringField(_l("Name"), [Required(), Length(max=LONG)])
     address = TextAreaField(_l("Address"), [InputRequired(_l("Type the address, a line each.")), Length(max=LONG)])
-    country = SelectField(_l("Country"), [InputRequired(_l("Choose the country."))], choices=countries)
+    country = SelectField(_l("Country"), [Required()], choices=countries)
     registration = StringField(_l("Registration number"), [Length(max=LONG)])
     iban = StringField(_l("Account"), [Length(max=LONG)])
     tax_category = RadioField(

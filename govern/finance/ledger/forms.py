@@ -29,7 +29,7 @@ from govern.kernel.errors import InputError
 from govern.services.jobs.rules import submission_key
 from govern.tables.days import read_day
 from govern.web.amounts import minor_typed
-from govern.web.forms import EditForm, text_value
+from govern.web.forms import EditForm, Required, text_value
 
 LONG = 300
 KEY_BYTES = 16
@@ -67,7 +67,7 @@ class LineForm(Form):
 class EntryForm(OnceForm):
     """An entry written by hand; empty lines are left out."""
 
-    booked_on = DateField(_l("Booked on"), [InputRequired(_l("Choose the day it belongs to."))])
+    booked_on = DateField(_l("Booked on"), [Required()])
     text = StringField(_l("What is booked"), [Length(max=LONG)])
     document = StringField(_l("Document"), [Length(max=LONG)])
     supplier = StringField(_l("Supplier"), [Length(max=LONG)])
@@ -77,7 +77,7 @@ class EntryForm(OnceForm):
 
     def offer(self, accounts: Iterable[Any], funds: Iterable[Any], uses: Iterable[tuple[str, str]]) -> "EntryForm":
         """Fill in the accounts and funds to choose from, and what a cost can be for."""
-        chart = [SelectChoice(value="", label=_("Choose an account"))]
+        chart = [SelectChoice(value="", label=_("Choose"))]
         chart += [SelectChoice(value=a.code, label=f"{a.code} {a.name}") for a in accounts]
         purses = [SelectChoice(value=fund.code, label=fund.name) for fund in funds]
         ends = offer_use(uses)
@@ -105,7 +105,7 @@ class EntryForm(OnceForm):
             try:
                 minor = minor_typed(debit or credit, currency)
             except InputError as wrong:
-                faults.append(_("Line %(number)s: %(why)s", number=number, why=wrong.faults[0]))
+                faults.append(_("Line %(line)s: %(why)s", line=number, why=wrong.faults[0]))
                 continue
             use = (
                 Use(text_value(line.use), text_value(self.supplier), text_value(self.invoice))
@@ -121,21 +121,21 @@ class EntryForm(OnceForm):
 class ReasonForm(OnceForm):
     """From which day, and why."""
 
-    on = DateField(_l("Day"), [InputRequired(_l("Choose the day."))])
-    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)])
+    on = DateField(_l("Day"), [Required()])
+    reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
 class AskForm(FlaskForm):
     """Why a period has to be reopened."""
 
-    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)])
+    reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
 class AccountForm(FlaskForm):
     """An account of the cluster's own."""
 
-    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as 6210."))])
-    name = StringField(_l("Name"), [InputRequired(_l("Type a name."))])
+    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="6210"))])
+    name = StringField(_l("Name"), [Required()])
     kind = SelectField(_l("Kind"))
     cash = BooleanField(_l("It is a bank account or cash"))
 
@@ -147,14 +147,14 @@ class AccountForm(FlaskForm):
 class NameForm(EditForm):
     """Another name."""
 
-    name = StringField(_l("Name"), [InputRequired(_l("Type a name."))])
+    name = StringField(_l("Name"), [Required()])
 
 
 class FundForm(FlaskForm):
     """A fund."""
 
-    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as G-TOURISM."))])
-    name = StringField(_l("Name"), [InputRequired(_l("Type a name."))])
+    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="G-TOURISM"))])
+    name = StringField(_l("Name"), [Required()])
     kind = SelectField(_l("Kind"))
     department = SelectField(_l("Department"), coerce=int, default=0)
 
@@ -168,10 +168,10 @@ class FundForm(FlaskForm):
 class PromiseForm(FlaskForm):
     """What a department promised, one instalment a line."""
 
-    department = SelectField(_l("Department"), [InputRequired(_l("Choose the department."))], validate_choice=False)
+    department = SelectField(_l("Department"), [Required()], validate_choice=False)
     fund = SelectField(_l("Fund"), validate_choice=False)
-    what = StringField(_l("What"), [InputRequired(_l("Say what is promised.")), Length(max=LONG)])
-    document = StringField(_l("Document"), [InputRequired(_l("Name the document.")), Length(max=LONG)])
+    what = StringField(_l("What"), [Required(), Length(max=LONG)])
+    document = StringField(_l("Document"), [Required(), Length(max=LONG)])
     parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment a line."))])
 
     def offer(self, departments: Iterable[Any], funds: Iterable[Any]) -> "PromiseForm":
@@ -199,7 +199,7 @@ class CloseForm(FlaskForm):
     """A period to be closed. ``seen``: what did not agree when it was shown (see ``ask_once``)."""
 
     seen = HiddenField()
-    last_on = DateField(_l("Last day"), [InputRequired(_l("Choose the last day of the period."))])
+    last_on = DateField(_l("Last day"), [Required()])
     remarks = TextAreaField(_l("Remarks"), [Length(max=LONG)])
 
     def ask_once(self, points: Iterable[ClosingPoint]) -> None:

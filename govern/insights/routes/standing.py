@@ -207,7 +207,7 @@ def ask(figure: Named) -> Response | Redirect:
     if form.validate_on_submit() and accepted(
         form, lambda: actions.set_threshold(actor(), figure.name, _least(figure.source.measure, text_value(form.least)))
     ):
-        flash_message(_("The threshold is saved."))
+        flash_message(_("Saved."))
         return redirect(url_for(".figure", figure_id=figure.name), code=303)
     return _page(figure, form)
 

@@ -73,7 +73,7 @@ def edit_item(agenda_item: AgendaItem) -> Response | Redirect:
     form = editing(ItemForm, data=kept)
     if not form.is_submitted():
         check_prepared(agenda_item.state)
-    if submitted(form, lambda: change_item(actor(), item, **form.values), _("The changes are saved.")):
+    if submitted(form, lambda: change_item(actor(), item, **form.values), _("Saved.")):
         return _back(agenda_item)
     return page("meetings/edit_item.html", form=form, meeting=agenda_item.meeting, item=item)
 
@@ -91,7 +91,7 @@ def move_item(agenda_item: AgendaItem) -> Response | Redirect:
 def remove_item(agenda_item: AgendaItem) -> Redirect:
     """Take the item off the agenda."""
     agenda.remove_item(actor(), agenda_item)
-    flash_message(_("The item is removed."))
+    flash_message(_("Removed."))
     return redirect(url_for(".show", meeting_id=agenda_item.meeting.id), code=303)
 
 
@@ -173,7 +173,7 @@ def object_to_item(agenda_item: AgendaItem) -> Redirect:
         if objection.item_id != agenda_item.id:
             raise InputError(_("This objection belongs to another item."))
         take_back_objection(actor(), objection)
-        flash_message(_("The objection is withdrawn."))
+        flash_message(_("Objection withdrawn"))
     else:
         line = get_attendee(person) if person else None
         competition.object_to_item(actor(), agenda_item, person=line)

@@ -134,7 +134,7 @@ def rename_attendee(attendance: Attendance) -> Response | Redirect:
         attempt(form, lambda: minutes.rename_attendee(actor(), attendance, **given))
     if form.errors:
         return _show_attendee(attendance, form)
-    flash_message(_("The list is saved."))
+    flash_message(_("Saved."))
     return _back(attendance.meeting_id)
 
 
@@ -162,7 +162,7 @@ def end(meeting: Meeting) -> Redirect:
     """The meeting is over, so that the minutes can be circulated; ``over`` "no": it goes on after all."""
     over = request.form.get("over") != "no"
     end_meeting(actor(), meeting, over=over)
-    flash_message(_("The meeting has ended.") if over else _("The meeting continues."))
+    flash_message(_("Meeting ended") if over else _("The meeting continues."))
     return _back(meeting.id)
 
 

@@ -143,7 +143,7 @@ def _coming(vote: VoteDetail) -> str:
     said = {
         VoteState.PREPARED: _("The vote is not open yet. The result will appear here."),
         VoteState.OPEN: _("You can vote until %(at)s. The result will appear here.", at=closes),
-        VoteState.WITHDRAWN: _("The vote was withdrawn, so there is no result."),
+        VoteState.WITHDRAWN: _("This vote was withdrawn. It has no result."),
     }
     return str(said.get(vote.state, _("The vote closed on %(at)s. The result is not declared yet.", at=closes)))
 

@@ -65,7 +65,7 @@ def edit(meeting: Meeting) -> Response | Redirect:
         check_prepared(meeting.state)
     if form.meanwhile:  # the refusal shows another agenda too
         form.seen.data = agenda_mark(items)
-    done = _("Everybody invited gets an e-mail.") if moves else _("The changes are saved.")
+    done = _("Everybody invited gets an e-mail.") if moves else _("Saved.")
     if submitted(form, lambda: (_move if moves else _change)(meeting, form), done):
         return redirect(url_for(".show", meeting_id=meeting.id), code=303)
     return page("meetings/edit.html", form=form, meeting=meeting)

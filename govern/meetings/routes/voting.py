@@ -99,7 +99,7 @@ def close_ballot(agenda_item: AgendaItem) -> Response | Redirect:
         hands = form.hands if isinstance(form, HandsForm) else None
         numbers = form.numbers if isinstance(form, NumbersForm) else None
         attempt(form, lambda: voting.close_vote(actor(), agenda_item, chosen.vote, hands=hands, numbers=numbers))
-    return _counting(line, chosen, form) if form.errors else _done(agenda_item, _("The vote is closed."))
+    return _counting(line, chosen, form) if form.errors else _done(agenda_item, _("Vote closed"))
 
 
 @bp.post("/items/<int:agenda_item_id>/ballot/withdraw")
@@ -107,7 +107,7 @@ def close_ballot(agenda_item: AgendaItem) -> Response | Redirect:
 def withdraw_ballot(agenda_item: AgendaItem) -> Response | Redirect:
     """Stop the open ``vote`` without counting it; the item then offers the same vote again."""
     voting.stop_vote(actor(), agenda_item, get_vote(request.form.get("vote", 0, type=int)))
-    return _done(agenda_item, _("This vote is withdrawn. No ballot is counted."))
+    return _done(agenda_item, _("The vote is withdrawn. Its ballots are not counted."))
 
 
 @bp.post("/items/<int:agenda_item_id>/ballot/candidates")
@@ -354,7 +354,7 @@ def _close_unnamed(line: ItemLine, chosen: VoteLine) -> Response | Redirect:
     line = get_item_line(actor(), get_item(item.id))
     running = next((each for each in line.held if each.in_room), None)
     if running is None:
-        return _done(line.item, _("The vote is closed."))
+        return _done(line.item, _("Vote closed"))
     if form.errors or wants_fragment():
         return _counting_unnamed(line, running, form if form.errors else None)
     return redirect(url_for(".ballot", agenda_item_id=line.item.id), code=303)

@@ -185,7 +185,7 @@ def _save(agenda_item: AgendaItem, forms: ItemForms, *, with_task: bool) -> Resp
         _store(agenda_item, minute)
     if with_task and not minute.errors and task.validate():
         attempt(task, lambda: minutes.assign_task(actor(), item, **task.draft))
-        said = _("The task is assigned.")
+        said = _("Task assigned")
     return _written(agenda_item, forms, said)
 
 

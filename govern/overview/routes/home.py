@@ -167,7 +167,7 @@ KINDS = {
         lazy("Set passphrase"),
     ),
     "unseal": Kind(
-        lazy("Open the ballots: %(title)s"), "secret_ballots.ceremony", "vote_id", "lock-open", lazy("Open ballots")
+        lazy("Open the ballots: %(title)s"), "secret_ballots.ceremony", "vote_id", "lock-open", lazy("Open the ballots")
     ),
     "nomination": Kind(
         lazy("You are nominated: %(title)s"),
@@ -215,9 +215,11 @@ KINDS = {
     "task": Kind(lazy("Task: %(title)s"), "tasks.show", "task_id", "list-checks", lazy("Open task")),
     "goal": Kind(lazy("Goal to judge: %(title)s"), "tasks.show", "task_id", "target", lazy("Judge it")),
     "meeting": Kind(lazy("Meeting: %(title)s"), "meetings.show", "meeting_id", "calendar", lazy("See the agenda")),
-    "minutes": Kind(lazy("Minutes: %(title)s"), "meetings.minutes", "meeting_id", "file-text", lazy("Read minutes")),
+    "minutes": Kind(
+        lazy("Minutes: %(title)s"), "meetings.minutes", "meeting_id", "file-text", lazy("Read the minutes")
+    ),
     "approval": Kind(
-        lazy("Approve the minutes: %(title)s"), "meetings.minutes", "meeting_id", "stamp", lazy("Read minutes")
+        lazy("Approve the minutes: %(title)s"), "meetings.minutes", "meeting_id", "stamp", lazy("Read the minutes")
     ),
     "signature": Kind(
         lazy("Sign the minutes: %(title)s"), "meetings.minutes", "meeting_id", "stamp", lazy("Sign them")

@@ -209,7 +209,7 @@ ACTS = {
 @allow(may_manage_register, decision=get_declared_sheet)
 def new_act(decision: VoteDetail) -> Response | Redirect:
     form = prefilled(ActForm, effective_on=today_here())
-    if submitted(form, lambda: _enter(form, decision_of(decision)), _("The entry is saved.")):
+    if submitted(form, lambda: _enter(form, decision_of(decision)), _("Saved.")):
         return redirect(url_for(".decision", decision_id=decision_of(decision).number), code=303)
     return page("overview/new_act.html", form=form, decision=decision_of(decision))
 
@@ -250,7 +250,9 @@ def recount(corrected: Corrected) -> Response | Redirect:
     """Show both results with their arithmetic, and confirm that the declared one stands."""
     form = ConfirmationForm()
     if submitted(
-        form, lambda: confirm_result(actor(), corrected, reason=form.reason.data or ""), _("The result is confirmed.")
+        form,
+        lambda: confirm_result(actor(), corrected, reason=form.reason.data or ""),
+        _("Result of a decision confirmed"),
     ):
         return redirect(url_for(".decision", decision_id=corrected.decision.number), code=303)
     told = [(_("Declared"), corrected.before), (_("Counted by today's method"), corrected.now)]

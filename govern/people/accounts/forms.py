@@ -15,7 +15,7 @@ from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import acts_for, find_person, list_held, list_people_at
 from govern.services.cluster.forms import DayToCome
 from govern.services.cluster.queries import today_here
-from govern.web.forms import EditForm, text_value
+from govern.web.forms import EditForm, Required, text_value
 
 NEW = "new"
 LONGEST_NAME = 120
@@ -42,7 +42,7 @@ def an_email(_form: FlaskForm, field: Field) -> None:
 class SignInForm(FlaskForm):
     """Address and password."""
 
-    email = StringField(_l("E-mail address"), [*filled(_l("Type your e-mail address.")), an_email])
+    email = StringField(_l("E-mail address"), [*filled(_l("Type an e-mail address.")), an_email])
     password = PasswordField(_l("Password"), [InputRequired(_l("Type your password, or ask for a link instead."))])
     next = HiddenField()
 
@@ -50,14 +50,14 @@ class SignInForm(FlaskForm):
 class LinkForm(FlaskForm):
     """Where to send a link; the password field of the same page is not read."""
 
-    email = StringField(_l("E-mail address"), [*filled(_l("Type your e-mail address.")), an_email])
+    email = StringField(_l("E-mail address"), [*filled(_l("Type an e-mail address.")), an_email])
     next = HiddenField()
 
 
 class OwnForm(FlaskForm):
     """Something that only this one of the people with a mailbox knows or has."""
 
-    proof = PasswordField(_l("Your password"), [InputRequired(_l("Type your password."))])
+    proof = PasswordField(_l("Your password"), [Required()])
 
 
 class ProofForm(OwnForm):
@@ -126,7 +126,7 @@ class WhoseForm(FlaskForm):
 class InvitationForm(WhoseForm):
     """Whom to invite, as what, for whom."""
 
-    email = StringField(_l("E-mail address"), [*filled(_l("Type the person's e-mail address.")), an_email])
+    email = StringField(_l("E-mail address"), [*filled(_l("Type an e-mail address.")), an_email])
     name = StringField(_l("Full name"), [*filled(_l("Type the person's name.")), Length(max=LONGEST_NAME)])
     role = SelectField(_l("Role"), filled(_l("Choose a role.")))
     target = SelectField(_l("Acts for"))

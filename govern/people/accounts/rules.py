@@ -418,9 +418,9 @@ def may_end_deputy(actor: Actor, member: object, appointment: Post) -> bool:
 def check_absence(first: date, last: date, today: date) -> None:
     """RuleBrokenError unless a deputy can stand in on these days."""
     if last < first:
-        raise RuleBrokenError(_("The last day is before the first day."))
+        raise RuleBrokenError(_("The last day lies before the first. Change one of them."))
     if last < today:
-        raise RuleBrokenError(_("The last day has passed. Choose a later one."))
+        raise RuleBrokenError(_("This day has passed. Choose a later one."))
     if not _is_short(first, last):
         raise RuleBrokenError(
             _(

@@ -9,7 +9,7 @@ from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  #
 from wtforms.validators import InputRequired, Length, NumberRange, Optional
 
 from govern.people.bodies.rules import BodyKind
-from govern.web.forms import EditForm
+from govern.web.forms import EditForm, Required
 
 LONGEST = 200
 MOST_SEATS = 1000
@@ -27,7 +27,7 @@ class BodyForm(FlaskForm):
     """A new body."""
 
     code = StringField(_l("Code"), validators=[InputRequired(_l("Give a short code, such as BOARD.")), Length(max=20)])
-    name = StringField(_l("Name"), validators=[InputRequired(_l("Give the name.")), Length(max=LONGEST)])
+    name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST)])
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
 
 
@@ -61,7 +61,7 @@ class RenewalForm(FlaskForm):
 class SeatForm(EditForm):
     """What can be changed of a seat."""
 
-    label = StringField(_l("Name of the seat"), validators=[InputRequired(_l("Name the seat.")), Length(max=LONGEST)])
+    label = StringField(_l("Name of the seat"), validators=[Required(), Length(max=LONGEST)])
     member = SelectField(_l("Belongs to"), coerce=int)
     college = SelectField(_l("College"), coerce=int, default=0)
 
@@ -75,8 +75,6 @@ class SeatForm(EditForm):
 class NewSeatForm(SeatForm):
     """A new seat of a body."""
 
-    position = IntegerField(
-        _l("Number"), validators=[InputRequired(_l("Give the seat's number.")), NumberRange(1, MOST_SEATS)]
-    )
+    position = IntegerField(_l("Number"), validators=[Required(), NumberRange(1, MOST_SEATS)])
     votes = BooleanField(_l("This seat has a vote"), default=True)
     is_chair = BooleanField(_l("This is the chair"))

@@ -40,7 +40,7 @@ def new() -> Response | Redirect:
         return actions.add_body(actor(), kind=BodyKind(form.kind.data), **given)
 
     if form.validate_on_submit() and (body := attempt(form, act)):
-        flash_message(_("The body is added."))
+        flash_message(_("Body added"))
         return redirect(url_for(".show", body_id=body.id), code=303)
     return page("bodies/new.html", form=form)
 
@@ -75,7 +75,7 @@ def notice(body: Body) -> Response | Redirect:
         days, percent = form.notice_days.data or 0, form.demand_percent.data or 0
         actions.change_calling(actor(), body, notice_days=days, demand_percent=percent)
 
-    if submitted(form, act, _("The changes are saved.")):
+    if submitted(form, act, _("Saved.")):
         return redirect(url_for(".show", body_id=body.id), code=303)
     return page("bodies/notice.html", form=form, body=body)
 

@@ -2,15 +2,17 @@
 
 from flask_babel import lazy_gettext as _l
 from wtforms import IntegerField, PasswordField, StringField
-from wtforms.validators import DataRequired, InputRequired, Length, NumberRange, Regexp
+from wtforms.validators import InputRequired, Length, NumberRange, Regexp
 
-from govern.web.forms import EditForm
+from govern.web.forms import EditForm, Required
 
 LONG = 300
 LARGEST_PORT = 65535
 ADDRESS = (
-    InputRequired(_l("Type an address like a@b.org.")),
-    Regexp(r"^\s*[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+\s*$", message=_l("Type an address like a@b.org.")),
+    InputRequired(_l("Type an e-mail address like name@example.org.")),
+    Regexp(
+        r"^\s*[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+\s*$", message=_l("Type an e-mail address like name@example.org.")
+    ),
 )
 COPY_ID = _l("Copy this ID from the page of the application.")
 IDENTIFIER = (InputRequired(COPY_ID), Regexp(r"^\s*[A-Za-z0-9.-]{1,300}\s*$", message=COPY_ID))
@@ -22,7 +24,7 @@ class MailForm(EditForm):
     host = StringField(
         _l("Mail server"),
         [
-            DataRequired(_l("Type the name of the mail server.")),
+            Required(),
             Length(max=LONG),
             Regexp(r"^\s*[\w.:-]+\s*$", message=_l("Type only its name, such as mail.example.org.")),
         ],

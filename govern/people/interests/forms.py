@@ -8,10 +8,10 @@ from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from wtforms import DateField, HiddenField, SelectField, StringField, TextAreaField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length, Optional
+from wtforms.validators import Length, Optional
 
 from govern.people.interests.rules import LONGEST_NAME, LONGEST_NOTE, Counterparty, InterestDraft, InterestKind
-from govern.web.forms import EditForm
+from govern.web.forms import EditForm, Required
 
 KINDS = {
     InterestKind.SUPPLIER: _l("Supplier"),
@@ -34,7 +34,7 @@ COUNTERPARTIES = {
 class InterestForm(FlaskForm):
     """One interest. Made by ``offer``."""
 
-    whose = SelectField(_l("Whose interest"), validators=[InputRequired(_l("Say whose interest it is."))])
+    whose = SelectField(_l("Whose interest"), validators=[Required()])
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
     counterparty = SelectField(
         _l("Connected to"), choices=[SelectChoice(kind.value, text) for kind, text in COUNTERPARTIES.items()]
@@ -43,7 +43,7 @@ class InterestForm(FlaskForm):
     member = SelectField(_l("Member"), coerce=int)
     department = SelectField(_l("Department"), coerce=int)
     name = StringField(_l("Name"), validators=[Length(max=LONGEST_NAME)])
-    since = DateField(_l("Since"), validators=[InputRequired(_l("Give the first day."))])
+    since = DateField(_l("Since"), validators=[Required()])
     until = DateField(_l("Until"), validators=[Optional()])
     note = TextAreaField(_l("Note"), validators=[Length(max=LONGEST_NOTE)])
 

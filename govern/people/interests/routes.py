@@ -72,7 +72,7 @@ def new() -> Response | Redirect:
 @allow(rules.may_end, interest=queries.get_interest)
 def end(interest: Interest) -> Redirect:
     actions.end(actor(), interest)
-    flash_message(_("The interest has ended."))
+    flash_message(_("Interest ended"))
     return redirect(url_for(".index"), code=303)
 
 

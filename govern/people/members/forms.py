@@ -27,7 +27,7 @@ from govern.people.accounts.rules import MEMBER_ROLES, looks_like_email
 from govern.people.members.rules import ByLaws, MemberStatus
 from govern.people.members.rules.admission import ApplicationState, Finding
 from govern.people.members.rules.persons import mailboxes
-from govern.web.forms import EditForm, countries, text_value
+from govern.web.forms import EditForm, Required, countries, text_value
 
 SHORT, LONG = 40, 300
 STATUS_NAMES = {
@@ -93,9 +93,9 @@ def only_emails(_form: FlaskForm, field: Field) -> None:
 class MemberForm(EditForm):
     """The fields of a member organisation."""
 
-    name = StringField(_l("Name"), [InputRequired(_l("Type the name of the organisation.")), Length(max=LONG)])
-    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as M25.")), Length(max=SHORT)])
-    category = SelectField(_l("Category"), [InputRequired(_l("Choose a category."))])
+    name = StringField(_l("Name"), [Required(), Length(max=LONG)])
+    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="M25")), Length(max=SHORT)])
+    category = SelectField(_l("Category"), [Required()])
     joined_on = DateField(_l("Joined on"), [Optional()])
     website = StringField(_l("Website"), [Length(max=LONG)])
     email = StringField(_l("E-mail address"), [Optional(), only_emails])
@@ -109,7 +109,7 @@ class MemberForm(EditForm):
     def offer(self, categories: Iterable[Any], country: str = "") -> "MemberForm":
         """Offer these categories, and every country; what was written in its place before stays as it is."""
         self.country.choices = {country: country} | countries()
-        self.category.choices = {"": _("Choose a category")} | {c.code: c.name for c in categories}
+        self.category.choices = {"": _("Choose")} | {c.code: c.name for c in categories}
         return self
 
     def values(self) -> dict[str, Any]:
@@ -128,8 +128,8 @@ class NewMemberForm(MemberForm):
 class StatusForm(FlaskForm):
     """Where the member stands from a day on, and why."""
 
-    status = SelectField(_l("New status"), [InputRequired(_l("Choose the new status."))])
-    on = DateField(_l("From"), [InputRequired(_l("Choose the day it takes effect."))])
+    status = SelectField(_l("New status"), [Required()])
+    on = DateField(_l("From"), [Required()])
     reason = TextAreaField(_l("Reason"), [InputRequired(_l("Give a reason: the decision, the letter or the rule."))])
     document = StringField(_l("Document"), [Length(max=LONG)])
     notice_on = DateField(_l("Day of the notice"), [Optional()])
@@ -141,11 +141,11 @@ class StatusForm(FlaskForm):
 class RepresentativeForm(WhoseForm):
     """Who acts for the member, as what, from when, by which document."""
 
-    email = StringField(_l("E-mail address"), [InputRequired(_l("Type the person's e-mail address.")), an_email])
+    email = StringField(_l("E-mail address"), [Required(), an_email])
     name = StringField(_l("Full name"), [Length(max=LONG)])
-    role = SelectField(_l("Role"), [InputRequired(_l("Choose a role."))])
+    role = SelectField(_l("Role"), [Required()])
     rank = IntegerField(_l("Order among the deputies"), [Optional(), NumberRange(1, 99)])
-    valid_from = DateField(_l("First day"), [InputRequired(_l("Choose the first day."))])
+    valid_from = DateField(_l("First day"), [Required()])
     valid_to = DateField(_l("Last day"), [Optional()])
     document = StringField(_l("Document"), [InputRequired(_l("Name the document that appoints this person."))])
 
@@ -166,8 +166,8 @@ class DeputyForm(WhoseForm):
     deputy = RadioField(_l("Who votes for you?"), [InputRequired(_l("Choose who votes for you."))], coerce=int)
     email = StringField(_l("E-mail address"))
     name = StringField(_l("Full name"), [Length(max=LONG)])
-    valid_from = DateField(_l("First day"), [InputRequired(_l("Choose the first day."))])
-    valid_to = DateField(_l("Last day"), [InputRequired(_l("Choose the last day."))])
+    valid_from = DateField(_l("First day"), [Required()])
+    valid_to = DateField(_l("Last day"), [Required()])
 
     def offer(self, colleagues: Mapping[int, str]) -> "DeputyForm":
         """Offer these people (key -> name), and somebody else."""
@@ -186,9 +186,9 @@ class DeputyForm(WhoseForm):
 class ReplaceForm(WhoseForm):
     """Who takes over, from when, by which document, and what else the old person loses."""
 
-    email = StringField(_l("E-mail address"), [InputRequired(_l("Type the person's e-mail address.")), an_email])
+    email = StringField(_l("E-mail address"), [Required(), an_email])
     name = StringField(_l("Full name"), [Length(max=LONG)])
-    valid_from = DateField(_l("First day"), [InputRequired(_l("Choose the first day."))])
+    valid_from = DateField(_l("First day"), [Required()])
     document = StringField(_l("Document"), [InputRequired(_l("Name the document that appoints this person."))])
     ends = SelectMultipleField(
         _l("Ends too"), coerce=int, choices=[], widget=ListWidget(), option_widget=CheckboxInput()
@@ -204,15 +204,15 @@ class EndForm(FlaskForm):
 class UnitsForm(FlaskForm):
     """The declared figure of a year."""
 
-    year = IntegerField(_l("Year"), [InputRequired(_l("Type the year."))])
-    units = IntegerField(_l("Count"), [InputRequired(_l("Type a whole number."))])
+    year = IntegerField(_l("Year"), [Required()])
+    units = IntegerField(_l("Count"), [Required()])
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
 
 
 class LicenceForm(FlaskForm):
     """A licence or accreditation."""
 
-    number = StringField(_l("Number"), [InputRequired(_l("Type the number of the licence.")), Length(max=SHORT)])
+    number = StringField(_l("Number"), [Required(), Length(max=SHORT)])
     issuer = StringField(_l("Issued by"), [Length(max=LONG)])
     scope = StringField(_l("What it allows"), [Length(max=LONG)])
     kind = SelectField(_l("Kind"), default="licence")
@@ -234,14 +234,14 @@ class LicenceForm(FlaskForm):
 class LicenceEndForm(EditForm):
     """The last day of a licence."""
 
-    valid_to = DateField(_l("Last day"), [InputRequired(_l("Choose the last day."))])
+    valid_to = DateField(_l("Last day"), [Required()])
     not_renewed = StringField(_l("Not renewed, because"), [Length(max=LONG)])
 
 
 class SiteForm(FlaskForm):
     """A place where the member works."""
 
-    name = StringField(_l("Name"), [InputRequired(_l("Type the name of the place.")), Length(max=LONG)])
+    name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     address = StringField(_l("Address"), [Length(max=LONG)])
     jurisdiction = StringField(_l("Jurisdiction"), [Length(max=LONG)])
     inside_territory = BooleanField(_l("Inside the territory of the cluster"), default=True)
@@ -250,15 +250,15 @@ class SiteForm(FlaskForm):
 class CollegeForm(EditForm):
     """A voting chamber."""
 
-    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as I.")), Length(max=SHORT)])
-    name = StringField(_l("Name"), [InputRequired(_l("Type the name of the college.")), Length(max=LONG)])
+    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="I")), Length(max=SHORT)])
+    name = StringField(_l("Name"), [Required(), Length(max=LONG)])
 
 
 class CategoryForm(EditForm):
     """A kind of member."""
 
-    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as HOS.")), Length(max=SHORT)])
-    name = StringField(_l("Name"), [InputRequired(_l("Type the name of the category.")), Length(max=LONG)])
+    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="HOS")), Length(max=SHORT)])
+    name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     unit = StringField(_l("Unit for dues"), [Length(max=SHORT)])
     college = SelectField(_l("College"), default="")
 
@@ -298,11 +298,9 @@ FINDING_NAMES = {Finding.OPEN: _l("Not examined"), Finding.MET: _l("Met"), Findi
 class ApplicationForm(FlaskForm):
     """Who applies; the questions of the category are added by ``ask``."""
 
-    name = StringField(_l("Organisation"), [InputRequired(_l("Type the name of the organisation.")), Length(max=LONG)])
-    contact = StringField(
-        _l("Contact person"), [InputRequired(_l("Type the name of a contact person.")), Length(max=LONG)]
-    )
-    email = StringField(_l("E-mail address"), [InputRequired(_l("Type an e-mail address.")), an_email])
+    name = StringField(_l("Organisation"), [Required(), Length(max=LONG)])
+    contact = StringField(_l("Contact person"), [Required(), Length(max=LONG)])
+    email = StringField(_l("E-mail address"), [Required(), an_email])
     address = TextAreaField(_l("Address"), [Length(max=LONG)])
     country = SelectField(_l("Country"), choices=countries, default="")
     website = StringField(_l("Website"), [Length(max=LONG)])
@@ -370,7 +368,7 @@ class AppealForm(FlaskForm):
 class CriterionForm(FlaskForm):
     """A published question."""
 
-    question = StringField(_l("Question"), [InputRequired(_l("Write the question.")), Length(max=LONG)])
+    question = StringField(_l("Question"), [Required(), Length(max=LONG)])
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
     category = SelectField(_l("Asked of"))
 
@@ -392,8 +390,10 @@ def _whole(label: str, least: int, most: int) -> IntegerField:
 class ClassForm(EditForm):
     """A kind of membership with its rights."""
 
-    name = StringField(_l("Name"), [InputRequired(_l("Type the name of the class.")), Length(max=LONG)])
-    code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as GUEST.")), Length(max=SHORT)])
+    name = StringField(_l("Name"), [Required(), Length(max=LONG)])
+    code = StringField(
+        _l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="GUEST")), Length(max=SHORT)]
+    )
     votes = BooleanField(_l("Has a vote"))
     fee_exempt = BooleanField(_l("Pays no dues"))
     guest_months = _whole(_l("Months it lasts"), 0, 120)
@@ -409,9 +409,9 @@ class ClassForm(EditForm):
 class AssignForm(FlaskForm):
     """Another class for a member."""
 
-    chosen = SelectField(_l("Class"), [InputRequired(_l("Choose a class."))])
-    valid_from = DateField(_l("From"), [InputRequired(_l("Choose the day it takes effect."))])
-    reason = StringField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)], description=WHO_READS)
+    chosen = SelectField(_l("Class"), [Required()])
+    valid_from = DateField(_l("From"), [Required()])
+    reason = StringField(_l("Reason"), [Required(), Length(max=LONG)], description=WHO_READS)
     document = StringField(_l("Document"), [Length(max=LONG)])
 
     def offer(self, classes: Iterable[Any]) -> "AssignForm":
@@ -422,30 +422,30 @@ class AssignForm(FlaskForm):
 class RestrictForm(FlaskForm):
     """The vote is taken for a while."""
 
-    valid_from = DateField(_l("First day"), [InputRequired(_l("Choose the first day."))])
+    valid_from = DateField(_l("First day"), [Required()])
     valid_to = DateField(_l("Last day"), [Optional()])
-    reason = StringField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)], description=WHO_READS)
+    reason = StringField(_l("Reason"), [Required(), Length(max=LONG)], description=WHO_READS)
     document = StringField(_l("Decision"), [InputRequired(_l("Name the decision.")), Length(max=LONG)])
 
 
 class LiftForm(FlaskForm):
     """The vote is given back early."""
 
-    on = DateField(_l("From"), [InputRequired(_l("Choose the day the vote is back."))])
-    reason = StringField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)], description=WHO_READS)
+    on = DateField(_l("From"), [Required()])
+    reason = StringField(_l("Reason"), [Required(), Length(max=LONG)], description=WHO_READS)
 
 
 class MinimumForm(FlaskForm):
     """At least so many members of a kind."""
 
-    label = StringField(_l("Description"), [InputRequired(_l("Type a description.")), Length(max=LONG)])
-    category = SelectField(_l("Category"), [InputRequired(_l("Choose a category."))])
+    label = StringField(_l("Description"), [Required(), Length(max=LONG)])
+    category = SelectField(_l("Category"), [Required()])
     scope = StringField(_l("With a licence for"), [Length(max=LONG)])
     least = _whole(_l("At least"), 1, 1000)
 
     def offer(self, categories: Iterable[Any]) -> "MinimumForm":
         """Offer these categories."""
-        self.category.choices = {"": _("Choose a category")} | {c.code: c.name for c in categories}
+        self.category.choices = {"": _("Choose")} | {c.code: c.name for c in categories}
         return self
 
 

@@ -2,15 +2,15 @@
 
 from flask_babel import lazy_gettext as _l
 from wtforms import PasswordField, StringField
-from wtforms.validators import DataRequired, Length
+from wtforms.validators import Length
 
-from govern.web.forms import EditForm
+from govern.web.forms import EditForm, Required
 
 
 class ProviderForm(EditForm):
     """The secret is never shown; left empty, the stored one stays."""
 
-    name = StringField(_l("Name"), [DataRequired(), Length(max=60)], description=_l("People see it when they sign in."))
-    issuer = StringField(_l("Issuer"), [DataRequired(), Length(max=300)])
-    client_id = StringField(_l("Client ID"), [DataRequired(), Length(max=300)])
+    name = StringField(_l("Name"), [Required(), Length(max=60)], description=_l("People see it when they sign in."))
+    issuer = StringField(_l("Issuer"), [Required(), Length(max=300)])
+    client_id = StringField(_l("Client ID"), [Required(), Length(max=300)])
     secret = PasswordField(_l("Client secret"), [Length(max=1000)])

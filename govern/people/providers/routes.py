@@ -62,7 +62,7 @@ def edit() -> Response:
 @bp.post("/settings/sign-in/<int:provider_id>/remove")
 @allow(rules.may_set_providers, provider=queries.get_provider)
 def remove(provider: Provider) -> Response:
-    run_and_flash(lambda: actions.remove_provider(actor(), provider), _("The provider is removed."))
+    run_and_flash(lambda: actions.remove_provider(actor(), provider), _("Removed."))
     return redirect(url_for("providers.index"), code=303)
 
 

@@ -3,17 +3,19 @@
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from wtforms import StringField, TextAreaField
-from wtforms.validators import DataRequired, Length
+from wtforms.validators import Length
+
+from govern.web.forms import Required
 
 
 class WitnessForm(FlaskForm):
     """Whoever runs the witness gives both."""
 
-    address = StringField(_l("Address of the witness"), [DataRequired(), Length(max=300)])
-    key = StringField(_l("Key of the witness"), [DataRequired(), Length(max=300)])
+    address = StringField(_l("Address of the witness"), [Required(), Length(max=300)])
+    key = StringField(_l("Key of the witness"), [Required(), Length(max=300)])
 
 
 class PastedMailForm(FlaskForm):
     """Nothing of it is stored."""
 
-    mail = TextAreaField(_l("Text of the mail"), [DataRequired()])
+    mail = TextAreaField(_l("Text of the mail"), [Required()])

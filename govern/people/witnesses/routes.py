@@ -46,7 +46,7 @@ def add() -> Response:
 @bp.post("/audit/witnesses/<int:witness_id>/remove")
 @allow(rules.may_name_witnesses, witness=queries.get_witness)
 def remove(witness: Witness) -> Response:
-    run_and_flash(lambda: actions.remove_witness(actor(), witness), _("The witness is removed."))
+    run_and_flash(lambda: actions.remove_witness(actor(), witness), _("Removed."))
     return redirect(url_for("witnesses.index"), code=303)
 
 

@@ -95,7 +95,7 @@ def take_away(paper: Place) -> Response:
     if form.validate_on_submit() and accepted(
         form, lambda: actions.take_away(actor(), paper, reason=text_value(form.reason))
     ):
-        flash_message(_("The paper is removed."))
+        flash_message(_("Removed."))
         return redirect(url_for(".index", place_id=paper.id), code=303)
     return _edit(paper, form)
 

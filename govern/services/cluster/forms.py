@@ -26,7 +26,7 @@ from wtforms.widgets import CheckboxInput, ListWidget
 from govern.kernel.clock import is_zone
 from govern.services.cluster.queries import today_here
 from govern.services.cluster.rules import Extra
-from govern.web.forms import EditForm, text_value
+from govern.web.forms import EditForm, Required, text_value
 
 LONG, SHORT = 300, 20
 LONGEST_LIST = 20_000
@@ -107,7 +107,7 @@ class ExtrasForm(EditForm):
 class ProfileForm(EditForm):
     """Who the cluster is, where it is and how it counts."""
 
-    name = StringField(_l("Name"), [DataRequired(_l("Type the name of the cluster.")), Length(max=LONG)])
+    name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     legal_form = StringField(_l("Legal form"), [Length(max=LONG)])
     territory = StringField(_l("Territory"), [Length(max=LONG)])
     founded_on = DateField(_l("Founded on"), [Optional()])
@@ -116,7 +116,12 @@ class ProfileForm(EditForm):
     locale = SelectField(_l("Language"))
     help_email = StringField(
         _l("Help address"),
-        [Optional(), Regexp(r"^[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+$", message=_l("Type an address like a@b.org."))],
+        [
+            Optional(),
+            Regexp(
+                r"^[^@\s<>,;]+@[^@\s<>,;]+\.[^@\s<>,;]+$", message=_l("Type an e-mail address like name@example.org.")
+            ),
+        ],
     )
 
     competition_statement = TextAreaField(_l("Competition statement"), [Length(max=LONGEST_STATEMENT)])
@@ -144,17 +149,17 @@ class HolidayForm(FlaskForm):
 class HolidayListForm(FlaskForm):
     """A pasted list of holidays."""
 
-    days = TextAreaField(_l("Days, one on each line"), [DataRequired(_l("Paste the days.")), Length(max=LONGEST_LIST)])
+    days = TextAreaField(_l("Days, one on each line"), [Required(), Length(max=LONGEST_LIST)])
 
 
 class DepartmentForm(FlaskForm):
     """A new department."""
 
-    name = StringField(_l("Name"), [DataRequired(_l("Type the name of the department.")), Length(max=LONG)])
+    name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     code = StringField(
         _l("Code"),
         [
-            DataRequired(_l("Type a code, such as health.")),
+            DataRequired(_l("Type a code, such as %(code)s.", code="health")),
             Length(max=SHORT),
             Regexp(r"^[A-Za-z0-9-]+$", message=_l("Use letters, digits and hyphens only.")),
         ],
@@ -164,20 +169,20 @@ class DepartmentForm(FlaskForm):
 class RenameForm(EditForm):
     """Another name."""
 
-    name = StringField(_l("Name"), [DataRequired(_l("Type the name of the department.")), Length(max=LONG)])
+    name = StringField(_l("Name"), [Required(), Length(max=LONG)])
 
 
 class EndForm(FlaskForm):
     """Why a department no longer reviews."""
 
-    reason = TextAreaField(_l("Reason"), [DataRequired(_l("Give a reason.")), Length(max=LONG)])
+    reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
 class StageForm(FlaskForm):
     """Another stage, and what it demands."""
 
     stage = RadioField(_l("Stage"), [DataRequired(_l("Choose the stage."))], choices=[], default=None)
-    valid_from = DateField(_l("From"), [DataRequired(_l("Choose the day it begins."))])
+    valid_from = DateField(_l("From"), [DataRequired(_l("Choose the first day."))])
     document = StringField(_l("Document"), [Length(max=LONG)])
     reason = TextAreaField(_l("Why"), [Length(max=LONGEST_LIST)])
     obstacle = TextAreaField(_l("Obstacle"), [Length(max=LONGEST_LIST)])

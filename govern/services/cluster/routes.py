@@ -72,7 +72,7 @@ def index() -> Response:
 def edit() -> Response | Redirect:
     form = editing(ProfileForm, obj=queries.get_cluster()).offer(languages())
     if form.validate_on_submit() and accepted(form, lambda: _change(form)):
-        flash_message(_("The profile is saved."))
+        flash_message(_("Saved."))
         return _to("cluster.index")
     return page("cluster/edit.html", form=form, fixed=signals.has_amounts.get()(), cluster=queries.get_cluster())
 
@@ -107,7 +107,7 @@ def extras() -> Response | Redirect:
         actions.choose_extras(actor(), [*map(rules.Extra, form.extras.data or ()), *(kept & switched)])
         actions.skip_step(actor(), "extras")
 
-    if submitted(form, act, _("The changes are saved.")):
+    if submitted(form, act, _("Saved.")):
         return _to("overview.home")
     meanings = {extra.value: use for extra, (_name, use) in EXTRAS.items()}
     return page(
@@ -135,7 +135,7 @@ def set_logo() -> Response | Redirect:
     form, removed = LogoForm(), "remove" in request.form
     chosen = None if removed else form.file.data.read() if form.file.data else b""
     if form.validate_on_submit() and accepted(form, lambda: actions.set_logo(actor(), chosen)):
-        flash_message(_("The logo is removed.") if removed else _("The logo is saved."))
+        flash_message(_("Removed.") if removed else _("Saved."))
         return _to("cluster.logo")
     return _logo(form)
 
@@ -185,7 +185,7 @@ def stage() -> Response | Redirect:
     following = rules.NEXT_STAGES[listed[0].stage] if listed else frozenset(rules.Stage)
     form = prefilled(StageForm, valid_from=clock.today(current_user.cluster.zone))
     form.offer({name: word for name, word in words().items() if name in following})
-    if submitted(form, lambda: actions.record_stage(actor(), _draft(form)), _("The stage is recorded.")):
+    if submitted(form, lambda: actions.record_stage(actor(), _draft(form)), _("Saved.")):
         return _to("cluster.stage")
     return page("cluster/stage.html", form=form, stages=queries.list_stages(), words=words())
 
@@ -215,7 +215,7 @@ def holidays() -> Response | Redirect:
         year = None if form.yearly.data else day.year
         actions.add_holiday(actor(), month=day.month, day=day.day, year=year, name=text_value(form.name))
 
-    if submitted(form, act, _("The day is added.")):
+    if submitted(form, act, _("Saved.")):
         return _to("cluster.holidays")
     return _holidays(form, HolidayListForm(formdata=None))
 
@@ -290,7 +290,7 @@ def edit_department(department: Department) -> Response | Redirect:
     form = editing(RenameForm, obj=department)
     if form.validate_on_submit():
         actions.rename_department(actor(), department, name=text_value(form.name))
-        flash_message(_("The department is renamed."))
+        flash_message(_("Department renamed"))
         return _to("cluster.departments")
     return page("cluster/department.html", form=form, department=department)
 

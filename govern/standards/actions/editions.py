@@ -63,7 +63,7 @@ def found_standard(
     """A standard without any text yet. ``body`` drafts it; ``reviewers`` review every edition that is adopted."""
     check_code(code)
     if db.session.scalar(db.select(Standard.id).where(Standard.code == code)) is not None:
-        raise InputError(_("%(code)s is already used. Choose another code.", code=code))
+        raise InputError(_("The code %(code)s is taken. Choose another one.", code=code))
     standard = Standard(code=code, title=" ".join(title.split()), body_id=body.id if body else None)
     db.session.add(standard)
     db.session.flush()
@@ -161,7 +161,7 @@ def write_draft(actor: Actor, draft: Draft, blocks: Sequence[Block], asides: Seq
     """Give a draft other paragraphs; InputError for a code that two clauses have. Notice of a motion is then void."""
     codes = Counter(block.clause.code for block in blocks if block.clause)
     if twice := [code for code in codes - Counter(each.code for each in read_clauses(draft.text)) if codes[code] > 1]:
-        raise InputError(_("%(code)s is already used. Choose a new code.", code=twice[0]))
+        raise InputError(_("The code %(code)s is taken. Choose another one.", code=twice[0]))
     edition, motion = draft.edition, draft.motion
     if motion is None:
         text = write_blocks(blocks, read_asides(edition.text) if asides is None else asides)
@@ -280,7 +280,7 @@ def add_instrument(actor: Actor, *, code: str, title: str, level: Reach, link: s
     """A law that clauses can name by its code; InputError where the code is taken."""
     code = code.strip().upper()
     if db.session.scalar(db.select(Instrument.id).where(Instrument.code == code)) is not None:
-        raise InputError(_("%(code)s is already used. Choose another code.", code=code))
+        raise InputError(_("The code %(code)s is taken. Choose another one.", code=code))
     instrument = Instrument(code=code, title=" ".join(title.split()), level=level, link=link.strip())
     db.session.add(instrument)
     db.session.flush()

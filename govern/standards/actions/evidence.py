@@ -39,7 +39,7 @@ def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
     The partner's people are asked by mail and on Home; until they say yes it proves nothing.
     """
     if covers_to is not None and covers_to < covers_from:
-        raise InputError(_("The last day is before the first day."))
+        raise InputError(_("The last day lies before the first. Change one of them."))
     if not questions:
         raise InputError(_("Choose at least one clause that it proves."))
     values = {"title": title.strip(), "licence_id": licence_id, "partner_id": partner_id}

@@ -46,7 +46,7 @@ def new() -> Response | Redirect:
         read = form.read()
         title = text_value(form.title) or (read.title[:200] if read else "")
         if not title:
-            raise InputError(_("Give the name."))
+            raise InputError(_("Type a name."))
         start_writing()
         code = text_value(form.code).upper() or actions.code_of(title)
         standard = actions.found_standard(actor(), code=code, title=title, **_chosen(form))
@@ -69,7 +69,7 @@ def change(standard: Standard) -> Response | Redirect:
     def act() -> None:
         actions.change_standard(actor(), standard, title=text_value(form.title), **_chosen(form))
 
-    if submitted(form, act, _("The changes are saved.")):
+    if submitted(form, act, _("Saved.")):
         return redirect(url_for(".show", standard_id=standard.code), code=303)
     return page("standards/drafts/change.html", form=form, standard=standard, is_unused=queries.is_unused(standard))
 

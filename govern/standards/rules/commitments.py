@@ -179,7 +179,7 @@ def check_answer(choice: Choice, until: date | None, reason: str, today: date) -
     """InputError where an exception has no end to come, or where a reason is missing."""
     faults: list[str] = []
     if choice is Choice.EXCEPTION and (until is None or until <= today):
-        faults.append(_("Choose a last day after today."))
+        faults.append(_("Choose a day after today."))
     if choice is not Choice.KEPT and not reason.strip():
         faults.append(_("Say why. Other members do not read it."))
     if faults:

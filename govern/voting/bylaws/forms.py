@@ -23,7 +23,7 @@ from wtforms import (
     StringField,
 )
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
+from wtforms.validators import Length, NumberRange, Optional, ValidationError
 
 from govern.counting.document import REQUIRED
 from govern.counting.numbers import NumberFormatError, share_text, share_words
@@ -49,6 +49,7 @@ from govern.services.cluster.queries import in_cluster_language, uses
 from govern.services.cluster.rules import Extra
 from govern.voting.bylaws.rules.sentences import COURSE, Bylaw
 from govern.voting.bylaws.rules.terms import Terms, read_share, third_meant
+from govern.web.forms import Required
 
 # --- The field for a share: it takes what by-laws print, and asks where a rounded number may stand for a third.
 
@@ -246,7 +247,7 @@ class BylawForm(FlaskForm):
     """A version of a rule. Made by ``bylaw_form``, with a field for each parameter."""
 
     code = StringField(_l("Code"), description=_l("Empty: made from the name."), validators=[Length(max=LONGEST_CODE)])
-    name = StringField(_l("Name"), validators=[InputRequired(_l("Give the name.")), Length(max=LONGEST_TITLE)])
+    name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST_TITLE)])
     body = SelectField(_l("Who decides"), coerce=int)
     electorate_class = StringField(_l("Name of the class"), validators=[Length(max=LONGEST_CODE)])
     adoption = SelectField(
@@ -261,7 +262,7 @@ class BylawForm(FlaskForm):
         description=_l("The document, such as: statutes, article 18."),
         validators=[Length(max=LONGEST_TITLE)],
     )
-    in_force_from = DateField(_l("In force from"), validators=[InputRequired(_l("Give the first day."))])
+    in_force_from = DateField(_l("In force from"), validators=[Required()])
     meant = StringField()
     keep = StringField()
     kept = SelectMultipleField(choices=[], validate_choice=False)

@@ -11,7 +11,7 @@ from wtforms.validators import InputRequired, Length, NumberRange, Optional
 from govern.kernel import clock
 from govern.services.cluster.forms import DayToCome
 from govern.voting.discussion.rules import LONGEST_COMMENT, LONGEST_REASON, MOST_GRACE, Disposition
-from govern.web.forms import EditForm
+from govern.web.forms import EditForm, Required
 
 LONGEST_CLAUSE = 20_000
 FARTHEST = 1_000_000
@@ -28,9 +28,7 @@ LONGEST_NAME = 200
 class CommentForm(FlaskForm):
     """A comment on a clause ("" = the whole text) with the hash of the words read, or a reply to ``parent``."""
 
-    text = TextAreaField(
-        _l("Your comment"), validators=[InputRequired(_l("Write your comment.")), Length(max=LONGEST_COMMENT)]
-    )
+    text = TextAreaField(_l("Your comment"), validators=[Required(), Length(max=LONGEST_COMMENT)])
     clause = HiddenField()
     seen = HiddenField()
     parent = HiddenField()
@@ -39,9 +37,7 @@ class CommentForm(FlaskForm):
 class EditCommentForm(EditForm):
     """Other words for one's own comment."""
 
-    text = TextAreaField(
-        _l("Your comment"), validators=[InputRequired(_l("Write your comment.")), Length(max=LONGEST_COMMENT)]
-    )
+    text = TextAreaField(_l("Your comment"), validators=[Required(), Length(max=LONGEST_COMMENT)])
 
 
 class DispositionForm(EditForm):
@@ -59,7 +55,7 @@ class AmendmentForm(FlaskForm):
     """Other words for a clause; ``seen``: the hash of the words that were read."""
 
     words = TextAreaField(_l("Your wording of the clause"), validators=[Length(max=LONGEST_CLAUSE)])
-    reason = TextAreaField(_l("Reason"), validators=[InputRequired(_l("Give the reason.")), Length(max=LONGEST_REASON)])
+    reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=LONGEST_REASON)])
     mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_NAME)])
     clause = HiddenField()
     seen = HiddenField()

@@ -17,7 +17,7 @@ from govern.voting.elections.queries import ContestSheet
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft, Order, RoomCount
 from govern.voting.votes.rules.ballots import ContentKind
 from govern.web.amounts import minor_typed
-from govern.web.forms import EditForm, sent_or
+from govern.web.forms import EditForm, Required, sent_or
 
 SPARE_ROWS = 3
 ASKED = {
@@ -50,23 +50,21 @@ class OptionRow(Form):
 class ContestForm(EditForm):
     """A question with options, the rule it is put under and the method. Made by ``contest_form``."""
 
-    title = StringField(
-        _l("Question"), validators=[InputRequired(_l("Write the question.")), Length(max=LONGEST_TITLE)]
-    )
+    title = StringField(_l("Question"), validators=[Required(), Length(max=LONGEST_TITLE)])
     text = TextAreaField(_l("Explanation"), validators=[Length(max=LONGEST_TEXT)])
     mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_TITLE)])
-    profile = SelectField(_l("Rule"), validators=[InputRequired(_l("Choose the rule."))])
+    profile = SelectField(_l("Rule"), validators=[Required()])
     asked = RadioField(
         _l("What is chosen"),
         choices=[SelectChoice(each.value, text) for each, text in ASKED.items()],
-        validators=[InputRequired(_l("Say what is chosen."))],
+        validators=[Required()],
     )
     method = SelectField(
         _l("Method"),
-        choices=[SelectChoice("", _l("Choose a method"))],
-        validators=[InputRequired(_l("Choose a method."))],
+        choices=[SelectChoice("", _l("Choose"))],
+        validators=[Required()],
     )
-    seats = IntegerField(_l("Seats"), validators=[InputRequired(_l("Give the number of seats."))], default=1)
+    seats = IntegerField(_l("Seats"), validators=[Required()], default=1)
     most = IntegerField(_l("Marks or ranks on a ballot, at most"), validators=[Optional()])
     top = IntegerField(_l("Highest score"), validators=[Optional()], default=5)
     electorate = SelectField(_l("Who votes"))
@@ -159,7 +157,7 @@ def contest_form(  # noqa: PLR0913 - what the lists of the form offer
     options: FieldList[Any] = FieldList(FormField(OptionRow), min_entries=entries + SPARE_ROWS)
     form: ContestForm = type("ContestFormHere", (ContestForm,), {"options": options} | reserve)(**sent_or(data))
     form.profile.choices = [SelectChoice("", _l("Choose a rule")), *(SelectChoice(*each) for each in profiles)]
-    form.method.choices = [SelectChoice("", _l("Choose a method"))]
+    form.method.choices = [SelectChoice("", _l("Choose"))]
     form.method.choices += [SelectChoice(each, text) for each, text in ELECTIONS.items()]
     if form.asked.data == Asked.PROJECTS:
         form.method.data = Method.EQUAL_SHARES.value  # the only method for them
@@ -231,6 +229,6 @@ def count_form(sheet: ContestSheet, *, on_paper: bool, **given: Any) -> CountFor
     if on_paper:
         fields["invalid"] = _number(_l("Invalid"))
         for name, label in {"teller": _l("First teller"), "second_teller": _l("Second teller")}.items():
-            fields[name] = StringField(label, [InputRequired(_l("Give the name.")), Length(max=LONGEST_TITLE)])
+            fields[name] = StringField(label, [InputRequired(_l("Type a name.")), Length(max=LONGEST_TITLE)])
     form: CountForm = type("CountFormHere", (CountForm,), fields | {"names": names})(**given)
     return form

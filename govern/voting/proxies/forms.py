@@ -11,6 +11,7 @@ from wtforms.validators import InputRequired, Length
 
 from govern.voting.bylaws.rules.roll import LONGEST_RESOLUTION
 from govern.voting.votes.forms import CHOICES
+from govern.web.forms import Required
 
 
 class ProxyForm(FlaskForm):
@@ -18,7 +19,7 @@ class ProxyForm(FlaskForm):
 
     member = SelectField(lazy("Member"), coerce=int)
     holder = SelectField(lazy("Who votes for it"), coerce=int)
-    document = StringField(lazy("Document"), validators=[InputRequired(lazy("Enter the document.")), Length(max=500)])
+    document = StringField(lazy("Document"), validators=[Required(), Length(max=500)])
     whole_meeting = BooleanField(lazy("For all votes of this meeting"))
 
     def offer(self, members: Sequence[tuple[int, str]], holders: Sequence[tuple[int, str]]) -> "ProxyForm":

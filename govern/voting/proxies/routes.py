@@ -181,9 +181,7 @@ def answer(proxy: Proxy) -> Redirect:
     """Accept or decline."""
     accept = request.form.get("answer") == "accept"
     actions.answer_proxy(actor(), proxy, accept=accept)
-    flash_message(
-        _("The proxy is accepted. You can now vote for the member.") if accept else _("The proxy is declined.")
-    )
+    flash_message(_("The proxy is accepted. You can now vote for the member.") if accept else _("Proxy declined"))
     return redirect(url_for(".index"), code=303)
 
 
@@ -192,7 +190,7 @@ def answer(proxy: Proxy) -> Redirect:
 def revoke(proxy: Proxy) -> Redirect:
     """Take it back."""
     actions.revoke_proxy(actor(), proxy)
-    flash_message(_("The proxy is revoked."))
+    flash_message(_("Proxy revoked"))
     return redirect(url_for(".index"), code=303)
 
 

@@ -6,9 +6,8 @@ from typing import Any
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from wtforms import IntegerField, PasswordField, SelectField
-from wtforms.validators import InputRequired
 
-from govern.web.forms import EditForm
+from govern.web.forms import EditForm, Required
 
 
 class HoldersForm(EditForm):
@@ -19,7 +18,7 @@ class HoldersForm(EditForm):
     third = SelectField(_l("Third key holder"))
     fourth = SelectField(_l("Fourth key holder"))
     fifth = SelectField(_l("Fifth key holder"))
-    needed = IntegerField(_l("How many key holders are needed"), [InputRequired(_l("Enter how many are needed."))])
+    needed = IntegerField(_l("How many key holders are needed"), [Required()])
 
     @property
     def people(self) -> list[Any]:
@@ -38,11 +37,11 @@ class HoldersForm(EditForm):
 class PassphraseForm(FlaskForm):
     """A new passphrase, typed twice."""
 
-    passphrase = PasswordField(_l("Passphrase"), [InputRequired(_l("Enter a passphrase."))])
-    again = PasswordField(_l("Repeat the passphrase"), [InputRequired(_l("Repeat the passphrase."))])
+    passphrase = PasswordField(_l("Passphrase"), [Required()])
+    again = PasswordField(_l("Repeat the passphrase"), [Required()])
 
 
 class CeremonyForm(FlaskForm):
     """The passphrase that was set before the vote opened."""
 
-    passphrase = PasswordField(_l("Your passphrase for this vote"), [InputRequired(_l("Enter your passphrase."))])
+    passphrase = PasswordField(_l("Your passphrase for this vote"), [Required()])

@@ -22,7 +22,7 @@ from wtforms import (
     TimeField,
 )
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, Length, Optional
+from wtforms.validators import Length, Optional
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from govern.kernel import clock
@@ -33,7 +33,7 @@ from govern.voting.bylaws.rules.roll import LONGEST_RESOLUTION
 from govern.voting.votes.rules.ballots import LONGEST_STATEMENT
 from govern.voting.votes.rules.lifecycle import Choice, SubjectDraft
 from govern.web.amounts import minor_typed
-from govern.web.forms import EditForm, sent_or
+from govern.web.forms import EditForm, Required, sent_or
 
 SPARE_ROWS = 2
 LONGEST_TITLE = 200
@@ -102,14 +102,10 @@ class SubjectRow(Form):
 class MotionForm(EditForm):
     """A motion and the rule it is put to the vote under. Made by ``motion_form``."""
 
-    title = StringField(
-        _l("Question"), validators=[InputRequired(_l("Write the question.")), Length(max=LONGEST_TITLE)]
-    )
-    text = TextAreaField(
-        _l("Text to be decided"), validators=[InputRequired(_l("Write the text.")), Length(max=LONGEST_TEXT)]
-    )
+    title = StringField(_l("Question"), validators=[Required(), Length(max=LONGEST_TITLE)])
+    text = TextAreaField(_l("Text to be decided"), validators=[Required(), Length(max=LONGEST_TEXT)])
     mover = StringField(_l("Proposed by"), validators=[Length(max=LONGEST_TITLE)])
-    profile = SelectField(_l("Rule"), validators=[InputRequired(_l("Choose the rule."))])
+    profile = SelectField(_l("Rule"), validators=[Required()])
     confidential = BooleanField(_l("Closed to others"))
     follows = HiddenField()
     part = HiddenField()
@@ -218,7 +214,7 @@ class RecusingForm(FlaskForm):
 class ClosingForm(FlaskForm):
     """When a vote closes, in the cluster's zone."""
 
-    closes_on = DayToCome(_l("Last day of voting"), validators=[InputRequired(_l("Give the last day of voting."))])
+    closes_on = DayToCome(_l("Last day of voting"), validators=[Required()])
     closes_at = TimeField(_l("Closing time"), validators=[Optional()])
 
     def closing(self, zone: str) -> datetime:
@@ -236,7 +232,7 @@ class OpeningForm(ClosingForm, RecusingForm):
 class ReasonForm(FlaskForm):
     """Why something is done."""
 
-    reason = TextAreaField(_l("Reason"), validators=[InputRequired(_l("Give the reason.")), Length(max=2000)])
+    reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=2000)])
 
 
 # --- Shape of what is sent while a vote runs: notice and extension.
@@ -255,7 +251,7 @@ class NoticeForm(FlaskForm):
 class ExtensionForm(ClosingForm, ReasonForm):
     """A later closing, and why."""
 
-    closes_on = DayToCome(_l("New last day of voting"), validators=[InputRequired(_l("Give the last day of voting."))])
+    closes_on = DayToCome(_l("New last day"), validators=[Required()])
 
 
 # --- Shape of what is sent about recusals.
@@ -265,7 +261,7 @@ class ContestForm(FlaskForm):
     """An objection."""
 
     code = HiddenField()
-    reason = TextAreaField(lazy("Why the reason is wrong"), validators=[InputRequired(lazy("Give the reason."))])
+    reason = TextAreaField(lazy("Why the reason is wrong"), validators=[Required()])
 
 
 class RulingForm(FlaskForm):
@@ -275,11 +271,9 @@ class RulingForm(FlaskForm):
     lifted = RadioField(
         lazy("Ruling"),
         choices=[SelectChoice("stands", lazy("It may not vote")), SelectChoice("lifted", lazy("It may vote"))],
-        validators=[InputRequired(lazy("Choose the ruling."))],
+        validators=[Required()],
     )
-    reason = TextAreaField(
-        lazy("Reason for the ruling"), validators=[InputRequired(lazy("Give the reason.")), Length(max=2000)]
-    )
+    reason = TextAreaField(lazy("Reason for the ruling"), validators=[Required(), Length(max=2000)])
 
 
 class PassageForm(FlaskForm):

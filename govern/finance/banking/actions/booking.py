@@ -102,7 +102,7 @@ def _check_currency(row: LineRow) -> None:
     if row.movement.currency != get_cluster().currency:
         raise RuleBrokenError(
             _(
-                "The account is in %(currency)s, but dues are in %(currency2)s.",
+                "The account is in %(currency)s, but the books are in %(currency2)s.",
                 currency=row.movement.currency,
                 currency2=get_cluster().currency,
             )

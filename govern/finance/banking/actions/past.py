@@ -65,7 +65,7 @@ def map_past(actor: Actor, run: PastImport, given: Mapping[str, str], *, name: s
 def _waiting(run: PastImport) -> bytes:
     """The table that is still to be recorded, or RuleBrokenError."""
     if run.content is None:
-        raise RuleBrokenError(_("This import is finished or cancelled. Upload the table again."))
+        raise RuleBrokenError(_("This import is finished or cancelled. Upload the file again."))
     return run.content
 
 
@@ -127,7 +127,7 @@ def _check(plan: PastPlan, *, skip_refused: bool) -> None:
     if plan.refused and not skip_refused:
         raise InputError(
             [
-                _("row %(row)s, %(column)s: %(fault)s", row=one["row"], column=one["field"], fault=one["why"])
+                _("row %(row)s, %(field)s: %(why)s", row=one["row"], field=one["field"], why=one["why"])
                 for one in plan.refused
             ]
         )

@@ -53,7 +53,7 @@ def last_past_import() -> PastImport:
         .limit(1)
     )
     if found is None:
-        raise RuleBrokenError(_("There is no import of payments to undo."))
+        raise RuleBrokenError(_("There is no import to undo."))
     return found
 
 

@@ -180,7 +180,7 @@ def _confirm(run: BankImport, form: ImportForm) -> int:
 def discard(run: BankImport) -> Response:
     form = ImportForm()
     if form.validate_on_submit() and accepted(form, lambda: discard_import(actor(), run)):
-        flash_message(_("The import is cancelled. Nothing was added."))
+        flash_message(_("The import is cancelled. Nothing was changed."))
         return redirect(url_for("banking.index"), code=303)
     return _import_page(get_import(run.id), form)
 
@@ -204,7 +204,7 @@ def new_account() -> Response:
             actor(), name=text_value(form.name), number=text_value(form.number), currency=get_cluster().currency
         )
 
-    if submitted(form, act, _("The account is added.")):
+    if submitted(form, act, _("Bank account added")):
         return redirect(url_for("banking.index"), code=303)
     return page("banking/new_account.html", form=form)
 

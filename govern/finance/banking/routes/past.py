@@ -148,7 +148,7 @@ def _record(run: PastImport, form: RecordForm) -> PastPlan:
 def discard_past(run: PastImport) -> Response:
     form, key = RecordForm(), run.id
     if form.validate_on_submit() and accepted(form, lambda: actions.discard_past(actor(), run)):
-        flash_message(_("The import is cancelled. Nothing was recorded."))
+        flash_message(_("The import is cancelled. Nothing was changed."))
         return redirect(url_for("banking.past_imports"), code=303)
     return _past_page(queries.get_past_import(key), form)
 

@@ -153,7 +153,7 @@ def book(line: LineRow) -> Response:
     if submitted(
         form,
         lambda: _book(line, form),
-        _("The payment is booked. It pays the oldest dues first.") if came_in else _("The refund is recorded."),
+        _("The payment is booked. It pays the oldest dues first.") if came_in else _("Saved."),
     ):
         return _onward(load_row(line.line.id))
     return _line_page(load_row(line.line.id), form)
@@ -205,7 +205,7 @@ def other(line: LineRow) -> Response:
         )
         book_other(actor(), line.line, account=account, fund=fund, text=text_value(form.text), use=use)
 
-    if submitted(form, act, _("The transaction is booked.")):
+    if submitted(form, act, _("Bank transaction booked")):
         return _onward(line)
     uses = offer_uses() if line.line.amount_minor < 0 else []
     return page("banking/other.html", form=form.offer(*list_choices(), uses), row=line)
@@ -231,7 +231,7 @@ def return_payment(line: LineRow) -> Response:
             actor(), line.line, get_payment(int(form.payment.data or 0)), reason=text_value(form.reason)
         ),
     ):
-        flash_message(_("The payment is reversed. What it paid is owed again."))
+        flash_message(_("The payment is taken back; what it paid is owed again."))
         return _onward(load_row(line.line.id))
     return _line_page(load_row(line.line.id), form)
 

@@ -79,7 +79,7 @@ def plan_past(sheet: Sheet, given: Mapping[str, str], books: Books, today: date)
         if values is not None:
             rows[number] = values
     left_out: list[Refusal] = [
-        {"row": each.row, "field": "member", "why": _("'%(row)s' is left out: %(why)s", row=each.text, why=each.why)}
+        {"row": each.row, "field": "member", "why": _("'%(text)s' is left out: %(why)s", text=each.text, why=each.why)}
         for each in sheet.left_out
     ]
     _take_back(rows, left_out, refused)

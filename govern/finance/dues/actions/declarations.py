@@ -244,7 +244,7 @@ def take_up(actor: Actor, request: DuesRequest, member: Member) -> Relief:
     book_alone()
     db.session.refresh(request)
     if request.relief_id is not None or request.closed_at is not None:
-        raise RuleBrokenError(_("This request was answered already."))
+        raise RuleBrokenError(_("This request is decided already."))
     made = propose_relief(
         actor,
         member,

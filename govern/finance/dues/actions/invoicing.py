@@ -234,10 +234,7 @@ def import_opening_balances(actor: Actor, plan: OpeningPlan, *, on: date, conten
     """
     if plan.faults:
         raise InputError(
-            [
-                _("row %(row)s, %(column)s: %(fault)s", row=one.row, column=one.field, fault=one.why)
-                for one in plan.faults
-            ]
+            [_("row %(row)s, %(field)s: %(why)s", row=one.row, field=one.field, why=one.why) for one in plan.faults]
         )
     if not plan.items:
         raise RuleBrokenError(_("The file holds no open item."))

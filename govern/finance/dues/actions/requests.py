@@ -104,7 +104,7 @@ def _close(actor: Actor, request: DuesRequest, remark: str) -> None:
     db.session.refresh(request)
     relief = db.session.get(Relief, request.relief_id, populate_existing=True) if request.relief_id else None
     if state_of_request(request, relief) not in WAITING:
-        raise RuleBrokenError(_("This request was answered already."))
+        raise RuleBrokenError(_("This request is decided already."))
     if relief is not None:
         relief.refused_at = clock.now()
     request.closed_at, request.closed_by, request.remark = clock.now(), actor.name, remark

@@ -24,7 +24,7 @@ from govern.kernel.errors import InputError
 from govern.services.cluster.queries import today_here
 from govern.tables.days import read_day
 from govern.web.amounts import minor_typed
-from govern.web.forms import EditForm, text_value
+from govern.web.forms import EditForm, Required, text_value
 
 LONG = 300
 
@@ -32,15 +32,15 @@ LONG = 300
 def until_today(_form: FlaskForm, field: Field) -> None:
     """An invoice or a payment of a day to come would count for nothing until then, and be sent to nobody."""
     if field.data and field.data > today_here():
-        raise ValidationError(_("This day has not come yet. Choose today or an earlier day."))
+        raise ValidationError(_("Choose today or an earlier day."))
 
 
 class PaymentForm(OnceForm):
     """Money that came in."""
 
     member = StringField(_l("From"), [InputRequired(_l("Type the name or the code of the member."))])
-    amount = StringField(_l("Amount"), [InputRequired(_l("Type the amount."))])
-    received_on = DateField(_l("Received on"), [InputRequired(_l("Choose the day it came in.")), until_today])
+    amount = StringField(_l("Amount"), [Required()])
+    received_on = DateField(_l("Received on"), [Required(), until_today])
     reference = StringField(_l("Reference"), [Length(max=LONG)])
     another = BooleanField(_l("This is another payment"))
     asks_if_another = False
@@ -49,8 +49,8 @@ class PaymentForm(OnceForm):
 class UndoForm(OnceForm):
     """From which day something is taken back, and why."""
 
-    on = DateField(_l("Day"), [InputRequired(_l("Choose the day.")), until_today])
-    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)])
+    on = DateField(_l("Day"), [Required(), until_today])
+    reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
 class ReversalForm(UndoForm):
@@ -68,14 +68,14 @@ class CreditNoteForm(UndoForm):
 class MovementForm(UndoForm):
     """A refund, or tax that was withheld."""
 
-    amount = StringField(_l("Amount"), [InputRequired(_l("Type the amount.")), Length(max=LONG)])
+    amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
 
 
 class WriteOffForm(FlaskForm):
     """How much of a debt is given up, and why."""
 
-    amount = StringField(_l("Amount"), [InputRequired(_l("Type the amount.")), Length(max=LONG)])
-    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)])
+    amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
+    reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
 class PlanForm(FlaskForm):
@@ -104,7 +104,7 @@ class PlanForm(FlaskForm):
 class IssueForm(OnceForm):
     """The day on which invoices are issued."""
 
-    issued_on = DateField(_l("Day of issue"), [InputRequired(_l("Choose the day of issue.")), until_today])
+    issued_on = DateField(_l("Day of issue"), [Required(), until_today])
 
 
 class FirstIssueForm(IssueForm, SenderForm):
@@ -123,7 +123,7 @@ class OpeningForm(FlaskForm):
     """A file of open items and the day the books begin; ``text`` and ``mapping`` carry it on to the booking."""
 
     file = FileField(_l("File"))
-    on = DateField(_l("Books begin on"), [InputRequired(_l("Choose the day the books begin here."))])
+    on = DateField(_l("Books begin on"), [Required()])
     text = TextAreaField(validators=[Length(max=4_000_000)])
     mapping = HiddenField(validators=[Length(max=20_000)])
     step = HiddenField()
@@ -132,7 +132,7 @@ class OpeningForm(FlaskForm):
 class UnitsForm(FlaskForm):
     """A figure a member declares for a year."""
 
-    year = IntegerField(_l("Year"), [InputRequired(_l("Type the year.")), NumberRange(1900, 2200)])
+    year = IntegerField(_l("Year"), [Required(), NumberRange(1900, 2200)])
     unit = SelectField(_l("What"))
     value = StringField(_l("Figure"), [InputRequired(_l("Type the figure, such as 120.")), Length(max=LONG)])
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
@@ -147,7 +147,7 @@ class RecordUnitsForm(UnitsForm):
 class QueryForm(FlaskForm):
     """What the secretariat asks about a declared figure."""
 
-    remark = TextAreaField(_l("Question"), [InputRequired(_l("Write the question.")), Length(max=LONG)])
+    remark = TextAreaField(_l("Question"), [Required(), Length(max=LONG)])
 
 
 class ReliefForm(FlaskForm):
@@ -157,18 +157,16 @@ class ReliefForm(FlaskForm):
     kind = SelectField(_l("Kind"))
     percent = IntegerField(_l("Percentage"), [Optional(), NumberRange(0, 100)])
     amount = StringField(_l("Amount"))
-    valid_from = DateField(_l("From"), [InputRequired(_l("Choose the first day."))])
+    valid_from = DateField(_l("From"), [Required()])
     valid_to = DateField(_l("Until"), [InputRequired(_l("Choose the last day; a relief ends by itself."))])
-    reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why.")), Length(max=LONG)])
+    reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
 class DraftForm(EditForm):
     """A tariff as a document."""
 
-    from_year = IntegerField(
-        _l("From year"), [InputRequired(_l("Type the first fiscal year.")), NumberRange(1900, 2200)]
-    )
-    document = TextAreaField(_l("Tariff"), [InputRequired(_l("Write the tariff."))])
+    from_year = IntegerField(_l("From year"), [Required(), NumberRange(1900, 2200)])
+    document = TextAreaField(_l("Tariff"), [Required()])
 
 
 class DecisionForm(FlaskForm):

@@ -9,7 +9,7 @@ from flask_babel import lazy_gettext as _l
 from werkzeug.datastructures import MultiDict
 from wtforms import Field, IntegerField, SelectField, SelectMultipleField, StringField
 from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
-from wtforms.validators import InputRequired, NumberRange
+from wtforms.validators import NumberRange
 from wtforms.widgets import CheckboxInput, ListWidget
 
 from govern.finance.dues.forms.sections import SECTIONS
@@ -20,7 +20,7 @@ from govern.tariffs import editing
 from govern.tariffs.places import load
 from govern.tariffs.reading import unit_called
 from govern.web.amounts import plain_number
-from govern.web.forms import EditForm
+from govern.web.forms import EditForm, Required
 
 YEARS = (1900, 2200)
 MOST_ROWS = 200
@@ -58,7 +58,7 @@ class Listing:
 class EditorForm(EditForm):
     """``from_year`` and, beside it, a field for each value of ``node``; ``sections`` says where they stand."""
 
-    from_year = IntegerField(_l("From year"), [InputRequired(_l("Type the first fiscal year.")), NumberRange(*YEARS)])
+    from_year = IntegerField(_l("From year"), [Required(), NumberRange(*YEARS)])
     node: editing.Node
     sections: list[Group]
 

@@ -12,6 +12,7 @@ from wtforms.validators import InputRequired, Length
 from govern.finance.dues.rules.standing import Standing
 from govern.services.cluster.forms import DayToCome
 from govern.web import formats
+from govern.web.forms import Required
 
 LONG = 300
 OFFERED = (2, 3, 4, 6, 12)
@@ -22,8 +23,8 @@ RELIEF_LASTS = timedelta(days=182)
 class PlanRequestForm(FlaskForm):
     """To pay what is late in monthly parts."""
 
-    parts = RadioField(_l("How many parts"), coerce=int, default=3, validators=[InputRequired(_l("Choose."))])
-    first_on = DayToCome(_l("First part on"), [InputRequired(_l("Choose the day of the first part."))])
+    parts = RadioField(_l("How many parts"), coerce=int, default=3, validators=[Required()])
+    first_on = DayToCome(_l("First part on"), [Required()])
     why = TextAreaField(_l("Why"), [InputRequired(_l("Say why; those who decide read it.")), Length(max=LONG)])
 
     def show(self, late_minor: int, currency: str, today: date) -> "PlanRequestForm":
@@ -42,7 +43,7 @@ class PlanRequestForm(FlaskForm):
 class ReliefRequestForm(FlaskForm):
     """To pay a share of what is owed later."""
 
-    percent = RadioField(_l("How much"), coerce=int, validators=[InputRequired(_l("Choose."))])
+    percent = RadioField(_l("How much"), coerce=int, validators=[Required()])
     valid_to = DayToCome(_l("Until"), [InputRequired(_l("Choose the last day; a relief ends by itself."))])
     reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why; those who decide read it.")), Length(max=LONG)])
 

@@ -24,7 +24,7 @@ KINDS_OF_UNIT = (("", _l("A count, whole")), ("yes", _l("Money or parts, with fr
 SECTIONS: tuple[tuple[str, Any, Shape], ...] = (
     (
         "terms",
-        _l("The tariff"),
+        _l("Tariff"),
         Shape(
             (Spot("name", _l("Name")), Spot("due", _l("Due"), hint=_l("Month and day, such as 02-28."))),
             (Rows("rules", _l("Who pays what"), _l("Add a row"), RULE, _l("Row")),),

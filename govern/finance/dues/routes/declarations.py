@@ -97,7 +97,7 @@ def record_units() -> Response:
     form = RecordUnitsForm()
     _offered(form)
     if form.validate_on_submit() and attempt(form, lambda: _declare(form, get_payer(text_value(form.member)))):
-        flash_message(_("The figure is saved."))
+        flash_message(_("Saved."))
         return redirect(url_for("dues.units"), code=303)
     return _units_page(form, QueryForm(formdata=None))
 
@@ -115,7 +115,7 @@ def approve_units(declaration: UnitDeclaration) -> Response:
     if form.validate_on_submit() and attempt(
         form, lambda: actions.approve_units(actor(), declaration, on=today_here())
     ):
-        flash_message(_("The figure is approved."))
+        flash_message(_("Declared figure approved"))
     elif form.form_errors:
         flash_message(str(form.form_errors[0]), kind="warn")
     return redirect(url_for("dues.units"), code=303)
@@ -216,5 +216,5 @@ def approve_relief(relief: Relief) -> Response:
 def refuse_relief(relief: Relief) -> Response:
     if PlainForm().validate_on_submit():
         actions.refuse_relief(actor(), relief)
-        flash_message(_("The relief is refused."))
+        flash_message(_("Relief refused"))
     return redirect(url_for("dues.reliefs"), code=303)

@@ -55,7 +55,7 @@ def new_payment() -> Response:
             raise
 
     if form.validate_on_submit() and (payment := attempt(form, act)):
-        flash_message(_("The payment is recorded."))
+        flash_message(_("Payment recorded"))
         return redirect(url_for("members.show", member_id=payment.member_id) + "#dues", code=303)
     return page("dues/new_payment.html", form=form, members=list_names(), currency=get_cluster().currency)
 
@@ -101,7 +101,7 @@ def _movement_page(form: WriteOffForm | UndoForm, member: Member, **words: Any) 
 def refund(member: Member) -> Response:
     today, currency = today_here(), get_cluster().currency
     form = prefilled(MovementForm, on=today, amount=major_text(standing_of(member.id, today).credit_minor, currency))
-    if submitted(form, lambda: _record(movements.refund, member, form), _("The refund is recorded.")):
+    if submitted(form, lambda: _record(movements.refund, member, form), _("Saved.")):
         return _to_statement(member.id)
     lead = _("For credit that the cluster has paid back. When the bank brings it, it is recognised.")
     return _movement_page(form, member, title=_("Refund to a member"), lead=lead, submit=_("Record the refund"))
@@ -111,7 +111,7 @@ def refund(member: Member) -> Response:
 @allow(rules.may_manage_dues, member=get_member)
 def withheld(member: Member) -> Response:
     form = prefilled(MovementForm, on=today_here())
-    if submitted(form, lambda: _record(movements.record_withheld, member, form), _("The tax is recorded.")):
+    if submitted(form, lambda: _record(movements.record_withheld, member, form), _("Saved.")):
         return _to_statement(member.id)
     lead = _("For a part of the dues that the member paid to the tax office. It counts as paid.")
     return _movement_page(form, member, title=_("Tax withheld by the payer"), lead=lead, submit=_("Record the tax"))

@@ -13,7 +13,7 @@ from govern.finance.ledger.routes.reports import FUND_KINDS, KINDS
 from govern.finance.ledger.rules import AccountKind, FundKind
 from govern.services.cluster.queries import list_payers, today_here
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, editing, flash_message, run_and_flash, text_value
+from govern.web.forms import editing, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 
@@ -38,8 +38,7 @@ def chart() -> Response:
 @allow(rules.may_manage_books)
 def create_account() -> Response:
     form = AccountForm().offer(KINDS)
-    if form.validate_on_submit() and (made := attempt(form, lambda: _add_account(form))):
-        flash_message(_("Account %(code)s is added.", code=made.code))
+    if submitted(form, lambda: _add_account(form), _("Saved.")):
         return redirect(url_for("ledger.chart"), code=303)
     return _chart(form)
 
@@ -55,10 +54,7 @@ def _add_account(form: AccountForm) -> Account:
 @allow(rules.may_manage_books, account=get_account)
 def edit_account(account: Account) -> Response:
     form, code = editing(NameForm, name=account.name), account.code
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.rename_account(actor(), account, name=text_value(form.name))
-    ):
-        flash_message(_("Account %(code)s is renamed.", code=code))
+    if submitted(form, lambda: actions.rename_account(actor(), account, name=text_value(form.name)), _("Saved.")):
         return redirect(url_for("ledger.account", account_id=code), code=303)
     return page("ledger/edit_account.html", form=form, account=account)
 
@@ -67,9 +63,7 @@ def edit_account(account: Account) -> Response:
 @allow(rules.may_manage_books, account=get_account)
 def close_account(account: Account) -> Response:
     code = account.code
-    run_and_flash(
-        lambda: actions.close_account(actor(), account, on=today_here()), _("Account %(code)s is closed.", code=code)
-    )
+    run_and_flash(lambda: actions.close_account(actor(), account, on=today_here()), _("Account closed"))
     return redirect(url_for("ledger.account", account_id=code), code=303)
 
 
@@ -94,8 +88,7 @@ def funds() -> Response:
 @allow(rules.may_manage_books)
 def create_fund() -> Response:
     form = FundForm().offer(FUND_KINDS, list_payers())
-    if form.validate_on_submit() and (made := attempt(form, lambda: _add_fund(form))):
-        flash_message(_("Fund %(code)s is added.", code=made.code))
+    if submitted(form, lambda: _add_fund(form), _("Saved.")):
         return redirect(url_for("ledger.funds"), code=303)
     return _funds(form)
 
@@ -110,7 +103,5 @@ def _add_fund(form: FundForm) -> Fund:
 @bp.post("/funds/<string:fund_id>/close")
 @allow(rules.may_manage_books, fund=get_fund)
 def close_fund(fund: Fund) -> Response:
-    run_and_flash(
-        lambda: actions.close_fund(actor(), fund, on=today_here()), _("Fund %(code)s is closed.", code=fund.code)
-    )
+    run_and_flash(lambda: actions.close_fund(actor(), fund, on=today_here()), _("Fund closed"))
     return redirect(url_for("ledger.funds"), code=303)

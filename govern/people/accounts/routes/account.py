@@ -88,7 +88,7 @@ def account() -> Response:
     given = {field: text_value(form[field]) for field in ("name", "phone", "theme", "locale")}
     save_profile(actor(), user, **given)
     with translated_for(user):  # the next page has the language that was chosen
-        flash_message(_("Your account is saved."))
+        flash_message(_("Saved."))
     return redirect(url_for("accounts.account"), code=303)
 
 
@@ -329,7 +329,7 @@ def second_step_stop() -> Response:
     if not _code_is_right(form):
         return _change_page(form)
     stop_second_step(actor(), get_user(actor().user_id))
-    flash_message(_("Signing in no longer asks for a code."), kind="warn")
+    flash_message(_("Signing in no longer asks for a code of your authenticator."), kind="warn")
     return redirect(url_for("accounts.account"), code=303)
 
 

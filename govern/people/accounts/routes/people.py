@@ -101,7 +101,7 @@ def _invitation() -> InvitationForm:
     form = InvitationForm()
     given = [role for role in rules.roles_to_give(actor()) if role is not Role.LIAISON or uses(Extra.MINISTRIES)]
     roles = {role.value: str(ROLE_NAMES[role]) for role in given}
-    form.role.choices = {"": _("Choose a role")} | roles
+    form.role.choices = {"": _("Choose")} | roles
     nobody = {"": _("The cluster (secretariat, treasurer, auditor, observer)")} if actor().is_staff else {}
     form.target.choices = nobody | _targets()
     return form
@@ -452,7 +452,7 @@ def _decide(erasure: Erasure, *, erase: bool) -> Response:
     plain, key, user_id = PlainForm(), erasure.id, erasure.user_id
     action = closing.confirm_erasure if erase else closing.refuse_erasure
     if plain.validate_on_submit() and accepted(plain, lambda: action(actor(), get_erasure(key))):
-        flash_message(_("The person's data is erased.") if erase else _("Nothing was erased."))
+        flash_message(_("Data of a person erased") if erase else _("Nothing was erased."))
         return redirect(url_for("people.privacy", user_id=user_id), code=303)
     form = ErasureForm(formdata=None)
     form.form_errors = plain.form_errors

@@ -78,7 +78,7 @@ def upload_import(actor: Actor, *, file_name: str, content: bytes, given: Mappin
 def _waiting(run: ImportRun) -> bytes:
     """The file that is still to be applied, or RuleBrokenError."""
     if run.content is None:
-        raise RuleBrokenError(_("This import is closed. Upload the file again."))
+        raise RuleBrokenError(_("This import is finished or cancelled. Upload the file again."))
     return run.content
 
 
@@ -305,7 +305,7 @@ def _report(run: ImportRun, member_id: int, change: Change, today: date) -> None
 def discard_import(actor: Actor, run: ImportRun) -> None:
     db.session.refresh(run, with_for_update=True)
     if run.applied_at is not None:
-        raise RuleBrokenError(_("This import was done. Undo it instead."))
+        raise RuleBrokenError(_("This file was already imported. Undo the import instead."))
     run.content = None
     db.session.flush()
     record(actor, "import.discarded", "import_run", run.id)
@@ -319,7 +319,7 @@ def undo_import(actor: Actor, run: ImportRun) -> None:
     """
     db.session.refresh(run, with_for_update=True)
     if run.applied_at is None or run.undone_at is not None:
-        raise RuleBrokenError(_("This import was not done, or is undone already."))
+        raise RuleBrokenError(_("This import does not exist, or was already undone."))
     changes = db.session.scalars(
         select(ImportChange).where(ImportChange.run_id == run.id).order_by(ImportChange.id)
     ).all()

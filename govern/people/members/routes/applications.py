@@ -153,7 +153,7 @@ def examine(application: Application) -> Response:
     if form.validate_on_submit() and accepted(
         form, lambda: actions.examine(actor(), load(key), form.findings(answers))
     ):
-        flash_message(_("The findings are saved."))
+        flash_message(_("Saved."))
         return _at(key)
     return _page(load(key), form)
 
@@ -169,7 +169,7 @@ def _step(application: Application, action: Any, said: str) -> Response:
 @bp.post("/applications/<int:application_id>/complete")
 @allow(rules.may_manage_members, application=load)
 def complete_application(application: Application) -> Response:
-    return _step(application, actions.complete, _("The application is complete."))
+    return _step(application, actions.complete, _("Application completed"))
 
 
 @bp.post("/applications/<int:application_id>/propose")
@@ -187,7 +187,7 @@ def propose_appeal(application: Application) -> Response:
 @bp.post("/applications/<int:application_id>/withdraw")
 @allow(rules.may_manage_members, application=load)
 def withdraw_application(application: Application) -> Response:
-    return _step(application, actions.withdraw, _("The application is withdrawn."))
+    return _step(application, actions.withdraw, _("Application withdrawn"))
 
 
 @bp.route("/applications/<int:application_id>/answer", methods=["GET", "POST"])
@@ -218,7 +218,7 @@ def appeal_application(application: Application) -> Response:
     if submitted(
         form,
         lambda: actions.appeal(actor(), application, grounds=text_value(form.grounds)),
-        _("The appeal is received."),
+        _("Appeal received"),
     ):
         return _at(application.id)
     return page("members/appeal_application.html", form=form, application=application)
@@ -237,7 +237,7 @@ def criteria() -> Response:
             actor(), question=text_value(form.question), evidence=text_value(form.evidence), category=category
         )
 
-    if submitted(form, act, _("The criterion is added.")):
+    if submitted(form, act, _("Saved.")):
         return redirect(url_for("members.criteria"), code=303)
     return page("members/criteria.html", form=form, criteria=list_criteria(), names=names)
 
@@ -247,7 +247,7 @@ def criteria() -> Response:
 def retire_criterion(criterion: Criterion) -> Response:
     form = PlainForm()
     if form.validate_on_submit() and accepted(form, lambda: actions.retire_criterion(actor(), criterion)):
-        flash_message(_("The criterion is removed."))
+        flash_message(_("Removed."))
     return redirect(url_for("members.criteria"), code=303)
 
 

@@ -72,7 +72,7 @@ def assign_class(member: Member) -> Response:
             document=text_value(form.document),
         )
 
-    if submitted(form, act, _("The class is recorded.")):
+    if submitted(form, act, _("Saved.")):
         return _back(member.id)
     return _member_page(
         member,
@@ -93,7 +93,7 @@ def restrict(member: Member) -> Response:
         reason, document = text_value(form.reason), text_value(form.document)
         restrict_vote(actor(), member, valid_from=first, valid_to=last, reason=reason, document=document)
 
-    if submitted(form, act, _("The restriction is recorded.")):
+    if submitted(form, act, _("Saved.")):
         return _back(member.id)
     return _member_page(
         member,
@@ -146,7 +146,7 @@ def _class_form_page(form: ClassForm, found: MembershipClass | None) -> Response
 @allow(rules.may_manage_members)
 def new_class() -> Response:
     form = prefilled(ClassForm, guest_months=0)
-    if submitted(form, lambda: save_class(actor(), None, **form.values()), _("The class is recorded.")):
+    if submitted(form, lambda: save_class(actor(), None, **form.values()), _("Saved.")):
         return redirect(url_for("members.classes"), code=303)
     return _class_form_page(form, None)
 
@@ -155,7 +155,7 @@ def new_class() -> Response:
 @allow(rules.may_manage_members, found=membership.get_class)
 def edit_class(found: MembershipClass) -> Response:
     form = editing(ClassForm, obj=found)
-    if submitted(form, lambda: save_class(actor(), found, **form.values()), _("The class is changed.")):
+    if submitted(form, lambda: save_class(actor(), found, **form.values()), _("Saved.")):
         return redirect(url_for("members.classes"), code=303)
     return _class_form_page(form, found)
 
@@ -164,7 +164,7 @@ def edit_class(found: MembershipClass) -> Response:
 @allow(rules.may_manage_members)
 def by_laws() -> Response:
     form = editing(ByLawsForm, obj=membership.get_by_laws())
-    if submitted(form, lambda: set_by_laws(actor(), form.figures()), _("The figures are recorded.")):
+    if submitted(form, lambda: set_by_laws(actor(), form.figures()), _("Saved.")):
         return redirect(url_for("members.by_laws"), code=303)
     return page(
         "layouts/form.html",
@@ -232,7 +232,7 @@ def status(member: Card) -> Response:
     form, key = StatusForm(), member.member.id
     if form.is_submitted():
         _offer(form, member, _coming(member))
-        if submitted(form, lambda: _move(member, form), _("The new status is recorded.")):
+        if submitted(form, lambda: _move(member, form), _("Saved.")):
             return to_member(key, "people")
         member = get_card(key)
     return _status_page(member, form)

@@ -262,5 +262,5 @@ def remove_person(contact: Contact) -> Response:
     key = contact.member_id
     if PlainForm().validate_on_submit():
         remove_contact(actor(), contact)
-        flash_message(_("The person is removed from the list."))
+        flash_message(_("Removed."))
     return to_member(key, "people")

@@ -83,7 +83,7 @@ def new_units(member: Card) -> Response:
         year, units, evidence = int_value(form.year), int_value(form.units), text_value(form.evidence)
         report_units(actor(), member.member, year=year, units=units, evidence=evidence, reported_on=today)
 
-    if submitted(form, act, _("The figure is recorded.")):
+    if submitted(form, act, _("Saved.")):
         return to_member(member.member.id, "units")
     return page("members/new_units.html", form=form, card=member)
 
@@ -92,7 +92,7 @@ def new_units(member: Card) -> Response:
 @allow(rules.may_manage_members, member=get_member)
 def new_licence(member: Member) -> Response:
     form = LicenceForm().offer()
-    if submitted(form, lambda: add_licence(actor(), member, **form.values()), _("The licence is recorded.")):
+    if submitted(form, lambda: add_licence(actor(), member, **form.values()), _("Saved.")):
         return to_member(member.id, "licences")
     return page("members/new_licence.html", form=form, member=member)
 
@@ -108,7 +108,7 @@ def renew_licence(licence: Licence) -> Response:
     if submitted(
         form,
         lambda: add_licence(actor(), member, renews=licence, **form.values()),
-        _("The renewal is recorded."),
+        _("Saved."),
     ):
         return to_member(member.id, "licences")
     return page("members/new_licence.html", form=form, member=member, renews=licence)
@@ -123,7 +123,7 @@ def end_licence(licence: Licence) -> Response:
         lambda: register.end_licence(
             actor(), licence, valid_to=date_value(form.valid_to), not_renewed=text_value(form.not_renewed)
         ),
-        _("The last day is recorded."),
+        _("Saved."),
     ):
         return to_member(licence.member_id, "licences")
     return page("members/end_licence.html", form=form, licence=licence)
@@ -139,7 +139,7 @@ def new_site(member: Member) -> Response:
         where = text_value(form.jurisdiction)
         add_site(actor(), member, name=name, address=address, inside_territory=inside, jurisdiction=where)
 
-    if submitted(form, act, _("The site is recorded.")):
+    if submitted(form, act, _("Saved.")):
         return to_member(member.id, "sites")
     return page("members/new_site.html", form=form, member=member)
 
@@ -148,7 +148,7 @@ def new_site(member: Member) -> Response:
 @allow(rules.may_manage_members, site=get_site)
 def remove_site(site: Site) -> Response:
     """Remove a site, after asking once more."""
-    if submitted(PlainForm(), lambda: register.remove_site(actor(), site), _("The site is removed.")):
+    if submitted(PlainForm(), lambda: register.remove_site(actor(), site), _("Removed.")):
         return to_member(site.member_id, "sites")
     return page("members/remove_site.html", site=site, member=get_member(site.member_id))
 
@@ -327,7 +327,7 @@ def edit(member: Card) -> Response:
         category = get_category(text_value(form.category))
         change_member(actor(), member.member, category_id=category.id, **form.values())
 
-    if submitted(form, act, _("The change is recorded.")):
+    if submitted(form, act, _("Saved.")):
         return to_member(member.member.id)
     return page("members/edit.html", form=form, card=member)
 

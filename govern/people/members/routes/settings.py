@@ -65,7 +65,7 @@ def new_category() -> Response:
             actor(), code=text_value(form.code), name=text_value(form.name), unit=text_value(form.unit), college=college
         )
 
-    if submitted(form, act, _("The category is recorded.")):
+    if submitted(form, act, _("Saved.")):
         return _back()
     return page("members/category.html", form=form, category=None)
 
@@ -81,7 +81,7 @@ def edit_category(category: Category) -> Response:
         college = get_college(text_value(form.college)) if text_value(form.college) else None
         change_category(actor(), category, name=text_value(form.name), unit=text_value(form.unit), college=college)
 
-    if submitted(form, act, _("The category is changed.")):
+    if submitted(form, act, _("Saved.")):
         return _back()
     return page("members/category.html", form=form, category=category)
 
@@ -93,7 +93,7 @@ def new_college() -> Response:
     if submitted(
         form,
         lambda: add_college(actor(), code=text_value(form.code), name=text_value(form.name)),
-        _("The college is recorded."),
+        _("Saved."),
     ):
         return _back()
     return page("members/college.html", form=form, college=None)
@@ -105,7 +105,7 @@ def edit_college(college: College) -> Response:
     form = editing(CollegeForm, obj=college)
     if form.validate_on_submit():
         change_college(actor(), college, name=text_value(form.name))
-        flash_message(_("The college is changed."))
+        flash_message(_("Saved."))
         return _back()
     return page("members/college.html", form=form, college=college)
 
@@ -138,7 +138,7 @@ def new_minimum() -> Response:
         label, scope, least = text_value(form.label), text_value(form.scope), int_value(form.least)
         add_minimum(actor(), label=label, category=category, least=least, scope=scope)
 
-    if submitted(form, act, _("The minimum is added.")):
+    if submitted(form, act, _("Saved.")):
         return redirect(url_for("members.composition"), code=303)
     return page(
         "layouts/form.html",
@@ -147,7 +147,7 @@ def new_minimum() -> Response:
         back=url_for("members.composition"),
         title=_("New minimum"),
         lead=_("With a licence named, only members count that hold a valid one with this word in its scope or number."),
-        submit=_("Add the minimum"),
+        submit=_("Add a minimum"),
     )
 
 
@@ -156,7 +156,7 @@ def new_minimum() -> Response:
 def remove_minimum(minimum: CompositionMinimum) -> Response:
     if PlainForm().validate_on_submit():
         register.remove_minimum(actor(), minimum)
-        flash_message(_("The minimum is removed."))
+        flash_message(_("Removed."))
     return redirect(url_for("members.composition"), code=303)
 
 

@@ -398,7 +398,7 @@ def limit(roll: Sequence[RollLine], electorate: str) -> list[RollLine]:
     """The roll of a vote that one college holds alone: the others stand on it without a vote, and are told why."""
     if not electorate:
         return list(roll)
-    reason = _("In this vote only members of college %(name)s vote.", name=electorate)
+    reason = _("Only members of college %(college)s vote.", college=electorate)
     return [
         line if line.college == electorate else replace(line, entitled=False, reason=reason, casting=False)
         for line in roll

@@ -74,7 +74,7 @@ def order_amendment(vote: Forum, number: int) -> Response | Redirect:
     if form.validate_on_submit() and accepted(
         form, lambda: actions.order_amendment(actor(), vote, found, distance=form.distance.data or 0)
     ):
-        flash_message(_("The order is changed."))
+        flash_message(_("Saved."))
         return _to(vote, found)
     return _page(vote, found, form)
 
@@ -96,7 +96,7 @@ def withdraw_amendment(vote: Forum, number: int) -> Redirect:
     """Its author takes it back."""
     found = read.get_amendment(vote.motion.id, number)
     actions.withdraw_amendment(actor(), vote, found)
-    flash_message(_("The amendment is withdrawn."))
+    flash_message(_("Amendment withdrawn"))
     return _to(vote, found)
 
 
@@ -106,7 +106,7 @@ def vote_on_amendment(vote: Forum, number: int) -> Redirect:
     """Prepare the vote on it."""
     found = read.get_amendment(vote.motion.id, number)
     made = actions.put_amendment_to_vote(actor(), vote, found)
-    flash_message(_("The vote on the amendment is prepared. Check it, then open it."))
+    flash_message(_("The vote is prepared. Check it, then open it."))
     return redirect(url_for("votes.show", vote_id=made.id), code=303)
 
 

@@ -127,7 +127,7 @@ def disposition(vote: Forum, number: int) -> Response | Redirect:
         chosen = Disposition(form.disposition.data)
         comments_actions.dispose_comment(actor(), vote, comment, disposition=chosen, reason=form.reason.data or "")
 
-    if submitted(form, act, _("The comment is answered.")):
+    if submitted(form, act, _("Comment answered")):
         return _back(vote, comment)
     clause = texts.find_clause(texts.split(vote.sheet.text), comment.clause_key, comment.clause_hash)
     place = say_it.place_or_gone(clause) if comment.clause_key else ""
@@ -145,7 +145,7 @@ def window(vote: Forum) -> Response | Redirect:
     def act() -> None:
         comments_actions.set_window(actor(), vote, closes_at=form.closing(zone), grace_days=form.grace_days.data or 0)
 
-    if submitted(form, act, _("The last day for comments is set.")):
+    if submitted(form, act, _("Saved.")):
         return redirect(url_for(".index", vote_id=vote.vote.id), code=303)
     at = read.find_window(vote.vote, vote.terms)
     return page(

@@ -28,7 +28,7 @@ ANSWERS = {
 }
 STATES = {
     AmendmentState.PROPOSED: ("info", lazy("Proposed"), "git-compare"),
-    AmendmentState.VOTING: ("warn", lazy("Put to the vote"), "vote"),
+    AmendmentState.VOTING: ("warn", lazy("Being voted on"), "vote"),
     AmendmentState.ADOPTED: ("ok", lazy("Adopted"), "circle-check"),
     AmendmentState.REJECTED: ("bad", lazy("Not adopted"), "circle-x"),
     AmendmentState.WITHDRAWN: ("mute", lazy("Withdrawn"), "undo-2"),

@@ -88,7 +88,7 @@ def nomination(option: ContestOption) -> Response | Redirect:
             withdraw_candidate(actor(), option)
         else:
             answer_nomination(actor(), option, standing, note=request.form.get("note", "")[:200])
-        flash_message(_("The answer is recorded."))
+        flash_message(_("Saved."))
         target = url_for("votes.show", vote_id=option.vote_id) if may_manage(actor()) else url_for("votes.index")
         return redirect(target, code=303)
     vote = get_vote_detail(option.vote_id)

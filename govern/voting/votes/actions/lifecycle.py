@@ -514,7 +514,7 @@ def withdraw_vote(actor: Actor, vote: Vote, *, reason: str = "") -> None:
     end_undecided(actor, vote, why)
 
     def write() -> mails.Letter:
-        said = _("This vote is withdrawn. No ballot is counted.")
+        said = _("The vote is withdrawn. Its ballots are not counted.")
         given = _("Reason: %(reason)s", reason=why)
         return mails.Letter(_("Vote withdrawn"), said, inside=given if why else "")
 

@@ -73,7 +73,7 @@ def _reads(user: User, vote: Vote) -> bool:
 def _course(vote: Vote, cluster: Cluster) -> list[str]:
     state = state_of(vote, clock.now())
     if state is VoteState.PREPARED:
-        return [_("It has not opened yet.")]
+        return [_("This vote has not opened yet.")]
     if state is VoteState.OPEN and vote.closes_at is not None:
         until = closing_text(vote.closes_at, cluster.zone)
         return [_("It closes %(until)s (%(zone)s).", until=until, zone=zone_text(cluster.zone))]

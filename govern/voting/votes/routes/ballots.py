@@ -239,7 +239,7 @@ def shown_by(parts: Mapping[str, Part], vote: VoteDetail) -> dict[str, Any]:
 WRITTEN = {
     "choice": lazy("Vote"),
     "reason": lazy("Reason"),
-    "mandate": lazy("Number of the resolution"),
+    "mandate": lazy("Number of the member's resolution"),
 }
 
 
@@ -331,7 +331,10 @@ def locked(vote: VoteDetail, own: OwnElector) -> Locked | None:
             "If the reason is wrong, write to the secretariat soon: it can withdraw the vote and open it again."
         )
         return Locked(
-            _("You may not vote: conflict of interest"), f"{cause} {way_out}", ask, _("Write to the secretariat")
+            _("You may not vote on this: conflict of interest"),
+            f"{cause} {way_out}",
+            ask,
+            _("Write to the secretariat"),
         )
     assembly = vote.body_kind is BodyKind.ASSEMBLY
     if not (actor().capacity is Capacity.MEMBER if assembly else actor().body_id == vote.body_id):
@@ -349,7 +352,7 @@ def locked(vote: VoteDetail, own: OwnElector) -> Locked | None:
 
 def _without_vote(vote: VoteDetail, own: OwnElector) -> Locked:
     """What the roll said on its day; where dues were late, what they are today, so that nobody pays twice."""
-    title, elector, frozen_on = _("You cannot vote on this"), own.elector, vote.vote.record_date
+    title, elector, frozen_on = _("You cannot vote here"), own.elector, vote.vote.record_date
     if elector is None or frozen_on is None:
         raise AssertionError("an elector stands on a roll with a record date")
     told = told_later(elector.reason, frozen_on, "you have")
@@ -369,7 +372,10 @@ def _without_vote(vote: VoteDetail, own: OwnElector) -> Locked:
 def _outranked(own: OwnElector) -> Locked | None:
     """What a representative is told whose ballot rules.ballots would refuse."""
     if own.gates.bound:
-        cause = _("You also act for somebody with a conflict of interest. Another representative can vote.")
+        cause = _(
+            "You also act for somebody with a conflict of interest, so you cannot vote here. "
+            "Another representative can."
+        )
         return Locked(_("You cannot vote here"), cause)
     if own.gates.away:
         return Locked(_("You are not recorded as present"), str(AWAY))

@@ -249,7 +249,7 @@ def _arrears(planned: Opening) -> list[Remark]:
     title = ngettext("%(num)s member cannot vote: dues are late", "%(num)s members cannot vote: dues are late", number)
     read = _("No bank statement has been imported.")
     if known is not None:
-        read = _("Bank statements are imported until %(day)s.", day=formats.current().day(known))
+        read = _("You have bank statements up to %(day)s.", day=formats.current().day(known))
     since = _("Who paid since then gets its vote once the payment is booked.")
     return [Remark(title, f"{read} {since}")]
 
@@ -422,7 +422,7 @@ def rule_recusal(vote: Recusals) -> Response | Redirect:
     form = RulingForm()
     if not form.validate_on_submit() or not accepted(form, lambda: _rule(vote, form)):
         return _page(get_recusals(vote.sheet.vote.id), form)
-    flash_message(_("The ruling is recorded."))
+    flash_message(_("Saved."))
     return redirect(url_for("votes.recusals", vote_id=vote.sheet.vote.id), code=303)
 
 

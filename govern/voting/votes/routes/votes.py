@@ -197,7 +197,7 @@ def edit(vote: VoteDetail) -> Response | Redirect:
 
 def say_saved(vote: VoteDetail, *, announced: bool) -> None:
     """Tell of a change, and where the notice that had been ``announced`` no longer holds."""
-    said = _("The changes are saved.")
+    said = _("Saved.")
     if announced and not vote.announced:
         said += " " + _("You changed the vote, so you must give notice again.")
     flash_message(said)

@@ -375,7 +375,7 @@ def check_rank(own: int, standing: int | None, *, same_person: bool) -> None:
     if may_replace(own, standing, same_person=same_person):
         return
     if own == PROXY:
-        raise RuleBrokenError(_("The member has voted itself. Only its own vote counts."))
+        raise RuleBrokenError(_("The member has voted itself. Its own vote counts."))
     if standing == FIRST:
         raise RuleBrokenError(_("Your delegate has already voted. A deputy cannot change that vote."))
     raise RuleBrokenError(
@@ -429,7 +429,5 @@ def check_statement(reason: str) -> str:
         return ""
     said = texts.tidy(reason)
     if len(said) > LONGEST_STATEMENT:
-        raise InputError(
-            _("Shorten the reason to %(longest_statement)s characters.", longest_statement=LONGEST_STATEMENT)
-        )
+        raise InputError(_("Shorten the reason to %(longest_reason)s characters.", longest_reason=LONGEST_STATEMENT))
     return said

@@ -81,7 +81,7 @@ def check_act(  # noqa: PLR0913 - all that an act rests on
 ) -> None:
     """RuleBrokenError or InputError unless the act may be entered for a decision of ``decided_on``."""
     if kind is ActKind.ENDED:
-        raise InputError(_("Choose what happened to the decision."))
+        raise InputError(_("Choose what happened."))
     if outcome not in TAKES_EFFECT:
         raise RuleBrokenError(_("This decision was never in force."))
     if annulled:
@@ -89,9 +89,9 @@ def check_act(  # noqa: PLR0913 - all that an act rests on
     if not reason.strip():
         raise InputError(_("Give the reason."))
     if effective_on < decided_on:
-        raise InputError(_("Choose the day of the decision or a later one."))
+        raise InputError(_("Choose the day of the entry or a later one."))
     if ends_on is not None and ends_on < effective_on:
-        raise InputError(_("The last day is before the first. Choose a later one."))
+        raise InputError(_("The last day lies before the first. Change one of them."))
 
 
 def check_other(*, own: bool, outcome: str, annulled: bool, earlier: bool) -> None:
