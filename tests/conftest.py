@@ -123,9 +123,9 @@ lender = quick.Lender(_make_app)
 
 
 @contextmanager
-def running_app(instance, url):
+def running_app(instance, url, *, new=False):
     """An application for one test, in whose context the test runs."""
-    app = lender.lend(_settings(instance, url))
+    app = lender.lend(_settings(instance, url), new=new)
     database.set_mode(database.WRITE)
     with app.app_context():
         yield app
@@ -232,6 +232,13 @@ def database_url(engine_name, request, tmp_path):
 @pytest.fixture
 def app(database_url, tmp_path):
     with running_app(tmp_path, database_url) as app:
+        yield app
+
+
+@pytest.fixture
+def new_app(database_url, tmp_path):
+    """One that has answered no request yet, for a test that adds routes."""
+    with running_app(tmp_path, database_url, new=True) as app:
         yield app
 
 

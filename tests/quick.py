@@ -1,9 +1,9 @@
 """What comes out the same in every test is made once in a process.
 
-Compiled code is kept: templates by the hash of their source, the functions with which routes build addresses by the
-rule they follow from, statements by SQLAlchemy's own key. An application is lent to one test after the other, each time
-with the settings, the engine and the keys of that test alone; one that a test changed in any other way is not used
-again. And nothing of these tests has to survive a power cut; servers of their own keep the settings they always have.
+Compiled code is kept: templates by the hash of their source, statements by SQLAlchemy's own key. An application is lent
+to one test after the other, each time with the settings, the engine and the keys of that test alone; one that a test
+changed in any other way is not used again. And nothing of these tests has to survive a power cut; servers of their own
+keep the settings they always have.
 """
 
 import gc
@@ -13,10 +13,8 @@ import sys
 
 from flask import Flask
 from jinja2.bccache import BytecodeCache
-from sqlalchemy import create_engine
-from sqlalchemy.engine.default import DefaultDialect
+from sqlalchemy import create_engine, event
 from sqlalchemy.util import LRUCache
-from werkzeug.routing import Rule
 
 from govern import database
 from govern.extensions import db
@@ -49,33 +47,8 @@ def install():
     gc.set_threshold(100_000, 20, 20)
     memory.collect_rarely = lambda: None  # a command that runs in this process would lower them again
     GovernApp.jinja_options = {**GovernApp.jinja_options, "bytecode_cache": Compiled()}
-    Rule._compile_builder = _once(Rule._compile_builder)
-    # What was compiled for one engine serves all of its kind.
-    DefaultDialect.__hash__ = lambda self: hash(type(self))
-    DefaultDialect.__eq__ = lambda self, other: type(self) is type(other)
-    database.prepare = _sharing(database.prepare, LRUCache(6000))
     pdf.IDLE_SECONDS = 600  # starting the program that makes them costs as much as ten documents
     database.PRAGMAS = tuple("synchronous=OFF" if p == "synchronous=FULL" else p for p in database.PRAGMAS)
-
-
-def _once(compile_builder):
-    builders = {}
-
-    def once(self, append_unknown=True):  # noqa: FBT002 - the signature of Werkzeug
-        key = (self.rule, tuple(self._trace), repr(self.defaults), append_unknown)
-        if key not in builders:
-            builders[key] = compile_builder(self, append_unknown)
-        return builders[key]  # not bound yet: the rule that asks binds it to itself
-
-    return once
-
-
-def _sharing(prepare, statements):
-    def prepared(engine):
-        prepare(engine)
-        engine.update_execution_options(compiled_cache=statements)
-
-    return prepared
 
 
 class Lender:
@@ -86,12 +59,16 @@ class Lender:
         self.make = make
         self.free = []
         self.lent = {}
+        self.dialects = {}
+        self.statements = LRUCache(6000)
 
-    def lend(self, settings):
-        """One as if just made with ``settings``, which may differ from any before in where the data lie."""
-        if not self.free:
+    def lend(self, settings, *, new=False):
+        """One as if just made with ``settings``. ``new``: for a test that adds routes, which a used one refuses."""
+        if new or not self.free:
             app = self.make(settings)
             self.lent[app] = (_shape(app), dict(app.config), dict(app.extensions))
+            with app.app_context():
+                self._share_statements(db.engine)
             return app
         app = self.free.pop()
         app.config.update(GOVERN=settings, SQLALCHEMY_DATABASE_URI=settings.database_url)
@@ -99,7 +76,14 @@ class Lender:
         with app.app_context():
             db.engines[None] = create_engine(settings.database_url, **app.config["SQLALCHEMY_ENGINE_OPTIONS"])
             database.prepare(db.engine)
+            self._share_statements(db.engine)
         return app
+
+    def _share_statements(self, engine):
+        """A compiled statement belongs to a dialect, so engines get the first of their kind that has connected."""
+        engine.dialect = self.dialects.get(engine.name, engine.dialect)
+        event.listen(engine, "engine_connect", lambda used: self.dialects.setdefault(engine.name, used.dialect))
+        engine.update_execution_options(compiled_cache=self.statements)
 
     def take_back(self, app):
         """For the next test, unless this one changed more than settings and what extensions keep."""
@@ -107,7 +91,6 @@ class Lender:
         if _shape(app) != shape:
             del self.lent[app]
             return
-        app._got_first_request = False
         for kept, first in ((app.config, config), (app.extensions, extensions)):
             kept.clear()
             kept.update(first)

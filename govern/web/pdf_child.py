@@ -9,12 +9,10 @@ import gc
 import hashlib
 import logging
 import os
-import re
 import sys
 from contextlib import suppress
 from datetime import UTC, datetime
 from multiprocessing.connection import Connection
-from pathlib import Path
 from typing import Any
 
 FIXED = datetime(2000, 1, 1, tzinfo=UTC)
@@ -40,7 +38,6 @@ class Printer:
         # A document loads nothing, not from the network and not from this machine's files: what it shows is in it.
         self.fetcher = URLFetcher(allowed_protocols=["data"])
         self.css = weasyprint.CSS(filename=stylesheet, font_config=self.fonts)
-        self.page = page_class(weasyprint)
         # Modules live as long as the process, and a document leaves few cycles: look for garbage rarely.
         gc.freeze()
         gc.set_threshold(100_000, 20, 20)
@@ -48,7 +45,7 @@ class Printer:
     def print(self, wanted: dict[str, Any]) -> bytes:
         """The PDF of a request: ``html``, ``attachments`` as govern.web.pdf has them, and ``xmp``."""
         text = wanted["html"]
-        document = self.page(string=text, url_fetcher=self.fetcher).render(
+        document = self.weasyprint.HTML(string=text, url_fetcher=self.fetcher).render(
             stylesheets=[self.css], font_config=self.fonts
         )
         document.metadata.attachments = [self.attachment(one) for one in wanted["attachments"]]
@@ -66,23 +63,6 @@ class Printer:
             created=FIXED,
             modified=FIXED,
         )
-
-
-def page_class(weasyprint: Any) -> Any:
-    """WeasyPrint's HTML whose own style sheet has no notes and markers of lists alone.
-
-    It would make six styles more for every element, an eighth of the time of an invoice; the bytes are the same.
-    """
-    text = (Path(weasyprint.__file__).parent / "css" / "html5_ua.css").read_text()
-    sheet = weasyprint.CSS(string=re.sub(r"(?m)^::(?:foot)?note.*$", "", text).replace("\n::marker", "\nli::marker"))
-
-    class Page(weasyprint.HTML):  # type: ignore[misc]
-        """A document without notes."""
-
-        def _ua_stylesheets(self, *_forms: object) -> list[Any]:
-            return [sheet]
-
-    return Page
 
 
 def into_metadata(metadata: Any, more: bytes) -> None:

@@ -67,33 +67,33 @@ WRITES = [_insert, _add_and_commit, _update, _delete, _second_transaction, _anot
 
 
 @pytest.mark.parametrize("write", WRITES)
-def test_no_get_can_write(app, write):
+def test_no_get_can_write(new_app, write):
     def leak():
         write()
         return Response("written", mimetype="text/plain")
 
-    app.add_url_rule("/leak", "leak", leak, methods=["GET", "POST"])
+    new_app.add_url_rule("/leak", "leak", leak, methods=["GET", "POST"])
     db.session.add(NumberSeries(name="kept", year=2026, last=7))
     db.session.commit()
     for method in ("GET", "HEAD"):
         with pytest.raises(DatabaseError, match=r"SQLITE_READONLY|25006"):
-            app.test_client().open("/leak", method=method)
+            new_app.test_client().open("/leak", method=method)
         db.session.rollback()
         database.set_mode(database.WRITE)
     assert db.session.execute(db.select(NumberSeries.name, NumberSeries.last)).all() == [("kept", 7)]
     db.session.rollback()
     # The same view may write when it is asked to, and a connection that has read is not spoilt for that.
     if write is not _another_connection:  # on SQLite the request holds the only place for a writer
-        assert app.test_client().post("/leak").status_code == 200
+        assert new_app.test_client().post("/leak").status_code == 200
 
 
-def test_a_refused_post_stores_nothing(app):
+def test_a_refused_post_stores_nothing(new_app):
     def refuse():
         _insert()
         return Response("no", status=422, mimetype="text/plain")
 
-    app.add_url_rule("/leak", "leak", refuse, methods=["POST"])
-    assert app.test_client().post("/leak").status_code == 422
+    new_app.add_url_rule("/leak", "leak", refuse, methods=["POST"])
+    assert new_app.test_client().post("/leak").status_code == 422
     assert db.session.query(NumberSeries).count() == 0
 
 
@@ -128,30 +128,30 @@ def test_a_cursor_beyond_every_row_is_an_empty_page(member_page, cursor, asked):
     assert member_page.get(f"/audit/?{cursor}={asked}").status_code == 200
 
 
-def test_what_the_database_cannot_hold_is_refused_in_words(app):
+def test_what_the_database_cannot_hold_is_refused_in_words(new_app):
     def store():
         number = request.form.get("year", type=int)
         db.session.add(NumberSeries(name=request.form["name"], year=number, last=0))
         db.session.flush()
         return Response("stored", mimetype="text/plain")
 
-    app.add_url_rule("/store", "store", store, methods=["POST"])
-    answer = app.test_client().post("/store", data={"name": "x", "year": 10**30})
+    new_app.add_url_rule("/store", "store", store, methods=["POST"])
+    answer = new_app.test_client().post("/store", data={"name": "x", "year": 10**30})
     assert answer.status_code == 422
     assert "A number is too large" in answer.text
     assert db.session.query(NumberSeries).count() == 0
 
 
-def test_a_refused_row_is_not_written_to_the_log(app):
+def test_a_refused_row_is_not_written_to_the_log(new_app):
     def twice():
         db.session.add(NumberSeries(name="the-secret-ballot", year=2026, last=0))
         db.session.flush()
         db.session.execute(db.insert(NumberSeries).values(name="the-secret-ballot", year=2026, last=1))
         return Response("stored", mimetype="text/plain")
 
-    app.add_url_rule("/twice", "twice", twice, methods=["POST"])
+    new_app.add_url_rule("/twice", "twice", twice, methods=["POST"])
     with capture_logs() as written:
-        assert app.test_client().post("/twice").status_code == 409
+        assert new_app.test_client().post("/twice").status_code == 409
     assert [line["event"] for line in written] == ["constraint"]
     assert re.search("SQLITE_CONSTRAINT_PRIMARYKEY|23505", written[0]["error"])
     assert "the-secret-ballot" not in str(written)
