@@ -28,12 +28,13 @@ RANDOM = re.compile(r"\b[0-9a-f]{8,}\b|(?:[0-9a-f]{4} ){3,}[0-9a-f]{4}|[\w.-]{40
 
 
 def read(answer):
-    """What a reader gets: of a page its words, links and fields; of another text all of it; of a file its kind."""
+    """What a reader gets: of a page its words, links, labels and fields; of other text all; of a file its kind."""
     yield f"{answer.status_code} {answer.mimetype} {answer.location or ''}"
     if answer.mimetype == "text/html" and answer.text.strip():
         page = lxml.html.fromstring(answer.text)
         yield from filter(None, (" ".join(text.split()) for text in page.itertext()))
         yield from (f"-> {link}" for link in page.xpath("//a/@href | //form/@action | //@formaction"))
+        yield from (f"({label})" for label in page.xpath("//td/@data-l"))
         yield from (f"[{one.get('name')}={one.get('value', '')}]" for one in page.xpath("//*[@name]"))
     elif answer.mimetype.startswith("text/") or answer.mimetype.endswith(("json", "xml")):
         yield answer.text
