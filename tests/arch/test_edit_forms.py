@@ -9,13 +9,13 @@ WHY_UNGUARDED = {
     "it adds something new; what is filled in is a proposal": {
         *("banking.book", "bodies.new_seat", "budgets.add_limit", "bylaws.new", "discussion.new_amendment"),
         *("dues.plan", "dues.refund", "dues.write_off"),
-        *("dues.create_draft", "dues.new_draft_text", "dues.record_units", "elections.new", "meetings.new_item"),
-        *("members.invite_all", "members.new_class", "members.new_units", "members.renew_licence"),
+        *("dues.new_draft", "dues.new_draft_text", "dues.record_units", "elections.new", "meetings.new_item"),
+        *("members.invitations", "members.new_class", "members.new_units", "members.renew_licence"),
     },
     "it is one person's own": {
         *("accounts.password", "secret_ballots.open_ballots", "secret_ballots.passphrase"),
     },
-    "the earlier version stays": {"attachments.update"},
+    "the earlier version stays": {"attachments.edit"},
     "its action checks the text that it was written on": {"meetings.answer_correction"},
 }
 """Where forms are sent that come filled in and need no guard."""

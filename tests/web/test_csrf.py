@@ -21,7 +21,7 @@ def guarded(lite_app):
 
 
 WITHOUT_TOKEN = {
-    "overview.unsubscribe_create": "a mail program posts it (RFC 8058); the address itself is the proof",
+    "overview.unsubscribe": "a mail program posts it (RFC 8058); the address itself is the proof",
     "conduct.complain": "it acts for nobody, and works without a cookie",
     "conduct.follow": "the private address itself is the proof",
 }

@@ -96,17 +96,14 @@ def debits() -> Response:
     return page("direct_debits/debits.html", rows=queries.list_batches(), keeps=may_manage_dues(actor()))
 
 
-@bp.get("/debits/new")
+@bp.route("/debits/new", methods=["GET", "POST"])
 @allow(may_manage_dues)
 def new_batch() -> Response:
-    form = BatchForm(formdata=request.args, meta={"csrf": False})
-    form.scheme.data = form.scheme.data or Scheme.CORE.value
-    form.collect_on.data = form.collect_on.data or today_here() + NOTICE + timedelta(days=1)
-    form.version.data = form.version.data or form.version.default
-    return _batch_page(form)
-
-
-def _batch_page(form: BatchForm) -> Response:
+    """Show what would be collected with the values in the address; sent, prepare the batch."""
+    form = BatchForm() if request.method == "POST" else _asked_batch()
+    if form.validate_on_submit() and (batch := attempt(form, lambda: _prepare(form))):
+        flash_message(_("Batch %(message)s is ready. Members get an e-mail.", message=batch.message))
+        return redirect(url_for("direct_debits.batch", batch_id=batch.id), code=303)
     known = form.scheme.data in {scheme.value for scheme in Scheme} and form.collect_on.data is not None
     scheme, day = Scheme(form.scheme.data) if known else Scheme.CORE, form.collect_on.data or today_here()
     due = queries.list_collectable(scheme, day, today_here())
@@ -120,14 +117,12 @@ def _batch_page(form: BatchForm) -> Response:
     )
 
 
-@bp.post("/debits/new")
-@allow(may_manage_dues)
-def create_batch() -> Response:
-    form = BatchForm()
-    if form.validate_on_submit() and (batch := attempt(form, lambda: _prepare(form))):
-        flash_message(_("Batch %(message)s is ready. Members get an e-mail.", message=batch.message))
-        return redirect(url_for("direct_debits.batch", batch_id=batch.id), code=303)
-    return _batch_page(form)
+def _asked_batch() -> BatchForm:
+    form = BatchForm(formdata=request.args, meta={"csrf": False})
+    form.scheme.data = form.scheme.data or Scheme.CORE.value
+    form.collect_on.data = form.collect_on.data or today_here() + NOTICE + timedelta(days=1)
+    form.version.data = form.version.data or form.version.default
+    return form
 
 
 def _prepare(form: BatchForm) -> DebitBatch:

@@ -1,6 +1,6 @@
 """What somebody is sent: reminders and the private calendar."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import UTC, timedelta
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
@@ -180,25 +180,15 @@ def feed_update() -> Redirect:
     return redirect(url_for(".reminders"), code=303)
 
 
-@bp.get("/unsubscribe/<token>")
+@bp.route("/unsubscribe/<token>", methods=["GET", "POST"])
+@csrf.exempt  # type: ignore[untyped-decorator]  # mail programs send it by themselves; the address is the proof
 @public("Whoever holds the link from a mail may do what it offers")
 def unsubscribe(token: str) -> Response:
-    user_id, kinds = queue.unsubscriber(token)
-    return page("overview/unsubscribe.html", token=token, kinds=_names(kinds - queue.list_unwanted(user_id)))
-
-
-@bp.post("/unsubscribe/<token>")
-@public("Whoever holds the link from a mail may do what it offers")
-def unsubscribe_create(token: str) -> Response:
     """No more mails of this kind for the person the address was made for."""
     user_id, kinds = queue.unsubscriber(token)
-    queue.choose_mails(user_id, set(MailKind) - queue.list_unwanted(user_id) - kinds)
-    return page("overview/unsubscribe.html", token=token, kinds=[])
-
-
-def _names(kinds: Collection[MailKind]) -> list[str]:
-    return [str(name) for kind, name in NAMES.items() if kind in kinds]
-
-
-# Mail programs send this by themselves (RFC 8058) and know no token of ours; the signed address says for whom.
-csrf.exempt(unsubscribe_create)
+    if request.method == "POST":
+        queue.choose_mails(user_id, set(MailKind) - queue.list_unwanted(user_id) - kinds)
+    wanted = kinds - queue.list_unwanted(user_id)
+    return page(
+        "overview/unsubscribe.html", token=token, kinds=[name for kind, name in NAMES.items() if kind in wanted]
+    )

@@ -20,7 +20,7 @@ from govern.people.members.rules import MemberStatus, may_manage_members
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, flash_message
+from govern.web.forms import accepted, flash_message, prefilled
 from govern.web.pages import page
 
 
@@ -85,14 +85,12 @@ GROUPS = {
 }
 
 
-@bp.get("/members/<int:member_id>/leaving")
+@bp.route("/members/<int:member_id>/leaving", methods=["GET", "POST"])
 @allow(may_manage_members, member=get_card)
-def leaving(member: Card) -> Response:
+def leaving(member: Card) -> Response | Redirect:
     """What the member holds, and how it leaves; ``?how=merged`` chooses what a link means."""
-    form = LeavingForm(formdata=None)
-    form.how.data = request.args.get("how", MemberStatus.RESIGNED.value)
-    form.on.data = today_here()
-    return _page(member, form)
+    how = request.args.get("how", MemberStatus.RESIGNED.value)
+    return _record(member, prefilled(LeavingForm, how=how, on=today_here()))
 
 
 def _page(card: Card, form: LeavingForm) -> Response:
@@ -100,7 +98,7 @@ def _page(card: Card, form: LeavingForm) -> Response:
     held = list_held(member.id, today)
     return page(
         "overview/leaving.html",
-        form=_offered(form, member.id),
+        form=form,
         card=card,
         status_names=STATUS_NAMES,
         groups=[(group, _lines(group, held[kind])) for kind, group in GROUPS.items() if held[kind]],
@@ -127,12 +125,6 @@ def _offered(form: LeavingForm, member_id: int) -> LeavingForm:
     others = [each for each in list_roll(today_here()) if each.id != member_id]
     form.into.choices = {"": _("Nobody")} | {str(each.id): f"{each.name} ({each.code})" for each in others}
     return form
-
-
-@bp.post("/members/<int:member_id>/leaving")
-@allow(may_manage_members, member=get_card)
-def leave(member: Card) -> Response | Redirect:
-    return _record(member, LeavingForm())
 
 
 @bp.post("/members/<int:member_id>/merge")

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from flask import Blueprint, redirect, url_for
+from flask import Blueprint, redirect, request, url_for
 from flask.sansio.blueprints import BlueprintSetupState
 from flask_babel import gettext as _
 from flask_babel import ngettext
@@ -18,7 +18,7 @@ from govern.services.attachments.rules import Place
 from govern.services.files.queries import get_file
 from govern.services.files.routes import send_file
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, flash_message, text_value
+from govern.web.forms import accepted, attempt, flash_message, prefilled, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first, take_files
 
@@ -65,19 +65,14 @@ def show(paper: Place) -> Response:
     return send_file(get_file(paper.paper.file_id), inline=True)
 
 
-@bp.get("/<int:paper_id>/edit")
-@allow(rules.may_add, paper=queries.get_paper)
-def edit(paper: Place) -> Response:
-    """The form for a newer version, and the one that takes the paper away."""
-    rules.check_changing(paper)
-    return _edit(paper, VersionForm(formdata=None, title=paper.paper.title))
-
-
-@bp.post("/<int:paper_id>/edit")
+@bp.route("/<int:paper_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_add, paper=queries.get_paper)
 @reads_first
-def update(paper: Place) -> Response:
-    form = VersionForm()
+def edit(paper: Place) -> Response:
+    """The form for a newer version, and the one that takes the paper away."""
+    if request.method != "POST":
+        rules.check_changing(paper)
+    form = prefilled(VersionForm, title=paper.paper.title)
     if form.validate_on_submit():
         file = next(iter(uploads([form.file.data])), None)
         start_writing()

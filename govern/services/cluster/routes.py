@@ -118,26 +118,16 @@ def extras() -> Response | Redirect:
 # -- Logo
 
 
-@bp.get("/logo")
-@allow(rules.may_administer)
-def logo() -> Response:
-    return _logo(LogoForm(formdata=None))
-
-
-def _logo(form: LogoForm) -> Response:
-    return page("cluster/logo.html", form=form, cluster=queries.get_cluster(), shown=queries.find_logo() is not None)
-
-
-@bp.post("/logo")
+@bp.route("/logo", methods=["GET", "POST"])
 @allow(rules.may_administer)
 @reads_first
-def set_logo() -> Response | Redirect:
+def logo() -> Response | Redirect:
     form, removed = LogoForm(), "remove" in request.form
     chosen = None if removed else form.file.data.read() if form.file.data else b""
     if form.validate_on_submit() and accepted(form, lambda: actions.set_logo(actor(), chosen)):
         flash_message(_("Removed.") if removed else _("Saved."))
         return _to("cluster.logo")
-    return _logo(form)
+    return page("cluster/logo.html", form=form, cluster=queries.get_cluster(), shown=queries.find_logo() is not None)
 
 
 @bp.get("/logo.png")

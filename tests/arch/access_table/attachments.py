@@ -9,6 +9,5 @@ TABLE = {
     "attachments.add": ("may_add", APPROVING, ITEM),
     "attachments.show": ("may_read", EVERYBODY, PAPER),
     "attachments.edit": ("may_add", APPROVING, PAPER),
-    "attachments.update": ("may_add", APPROVING, PAPER),
     "attachments.take_away": ("may_add", APPROVING, PAPER),
 }

@@ -78,7 +78,6 @@ TABLE = {
         None,
     ),
     "members.apply_form": (APPLY, None),
-    "members.apply_create": (APPLY, None),
     "members.application_status": (LINK, None),
     "members.appeal_by_link": (LINK, None),
     "members.deputy": ("may_name_deputy", {"delegate"}, OWN),

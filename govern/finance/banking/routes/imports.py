@@ -113,10 +113,20 @@ def _import_page(run: BankImport, form: ImportForm) -> Response:
     )
 
 
-@bp.get("/imports/<int:run_id>/columns")
+@bp.route("/imports/<int:run_id>/columns", methods=["GET", "POST"])
 @allow(rules.may_manage_bank, run=get_import)
+@reads_first
 def columns(run: BankImport) -> Response:
-    return _columns_page(run, [])
+    form, key = PlainForm(), run.id
+    account = request.form.get("account", 0, type=int)
+    chosen = {"account_id": account} if account else {}
+
+    def keep(given: dict[str, str], name: str) -> None:
+        map_statement(actor(), get_import(key), given | chosen, name=name)
+
+    if columns_kept(form, keep, lambda written: table_of(run.content, written).headings if run.content else ()):
+        return _at(get_import(key))
+    return _columns_page(get_import(key), [], form)
 
 
 def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | None = None) -> Response:
@@ -136,27 +146,11 @@ def _columns_page(run: BankImport, unclear: Sequence[str], form: PlainForm | Non
         fields=BANK_FIELDS,
         file_name=run.file_name,
         crumbs=[(_("Bank"), url_for("banking.index"))],
-        action=url_for("banking.map_import", run_id=run.id),
+        action=url_for("banking.columns", run_id=run.id),
         back=url_for("banking.index"),
         unclear=unclear,
         keeps=True,
     )
-
-
-@bp.post("/imports/<int:run_id>/columns")
-@allow(rules.may_manage_bank, run=get_import)
-@reads_first
-def map_import(run: BankImport) -> Response:
-    form, key = PlainForm(), run.id
-    account = request.form.get("account", 0, type=int)
-    chosen = {"account_id": account} if account else {}
-
-    def keep(given: dict[str, str], name: str) -> None:
-        map_statement(actor(), get_import(key), given | chosen, name=name)
-
-    if columns_kept(form, keep, lambda written: table_of(run.content, written).headings if run.content else ()):
-        return _at(get_import(key))
-    return _columns_page(get_import(key), [], form)
 
 
 @bp.post("/imports/<int:run_id>/confirm")

@@ -34,16 +34,10 @@ def _at(run: PastImport) -> Response:
     return redirect(url_for("banking.show_past", run_id=run.id), code=303)
 
 
-@bp.get("/past-payments")
-@allow(rules.may_manage_bank)
-def past_imports() -> Response:
-    return page("banking/past_imports.html", form=PastForm(formdata=None), runs=queries.list_past_imports())
-
-
-@bp.post("/past-payments")
+@bp.route("/past-payments", methods=["GET", "POST"])
 @allow(rules.may_manage_bank)
 @reads_first
-def upload_past() -> Response:
+def past_imports() -> Response:
     form = PastForm()
     if form.validate_on_submit() and (run := attempt(form, lambda: _upload(form))):
         return _at(run)
@@ -76,10 +70,20 @@ def _past_page(run: PastImport, form: RecordForm) -> Response:
     )
 
 
-@bp.get("/past-payments/<int:run_id>/columns")
+@bp.route("/past-payments/<int:run_id>/columns", methods=["GET", "POST"])
 @allow(rules.may_manage_bank, run=queries.get_past_import)
+@reads_first
 def past_columns(run: PastImport) -> Response:
-    return _columns_page(run, [])
+    form, key = PlainForm(), run.id
+
+    def headers(written: Mapping[str, str]) -> Sequence[str]:
+        return read_sheet(run.content, understood, written_here(written)).headers if run.content else ()
+
+    if columns_kept(
+        form, lambda given, name: actions.map_past(actor(), queries.get_past_import(key), given, name=name), headers
+    ):
+        return _at(queries.get_past_import(key))
+    return _columns_page(queries.get_past_import(key), [], form)
 
 
 def _columns_page(run: PastImport, unclear: Sequence[str], form: PlainForm | None = None) -> Response:
@@ -95,27 +99,11 @@ def _columns_page(run: PastImport, unclear: Sequence[str], form: PlainForm | Non
         fields=PAST_FIELDS,
         file_name=run.file_name,
         crumbs=[(_("Bank"), url_for("banking.index")), (_("Past payments"), url_for("banking.past_imports"))],
-        action=url_for("banking.map_past", run_id=run.id),
+        action=url_for("banking.past_columns", run_id=run.id),
         back=url_for("banking.past_imports"),
         unclear=unclear,
         keeps=True,
     )
-
-
-@bp.post("/past-payments/<int:run_id>/columns")
-@allow(rules.may_manage_bank, run=queries.get_past_import)
-@reads_first
-def map_past(run: PastImport) -> Response:
-    form, key = PlainForm(), run.id
-
-    def headers(written: Mapping[str, str]) -> Sequence[str]:
-        return read_sheet(run.content, understood, written_here(written)).headers if run.content else ()
-
-    if columns_kept(
-        form, lambda given, name: actions.map_past(actor(), queries.get_past_import(key), given, name=name), headers
-    ):
-        return _at(queries.get_past_import(key))
-    return _columns_page(queries.get_past_import(key), [], form)
 
 
 @bp.post("/past-payments/<int:run_id>/record")

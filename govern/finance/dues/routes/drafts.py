@@ -58,19 +58,11 @@ def _beginning() -> tuple[str, int]:
     return json.dumps({"name": name} | kept, ensure_ascii=False), year
 
 
-@bp.get("/tariffs/drafts/new")
+@bp.route("/tariffs/drafts/new", methods=["GET", "POST"])
 @allow(rules.may_manage_dues)
 def new_draft() -> Response:
     """A new version as a copy of the tariff in force, part by part."""
-    text, year = _beginning()
-    return _editor_page(_blank_editor(text, year), None)
-
-
-@bp.post("/tariffs/drafts/new")
-@allow(rules.may_manage_dues)
-def create_draft() -> Response:
-    """Keep it, unless it cannot work or one category would hold too many votes."""
-    return _edited(None)
+    return _edited(None) if request.method == "POST" else _editor_page(_blank_editor(*_beginning()), None)
 
 
 def _blank_editor(text: str, year: int) -> EditorForm:
@@ -162,16 +154,12 @@ def _draft_page(found: TariffDraft, form: DecisionForm) -> Response:
     )
 
 
-@bp.get("/tariffs/drafts/<int:draft_id>/edit")
+@bp.route("/tariffs/drafts/<int:draft_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_manage_dues, draft=queries.get_draft)
 def edit_draft(draft: TariffDraft) -> Response:
-    return _editor_page(_blank_editor(draft.document, draft.from_year).guard(texts=_stored(draft)), draft)
-
-
-@bp.post("/tariffs/drafts/<int:draft_id>/edit")
-@allow(rules.may_manage_dues, draft=queries.get_draft)
-def update_draft(draft: TariffDraft) -> Response:
     """Keep the change, or add and take away rows of the form; or put the draft away."""
+    if request.method != "POST":
+        return _editor_page(_blank_editor(draft.document, draft.from_year).guard(texts=_stored(draft)), draft)
     if request.form.get("do") != "discard":
         return _edited(draft)
     actions.discard_draft(actor(), draft)

@@ -24,7 +24,7 @@ from govern.tables.headings import check_map, columns_by
 from govern.tables.sheet import Sheet, read_sheet, text_of
 from govern.web.access import actor, allow
 from govern.web.columns import columns_page, said_columns
-from govern.web.forms import accepted, attempt, flash_message
+from govern.web.forms import accepted, attempt, flash_message, prefilled
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -33,27 +33,12 @@ COLUMNS, MAP, WRITE = "columns", "map", "write"
 TITLE = _l("Opening balances")
 
 
-@bp.get("/opening")
-@allow(rules.may_manage_dues)
-def opening() -> Response:
-    form = OpeningForm(formdata=None)
-    form.on.data = today_here()
-    return _page(form, None)
-
-
-def _page(form: OpeningForm, plan: OpeningPlan | None) -> Response:
-    names = {member.id: member.name for member, _category, _college in list_members()} if plan else {}
-    return page(
-        "dues/opening.html", form=form, plan=plan, names=names, currency=get_cluster().currency, title=str(TITLE)
-    )
-
-
-@bp.post("/opening")
+@bp.route("/opening", methods=["GET", "POST"])
 @allow(rules.may_manage_dues)
 @reads_first
-def opening_create() -> Response:
+def opening() -> Response:
     """Check the file; book it once it was shown without a fault."""
-    form = OpeningForm()
+    form = prefilled(OpeningForm, on=today_here())
     sheet = attempt(form, lambda: _sheet(form)) if form.validate_on_submit() else None
     if sheet is None:
         return _page(form, None)
@@ -72,6 +57,13 @@ def opening_create() -> Response:
         return _page(form, None)
     flash_message(ngettext("%(num)s open item is booked.", "%(num)s open items are booked.", len(made)))
     return redirect(url_for("dues.index", year="all"), code=303)
+
+
+def _page(form: OpeningForm, plan: OpeningPlan | None) -> Response:
+    names = {member.id: member.name for member, _category, _college in list_members()} if plan else {}
+    return page(
+        "dues/opening.html", form=form, plan=plan, names=names, currency=get_cluster().currency, title=str(TITLE)
+    )
 
 
 def _sheet(form: OpeningForm) -> Sheet:
@@ -105,7 +97,7 @@ def _columns_page(form: OpeningForm, sheet: Sheet, unclear: Sequence[str]) -> Re
         fields=OPENING_FIELDS,
         file_name=str(TITLE),
         crumbs=[(_("Dues"), url_for("dues.index"))],
-        action=url_for("dues.opening_create"),
+        action=url_for("dues.opening"),
         back=url_for("dues.opening"),
         unclear=unclear,
         carried={"step": MAP, "on": day.isoformat(), "text": form.text.data},

@@ -261,25 +261,18 @@ def _applicant(name: str) -> Actor:
     return Actor(user_id=0, name=name, label="applicant")
 
 
-@bp.get("/apply")
+@bp.route("/apply", methods=["GET", "POST"])
 @public("Anybody may apply for membership")
 def apply_form() -> Response:
+    if request.method == "POST":
+        count_attempt((BY_ADDRESS, request.remote_addr or ""))
     code, closed = request.args.get("category", ""), not get_by_laws().open_to_public
     if not code or closed:
+        if request.method == "POST":
+            raise NotFoundError
         categories = [] if closed else list_categories()
         return page("members/apply_category.html", categories=categories, office=False, closed=closed)
     category = get_category(code)
-    criteria = list_criteria(category.id)
-    return page("members/apply.html", form=ask(criteria), category=category, criteria=criteria)
-
-
-@bp.post("/apply")
-@public("Anybody may apply for membership")
-def apply_create() -> Response:
-    count_attempt((BY_ADDRESS, request.remote_addr or ""))
-    if not get_by_laws().open_to_public:
-        raise NotFoundError
-    category = get_category(request.args.get("category", ""))
     criteria = list_criteria(category.id)
     form = ask(criteria)
     if form.validate_on_submit() and (made := attempt(form, lambda: _receive(form, category, list(criteria)))):

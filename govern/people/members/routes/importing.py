@@ -43,16 +43,10 @@ def _at(run: ImportRun) -> Response:
     return redirect(url_for("members.show_import", run_id=run.id), code=303)
 
 
-@bp.get("/imports")
-@allow(rules.may_manage_members)
-def imports() -> Response:
-    return page("members/imports.html", form=UploadForm(formdata=None), runs=list_runs())
-
-
-@bp.post("/imports")
+@bp.route("/imports", methods=["GET", "POST"])
 @allow(rules.may_manage_members)
 @reads_first
-def upload() -> Response:
+def imports() -> Response:
     form = UploadForm()
     if form.validate_on_submit() and (run := attempt(form, lambda: _upload(form))):
         return _at(run)
@@ -93,10 +87,18 @@ def _import_page(run: ImportRun, form: ApplyForm) -> Response:
     )
 
 
-@bp.get("/imports/<int:run_id>/columns")
+@bp.route("/imports/<int:run_id>/columns", methods=["GET", "POST"])
 @allow(rules.may_manage_members, run=get_run)
+@reads_first
 def columns(run: ImportRun) -> Response:
-    return _columns_page(run, [])
+    form, key = PlainForm(), run.id
+
+    def headers(written: Mapping[str, str]) -> Sequence[str]:
+        return read_sheet(run.content, understood, written_here(written)).headers if run.content else ()
+
+    if columns_kept(form, lambda given, name: map_columns(actor(), get_run(key), given, name=name), headers):
+        return _at(get_run(key))
+    return _columns_page(get_run(key), [], form)
 
 
 def _columns_page(run: ImportRun, unclear: Sequence[str], form: PlainForm | None = None) -> Response:
@@ -112,25 +114,11 @@ def _columns_page(run: ImportRun, unclear: Sequence[str], form: PlainForm | None
         fields=FIELD_NAMES,
         file_name=run.file_name,
         crumbs=[(_("Members"), url_for("members.index")), (_("Import"), url_for("members.imports"))],
-        action=url_for("members.map_import", run_id=run.id),
+        action=url_for("members.columns", run_id=run.id),
         back=url_for("members.imports"),
         unclear=unclear,
         keeps=True,
     )
-
-
-@bp.post("/imports/<int:run_id>/columns")
-@allow(rules.may_manage_members, run=get_run)
-@reads_first
-def map_import(run: ImportRun) -> Response:
-    form, key = PlainForm(), run.id
-
-    def headers(written: Mapping[str, str]) -> Sequence[str]:
-        return read_sheet(run.content, understood, written_here(written)).headers if run.content else ()
-
-    if columns_kept(form, lambda given, name: map_columns(actor(), get_run(key), given, name=name), headers):
-        return _at(get_run(key))
-    return _columns_page(get_run(key), [], form)
 
 
 @bp.post("/imports/<int:run_id>/apply")

@@ -1,8 +1,6 @@
 """Who acts for a member: appointing, inviting, deputising, replacing, ending."""
 
-from collections.abc import Sequence
 from datetime import date
-from functools import partial
 
 from flask import redirect, request, url_for
 from flask_babel import gettext as _
@@ -42,7 +40,7 @@ from govern.people.members.forms import (
 )
 from govern.people.members.models import Contact, Member
 from govern.people.members.queries.membership import get_by_laws
-from govern.people.members.queries.register import Invitee, get_contact, get_member, list_contacts, list_invitees
+from govern.people.members.queries.register import get_contact, get_member, list_contacts, list_invitees
 from govern.people.members.routes import bp
 from govern.people.members.routes.register import to_member
 from govern.people.members.rules import late_notice
@@ -209,18 +207,24 @@ def end_deputy(member: Member, appointment: Appointment) -> Response:
 # --- Inviting whom the member list names, with one press; and forgetting one of them.
 
 
-@bp.get("/invitations")
+@bp.route("/invitations", methods=["GET", "POST"])
 @allow(rules.may_manage_members)
 def invitations() -> Response:
+    """Invite everybody who is ticked, or has an address now."""
+    form = InvitationsForm()
+    if form.validate_on_submit() and (done := attempt(form, lambda: _invite_chosen(form))):
+        made, refused = done
+        if made:
+            count = len({post.user_id for post in made})
+            flash_message(ngettext("%(num)s person is invited by mail.", "%(num)s people are invited by mail.", count))
+        for why in refused:
+            flash_message(why, kind="warn")
+        return redirect(url_for("members.invitations" if refused else "people.index"), code=303)
     people = list_invitees(today_here())
-    if not people:
-        return redirect(url_for("people.new"))
-    form = InvitationsForm(formdata=None)
-    form.document.data = in_cluster_language(messages.gettext("Member list %(file)s", file=people[-1].file))
-    return _show(form, people)
-
-
-def _show(form: InvitationsForm, people: Sequence[Invitee]) -> Response:
+    if not form.is_submitted():
+        if not people:
+            return redirect(url_for("people.new"))
+        form.document.data = in_cluster_language(messages.gettext("Member list %(file)s", file=people[-1].file))
     free = [one for one in people if not one.delegate]
     return page(
         "members/invitations.html",
@@ -233,27 +237,13 @@ def _show(form: InvitationsForm, people: Sequence[Invitee]) -> Response:
     )
 
 
-@bp.post("/invitations")
-@allow(rules.may_manage_members)
-def invite_all() -> Response:
-    """Invite everybody who is ticked, or has an address now."""
-    form = InvitationsForm()
+def _invite_chosen(form: InvitationsForm) -> tuple[list[Appointment], list[str]]:
     said = {
         name.removeprefix("email-"): text.strip() for name, text in request.form.items() if name.startswith("email-")
     }
     chosen = dict.fromkeys(request.form.getlist("person"), "") | {key: text for key, text in said.items() if text}
     wanted = {int(key): text for key, text in chosen.items() if key.isdigit()}
-    act = partial(invite_people, actor(), wanted, document=text_value(form.document))
-    done = attempt(form, act) if form.validate_on_submit() else None
-    if done is None:
-        return _show(form, list_invitees(today_here()))
-    made, refused = done
-    if made:
-        count = len({post.user_id for post in made})
-        flash_message(ngettext("%(num)s person is invited by mail.", "%(num)s people are invited by mail.", count))
-    for why in refused:
-        flash_message(why, kind="warn")
-    return redirect(url_for("members.invitations" if refused else "people.index"), code=303)
+    return invite_people(actor(), wanted, document=text_value(form.document))
 
 
 @bp.post("/contacts/<int:contact_id>/remove")
