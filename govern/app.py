@@ -29,7 +29,6 @@ from govern.web import (
     markdown,
     pages,
     shell,
-    texts,
     transaction,
 )
 
@@ -53,7 +52,7 @@ def create_app(settings: Settings | None = None, *, features: Sequence[ModuleTyp
     with app.app_context():
         database.prepare(db.engine)
     watch_session()
-    for part in (transaction, acting, shell, assets, formats, markdown, texts, headers, errors, pages, documents):
+    for part in (transaction, acting, shell, assets, formats, markdown, headers, errors, pages, documents):
         part.init_app(app)
     areas.init_app(app, features)
     if behind := chosen.proxies:  # only then: the sender of these headers would choose its own address

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from flask_babel import gettext as _
 
 from govern.circulars.rules import may_list as may_list_circulars
-from govern.conduct.rules.procedure import may_keep as may_keep_cases
+from govern.conduct.rules import may_keep as may_keep_cases
 from govern.finance.banking import rules as banking_rules
 from govern.finance.dues import rules as dues_rules
 from govern.finance.ledger import rules as ledger_rules

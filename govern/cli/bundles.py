@@ -65,8 +65,7 @@ def export(number: str | None, out: Path, *, everything: bool) -> None:
 def verify(file: Path, key: str | None, witness: Path | None, cosigners: tuple[str, ...], *, as_json: bool) -> None:
     """Recompute a bundle from the file alone: every hash, proof, signature, the result; or an extract of minutes."""
     from govern.overview.rules.verification import verify as check
-    from govern.services.audit.rules.checkpoints import parse_witness_key, read_checkpoint
-    from govern.services.audit.rules.heads import parse_head
+    from govern.services.audit.rules.heads import parse_head, parse_witness_key, read_checkpoint
 
     given = witness.read_bytes() if witness else None
     kept = None if given is None else parse_head(given) if given.lstrip().startswith(b"{") else read_checkpoint(given)

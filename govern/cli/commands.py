@@ -18,7 +18,7 @@ COMMANDS = {
     "doctor": ("checking", "doctor"),
     "dues": ("dues", "dues_group"),
     "export": ("bundles", "export"),
-    "import": ("standards", "import_group"),  # with the imports of payments and standards among the others
+    "import": ("importing", "import_group"),
     "init": ("founding", "init"),
     "replace-key": ("upgrading", "replace_key"),
     "restore": ("copies", "restore"),

@@ -107,7 +107,7 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
 
     from govern import database
     from govern.extensions import db
-    from govern.finance.banking.queries.misread import check_misread
+    from govern.finance.banking.queries.invariants import check_misread
     from govern.finance.dues.actions.accounts import carry_over
     from govern.services.audit.actions import note_keys, replace_keys
     from govern.services.audit.handlers import enter_as_found

@@ -6,12 +6,10 @@ from secrets import token_hex
 from sqlalchemy import select
 
 from govern.conduct import mails
-from govern.conduct.actions.complaints import new_case
-from govern.conduct.actions.keeping import CLOCK, add_entry, changing, note_turn
-from govern.conduct.actions.remedies import make_final
+from govern.conduct.actions import CLOCK, add_entry, changing, make_final, new_case, note_turn
 from govern.conduct.models import Case
-from govern.conduct.queries.cases import list_running
-from govern.conduct.rules.procedure import KEPT_MONTHS, REMINDED, Exclusion, Report, Source, State, Step
+from govern.conduct.queries import list_running
+from govern.conduct.rules import KEPT_MONTHS, REMINDED, Exclusion, Report, Source, State, Step
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.people.interests.rules import Counterparty, InterestKind

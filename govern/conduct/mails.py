@@ -6,8 +6,8 @@ from flask_babel import gettext as _
 from sqlalchemy import delete
 
 from govern.conduct.models import Case
-from govern.conduct.queries.people import list_readers, member_of
-from govern.conduct.rules.procedure import Side
+from govern.conduct.queries import list_readers, member_of
+from govern.conduct.rules import Side
 from govern.extensions import db
 from govern.kernel.actor import Capacity
 from govern.people.accounts.rules import capacity_key

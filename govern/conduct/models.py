@@ -9,8 +9,7 @@ from datetime import date
 from sqlalchemy import CheckConstraint, ForeignKey, LargeBinary
 from sqlalchemy.orm import Mapped, mapped_column, relationship
 
-from govern.conduct.rules.procedure import Circle, Exclusion, Outcome, Report, Side, Source, Stance, State, Step
-from govern.conduct.rules.rulings import Promise
+from govern.conduct.rules import Circle, Exclusion, Outcome, Promise, Report, Side, Source, Stance, State, Step
 from govern.database import choice_type
 from govern.extensions import Model
 from govern.people.members.models import Member

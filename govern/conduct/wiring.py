@@ -3,10 +3,9 @@
 from flask import Flask
 
 from govern.conduct.handlers import follow_annulment, follow_cases, follow_decision, offer_appeal, tie_accused
-from govern.conduct.queries.cases import pending_items
-from govern.conduct.queries.proof import check_cases
+from govern.conduct.queries import check_cases, pending_items
 from govern.conduct.routes import bp
-from govern.conduct.routes.search import find_cases
+from govern.conduct.routes.office import find_cases
 from govern.overview.signals import pending, searches
 from govern.people.members.signals import sanctioned
 from govern.services.audit.signals import checks

@@ -11,7 +11,7 @@ from govern.finance.ledger.actions import (
     close_period,
     record_promise,
 )
-from govern.finance.ledger.queries.closing import closing_points
+from govern.finance.ledger.queries.reports import closing_points
 from govern.finance.ledger.rules import BANK, FundKind, LegDraft
 from govern.kernel.actor import Actor, Capacity, Role
 

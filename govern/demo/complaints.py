@@ -6,12 +6,10 @@ from typing import Any
 
 from sqlalchemy import select
 
-from govern.conduct.actions.complaints import Complaint, complain
-from govern.conduct.actions.keeping import Hand
-from govern.conduct.actions.steps import take
+from govern.conduct.actions import Complaint, Hand, complain, take
 from govern.conduct.models import Case
-from govern.conduct.queries.clauses import list_clauses
-from govern.conduct.rules.procedure import Rung, Side, Source, Step
+from govern.conduct.queries import list_clauses
+from govern.conduct.rules import Rung, Side, Source, Step
 from govern.demo.founding import World
 from govern.demo.people import RECORDS
 from govern.extensions import db

@@ -24,12 +24,12 @@ from sqlalchemy import (
     true,
 )
 
-from govern.conduct.queries.figures import count_breaches
+from govern.conduct.queries import count_breaches
 from govern.database import Folded, fetch
 from govern.extensions import db
 from govern.finance.dues.queries.accounts import list_late
 from govern.finance.invoices.models import Invoice
-from govern.finance.ledger.queries.closing import closed_through, first_booked_on
+from govern.finance.ledger.queries.reports import closed_through, first_booked_on
 from govern.insights.models import Engagement, Figure, LineAction, Threshold
 from govern.insights.rules import INDICATORS, NEVER, NOTHING, Amount, Item, Measure, Often, TakingPart, action_of
 from govern.kernel import clock
@@ -52,9 +52,8 @@ from govern.people.members.queries.composition import is_inside, list_asked, lis
 from govern.people.members.queries.register import on_the_roll
 from govern.reviews.models import Review
 from govern.services.cluster.queries import get_cluster, list_departments, today_here
-from govern.standards.queries.commitments import list_parties
+from govern.standards.queries.commitments import list_parties, list_shown
 from govern.standards.queries.editions import in_force as standards_in_force
-from govern.standards.queries.shown import list_shown
 from govern.tasks.models import Goal, Task
 from govern.tasks.rules import TO_DO, TaskState
 from govern.voting.votes.models import Decision, Elector, Subject, Vote

@@ -4,13 +4,15 @@ Code that knows nothing of the web (rules, actions, files) imports ``gettext`` a
 values as they are: a day as a ``date``, an amount as ``Money``, several things as a list, a sentence as a ``Message``.
 """
 
-from collections.abc import Callable, Mapping
-from datetime import UTC
+from collections.abc import Callable, Mapping, Sequence
+from datetime import UTC, date
+from decimal import Decimal
 from typing import Any
 
 from babel import Locale
 from markupsafe import Markup, escape
 
+from govern.kernel.currency import Money
 from govern.kernel.writing import Writer
 
 
@@ -91,3 +93,31 @@ def shown_by(show: Callable[[Message], str]) -> None:
     """Let ``show`` write messages for readers: the web does, and knows who reads."""
     global _show  # noqa: PLW0603 - set once, while the application is built
     _show = show
+
+
+def packed(value: Any) -> Any:
+    """A message or one of its values as plain JSON data; days are dates, not instants."""
+    if isinstance(value, Message):
+        return {"one": value.one, "many": value.many, "values": {key: packed(one) for key, one in value.values.items()}}
+    if isinstance(value, Decimal):
+        return {"number": str(value)}
+    if isinstance(value, Money):
+        return {"minor": value.minor, "currency": value.currency}
+    if isinstance(value, date):
+        return {"day": value.isoformat()}
+    if isinstance(value, Sequence) and not isinstance(value, str):
+        return [packed(one) for one in value]
+    return value if isinstance(value, int) else str(value)
+
+
+def unpacked(data: Any) -> Any:
+    """What ``packed`` was given."""
+    if isinstance(data, list):
+        return [unpacked(one) for one in data]
+    if not isinstance(data, dict):
+        return data
+    if "one" in data:
+        return Message(data["one"], data["many"], {key: unpacked(one) for key, one in data["values"].items()})
+    if "number" in data:
+        return Decimal(data["number"])
+    return date.fromisoformat(data["day"]) if "day" in data else Money(data["minor"], data["currency"])

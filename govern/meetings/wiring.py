@@ -7,8 +7,8 @@ from govern.meetings.actions.agenda import follow_missed
 from govern.meetings.actions.attendance import follow_appointments, warn_of_quorum
 from govern.meetings.actions.item_votes import follow_matter, hide_item_from_tasks, note_withdrawal
 from govern.meetings.actions.minutes import forget_mistake
+from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.queries.presence import PEOPLE_HERE
-from govern.meetings.queries.seal import check_minutes
 from govern.meetings.queries.votes import check_unheld
 from govern.meetings.routes import bp
 from govern.meetings.routes.agenda import PAPERS

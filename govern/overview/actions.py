@@ -4,7 +4,7 @@ from datetime import date
 from typing import Any
 
 from govern.kernel.actor import Actor
-from govern.overview.queries.leaving import list_held
+from govern.overview.queries.pending import list_held
 from govern.people.members.actions.status import merge_member, move_member
 from govern.people.members.models import Member
 from govern.people.members.rules import MemberStatus

@@ -35,7 +35,7 @@ from govern.voting.bylaws.rules.roll import NO_QUORUM
 from govern.voting.votes.models import Decision, Elector, Vote
 from govern.voting.votes.queries.access import find_ground, guarded_votes, seat_holder
 from govern.voting.votes.queries.votes import get_vote
-from govern.voting.votes.routes.words import OUTCOMES
+from govern.voting.votes.routes.labels import OUTCOMES
 from govern.voting.votes.rules.decisions import winners_of
 
 LONGEST_WAIT = timedelta(hours=12)

@@ -11,10 +11,9 @@ from govern.overview.queries.register import check_register
 from govern.overview.queries.search import open_objects, open_with_tasks
 from govern.overview.queries.year import holds_amounts
 from govern.overview.routes import attachments, bp, year
-from govern.overview.routes.attachments import HOLDERS
+from govern.overview.routes.attachments import HOLDERS, SHELF
 from govern.overview.routes.dossiers import decision_href
-from govern.overview.routes.shelf import SHELF
-from govern.overview.routes.summary import send_summaries
+from govern.overview.routes.home import send_summaries
 from govern.people.members.handlers import decide_application
 from govern.people.members.signals import admission_proposer, shortfall
 from govern.services.attachments.signals import holders

@@ -6,8 +6,8 @@ from typing import Any, NamedTuple
 
 from sqlalchemy import Select, select
 
-from govern.conduct.queries.figures import list_reports
-from govern.conduct.rules.rulings import names_in
+from govern.conduct.queries import list_reports
+from govern.conduct.rules import names_in
 from govern.extensions import db
 from govern.kernel.clock import local_day
 from govern.meetings.models import AgendaItem
@@ -21,9 +21,8 @@ from govern.people.members.queries.register import list_public
 from govern.public.models import Publication
 from govern.public.rules import ABOUT_ONE, Published, why_not_public
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.standards.queries.commitments import list_parties
+from govern.standards.queries.commitments import list_parties, list_shown
 from govern.standards.queries.editions import in_force
-from govern.standards.queries.shown import list_shown
 from govern.voting.bylaws.queries import terms_of
 from govern.voting.votes.models import Decision, Vote
 from govern.voting.votes.queries.votes import VoteDetail, select_details, subjects_of

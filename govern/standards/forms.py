@@ -30,9 +30,8 @@ from govern.services.attachments.forms import uploads
 from govern.services.attachments.rules import LONGEST_TITLE
 from govern.services.cluster.forms import DayToCome
 from govern.standards.rules.blocks import Block, Kind, clause_block, explanation, heading
-from govern.standards.rules.clauses import REASONED, Basis, Clause, Relation, is_code
+from govern.standards.rules.clauses import REASONED, Basis, Clause, Level, Relation, is_code, propose_level
 from govern.standards.rules.commitments import Choice, Verdict
-from govern.standards.rules.levels import Level, propose_level
 from govern.standards.rules.reading import Reading, read_standard
 from govern.texts.files import read_file
 from govern.texts.markers import read_marker, without_marker

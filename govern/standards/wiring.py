@@ -22,7 +22,7 @@ from govern.standards.queries.pending import held_by, pending_items
 from govern.standards.routes import bp
 from govern.standards.routes.evidence import PAPERS
 from govern.standards.routes.notation import NOTATION
-from govern.standards.routes.search import find_clauses
+from govern.standards.routes.register import find_clauses
 from govern.standards.rules.clauses import may_read
 from govern.tasks.signals import source_links
 from govern.voting.votes.signals import before_notice, declared, notations

@@ -13,13 +13,14 @@ from typing import Literal
 
 from babel import Locale
 from babel.dates import format_timedelta
-from flask import Flask
-from flask_babel import get_locale, get_timezone
+from flask import Flask, has_app_context
+from flask_babel import get_locale, get_timezone, get_translations
 from flask_babel import gettext as _
 from markupsafe import Markup
 
 from govern.kernel import clock
 from govern.kernel.countries import country_names
+from govern.kernel.messages import Message, shown_by, written
 from govern.kernel.writing import Writer, day_text
 
 MINUTES_PER_HOUR = 60
@@ -131,7 +132,8 @@ def _formats(locale: str, zone: tzinfo) -> Formats:
 
 
 def init_app(app: Flask) -> None:
-    """Install the template filters; an absent value (None) is shown as nothing."""
+    """Have messages translated, and install the template filters; these show None as nothing."""
+    shown_by(_translate)
 
     def install(name: str) -> None:
         def write(value: object, *args: object) -> object:
@@ -142,3 +144,14 @@ def init_app(app: Flask) -> None:
     for name in FILTERS:
         install(name)
     app.add_template_filter(lambda value: "" if value is None else current().until(value, clock.now()), "until")
+
+
+def _translate(message: Message) -> str:
+    if not has_app_context():
+        return str.__str__(message)
+    known = get_translations()
+    if message.many:
+        pattern = known.ungettext(message.one, message.many, message.values["num"])
+    else:
+        pattern = known.ugettext(message.one)
+    return written(pattern, message.values, current())

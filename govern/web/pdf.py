@@ -8,10 +8,12 @@ document also has a page that the browser can print.
 import os
 import subprocess
 import sys
+import time
 from collections.abc import Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import asdict, dataclass
+from functools import lru_cache
 from multiprocessing import Pipe
 from multiprocessing.connection import Connection
 from pathlib import Path
@@ -163,3 +165,36 @@ class Printers:
 printers = Printers()
 """Those of this process, which end with it."""
 render, render_all = printers.render, printers.render_all
+
+
+KEPT_SECONDS = 60
+"""So soon a font that was installed meanwhile counts."""
+FONT_SECONDS = 10
+
+
+def list_unprintable(texts: Iterable[str]) -> list[str]:
+    """Those of ``texts`` with a letter that no installed font has; none where the fonts cannot be asked."""
+    foreign = [text for text in dict.fromkeys(texts) if not text.isascii()]
+    covered = _covered(int(time.monotonic()) // KEPT_SECONDS) if foreign else ()
+    if not covered:
+        return []
+    letters = {letter for text in foreign for letter in text if letter.isprintable()}
+    missing = {letter for letter in letters if not any(ord(letter) in each for each in covered)}
+    return [text for text in foreign if not missing.isdisjoint(text)]
+
+
+@lru_cache(maxsize=1)
+def _covered(_period: int) -> frozenset[range]:
+    """The code points of all fonts, as Fontconfig tells them to Pango too."""
+    try:
+        told = subprocess.run(
+            ["fc-list", "--format", "%{charset} "],  # noqa: S607 - wherever the system has it
+            capture_output=True,
+            text=True,
+            check=True,
+            timeout=FONT_SECONDS,
+        )
+    except (OSError, subprocess.SubprocessError):
+        return frozenset()
+    spans = (span.split("-") for span in set(told.stdout.split()))
+    return frozenset(range(int(span[0], 16), int(span[-1], 16) + 1) for span in spans)

@@ -36,8 +36,7 @@ from govern.people.members.rules.admission import Finding
 from govern.services.attachments.actions import Upload
 from govern.services.attachments.queries import papers_of
 from govern.services.audit.models import AuditEntry
-from govern.standards.actions.commitments import answer_clauses
-from govern.standards.actions.evidence import add_evidence
+from govern.standards.actions.evidence import add_evidence, answer_clauses
 from govern.standards.queries.questions import get_catalogue
 from govern.standards.rules.commitments import Choice as Commitment
 from govern.tasks.actions import assign_task, decline, reassign

@@ -8,8 +8,7 @@ import pytest
 from pypdf import PdfReader
 
 from govern.budgets.actions import add_limit
-from govern.budgets.queries.checks import check_spending
-from govern.budgets.queries.statements import get_account
+from govern.budgets.queries.statements import check_spending, get_account
 from govern.extensions import db
 from govern.finance.ledger.actions import add_fund, record_promise
 from govern.finance.ledger.rules import FundKind

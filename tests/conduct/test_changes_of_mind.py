@@ -6,7 +6,7 @@ from datetime import date
 from sqlalchemy import select
 
 from govern.conduct.models import Case
-from govern.conduct.queries.figures import count_by_clause
+from govern.conduct.queries import count_by_clause
 from govern.extensions import db
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.accounts.queries.people import get_user

@@ -8,10 +8,8 @@ import lxml.html
 from sqlalchemy import select, update
 
 from govern.conduct.models import Case, CaseEntry, CaseFile
-from govern.conduct.queries.cases import proposed_rung
-from govern.conduct.queries.figures import list_reports
-from govern.conduct.queries.proof import check_cases
-from govern.conduct.routes.limits import COMPLAINTS_AN_HOUR
+from govern.conduct.queries import check_cases, list_reports, proposed_rung
+from govern.conduct.routes.complaining import COMPLAINTS_AN_HOUR
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Capacity, Role
@@ -25,7 +23,7 @@ from govern.people.members.models import Restriction
 from govern.people.members.queries.membership import list_changes
 from govern.services.audit.queries.facts import check_facts
 from govern.services.cluster.actions import add_holiday
-from govern.standards.actions.commitments import answer_clauses
+from govern.standards.actions.evidence import answer_clauses
 from govern.standards.models import Standard
 from govern.standards.queries.questions import get_catalogue
 from govern.standards.rules.commitments import Choice
@@ -76,7 +74,7 @@ def test_the_public_form_has_limits(cluster):
     )
     assert [client.post("/complain", data=sent | each).status_code for each in wrong] == [422] * 4
     assert client.post("/complain", data=PDF * 1_000_000, mimetype="multipart/form-data; boundary=a").status_code == 413
-    with patch("govern.conduct.routes.limits.COMPLAINTS_AN_HOUR", replace(COMPLAINTS_AN_HOUR, hits=6)):
+    with patch("govern.conduct.routes.complaining.COMPLAINTS_AN_HOUR", replace(COMPLAINTS_AN_HOUR, hits=6)):
         assert [client.post("/complain", data=sent).status_code for _ in range(2)] == [303, 429]
 
 

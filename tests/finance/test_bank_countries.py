@@ -14,9 +14,9 @@ from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.imports import confirm_import, undo_import, upload_statement
 from govern.finance.banking.models import BankLine, BankMovement
-from govern.finance.banking.queries import previews
-from govern.finance.banking.queries.misread import check_misread
-from govern.finance.banking.rules.names import Names
+from govern.finance.banking.queries import imports
+from govern.finance.banking.queries.invariants import check_misread
+from govern.finance.banking.rules.matching import Names
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError
@@ -130,12 +130,12 @@ def test_what_was_read_with_two_decimals_is_known_again_named_and_corrected(app,
     text, currency, wrong, right = case
     cluster_in(currency)
     with monkeypatch.context() as earlier:
-        earlier.setattr(previews, "_currency_of", lambda _given: "")
+        earlier.setattr(imports, "_currency_of", lambda _given: "")
         first = imported(text.encode())
     before = movements()
     assert before[0][1] == wrong
     assert len(check_misread().notes) == len(before)
-    again = previews.preview_of(text.encode(), {})
+    again = imports.preview_of(text.encode(), {})
     assert (again.new, again.known) == (0, len(before))
     assert [again.warnings[0].values[name].minor for name in ("stored", "meant")] == [wrong, right]
     undo_import(SYSTEM, first)
@@ -147,9 +147,9 @@ def test_what_was_booked_in_a_buddhist_year_is_known_again_and_named(lite_app, m
     cluster_in("THB")
     with monkeypatch.context() as earlier:
         earlier.setattr("govern.tables.days.BUDDHIST_AHEAD", 0)
-        earlier.setattr(previews, "today_here", lambda: date.max)
+        earlier.setattr(imports, "today_here", lambda: date.max)
         imported(BUDDHIST.encode())
-    again = previews.preview_of(BUDDHIST.encode(), {})
+    again = imports.preview_of(BUDDHIST.encode(), {})
     assert (again.new, again.known, len(again.warnings), len(check_misread().notes)) == (0, 2, 2, 2)
 
 

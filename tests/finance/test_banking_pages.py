@@ -9,7 +9,7 @@ from sqlalchemy import select
 
 from govern.extensions import db
 from govern.finance.banking.models import BankAccount, BankImport, BankLine, LineBooking
-from govern.finance.banking.queries.agreement import closing_points
+from govern.finance.banking.queries.accounts import closing_points
 from govern.finance.banking.queries.invariants import check_lines, check_payments
 from govern.finance.banking.queries.lines import count_open
 from govern.finance.dues.models import Payment

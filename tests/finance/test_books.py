@@ -28,8 +28,8 @@ from govern.finance.ledger.actions import (
 )
 from govern.finance.ledger.models import Account, Closing, Entry, Fund
 from govern.finance.ledger.queries.balances import balance_of, trial_balance
-from govern.finance.ledger.queries.closing import closed_through, own_points
 from govern.finance.ledger.queries.invariants import CHECKS
+from govern.finance.ledger.queries.reports import closed_through, own_points
 from govern.finance.ledger.rules import BANK, OPENING_BALANCES, RECEIVABLES, AccountKind, FundKind, LegDraft
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError

@@ -14,9 +14,9 @@ from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_decided
 from govern.finance.dues.models import Assessment, InvoicePlan, Payment, Tariff
 from govern.finance.dues.queries.accounts import standing_of
-from govern.finance.dues.queries.needs import first_unbilled, pending_items
+from govern.finance.dues.queries.pending import first_unbilled, pending_items
 from govern.finance.invoices.models import Invoice, InvoiceSending
-from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import Member

@@ -6,7 +6,7 @@ import pytest
 
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_account
-from govern.finance.banking.queries.agreement import closing_points
+from govern.finance.banking.queries.accounts import closing_points
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dunning.actions import propose_exclusions
 from govern.finance.dunning.queries import preview

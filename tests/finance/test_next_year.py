@@ -10,7 +10,7 @@ from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner,
 from govern.finance.dues.actions.payments import Received, record_payment, record_payments
 from govern.finance.dues.actions.tariffs import adopt_tariff, open_year, renew_unbilled
 from govern.finance.dues.queries.accounts import standing_of
-from govern.finance.dues.queries.needs import first_unbilled, pending_items
+from govern.finance.dues.queries.pending import first_unbilled, pending_items
 from govern.finance.dues.queries.tariffs import find_assessment, list_assessable
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.models import Invoice

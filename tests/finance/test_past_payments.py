@@ -9,7 +9,7 @@ from click.testing import CliRunner
 from openpyxl import Workbook
 from sqlalchemy import func, select
 
-from govern.cli.payments import payments, undo_payments
+from govern.cli.importing import payments, undo_payments
 from govern.extensions import db
 from govern.finance.banking.actions.past import import_past, undo_past
 from govern.finance.banking.queries.past import last_past_import, plan_of

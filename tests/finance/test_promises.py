@@ -5,8 +5,7 @@ from datetime import date
 import pytest
 
 from govern.finance.ledger.actions import add_fund, book_by_hand, close_fund, note_delivery, record_promise, seed_chart
-from govern.finance.ledger.queries.balances import get_fund
-from govern.finance.ledger.queries.promises import list_promises
+from govern.finance.ledger.queries.balances import get_fund, list_promises
 from govern.finance.ledger.rules import BANK, FundKind, LegDraft
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError

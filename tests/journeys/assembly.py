@@ -8,8 +8,8 @@ from govern.budgets.actions import save_draft
 from govern.demo.people import ORGANISATIONS
 from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
+from govern.meetings.actions.attendance import give_proxy
 from govern.meetings.actions.item_votes import attach_vote
-from govern.meetings.actions.proxies import give_proxy
 from govern.meetings.queries.meetings import get_meeting, list_items
 from govern.meetings.queries.votes import find_open_vote
 from govern.people.accounts.models import User

@@ -10,7 +10,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.actions.minutes import approve, assign_task, circulate
 from govern.meetings.queries.meetings import get_item_line, get_meeting, list_corrections, list_items
-from govern.meetings.queries.seal import check_minutes
+from govern.meetings.queries.minutes import check_minutes
 from govern.services.notifications.models import Mail
 from govern.tasks.models import Task
 from govern.tasks.rules import TaskState

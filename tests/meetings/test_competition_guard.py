@@ -15,7 +15,7 @@ from govern.meetings.actions.competition import release_item
 from govern.meetings.actions.minutes import approve, circulate, write_minute
 from govern.meetings.actions.voting import Proposal, put_to_vote
 from govern.meetings.queries.meetings import get_meeting, list_attendance, list_items, objections_of
-from govern.meetings.queries.seal import check_minutes
+from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.services.cluster.models import Cluster
 from govern.voting.bylaws.queries import find_newest_profile

@@ -28,7 +28,7 @@ from govern.meetings.queries.meetings import (
     list_item_lines,
     list_items,
 )
-from govern.meetings.queries.seal import check_minutes
+from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState, Presence
 from govern.meetings.rules.minutes import ListChange
 from govern.services.audit.models import AuditEntry

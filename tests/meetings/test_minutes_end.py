@@ -16,7 +16,7 @@ from govern.meetings.actions.minutes import approve, sign
 from govern.meetings.models import Attendance
 from govern.meetings.queries.agenda import approval_title
 from govern.meetings.queries.meetings import get_meeting, list_attendance, list_items
-from govern.meetings.queries.seal import check_minutes
+from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.rules.lifecycle import Duty, ItemKind, Mark, MinutesState, Presence
 from govern.people.accounts.actions.people import end_appointment
 from govern.people.accounts.models import Appointment

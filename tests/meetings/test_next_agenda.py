@@ -11,19 +11,18 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError
-from govern.meetings.actions.agenda import note_outcome, remove_item, write_agenda
+from govern.meetings.actions.agenda import note_outcome, propose_item, remove_item, write_agenda
 from govern.meetings.actions.calling import call_meeting, cancel_meeting
 from govern.meetings.actions.competition import release_item
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import approve, assign_task, circulate, write_minute
-from govern.meetings.actions.proposals import propose_item
 from govern.meetings.models import AgendaItem
 from govern.meetings.queries.agenda import list_left
 from govern.meetings.queries.meetings import get_item, get_meeting, list_items
-from govern.meetings.queries.seal import check_minutes
+from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.queries.votes import list_votes
-from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.lifecycle import ItemKind, Outcome
+from govern.meetings.rules.planning import ItemText
 from govern.people.accounts.models import User
 from govern.people.bodies.queries import get_body_by_id
 from govern.services.attachments.actions import Upload, add_papers

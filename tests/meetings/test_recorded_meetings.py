@@ -9,7 +9,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import get_meeting, list_attendance
-from govern.meetings.queries.seal import check_minutes
+from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.services.notifications.models import Mail
 from govern.services.search.actions import index_pending

@@ -11,8 +11,8 @@ import pytest
 from govern.extensions import db
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.meetings.actions import voting
+from govern.meetings.actions.attendance import give_proxy
 from govern.meetings.actions.item_votes import attach_vote
-from govern.meetings.actions.proxies import give_proxy
 from govern.meetings.queries.meetings import list_with_movements
 from govern.meetings.queries.presence import count_here, count_register
 from govern.meetings.queries.votes import find_open_vote, is_repeatable

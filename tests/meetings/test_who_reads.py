@@ -15,7 +15,7 @@ from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.item_votes import attach_vote
 from govern.meetings.actions.minutes import approve, assign_task, circulate
 from govern.meetings.queries.meetings import get_meeting, list_items
-from govern.meetings.queries.seal import hash_of, parts_of, read_whole
+from govern.meetings.queries.minutes import hash_of, parts_of, read_whole
 from govern.meetings.queries.votes import rules_of
 from govern.meetings.rules.lifecycle import Mark
 from govern.meetings.rules.minutes import without_access

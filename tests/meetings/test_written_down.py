@@ -15,8 +15,8 @@ from govern.kernel import clock
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions import minutes
+from govern.meetings.actions.agenda import propose_item
 from govern.meetings.actions.minutes import answer_correction, ask_correction, change_agreed
-from govern.meetings.actions.proposals import propose_item
 from govern.meetings.queries.agenda import first_items
 from govern.meetings.queries.meetings import (
     get_item_line,

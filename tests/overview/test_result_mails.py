@@ -16,7 +16,7 @@ from govern.overview.models import UntoldResult
 from govern.overview.queries.dossier import bundle
 from govern.services.audit.actions import record
 from govern.services.audit.queries.checkpoints import find_decision_entry, find_log_key
-from govern.services.audit.rules.checkpoints import read_checkpoint
+from govern.services.audit.rules.heads import read_checkpoint
 from govern.services.notifications.actions.queue import claim
 from govern.services.notifications.actions.sending import compose, read_letterhead
 from govern.services.notifications.models import Mail

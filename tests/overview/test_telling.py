@@ -12,7 +12,7 @@ from govern.circulars.models import Circular
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
-from govern.overview.routes.summary import send_summaries
+from govern.overview.routes.home import send_summaries
 from govern.people.members.models import Category
 from govern.services.attachments.models import Attachment
 from govern.services.jobs.actions import run_due

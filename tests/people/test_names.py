@@ -16,7 +16,7 @@ from govern.people.members.queries.register import MemberFilter, list_members
 from govern.people.members.rules.persons import people_in
 from govern.services.cluster.models import Cluster
 from govern.tariffs.payers import ungrouped
-from govern.web import fonts
+from govern.web import pdf
 from tests import factories
 from tests.support.banking import billed
 
@@ -95,7 +95,7 @@ def test_a_figure_may_group_its_thousands(text, plain):
 
 
 def test_a_name_that_no_font_has_is_told_before_its_invoice_is_sent(lite_app, at_d, monkeypatch):
-    monkeypatch.setattr(fonts, "_covered", lambda _period: frozenset([range(0x20, 0x250)]))
+    monkeypatch.setattr(pdf, "_covered", lambda _period: frozenset([range(0x20, 0x250)]))
     members, invoices, _account = billed(2)
     members[0].name, members[1].name = "คลินิกฟันสวย", "Özel Ege"
     keys, numbers = [one.id for one in invoices], [one.number for one in invoices]
@@ -108,6 +108,6 @@ def test_a_name_that_no_font_has_is_told_before_its_invoice_is_sent(lite_app, at
 
 
 def test_the_fonts_of_this_machine_are_asked():
-    if not fonts._covered(0):
+    if not pdf._covered(0):
         pytest.skip("no Fontconfig here")
-    assert fonts.list_unprintable(["Clínica", "\U00017000"]) == ["\U00017000"]
+    assert pdf.list_unprintable(["Clínica", "\U00017000"]) == ["\U00017000"]

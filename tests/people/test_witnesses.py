@@ -13,8 +13,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.zips import unpack
 from govern.overview.queries.dossier import bundle
-from govern.overview.rules.checkpoint_verification import check_checkpoints
-from govern.overview.rules.verification import verify
+from govern.overview.rules.verification import check_checkpoints, verify
 from govern.people.accounts.queries.people import list_holders
 from govern.people.installation.actions import end_alarms, note_restored
 from govern.people.installation.rules import Event
@@ -24,7 +23,7 @@ from govern.people.witnesses.queries import list_witnesses
 from govern.people.witnesses.rules import Fault
 from govern.services.audit.queries import find_latest_head
 from govern.services.audit.queries.checkpoints import find_log_key
-from govern.services.audit.rules.checkpoints import WITNESS, Key, parse_witness_key
+from govern.services.audit.rules.heads import WITNESS, Key, parse_witness_key
 from govern.services.notifications.models import Mail
 from govern.voting.votes.models import Decision
 from tests import factories

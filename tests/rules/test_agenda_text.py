@@ -4,9 +4,8 @@ from datetime import date
 
 import pytest
 
-from govern.meetings.rules.agenda_text import agenda_text, read_agenda
 from govern.meetings.rules.lifecycle import ItemKind
-from govern.meetings.rules.planning import next_day, next_title
+from govern.meetings.rules.planning import agenda_text, next_day, next_title, read_agenda
 
 KINDS = {"decision": ItemKind.DECISION, "discussion": ItemKind.DISCUSSION, "for information": ItemKind.INFORMATION}
 MONTHS = [

@@ -18,11 +18,11 @@ from govern.meetings.rules.minutes import (
     check_circulating,
     check_minutable,
     check_tasks,
+    hash_of_first,
     join_texts,
     last_day_for_corrections,
 )
 from govern.meetings.rules.planning import check_call, check_period, days_for_vote
-from govern.meetings.rules.seal import hash_of_first
 from govern.people.bodies.rules import BodyKind
 from govern.voting.bylaws.rules.terms import Terms
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from govern.finance.dues.rules.telling import Part, tellable
+from govern.finance.dues.rules import Part, tellable
 
 PAID, COMING, LATE = int(Part.RECEIVED), int(Part.COMING), int(Part.OVERDUE)
 ALL = {"open", "received", "overdue"}

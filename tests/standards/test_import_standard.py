@@ -10,7 +10,7 @@ from click.testing import CliRunner
 from sqlalchemy import select
 
 from govern.cli.comparing import compare
-from govern.cli.standards import standard
+from govern.cli.importing import standard
 from govern.extensions import db
 from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment

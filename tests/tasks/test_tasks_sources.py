@@ -7,8 +7,7 @@ import pytest
 from govern.extensions import db
 from govern.kernel import clock
 from govern.meetings.actions.item_votes import attach_vote
-from govern.meetings.queries.access import SOURCE
-from govern.meetings.queries.meetings import list_items
+from govern.meetings.queries.meetings import SOURCE, list_items
 from govern.tasks.actions import assign_task, decline
 from tests.support import meetings as story
 from tests.support.meetings import vote_on

@@ -22,9 +22,9 @@ from govern.voting.proxies import actions as proxies
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import announce_vote, extend_vote, withdraw_vote
+from govern.voting.votes.actions.mails import remind_due
 from govern.voting.votes.actions.recusals import contest, rule_on
 from govern.voting.votes.actions.register import annul_decision
-from govern.voting.votes.actions.reminders import remind_due
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests import factories

@@ -10,8 +10,17 @@ from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
 from govern.budgets import actions, rules
-from govern.budgets.forms.drafts import DraftForm
-from govern.budgets.forms.grid import Grid, Row, column_of, payers_of, read_grid, sheet_rows, typed_rows, written_rows
+from govern.budgets.forms import (
+    DraftForm,
+    Grid,
+    Row,
+    column_of,
+    payers_of,
+    read_grid,
+    sheet_rows,
+    typed_rows,
+    written_rows,
+)
 from govern.budgets.queries.limits import breaches_of, breaches_with, list_limits, overlaid
 from govern.budgets.queries.plans import Line, find_begun, find_draft, find_editable, read_years, year_of
 from govern.budgets.queries.spending import list_usage

@@ -29,7 +29,7 @@ from govern.budgets.queries.statements import (
 from govern.budgets.routes import bp
 from govern.budgets.rules import may_read_account, may_read_held
 from govern.budgets.rules.spending import PROOFS, proof_key
-from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.ledger.forms import offer_use
 from govern.finance.ledger.rules import Use, may_read_books
 from govern.services.attachments.queries import list_papers, papers_of

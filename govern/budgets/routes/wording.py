@@ -8,7 +8,7 @@ from flask import current_app, has_request_context, request, url_for
 from flask_babel import gettext as _
 from markupsafe import Markup
 
-from govern.budgets.forms.grid import Grid, payers_of, read_grid, typed_rows, written_rows
+from govern.budgets.forms import Grid, payers_of, read_grid, typed_rows, written_rows
 from govern.budgets.queries.limits import list_limits, measure_reviewed, overlaid
 from govern.budgets.queries.plans import (
     Line,

@@ -5,17 +5,14 @@ from typing import Any
 from flask import redirect, request, url_for
 from werkzeug.wrappers import Response
 
-from govern.conduct.actions.keeping import Hand
-from govern.conduct.actions.steps import take
+from govern.conduct import queries
+from govern.conduct.actions import Hand, take
 from govern.conduct.models import Case
-from govern.conduct.queries import cases
-from govern.conduct.queries.cases import Opened
-from govern.conduct.queries.figures import report_of
-from govern.conduct.queries.people import list_bench, list_readers
-from govern.conduct.routes import bp, words
-from govern.conduct.routes.limits import count_step
+from govern.conduct.queries import Opened, list_bench, list_readers, report_of
+from govern.conduct.routes import bp, labels
+from govern.conduct.routes.complaining import count_step
 from govern.conduct.routes.steps import form_of
-from govern.conduct.rules.procedure import BENCHES, STEPS, Report, Side, State, Step, check_step, may_take, whose_turn
+from govern.conduct.rules import BENCHES, STEPS, Report, Side, State, Step, check_step, may_take, whose_turn
 from govern.config import address
 from govern.extensions import csrf
 from govern.kernel.errors import NotAllowedError, NotFoundError
@@ -30,7 +27,7 @@ LINK = "Whoever holds the private link of a complaint may follow it, and take th
 
 
 @bp.route("/cases/<int:case_id>", methods=["GET", "POST"])
-@allow(cases.may_open, case=cases.get_case)
+@allow(queries.may_open, case=queries.get_case)
 def show(case: Case) -> Response:
     """``?do=`` names the step whose form stands on it."""
     opened, me = _opened(case), actor()
@@ -39,13 +36,13 @@ def show(case: Case) -> Response:
 
 
 @bp.get("/cases/<int:case_id>/files/<int:file_id>")
-@allow(cases.may_open, case=cases.get_case)
+@allow(queries.may_open, case=queries.get_case)
 def file(case: Case, file_id: int) -> Response:
     return _send(_opened(case), file_id)
 
 
 def _opened(case: Case) -> Opened:
-    found = cases.find_case(actor(), case.id)
+    found = queries.find_case(actor(), case.id)
     if found is None:
         raise NotFoundError
     return found
@@ -57,17 +54,17 @@ def _opened(case: Case) -> Opened:
 def follow(token: str) -> Response:
     if request.method == "POST":
         count_step(token)
-    return _page(cases.get_by_token(token), Hand(Side.COMPLAINANT), {"token": token}, meta={"csrf": False})
+    return _page(queries.get_by_token(token), Hand(Side.COMPLAINANT), {"token": token}, meta={"csrf": False})
 
 
 @bp.get("/complaint/<token>/files/<int:file_id>")
 @public(LINK)
 def linked_file(token: str, file_id: int) -> Response:
-    return _send(cases.get_by_token(token), file_id)
+    return _send(queries.get_by_token(token), file_id)
 
 
 def _send(opened: Opened, file_id: int) -> Response:
-    found = cases.get_file(opened, file_id)
+    found = queries.get_file(opened, file_id)
     name = f"{opened.case.number}-{found.id}{SUFFIXES[found.media_type]}"
     return send(name, found.media_type, found.content, inline=True)
 
@@ -82,11 +79,11 @@ def _asked_step(side: Side) -> Step | None:
 def _page(opened: Opened, hand: Hand, where: dict[str, Any], **options: Any) -> Response:
     """A form that was sent too late is shown with the refusal, so that nothing typed is lost."""
     (case, side), step = opened, _asked_step(opened.side)
-    at, form, notes = cases.position_of(case), None, list[str]()
+    at, form, notes = queries.position_of(case), None, list[str]()
     if step is not None and (request.method == "POST" or may_take(at, step, side)):
         form, notes = form_of(opened, at, step, **options)
         in_time = form.is_submitted() and accepted(form, lambda: check_step(at, step, side))
-        if in_time and submitted(form, lambda: take(hand, case, step, **form.values()), words.DONE[step]):
+        if in_time and submitted(form, lambda: take(hand, case, step, **form.values()), labels.DONE[step]):
             return _back(case, where)
         if "seen" in form:
             form.seen.data = case.draft.id if case.draft else 0
@@ -105,14 +102,14 @@ def _page(opened: Opened, hand: Hand, where: dict[str, Any], **options: Any) -> 
             each.user_id == hand.user_id and each.side is side and each.agrees is not None for each in case.sitters
         ),
         offered=[each for each in STEPS if may_take(at, each, side)],
-        words=words,
+        words=labels,
         **_papers(opened),
     )
 
 
 def _back(case: Case, where: dict[str, Any]) -> Response:
     """Whoever has left the panel, say, reads the case no longer."""
-    if "token" in where or cases.may_open(actor(), case):
+    if "token" in where or queries.may_open(actor(), case):
         return redirect(url_for(request.endpoint or "", **where), code=303)
     return redirect(url_for("overview.home"), code=303)
 
@@ -125,13 +122,13 @@ def _papers(opened: Opened) -> dict[str, Any]:
     return {
         "case": case,
         "side": side,
-        "entries": cases.list_entries(opened),
+        "entries": queries.list_entries(opened),
         "name": case.name if case.name_shown or keeps or side is Side.COMPLAINANT else "",
         "draft": draft if draft is not None and draft.side is side else None,
         "benches": {each: list_bench(case, each) for each in BENCHES.values()},
         "report": report_of(case, today_here()) if case.report in {Report.SHOWN, Report.PUBLISHED} else None,
-        "earlier": cases.find_earlier(case) if case.clause and side is not Side.COMPLAINANT else None,
-        "others": cases.list_others(actor(), case) if keeps and case.state is State.RECEIVED else (),
+        "earlier": queries.find_earlier(case) if case.clause and side is not Side.COMPLAINANT else None,
+        "others": queries.list_others(actor(), case) if keeps and case.state is State.RECEIVED else (),
         "unreached": unreached,
         "suffixes": SUFFIXES,
     }

@@ -1,27 +1,52 @@
 """Making a complaint: anybody without an account, or a member or the secretariat in its own name."""
 
+import hmac
+from datetime import timedelta
+
 from flask import redirect, request, url_for
 from flask_babel import get_locale
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.conduct.actions import complaints
-from govern.conduct.actions.complaints import Complaint
-from govern.conduct.actions.keeping import Hand
+from govern.conduct import actions
+from govern.conduct.actions import Complaint, Hand
 from govern.conduct.forms import ComplaintForm, PublicComplaintForm, offer
 from govern.conduct.models import Case
-from govern.conduct.queries.cases import get_by_laws, may_open
+from govern.conduct.queries import get_by_laws, may_open
 from govern.conduct.routes import bp
-from govern.conduct.routes.limits import count_complaint
 from govern.conduct.routes.steps import members_today
-from govern.conduct.rules.procedure import Side, Source, may_complain
+from govern.conduct.rules import Side, Source, may_complain
+from govern.config import secret
 from govern.database import start_writing
 from govern.extensions import csrf
+from govern.people.accounts.actions.login import count_attempt
+from govern.people.accounts.rules import Limit
 from govern.services.jobs.rules import submission_key
 from govern.web.access import actor, allow, public
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page
 from govern.web.transaction import reads_first
+
+_HOUR, _DAY = timedelta(hours=1), timedelta(days=1)
+COMPLAINTS_AN_HOUR, COMPLAINTS_A_DAY = Limit("complaint-hour", 20, _HOUR), Limit("complaint-day", 40, _DAY)
+ALL_COMPLAINTS = Limit("complaint-all", 400, _DAY)
+STEPS_BY_NETWORK, STEPS_BY_LINK = Limit("case-network", 120, _HOUR), Limit("case-link", 30, _HOUR)
+
+
+def _network() -> str:
+    """One of 4,096 groups of addresses: enough to stop a machine, too few to tell who complained."""
+    return hmac.new(secret().encode(), (request.remote_addr or "").encode(), "sha256").hexdigest()[:3]
+
+
+def count_complaint() -> None:
+    """What one network is refused does not use up everybody's."""
+    count_attempt((COMPLAINTS_AN_HOUR, _network()), (COMPLAINTS_A_DAY, _network()))
+    count_attempt((ALL_COMPLAINTS, ""))
+
+
+def count_step(token: str) -> None:
+    count_attempt((STEPS_BY_NETWORK, _network()))
+    count_attempt((STEPS_BY_LINK, token))
 
 
 @bp.route("/complain", methods=["GET", "POST"])
@@ -39,7 +64,7 @@ def complain() -> Response:
 
 
 def _receive(form: ComplaintForm) -> Case:
-    return complaints.complain(Hand(Side.COMPLAINANT), _complaint(form), Source.PERSON)
+    return actions.complain(Hand(Side.COMPLAINANT), _complaint(form), Source.PERSON)
 
 
 def _offered(form: ComplaintForm) -> ComplaintForm:
@@ -75,7 +100,7 @@ def new() -> Response:
 def _file(complaint: Complaint) -> Case:
     me = actor()
     if me.member_id is None:
-        return complaints.complain(Hand(Side.OFFICE, me.user_id, me.name), complaint, Source.OFFICE)
+        return actions.complain(Hand(Side.OFFICE, me.user_id, me.name), complaint, Source.OFFICE)
     if me.member_id == complaint.member_id:
-        return complaints.complain(Hand(Side.MEMBER, me.user_id, me.name), complaint, Source.SELF)
-    return complaints.complain(Hand(Side.COMPLAINANT, me.user_id, me.name), complaint, Source.MEMBER, me.member_id)
+        return actions.complain(Hand(Side.MEMBER, me.user_id, me.name), complaint, Source.SELF)
+    return actions.complain(Hand(Side.COMPLAINANT, me.user_id, me.name), complaint, Source.MEMBER, me.member_id)

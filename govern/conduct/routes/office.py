@@ -1,5 +1,6 @@
 """The list of one's cases, the yearly figures, and the days of the procedure."""
 
+import re
 from dataclasses import fields
 from datetime import date
 from typing import Any
@@ -9,16 +10,18 @@ from flask.blueprints import BlueprintSetupState
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
-from govern.conduct.actions.complaints import set_by_laws
+from govern.conduct import queries, rules
+from govern.conduct.actions import set_by_laws
 from govern.conduct.forms import ByLawsForm, offer
 from govern.conduct.models import Case
-from govern.conduct.queries import cases
-from govern.conduct.queries.figures import COLUMNS, count_by_clause, list_reports
-from govern.conduct.routes import bp, words
-from govern.conduct.rules import procedure as rules
-from govern.conduct.rules.procedure import ByLaws, Rung, State
+from govern.conduct.queries import COLUMNS, count_by_clause, list_numbered, list_reports
+from govern.conduct.routes import bp, labels
+from govern.conduct.rules import ByLaws, Rung, State
 from govern.config import address
 from govern.extensions import db
+from govern.kernel.actor import Actor
+from govern.overview.queries.search import Search
+from govern.overview.routes.search import Group, Hit, group_of
 from govern.services.cluster.queries import today_here
 from govern.services.files.routes import send_table
 from govern.web.access import actor, allow
@@ -30,23 +33,23 @@ from govern.web.years import asked_year
 
 
 @bp.get("/cases/")
-@allow(cases.may_list)
+@allow(queries.may_list)
 def index() -> Response:
     """What still needs somebody, or with ``?show=all`` all."""
     me, everything = actor(), request.args.get("show") == "all"
-    own, running = cases.select_cases(me), (Case.state != State.CLOSED) | (Case.waits_for > "")
+    own, running = queries.select_cases(me), (Case.state != State.CLOSED) | (Case.waits_for > "")
     statement, backwards = keyset(own if everything or not me.is_staff else own.where(running), Case.id)
     return page(
         "conduct/index.html",
         cases=cut(db.session.scalars(statement).all(), backwards=backwards),
         everything=everything,
-        unkept=cases.has_unkept(me),
+        unkept=queries.has_unkept(me),
         may_complain=rules.may_complain(me),
         keeps=rules.may_keep(me),
         reads_figures=rules.may_read_figures(me),
         public_form=address("/complain"),
         today=today_here(),
-        words=words,
+        words=labels,
     )
 
 
@@ -64,14 +67,14 @@ def figures() -> Response:
     if "file" in request.args:
         return send_table(f"complaints-{year}", head, rows)
     reports = [each for each in list_reports(today) if each.published_on.year == year]
-    return page("conduct/figures.html", year=year, today=today, head=head, rows=rows, reports=reports, words=words)
+    return page("conduct/figures.html", year=year, today=today, head=head, rows=rows, reports=reports, words=labels)
 
 
 @bp.route("/cases/rules", methods=["GET", "POST"])
 @allow(rules.may_keep)
 def by_laws() -> Response:
-    form = editing(ByLawsForm, obj=cases.get_by_laws())
-    offer(form.highest_rung, {rung.value: name for rung, name in words.RUNGS.items() if rung >= Rung.UNDERTAKING})
+    form = editing(ByLawsForm, obj=queries.get_by_laws())
+    offer(form.highest_rung, {rung.value: name for rung, name in labels.RUNGS.items() if rung >= Rung.UNDERTAKING})
 
     def act() -> None:
         set_by_laws(actor(), ByLaws(**{each.name: form[each.name].data for each in fields(ByLaws)}))
@@ -93,4 +96,13 @@ def by_laws() -> Response:
 def tell_home(state: BlueprintSetupState) -> None:
     """Let Home lead a stand-in or a former member, who have no menu, to their cases."""
     asked: Any = state.app.jinja_env.globals["areas"]
-    asked.has_cases = cases.has_cases
+    asked.has_cases = queries.has_cases
+
+
+NUMBER = re.compile(r"C-[0-9]{4}-[0-9]+")
+
+
+def find_cases(reader: Actor, asked: Search) -> Group:
+    found = list_numbered(reader, numbers) if (numbers := NUMBER.findall(asked.words.upper())) else ()
+    hits = [Hit(each.number, url_for("conduct.show", case_id=each.id), each.member.name, "lock") for each in found]
+    return group_of(asked, "case", _("Complaints"), hits)

@@ -6,17 +6,12 @@ from typing import Any
 
 from flask_babel import gettext as _
 
-from govern.conduct import forms
-from govern.conduct.actions.benches import why_not
-from govern.conduct.actions.complaints import doubts_of
+from govern.conduct import forms, queries
+from govern.conduct.actions import doubts_of, why_not
 from govern.conduct.forms import StepForm, offer
-from govern.conduct.queries import cases
-from govern.conduct.queries.cases import Opened
-from govern.conduct.queries.clauses import list_clauses
-from govern.conduct.queries.people import list_bench, list_seat_holders
-from govern.conduct.routes import words
-from govern.conduct.rules.procedure import BENCH, BENCHES, Position, Side, Source, State, Step, own_circle
-from govern.conduct.rules.rulings import Terms, propose_bench
+from govern.conduct.queries import Opened, list_bench, list_clauses, list_seat_holders
+from govern.conduct.routes import labels
+from govern.conduct.rules import BENCH, BENCHES, Position, Side, Source, State, Step, Terms, own_circle, propose_bench
 from govern.services.cluster.queries import today_here
 from govern.standards.queries.commitments import list_parties
 from govern.web.forms import prefilled
@@ -27,7 +22,7 @@ Notes = list[str]
 
 def form_of(opened: Opened, at: Position, step: Step, **options: Any) -> tuple[StepForm, Notes]:
     """``options``: those of the form."""
-    case, kind = opened.case, words.OFFERS[step].form
+    case, kind = opened.case, labels.OFFERS[step].form
     if step is Step.DRAFT and case.source is Source.SANCTION:
         kind = forms.VerdictForm
     form = kind(**options) if options else prefilled(kind, **_stored(opened, step))
@@ -91,13 +86,15 @@ def _replace(form: StepForm, opened: Opened, at: Position) -> Notes:
 def _draft(form: StepForm, opened: Opened, _at: Position) -> Notes:
     case = opened.case
     if case.source is Source.SANCTION:
-        offer(form.rung, {rung.value: name for rung, name in words.VERDICTS.items()})
+        offer(form.rung, {rung.value: name for rung, name in labels.VERDICTS.items()})
         return []
-    highest = cases.get_by_laws().highest_rung
-    offer(form.rung, {rung.value: name for rung, name in words.RUNGS.items() if rung <= highest})
+    highest = queries.get_by_laws().highest_rung
+    offer(form.rung, {rung.value: name for rung, name in labels.RUNGS.items() if rung <= highest})
     if case.round or not (case.promise and case.promise.shields):
         del form.claimed
-    notes = [_("If you find a breach, Govern proposes “%(measure)s”.", measure=words.RUNGS[cases.proposed_rung(case)])]
+    notes = [
+        _("If you find a breach, Govern proposes “%(measure)s”.", measure=labels.RUNGS[queries.proposed_rung(case)])
+    ]
     if case.round:
         notes.append(_("You decide only whether the undertaking was broken. The first ruling stays."))
     return notes
@@ -105,14 +102,14 @@ def _draft(form: StepForm, opened: Opened, _at: Position) -> Notes:
 
 def _write(form: StepForm, opened: Opened, at: Position) -> Notes:
     if Side.COMPLAINANT in at.parties or opened.side in BENCHES.values():
-        form.private.label.text = words.CIRCLES[own_circle(opened.side)]
+        form.private.label.text = labels.CIRCLES[own_circle(opened.side)]
     else:
         del form.private
     return []
 
 
 def _letter(form: StepForm, _opened: Opened, at: Position) -> Notes:
-    offer(form.party, {side.value: words.SIDES[side] for side in sorted(at.parties)})
+    offer(form.party, {side.value: labels.SIDES[side] for side in sorted(at.parties)})
     return []
 
 

@@ -9,9 +9,8 @@ from govern.finance.banking.actions.booking import (
     follow_returned,
     follow_withdrawn,
 )
-from govern.finance.banking.queries.agreement import closing_points
-from govern.finance.banking.queries.invariants import CHECKS
-from govern.finance.banking.queries.misread import check_misread
+from govern.finance.banking.queries.accounts import closing_points
+from govern.finance.banking.queries.invariants import CHECKS, check_misread
 from govern.finance.banking.routes import bp
 from govern.finance.dues.signals import entry_withdrawn, payment_returned, payment_withdrawn
 from govern.finance.ledger.signals import before_closing

@@ -7,12 +7,11 @@ from typing import Any, Protocol
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_decided, withdraw_decided
 from govern.finance.dues.models import Payment
-from govern.finance.dues.queries.early import is_discount
+from govern.finance.dues.queries.accounts import is_discount
 from govern.finance.dues.queries.invoices import list_unsent
 from govern.finance.dues.queries.statements import Statement
 from govern.finance.invoices.actions import send_invoices
-from govern.finance.invoices.queries.billing import sender_on
-from govern.finance.invoices.queries.papers import party_of
+from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.kernel.actor import Actor
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.actions import Maker, Step

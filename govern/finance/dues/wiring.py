@@ -9,7 +9,7 @@ from govern.finance.dues.queries.invariants import CHECKS
 from govern.finance.dues.queries.invoices import list_invoices_of, list_payments
 from govern.finance.dues.queries.statements import years_of_entries
 from govern.finance.dues.routes import bp
-from govern.finance.dues.routes.statements import proof_href
+from govern.finance.dues.routes.payments import proof_href
 from govern.finance.ledger.signals import entry_proof, income_years
 from govern.people.members.handlers import DuesReader
 from govern.people.members.signals import dues_reader, merger_changed

@@ -3,8 +3,7 @@
 from typing import Any
 
 from govern.finance.dunning.models import DunningNotice
-from govern.finance.invoices.queries.billing import sender_on
-from govern.finance.invoices.queries.papers import party_of
+from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.web import pdf
 from govern.web.documents import render_document, render_print
 

@@ -9,8 +9,7 @@ from govern.finance.invoices.actions import name_order, set_billing
 from govern.finance.invoices.forms import BillingForm, OrderForm
 from govern.finance.invoices.handlers import e_invoice_file, invoice_document, invoice_name, invoice_print
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries.billing import list_billings, sender_on
-from govern.finance.invoices.queries.papers import get_paper
+from govern.finance.invoices.queries.papers import get_paper, list_billings, sender_on
 from govern.finance.invoices.rules import title_of
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send, send_pdf, why_no_pdf

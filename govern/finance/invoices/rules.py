@@ -20,9 +20,8 @@ from govern.kernel.canonical import canonical_text
 from govern.kernel.countries import country_code, country_names
 from govern.kernel.currency import Money, exponent, major_text, round_half_up
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.kernel.messages import Message
+from govern.kernel.messages import Message, packed, unpacked
 from govern.kernel.messages import gettext as _
-from govern.kernel.stored_messages import packed, unpacked
 from govern.kernel.texts import in_fours, printable
 
 

@@ -15,11 +15,11 @@ from govern.finance.ledger.queries.balances import (
     find_reversal,
     find_voucher,
     get_fund,
+    is_by_hand,
     legs_of,
+    list_promises,
 )
-from govern.finance.ledger.queries.closing import closed_through, digest_of, newest_closing
-from govern.finance.ledger.queries.promises import is_by_hand, list_promises
-from govern.finance.ledger.queries.reports import cash_by_fund
+from govern.finance.ledger.queries.reports import cash_by_fund, closed_through, digest_of, newest_closing
 from govern.finance.ledger.rules import (
     CASH,
     CHART,

@@ -1,4 +1,4 @@
-"""Plan a meeting and write its agenda."""
+"""Plan a meeting and write its agenda, with the items that people of its body propose."""
 
 import re
 from collections.abc import Sequence
@@ -9,30 +9,30 @@ from sqlalchemy import select, update
 
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor
+from govern.kernel.actor import Actor, Role
 from govern.kernel.canonical import digest
-from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.actions.competition import hold_again
 from govern.meetings.actions.item_votes import attach_vote, carry_votes, matter_of, share_readers, take_votes_off
-from govern.meetings.models import AgendaItem, Meeting, Proposal
-from govern.meetings.queries.access import guarded_tasks
-from govern.meetings.queries.agenda import is_about_tasks, is_confidential, list_left, task_lines
-from govern.meetings.queries.meetings import list_items
+from govern.meetings.models import AgendaItem, Demand, Meeting, Proposal
+from govern.meetings.queries.agenda import is_about_tasks, is_confidential, list_demands, list_left, task_lines
+from govern.meetings.queries.lists import find_prepared_meeting
+from govern.meetings.queries.meetings import guarded_tasks, list_items
 from govern.meetings.queries.votes import list_votes
-from govern.meetings.rules.agenda_text import ItemText
-from govern.meetings.rules.competition import held_words
-from govern.meetings.rules.lifecycle import ItemKind, Mode, Outcome
+from govern.meetings.rules.access import may_demand, proposes_to
+from govern.meetings.rules.competition import check_subject, held_words
+from govern.meetings.rules.lifecycle import ItemKind, Mode, Outcome, check_decidable
 from govern.meetings.rules.minutes import check_minutable, without_access
-from govern.meetings.rules.planning import check_late_item, check_period, check_prepared
-from govern.meetings.rules.voting import check_decidable
+from govern.meetings.rules.planning import ItemText, check_late_item, check_period, check_prepared
+from govern.people.accounts.queries.people import get_user, list_holders
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.services.attachments.actions import carry_papers, forget_place
 from govern.services.attachments.queries import papers_of
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import translated_for
-from govern.services.notifications.actions.queue import day_text
+from govern.services.cluster.queries import today_here, translated_for
+from govern.services.notifications.actions.queue import day_text, link, queue_mail
 from govern.tasks.models import Task
 from govern.tasks.queries import list_missed
 from govern.voting.votes.models import Vote
@@ -479,3 +479,98 @@ def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> Non
     before, item.outcome = item.outcome, outcome
     db.session.flush()
     record(actor, "agenda_item.outcome", "agenda_item", item.id, before={"outcome": before}, after={"outcome": outcome})
+
+
+def propose_item(actor: Actor, body: Body, *, title: str, purpose: str, demands: bool = False) -> Proposal:
+    """Propose an item for the next meeting; NotAllowedError for whoever does not belong to the body.
+
+    ``demands``: the actor's member demands an assembly for it, and others can join.
+    """
+    if not proposes_to(actor, body.id, body.kind):
+        raise NotAllowedError(_("Only people who belong to this body can propose items."))
+    check_subject(title)
+    if not purpose.strip():
+        raise InputError(_("Say what the body should do."))
+    if demands and (body.kind is not BodyKind.ASSEMBLY or not body.demand_percent):
+        raise InputError(_("Members cannot demand a meeting of this body. Propose the item without the demand."))
+    given = {"title": title.strip(), "purpose": purpose.strip(), "by": actor.signature, "user_id": actor.user_id}
+    proposal = Proposal(body_id=body.id, at=clock.now(), demands=demands, **given)
+    db.session.add(proposal)
+    db.session.flush()
+    record(actor, "item.proposed", "body", body.id, after={"title": proposal.title, "purpose": proposal.purpose})
+    if demands:
+        join_demand(actor, proposal)
+    return proposal
+
+
+def join_demand(actor: Actor, proposal: Proposal) -> None:
+    """Demand an assembly for the item too; once enough members do, the secretariat and the chairs are told."""
+    _lock(proposal)
+    if not proposal.demands or not may_demand(actor):
+        raise NotAllowedError(_("Only the delegate of a member can demand an assembly."))
+    if db.session.get(Demand, (proposal.id, actor.member_id)) is not None:
+        return
+    db.session.add(Demand(proposal_id=proposal.id, member_id=actor.member_id, by=actor.signature, at=clock.now()))
+    db.session.flush()
+    record(actor, "assembly.demanded", "body", proposal.body_id, after={"title": proposal.title})
+    demanded = list_demands([proposal])[proposal.id]
+    for user in list_holders({Role.SECRETARIAT, Role.CHAIR}, today_here()) if demanded.binds else ():
+        with translated_for(user):
+            queue_mail(
+                key=f"assembly-demanded:{proposal.id}:{user.id}",
+                to=user.email,
+                subject=_("Members demand an assembly: %(title)s", title=proposal.title),
+                text=_(
+                    "Enough members demand it, so it must be called: %(names)s.", names=list(demanded.members.values())
+                ),
+                button=(_("Proposed items"), link("/meetings/proposals", "")),
+                user_id=user.id,
+            )
+
+
+def take_over(actor: Actor, proposal: Proposal) -> int:
+    """Put it at the end of the agenda that is being prepared; returns the key of that meeting."""
+    _lock(proposal)
+    meeting = find_prepared_meeting(proposal.body_id)
+    if meeting is None:
+        raise RuleBrokenError(_("No meeting of this body is planned. Plan the next one first."))
+    item = add_item(actor, meeting, title=proposal.title, purpose=proposal.purpose, kind=ItemKind.DISCUSSION)
+    proposal.item_id, proposal.answered_at = item.id, clock.now()
+    db.session.flush()
+    _tell(proposal, _("It is on the agenda of: %(title)s.", title=meeting.title))
+    return meeting.id
+
+
+def turn_down(actor: Actor, proposal: Proposal, *, reason: str) -> None:
+    """It goes on no agenda; whoever proposed it reads why."""
+    _lock(proposal)
+    if proposal.demands and list_demands([proposal])[proposal.id].binds:
+        raise RuleBrokenError(_("Enough members demand this assembly, so it cannot be declined. Plan it."))
+    if not reason.strip():
+        raise InputError(_("Say why it is not put on an agenda. The person who proposed it reads the reason."))
+    proposal.answer, proposal.answered_at = reason.strip(), clock.now()
+    db.session.flush()
+    record(
+        actor, "item.turned_down", "body", proposal.body_id, after={"title": proposal.title, "reason": reason.strip()}
+    )
+    _tell(proposal, proposal.answer)
+
+
+def _lock(proposal: Proposal) -> None:
+    db.session.refresh(proposal, with_for_update=True)
+    if proposal.answered_at is not None:
+        raise RuleBrokenError(_("This proposal has already been answered."))
+
+
+def _tell(proposal: Proposal, answer: str) -> None:
+    user = get_user(proposal.user_id)
+    with translated_for(user):
+        subject = _("Your proposal: %(title)s", title=proposal.title)
+        queue_mail(
+            key=f"proposal:{proposal.id}:{proposal.answered_at:%Y%m%d%H%M%S}",
+            to=user.email,
+            subject=subject,
+            text=answer,
+            button=(_("See my proposals"), link("/meetings/proposals", "")),
+            user_id=user.id,
+        )

@@ -8,8 +8,9 @@ from sqlalchemy import delete, select, update
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
-from govern.kernel.errors import InputError, RuleBrokenError
+from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
+from govern.meetings import signals
 from govern.meetings.actions import invitations
 from govern.meetings.models import Attendance, Meeting, Movement
 from govern.meetings.queries.attendance import (
@@ -21,27 +22,18 @@ from govern.meetings.queries.attendance import (
     list_stand_ins,
     participant_of,
 )
-from govern.meetings.queries.meetings import (
-    has_attendance_correction,
-    list_attendance,
-)
+from govern.meetings.queries.meetings import has_attendance_correction, list_attendance
 from govern.meetings.queries.presence import count_expected, is_here
-from govern.meetings.queries.votes import find_open_vote
+from govern.meetings.queries.votes import find_open_vote, most_proxies
 from govern.meetings.rules import lifecycle
-from govern.meetings.rules.lifecycle import (
-    CAME,
-    FORECAST,
-    Answer,
-    Duty,
-    Mark,
-    Participant,
-    Presence,
-    check_ending,
-)
+from govern.meetings.rules.access import may_give_proxy
+from govern.meetings.rules.lifecycle import CAME, FORECAST, Answer, Duty, Mark, Participant, Presence, check_ending
 from govern.meetings.rules.minutes import arrives, check_attendance
 from govern.meetings.rules.planning import check_answerable
+from govern.people.accounts.models import User
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster
+from govern.services.cluster.queries import get_cluster, in_cluster_language
+from govern.voting.votes.models import Proxy
 
 # --- The register of presence: who comes into the room, goes and comes back, presides and takes the minutes.
 
@@ -349,3 +341,15 @@ def put_on_list(meeting: Meeting, person: Participant) -> None:
 def _post(person: Participant | Attendance) -> tuple[int | None, int | None, int | None]:
     """Who, for which seat or member."""
     return person.user_id, person.seat_id, None if person.seat_id else person.member_id
+
+
+def give_proxy(actor: Actor, meeting: Meeting, *, member_id: int, holder: User, paper: str = "") -> Proxy:
+    """Let ``holder`` vote for a member that cannot come; its delegate gives it, or the secretariat from a ``paper``."""
+    db.session.refresh(meeting, with_for_update=True)
+    if not may_give_proxy(actor, meeting) or not (actor.is_staff or actor.member_id == member_id):
+        raise NotAllowedError
+    document = paper if actor.is_staff else in_cluster_language(_("Given in Govern by %(name)s", name=actor.name))
+    given = {"member_id": member_id, "holder": holder, "document": document, "most": most_proxies(meeting)}
+    proxy = signals.proxies.get().grant(actor, meeting, **given)
+    excuse(meeting, member_id)
+    return proxy

@@ -12,9 +12,16 @@ from govern.meetings.actions.agenda import follow_missed, lock_prepared
 from govern.meetings.actions.attendance import put_on_list
 from govern.meetings.actions.competition import competition_statement
 from govern.meetings.models import Meeting
-from govern.meetings.queries.attendance import Addressee, list_invited, list_lines, list_without_delegate
+from govern.meetings.queries.attendance import (
+    Addressee,
+    days_asked,
+    list_invited,
+    list_lines,
+    list_waits,
+    list_without_delegate,
+    plan_notice,
+)
 from govern.meetings.queries.meetings import list_attendance, list_items
-from govern.meetings.queries.notice import days_asked, list_waits, plan_notice
 from govern.meetings.queries.votes import day_of_meeting, list_prepared, second_call_after, words_to_vote
 from govern.meetings.rules.competition import check_released
 from govern.meetings.rules.lifecycle import CAME, MeetingState, Mode, Presence

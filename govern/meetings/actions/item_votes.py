@@ -8,11 +8,10 @@ from govern.kernel.actor import Actor
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, ItemVote
-from govern.meetings.queries.access import SOURCE
 from govern.meetings.queries.agenda import is_confidential
+from govern.meetings.queries.meetings import SOURCE
 from govern.meetings.queries.votes import find_link, is_repeatable, is_taken, list_votes
-from govern.meetings.rules.lifecycle import MinutesState, Outcome
-from govern.meetings.rules.voting import check_decidable
+from govern.meetings.rules.lifecycle import MinutesState, Outcome, check_decidable
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import in_cluster_language
 from govern.tasks.actions import relabel_tasks

@@ -24,16 +24,23 @@ from govern.meetings.actions.attendance import (
 )
 from govern.meetings.actions.item_votes import source_label
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, MinuteVersion
-from govern.meetings.queries.access import SOURCE
 from govern.meetings.queries.agenda import approval_title, day_of
 from govern.meetings.queries.attendance import list_participants
 from govern.meetings.queries.meetings import (
+    SOURCE,
     list_attendance,
     list_item_lines,
     list_items,
 )
-from govern.meetings.queries.minutes import count_unanswered, get_signing, list_undeclared_items
-from govern.meetings.queries.seal import facts_of, hash_of, parts_of, read_whole
+from govern.meetings.queries.minutes import (
+    count_unanswered,
+    facts_of,
+    get_signing,
+    hash_of,
+    list_undeclared_items,
+    parts_of,
+    read_whole,
+)
 from govern.meetings.queries.votes import list_held
 from govern.meetings.rules import minutes
 from govern.meetings.rules.access import check_may_ask

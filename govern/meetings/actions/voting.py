@@ -21,8 +21,8 @@ from govern.meetings.queries.votes import (
     list_votes,
     second_call_after,
 )
+from govern.meetings.rules.lifecycle import check_voting, may_count_again
 from govern.meetings.rules.presence import check_second_call
-from govern.meetings.rules.voting import check_voting, may_count_again
 from govern.people.members.rules.admission import SUBJECT
 from govern.services.audit.actions import record
 from govern.voting.bylaws.models import RuleProfile

@@ -11,13 +11,11 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, Demand, Meeting, Proposal
-from govern.meetings.queries.access import SOURCE, guarded_tasks
 from govern.meetings.queries.lists import readable_items
-from govern.meetings.queries.meetings import get_item
+from govern.meetings.queries.meetings import SOURCE, get_item, guarded_tasks
 from govern.meetings.queries.votes import list_votes, select_votes
-from govern.meetings.rules.agenda_text import ItemText
 from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState, Outcome
-from govern.meetings.rules.planning import members_needed
+from govern.meetings.rules.planning import ItemText, members_needed
 from govern.people.bodies.models import Body
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll

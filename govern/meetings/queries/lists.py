@@ -28,7 +28,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.models import AgendaItem, Attendance, Correction, ItemVote, Meeting, Proposal
-from govern.meetings.queries.access import hidden_items
+from govern.meetings.queries.meetings import hidden_items
 from govern.meetings.rules.access import CORRECTING_ROLES, may_release
 from govern.meetings.rules.lifecycle import CAME, SOON_DAYS, Duty, MinutesState, Presence
 from govern.pending import select_item

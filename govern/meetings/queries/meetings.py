@@ -1,4 +1,8 @@
-"""One meeting with its agenda, attendance and minutes."""
+"""One meeting with its agenda, attendance and minutes, and who may not read an item.
+
+Whoever has a conflict of interest sees the title and the result. Of a confidential item others than the people of the
+body see its number, and that of its decision.
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -6,7 +10,7 @@ from datetime import date
 from typing import Any, NamedTuple
 
 from flask_babel import gettext as _
-from sqlalchemy import ColumnElement, Row, or_, select
+from sqlalchemy import ColumnElement, Row, Select, and_, func, or_, select
 from sqlalchemy.orm import joinedload
 
 from govern.database import fetch
@@ -15,19 +19,55 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemVote, Meeting, Objection
-from govern.meetings.queries.access import SOURCE, closed_items, hidden_items
 from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.people.accounts.queries.signed_in import has_left
 from govern.services.attachments.queries import Line as PaperLine
 from govern.services.attachments.queries import lines_of, with_papers
 from govern.services.cluster.queries import get_cluster
-from govern.tasks.queries import STATES, tasks_of
+from govern.tasks.queries import STATES, came_from, tasks_of
 from govern.tasks.rules import TaskState
-from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.access import Barred, barred_for
+from govern.voting.votes.models import Decision, Vote
+from govern.voting.votes.queries.access import Barred, barred_for, guarded_votes
 from govern.voting.votes.queries.electors import Notes
+from govern.voting.votes.queries.lists import outside
 from govern.voting.votes.queries.votes import VoteDetail, list_embedded
 from govern.voting.votes.rules.lifecycle import VoteState
+
+SOURCE = "agenda_item"
+"""How tasks and papers name an agenda item."""
+
+
+def closed_items(actor: Actor, barred: Barred) -> ColumnElement[bool]:
+    """Condition on AgendaItem: it stays with a body to which the actor does not belong."""
+    of_others = select(Meeting.id).where(outside(actor, Meeting.body_id)).correlate(None)
+    return or_(and_(AgendaItem.confidential, AgendaItem.meeting_id.in_(of_others)), _voted_on(barred.closed))
+
+
+def conflicted_items(barred: Barred) -> ColumnElement[bool]:
+    """Condition on AgendaItem: the reader has a conflict of interest in it."""
+    return _about(sorted(barred.grounds))
+
+
+def hidden_items(actor: Actor, barred: Barred) -> ColumnElement[bool]:
+    """Condition on AgendaItem: its purpose, papers, minutes and tasks are not for the actor."""
+    return or_(closed_items(actor, barred), conflicted_items(barred))
+
+
+def guarded_tasks() -> ColumnElement[bool]:
+    """Condition on Task: it came from a matter that somebody may not read, so texts for all name it by number."""
+    items = select(AgendaItem.id).where(or_(AgendaItem.confidential, _about(guarded_votes())))
+    decisions = select(Decision.id).where(Decision.vote_id.in_(guarded_votes()))
+    return came_from({SOURCE: items, "vote": guarded_votes(), "decision": decisions})
+
+
+def _about(votes: Collection[int] | Select[int]) -> ColumnElement[bool]:
+    opened = select(Vote.id).where(Vote.opens_at.is_not(None)).correlate(None)
+    return or_(_voted_on(votes), and_(func.coalesce(AgendaItem.earlier_vote_id, 0).in_(votes), ~_voted_on(opened)))
+
+
+def _voted_on(votes: Collection[int] | Select[int]) -> ColumnElement[bool]:
+    return AgendaItem.id.in_(select(ItemVote.item_id).where(ItemVote.vote_id.in_(votes)).correlate(None))
+
 
 # --- One meeting with its agenda, attendance and minutes.
 

@@ -1,14 +1,20 @@
-"""The votes under agenda items, and the rules by which a meeting decides."""
+"""The votes under agenda items, the rules by which a meeting decides, and what phones in a hall keep asking."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, datetime
+from typing import NamedTuple
 
-from sqlalchemy import Row, Select, bindparam, or_, select
+from sqlalchemy import Row, Select, bindparam, or_, select, true
 
+from govern.compiled import Compiled
 from govern.extensions import db
 from govern.kernel import clock
+from govern.kernel.errors import NotFoundError
 from govern.meetings.models import AgendaItem, ItemVote, Meeting
 from govern.meetings.rules.competition import check_released
+from govern.meetings.rules.lifecycle import MeetingState, MinutesState, state_of
+from govern.people.bodies.models import Body
+from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_for, list_in_force, list_motion_rules, terms_of
@@ -16,7 +22,7 @@ from govern.voting.votes.models import Motion, Vote
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.roll import Opening, has_conflicts
 from govern.voting.votes.queries.votes import VoteDetail, get_vote, is_to_repeat, list_votes_of_body
-from govern.voting.votes.rules.lifecycle import VoteState
+from govern.voting.votes.rules.lifecycle import Room, VoteState
 from govern.voting.votes.rules.room import minutes_to_second_call
 
 ORDINARY = "ordinary"
@@ -152,3 +158,62 @@ def second_call_after(meeting: Meeting) -> int:
 def most_proxies(meeting: Meeting, rules: Sequence[RuleProfile] | None = None) -> int:
     """How many proxies one person may carry by the body's most generous rule; each vote counts by its own."""
     return max((terms_of(rule).proxies for rule in (list_rules(meeting) if rules is None else rules)), default=0)
+
+
+class OnPhones(NamedTuple):
+    """What decides who may see the vote that is open in a meeting."""
+
+    body_id: int
+    body_kind: BodyKind
+    confidential: bool
+    state: VoteState = VoteState.OPEN
+    opened: bool = True
+    announced: bool = True
+
+
+class Glance(NamedTuple):
+    """As much of a meeting as its rules ask for. ``vote_id``: open on phones, under the item at ``position``."""
+
+    id: int
+    body_id: int
+    called_at: datetime | None
+    cancelled_at: datetime | None
+    starts_at: datetime
+    ends_at: datetime
+    ended_at: datetime | None
+    minutes_state: MinutesState
+    body_kind: BodyKind
+    vote_id: int | None
+    position: int | None
+    confidential: bool | None
+
+    @property
+    def state(self) -> MeetingState:
+        return state_of(self, clock.now())
+
+    @property
+    def called(self) -> bool:
+        return self.called_at is not None
+
+    @property
+    def vote(self) -> OnPhones | None:
+        return OnPhones(self.body_id, self.body_kind, bool(self.confidential)) if self.vote_id else None
+
+
+_VOTING = OPEN_VOTE.with_only_columns(Vote.id.label("vote_id"), AgendaItem.position, Vote.confidential)
+_ON_PHONES = _VOTING.where(Vote.room == Room.PHONES).subquery()
+_GLANCE = Compiled(
+    select(*(Meeting.__table__.c[name] for name in Glance._fields[:-4]), Body.kind, *_ON_PHONES.c)
+    .select_from(Meeting)
+    .join(Body, Body.id == Meeting.body_id)
+    .outerjoin(_ON_PHONES, true())
+    .where(Meeting.id == bindparam("meeting_id"))
+)
+
+
+def get_glance(meeting_id: int) -> Glance:
+    """The meeting at this instant, or NotFoundError."""
+    found = _GLANCE.all_at_once({"meeting_id": meeting_id})
+    if not found:
+        raise NotFoundError
+    return Glance(*found[0])

@@ -7,13 +7,10 @@ bp = Blueprint("meetings", __name__, url_prefix="/meetings")
 from govern.meetings.routes import (  # noqa: E402 - they hang their views on bp
     agenda,
     attendance,
-    extracts,
+    labels,
     meetings,
     minutes,
     planning,
-    projector,
-    proxies,
     voting,
-    words,
     writing,
 )

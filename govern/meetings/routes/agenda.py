@@ -6,7 +6,7 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.kernel.errors import InputError
 from govern.meetings.actions import agenda, competition
-from govern.meetings.actions import proposals as proposal_actions
+from govern.meetings.actions import agenda as proposal_actions
 from govern.meetings.actions.agenda import add_item, change_item
 from govern.meetings.actions.competition import release_item, take_back_objection
 from govern.meetings.actions.item_votes import attach_vote, detach_vote
@@ -30,7 +30,7 @@ from govern.meetings.queries.meetings import (
     get_objection,
 )
 from govern.meetings.queries.votes import list_free_votes, words_to_vote
-from govern.meetings.routes import bp, words
+from govern.meetings.routes import bp, labels
 from govern.meetings.rules import access
 from govern.meetings.rules.access import chairs, may_manage, may_object, may_propose, may_read, may_release, proposes_to
 from govern.meetings.rules.competition import held_sentences, held_words, is_own_purchase, sensitive_words
@@ -149,7 +149,7 @@ def release(agenda_item: AgendaItem) -> Response | Redirect:
         held=tuple(dict.fromkeys((*held_words(agenda_item), *sensitive_words(*sentences)))),
         sentences=sentences,
         own=is_own_purchase(agenda_item) and not sentences,
-        words=words,
+        words=labels,
     )
 
 

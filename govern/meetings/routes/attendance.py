@@ -1,4 +1,4 @@
-"""The register of presence: who is in the room, one press for each change."""
+"""The register of presence: who is in the room or has given a proxy, one press for each change."""
 
 from datetime import timedelta
 from enum import StrEnum
@@ -10,10 +10,11 @@ from werkzeug.wrappers import Response as Redirect
 
 from govern.kernel import clock
 from govern.kernel.errors import InputError, NotFoundError
+from govern.meetings import signals
 from govern.meetings.actions import attendance as attendance_actions
 from govern.meetings.actions import minutes
-from govern.meetings.actions.attendance import add_attendee, end_meeting, mark, mark_rest, take_minutes
-from govern.meetings.forms import GuestForm, NameForm
+from govern.meetings.actions.attendance import add_attendee, end_meeting, give_proxy, mark, mark_rest, take_minutes
+from govern.meetings.forms import GuestForm, NameForm, ProxyForm
 from govern.meetings.models import Attendance, Meeting
 from govern.meetings.queries.attendance import list_alternates, vote_of
 from govern.meetings.queries.meetings import (
@@ -23,19 +24,57 @@ from govern.meetings.queries.meetings import (
     has_attendance_correction,
     list_with_movements,
 )
-from govern.meetings.queries.presence import Count, count_register
-from govern.meetings.queries.votes import second_call_after
-from govern.meetings.routes import bp, words
-from govern.meetings.routes.proxies import takes_proxies
+from govern.meetings.queries.presence import Count, count_register, list_given
+from govern.meetings.queries.votes import most_proxies, second_call_after
+from govern.meetings.routes import bp, labels
 from govern.meetings.rules import lifecycle
-from govern.meetings.rules.access import may_manage
+from govern.meetings.rules.access import may_give_proxy, may_manage
 from govern.meetings.rules.lifecycle import Duty, Mark, MinutesState, Presence
+from govern.people.accounts.queries.people import get_user
 from govern.people.bodies.rules import BodyKind
+from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import today_here
 from govern.tasks import queries as tasks
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, editing, flash_message, prefilled, text_value
+from govern.web.forms import accepted, attempt, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page, wants_fragment
+
+
+def takes_proxies(meeting: Meeting, most: int | None = None) -> bool:
+    """Whether one can be given for this meeting now; ``most``: what its rules allow, where that is known."""
+    ahead = meeting.body_kind is BodyKind.ASSEMBLY and not meeting.is_over
+    return ahead and signals.proxies.find() is not None and (most_proxies(meeting) if most is None else most) > 0
+
+
+@bp.route("/<int:meeting_id>/proxies", methods=["GET", "POST"])
+@allow(may_give_proxy, meeting=get_meeting)
+def proxies(meeting: Meeting) -> Response | Redirect:
+    """Give a proxy, and see those given: the secretariat all of them, a delegate those it gave or holds."""
+    me, offered = actor(), signals.proxies.find()
+    if offered is None:  # an installation without proxies
+        return page("meetings/proxies.html", meeting=meeting, given=[], held=[], most=0, staff=me.is_staff)
+    form = prefilled(ProxyForm, member=me.member_id or 0)
+    members = [(each.id, each.name) for each in list_roll(today_here()) if me.is_staff or each.id == me.member_id]
+    form.offer(members, [(key, f"{person}, {member}") for key, person, member in offered.holders(me.member_id)])
+
+    def act() -> None:
+        holder = get_user(form.holder.data)
+        give_proxy(me, meeting, member_id=form.member.data, holder=holder, paper=text_value(form.paper))
+
+    done = _("The proxy is entered.") if me.is_staff else _("The proxy is given. It counts once it is accepted.")
+    if submitted(form, act, done):
+        return redirect(url_for(".proxies", meeting_id=meeting.id), code=303)
+    every = list_given(meeting, today_here())
+    return page(
+        "meetings/proxies.html",
+        form=form,
+        meeting=meeting,
+        given=[each for each in every if me.is_staff or each.member_id == me.member_id],
+        held=[each for each in every if each.holder_id == me.user_id and not me.is_staff],
+        most=most_proxies(meeting),
+        staff=me.is_staff,
+    )
+
 
 Choice = TypeVar("Choice", bound=StrEnum)
 
@@ -171,14 +210,14 @@ def _back(meeting_id: int) -> Redirect:
 
 
 def _register(meeting: Meeting) -> Response:
-    return page("meetings/register.html", fragment="register", meeting=meeting, words=words, **context(meeting))
+    return page("meetings/register.html", fragment="register", meeting=meeting, words=labels, **context(meeting))
 
 
 def _row(meeting: Meeting, line: Attendance) -> Response:
     """One line of the register, and beside it what its change has made of the quorum and the proxies."""
     person = get_with_movements(line)
     shown = _head(meeting, count_register(meeting)) | {"person": person, "pressed": True}
-    response = page("meetings/register_row.html", fragment="pressed", meeting=meeting, words=words, **shown)
+    response = page("meetings/register_row.html", fragment="pressed", meeting=meeting, words=labels, **shown)
     response.headers["HX-Retarget"] = f"#attendee-{line.id}"
     return response
 
@@ -201,7 +240,7 @@ def _head(meeting: Meeting, count: Count) -> dict[str, Any]:
 def _show_attendee(attendance: Attendance, form: NameForm) -> Response:
     meeting = attendance.meeting
     person = get_with_movements(attendance)
-    return page("meetings/attendee.html", form=form, meeting=meeting, person=person, words=words)
+    return page("meetings/attendee.html", form=form, meeting=meeting, person=person, words=labels)
 
 
 def _choice(kind: type[Choice], text: str) -> Choice:

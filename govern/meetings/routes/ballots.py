@@ -17,14 +17,13 @@ from govern.meetings.queries.meetings import ItemLine, VoteLine
 from govern.meetings.queries.votes import find_link
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.competition import names_no_subject, sensitive_words
-from govern.meetings.rules.lifecycle import MinutesState, runs
-from govern.meetings.rules.voting import may_count_again
+from govern.meetings.rules.lifecycle import MinutesState, may_count_again, runs
 from govern.voting.bylaws.rules.roll import NO_QUORUM
-from govern.voting.elections.routes.words import remarks
+from govern.voting.elections.routes.labels import remarks
 from govern.voting.votes import signals
 from govern.voting.votes.queries.room import WaitingAmendment
 from govern.voting.votes.queries.votes import VoteDetail, terms_of_vote
-from govern.voting.votes.routes import words as vote_words
+from govern.voting.votes.routes import labels as vote_words
 from govern.voting.votes.rules.access import may_see
 from govern.voting.votes.rules.decisions import read_motion_result
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState

@@ -19,7 +19,6 @@ from govern.meetings.forms import meeting_filter
 from govern.meetings.models import AgendaItem, Attendance, Meeting
 from govern.meetings.queries.agenda import count_proposals
 from govern.meetings.queries.attendance import lines_of, list_stand_ins
-from govern.meetings.queries.glance import Glance, get_glance
 from govern.meetings.queries.lists import count_views, list_meetings
 from govern.meetings.queries.meetings import (
     get_item,
@@ -29,9 +28,10 @@ from govern.meetings.queries.meetings import (
     objections_of,
 )
 from govern.meetings.queries.presence import count_here
-from govern.meetings.routes import bp, words
+from govern.meetings.queries.votes import Glance, get_glance
+from govern.meetings.routes import bp, labels
+from govern.meetings.routes.attendance import takes_proxies
 from govern.meetings.routes.ballots import steps_of
-from govern.meetings.routes.proxies import takes_proxies
 from govern.meetings.rules import lifecycle
 from govern.meetings.rules.access import (
     acts,
@@ -67,7 +67,7 @@ def reply(token: str) -> Response | Redirect:
     form, who = FlaskForm(), Actor(user.id, user.name, label=lines[0].organisation)
     if not (form.validate_on_submit() and accepted(form, lambda: _keep(who, meeting, lines))):
         choices = reply_choices(meeting, lines, token)
-        return page("meetings/reply.html", form=form, meeting=meeting, words=words, reply=choices)
+        return page("meetings/reply.html", form=form, meeting=meeting, words=labels, reply=choices)
     me = find_actor()
     if me is not None and me.user_id == user.id and may_read(me, meeting):
         flash_message(_("Your answer is saved. You can change it until the meeting begins."))
@@ -127,7 +127,7 @@ def index() -> Response:
         chosen=chosen,
         counts=count_views(actor()),
         cursor=found.older,
-        words=words,
+        words=labels,
         may_manage=may_manage(actor()),
         may_propose=may_propose(actor()),
     )
@@ -145,7 +145,7 @@ def show(meeting: Meeting) -> Response:
     return page(
         "meetings/show.html",
         lines=lines,
-        followed_up=words.followed_up(meeting, lines),
+        followed_up=labels.followed_up(meeting, lines),
         steps=steps_of(meeting, lines, in_room=False),
         **_now(get_glance(meeting.id)) | {"meeting": meeting},
         second_call=meeting.second_call_after and meeting.starts_at + timedelta(minutes=meeting.second_call_after),
@@ -154,14 +154,14 @@ def show(meeting: Meeting) -> Response:
         planned=sum(line.item.minutes_planned for line in lines),
         attendance=attendance,
         reply=reply_choices(meeting, [line for line in attendance if line.user_id == me]),
-        expected=words.expected_of(meeting, attendance) if forecasts else None,
+        expected=labels.expected_of(meeting, attendance) if forecasts else None,
         objections=objections_of([line.item.id for line in lines]) if meeting.state is MeetingState.HELD else {},
         objects=may_object(actor(), meeting),
         me=me,
         proposed=count_proposals(meeting.body_id) if meeting.state is MeetingState.PREPARED else 0,
         statement=competition_statement(),
-        words=words,
-        window=words.window_of(meeting),
+        words=labels,
+        window=labels.window_of(meeting),
         reads_minutes=reads_minutes,
         may_manage=may_manage(actor()),
         may_be_cancelled=may_be_cancelled(
@@ -184,7 +184,7 @@ def now(meeting: Glance) -> Response | Redirect:
     shown = _now(meeting, request.args.get("seen"))
     if not shown:
         return Response(status=204)
-    return page("meetings/now.html", fragment="now", words=words, **shown)
+    return page("meetings/now.html", fragment="now", words=labels, **shown)
 
 
 def _now(glance: Glance, seen: str | None = None) -> dict[str, Any]:

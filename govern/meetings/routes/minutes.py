@@ -1,6 +1,6 @@
-"""Read, circulate, correct, approve and sign minutes."""
+"""Read, circulate, correct, approve and sign minutes, and make extracts of them."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
@@ -12,9 +12,11 @@ from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Answer
 from werkzeug.wrappers import Response as Redirect
 
-from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel import clock
-from govern.kernel.errors import RuleBrokenError
+from govern.kernel.canonical import canonical_bytes
+from govern.kernel.errors import NotAllowedError, RuleBrokenError
+from govern.kernel.zips import pack
 from govern.meetings.actions import minutes as minutes_actions
 from govern.meetings.forms import YES, AddendumForm, AnswerForm, CorrectionForm, ListAnswerForm
 from govern.meetings.models import Attendance, Correction, Meeting
@@ -32,14 +34,17 @@ from govern.meetings.queries.meetings import (
 from govern.meetings.queries.minutes import (
     SigningCase,
     count_unanswered,
+    facts_of,
     find_signatory,
     get_signing,
+    is_altered,
+    is_minuted,
     list_deciding,
     list_set_aside,
+    parts_of,
 )
-from govern.meetings.queries.seal import facts_of, is_altered, is_minuted
 from govern.meetings.queries.votes import day_of_meeting
-from govern.meetings.routes import bp, words
+from govern.meetings.routes import bp, labels
 from govern.meetings.routes.ballots import Ballot, ballot_of, first_sentence
 from govern.meetings.rules import minutes as minutes_rules
 from govern.meetings.rules.access import may_approve, may_ask_correction, may_manage, may_read_minutes
@@ -47,10 +52,12 @@ from govern.meetings.rules.competition import sensitive_words
 from govern.meetings.rules.lifecycle import CAME, MinutesState, Outcome
 from govern.meetings.rules.minutes import (
     CHANGED_SINCE,
+    EXTRACT_FILE,
     Doubt,
     Hint,
     Listed,
     Told,
+    extract_of,
     find_hints,
     last_day_for_corrections,
     may_sign,
@@ -58,6 +65,8 @@ from govern.meetings.rules.minutes import (
     who_presided,
 )
 from govern.meetings.rules.presence import Needed
+from govern.services.audit.keys import signing_key
+from govern.services.audit.rules.heads import public_bytes
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.tasks import rules as task_rules
@@ -149,7 +158,7 @@ def minutes(meeting: Meeting) -> Response:
 
 def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
     """The minutes' page; ``form``: a correction or an addendum that was refused, so that what was typed stays."""
-    window, told = words.window_of(meeting), document_of(meeting)
+    window, told = labels.window_of(meeting), document_of(meeting)
     found: Minutes = told["minutes"]
     running = meeting.minutes_state is MinutesState.CIRCULATED and window is not None and not window.over
     asking = form if isinstance(form, CorrectionForm) else CorrectionForm(formdata=None)
@@ -159,7 +168,7 @@ def show_minutes(meeting: Meeting, form: FlaskForm | None = None) -> Response:
         form=form,
         items={line.item.id: line.item for line in found.lines},
         hidden_items={line.item.id for line in found.lines if line.hidden},
-        words=words,
+        words=labels,
         window=window,
         asking=asking if running and may_ask_correction(actor(), meeting) else None,
         adding=form if isinstance(form, AddendumForm) else AddendumForm(formdata=None),
@@ -180,13 +189,13 @@ def document_of(meeting: Meeting) -> dict[str, Any]:
     return {
         "meeting": meeting,
         "facts": facts,
-        "quorums": [words.took_part_words(Needed(*each)) for each in facts["quorum"]],
+        "quorums": [labels.took_part_words(Needed(*each)) for each in facts["quorum"]],
         "notice_given": (day_of_meeting(meeting) - called_on).days if called_on else None,
         "first_sentence": first_sentence,
         "minutes": found,
         "ballots": {line.item.id: _ballots_of(meeting, line) for line in found.lines},
-        "groups": words.by_presence(meeting, found.attendance, {key for key, *_names in facts["represented"]}),
-        "moves": words.moves(found),
+        "groups": labels.by_presence(meeting, found.attendance, {key for key, *_names in facts["represented"]}),
+        "moves": labels.moves(found),
         "presided": presided,
         "signing": waits,
         "altered": is_altered(found),
@@ -239,7 +248,7 @@ def circulate(meeting: Meeting) -> Response | Redirect:
         until=last_day_for_corrections(today_here()),
         hints=hints_of(meeting, found.lines, found.attendance) if meeting.minutes_state == MinutesState.DRAFT else [],
         lacking=None if form.errors else _lacking(meeting),
-        words=words,
+        words=labels,
         **told,
     )
 
@@ -330,7 +339,7 @@ def approve(meeting: Meeting) -> Answer:
             form=form,
             meeting=meeting,
             deciding=list_deciding(meeting),
-            window=words.window_of(meeting),
+            window=labels.window_of(meeting),
             unanswered=count_unanswered(meeting.id),
         )
     told = _("The minutes are approved and can no longer be changed.")
@@ -388,3 +397,39 @@ def on_paper(meeting: Meeting) -> dict[str, Any]:
             "language": language,
             "on_paper": True,
         }
+
+
+EXTRACT_TEMPLATE = "meetings/extract_paper.html"
+
+
+@bp.get("/<int:meeting_id>/minutes/extract")
+@allow(may_read_minutes, meeting=get_meeting)
+def extract(meeting: Meeting) -> Answer:
+    """Choose among the items one may read in full (``item``, by number), and get the ``form``: pdf, print or file."""
+    wanted, chosen = request.args.get("form"), sorted(set(request.args.getlist("item", type=int)))
+    if not wanted or not chosen or meeting.sealed_facts is None:
+        lines = [line for line in get_minutes(actor(), meeting).lines if not line.hidden]
+        return page("meetings/extract.html", meeting=meeting, lines=lines, lacks_items=bool(wanted))
+    told = on_paper(meeting) | {"extract": chosen}
+    _check(told["minutes"], chosen)
+    if wanted == "file":
+        return _file(told["minutes"], chosen)
+    if wanted == "print":
+        return make_response(render_print(EXTRACT_TEMPLATE, notice=why_no_pdf(), **told))
+    instead = url_for(".extract", meeting_id=meeting.id, item=chosen, form="print")
+    return send_pdf(Document(render_document(EXTRACT_TEMPLATE, **told)), f"extract-{meeting.id}", instead)
+
+
+def _check(found: Minutes, chosen: Collection[int]) -> None:
+    if not set(chosen) <= {line.item.position for line in found.lines if not line.hidden}:
+        raise NotAllowedError(_("An extract holds only items that you may read in full."))
+    if is_altered(found):
+        raise RuleBrokenError(_("This text was changed after its approval. Do not rely on it."))
+
+
+def _file(found: Minutes, chosen: Collection[int]) -> Answer:
+    told, key = canonical_bytes(extract_of(parts_of(found), chosen)), signing_key()
+    signature = canonical_bytes({"public_key": public_bytes(key).hex(), "signature": key.sign(told).hex()})
+    response = Response(pack({EXTRACT_FILE: told, "signature.json": signature}), mimetype="application/zip")
+    response.headers["Content-Disposition"] = f"attachment; filename=extract-{found.meeting.id}.zip"
+    return response

@@ -18,15 +18,14 @@ from govern.meetings.actions.calling import call_meeting, cancel_meeting, move_m
 from govern.meetings.forms import KINDS, CallForm, MeetingForm, ReasonForm, RecordForm
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.agenda import first_items, list_latest
+from govern.meetings.queries.attendance import Notice, plan_notice
 from govern.meetings.queries.meetings import get_meeting, list_items
-from govern.meetings.queries.notice import Notice, plan_notice
 from govern.meetings.queries.votes import second_call_after, words_to_vote
 from govern.meetings.routes import bp
 from govern.meetings.rules.access import may_manage
-from govern.meetings.rules.agenda_text import ItemText, agenda_text, read_agenda
 from govern.meetings.rules.competition import held_sentences, held_words
 from govern.meetings.rules.lifecycle import ItemKind, MeetingState, Mode
-from govern.meetings.rules.planning import check_prepared, next_day, next_title
+from govern.meetings.rules.planning import ItemText, agenda_text, check_prepared, next_day, next_title, read_agenda
 from govern.people.bodies.queries import get_body_by_id, list_bodies
 from govern.services.attachments.forms import uploads
 from govern.services.attachments.rules import MOST_AT_ONCE

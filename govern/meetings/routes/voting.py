@@ -1,4 +1,4 @@
-"""A decision in the room: the words, the hands, the result; each step in the place of the one before."""
+"""A decision in the room: the words, the hands, the result; and the page for the wall."""
 
 from typing import Any
 
@@ -8,19 +8,19 @@ from flask_wtf import FlaskForm
 from werkzeug.wrappers import Response as Redirect
 
 from govern.kernel import clock
+from govern.kernel.canonical import digest
 from govern.kernel.errors import RuleBrokenError
 from govern.meetings.actions import voting
 from govern.meetings.forms import HAND, HandsForm, MotionForm, NumbersForm, OpeningForm, hands_form
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.meetings import ItemLine, VoteLine, get_item, get_item_line, get_meeting
-from govern.meetings.queries.presence import quorum_of_vote
-from govern.meetings.queries.votes import find_open_vote, find_undecided, rules_of
-from govern.meetings.routes import bp, words
-from govern.meetings.routes.ballots import steps_of, waits_again
-from govern.meetings.rules.access import may_manage
+from govern.meetings.queries.meetings import ItemLine, VoteLine, get_item, get_item_line, get_meeting, list_items
+from govern.meetings.queries.presence import count_here, quorum_of_vote
+from govern.meetings.queries.votes import find_open_vote, find_undecided, is_for_all, rules_of
+from govern.meetings.routes import bp, labels
+from govern.meetings.routes.ballots import ballot_of, steps_of, waits_again
+from govern.meetings.rules.access import may_approve, may_manage
 from govern.meetings.rules.competition import held_sentences, sensitive_words
-from govern.meetings.rules.lifecycle import runs
-from govern.meetings.rules.voting import next_words, purpose_named
+from govern.meetings.rules.lifecycle import MeetingState, next_words, purpose_named, runs
 from govern.services.cluster.queries import today_here
 from govern.voting.bylaws.queries import find_profile_for, get_profile
 from govern.voting.elections.forms import CountForm, count_form
@@ -32,7 +32,7 @@ from govern.voting.secret_ballots.queries import key_ring_of
 from govern.voting.secret_ballots.routes import give_passphrase
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.roll import get_recusals
-from govern.voting.votes.queries.room import Voice, list_voices, waits_for_key
+from govern.voting.votes.queries.room import Voice, has_conflicted_listener, list_voices, waits_for_key
 from govern.voting.votes.queries.votes import get_vote, terms_of_vote
 from govern.voting.votes.rules.lifecycle import Room, VoteKind, VoteState
 from govern.voting.votes.rules.room import counts_heads
@@ -132,7 +132,7 @@ def count_ballots(agenda_item: AgendaItem) -> Response | Redirect:
     if running is None or running.AgendaItem is not agenda_item:
         return Response(status=204)
     shown = _turnout(running.Vote, list_voices(running.Vote, with_people=False))
-    return page("meetings/turnout.html", fragment="turnout", item=agenda_item, words=words, **shown)
+    return page("meetings/turnout.html", fragment="turnout", item=agenda_item, words=labels, **shown)
 
 
 @bp.post("/items/<int:agenda_item_id>/take-up")
@@ -186,7 +186,7 @@ def _page(line: ItemLine, form: FlaskForm | None = None, **step: Any) -> Respons
     """One step of a vote; without one, all votes of the item."""
     meeting = line.item.meeting
     steps = {} if step else steps_of(meeting, [line], in_room=True)
-    shown: dict[str, Any] = {"line": line, "meeting": meeting, "steps": steps, "words": words}
+    shown: dict[str, Any] = {"line": line, "meeting": meeting, "steps": steps, "words": labels}
     return page("meetings/voting.html", fragment="ballot", form=form, in_room=True, **shown, **step)
 
 
@@ -378,3 +378,47 @@ def _counting_unnamed(line: ItemLine, chosen: VoteLine, tried: FlaskForm | None)
     missing = _count_silent(voices, tried) if tried and vote.room is Room.PHONES else 0
     shown["candidates"] = _candidates(chosen)
     return _page(line, tried, numbers=numbers, missing=missing, **shown, **_turnout(vote, voices))
+
+
+@bp.get("/<int:meeting_id>/projector")
+@allow(may_approve, meeting=get_meeting)
+def projector(meeting: Meeting) -> Response:
+    """Show only what everybody in the room may read; nothing when the page has ``seen`` it already."""
+    items = list_items(meeting.id) if meeting.state is MeetingState.HELD else ()
+    item = next((each for each in items if each.id == meeting.current_item_id), next(iter(items), None))
+    line, count = get_item_line(actor(), item) if item else None, count_here(meeting)
+    shown = _votes(line) if line and not line.confidential else {}
+    told = [each and [each.line.vote.id, each.headline] for each in (shown.get("last"), shown.get("worded"))]
+    mark = digest([meeting.changes, meeting.state, count.mark, told, shown.get("text"), list(count.voted)])[:12]
+    if wants_fragment() and request.args.get("seen") == mark:
+        return Response(status=204)
+    return page(
+        "meetings/projector.html",
+        fragment="screen",
+        meeting=meeting,
+        line=line,
+        count=count,
+        words=labels,
+        mark=mark,
+        **shown,
+    )
+
+
+def _votes(line: ItemLine) -> dict[str, Any]:
+    """``last``: the vote that is open or was held last; ``worded``: the one whose words the room needs now.
+
+    ``text``: those words, None where somebody in the room may not read them. An election may have none.
+    """
+    last = next((each for each in reversed(line.held) if each.sheet.opened), None)
+    coming = next((each for each in line.held if each.sheet.state is VoteState.PREPARED), None)
+    worded = last if last and (last.in_room or coming is None) else coming
+    is_shown = worded is not None and _is_for_the_room(worded)
+    return {
+        "last": last and ballot_of(last),
+        "worded": worded and ballot_of(worded),
+        "text": worded.sheet.text if worded and is_shown else None,
+    }
+
+
+def _is_for_the_room(line: VoteLine) -> bool:
+    return not line.hidden and (not has_conflicted_listener(line.vote) if line.sheet.opened else is_for_all(line.sheet))

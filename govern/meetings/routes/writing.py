@@ -21,7 +21,7 @@ from govern.meetings.queries.meetings import (
     list_item_lines,
 )
 from govern.meetings.queries.minutes import get_version, list_to_approve, list_versions
-from govern.meetings.routes import attendance, bp, words
+from govern.meetings.routes import attendance, bp, labels
 from govern.meetings.routes.ballots import steps_of
 from govern.meetings.rules.access import may_manage
 from govern.meetings.rules.lifecycle import MinutesState, Outcome
@@ -220,7 +220,7 @@ def _write(meeting: Meeting, tried: ItemForms | None = None, item_id: int | None
         current=current,
         opened=opened,
         steps=steps_of(meeting, lines, in_room=True),
-        words=words,
+        words=labels,
         to_approve=list_to_approve(meeting),
         **attendance.context(meeting),
     )
@@ -238,7 +238,7 @@ def _written(agenda_item: AgendaItem, forms: ItemForms, said: str) -> Response |
             said=None if tried else said,
             block=_context(line, forms.owners, tried),
             steps=steps_of(agenda_item.meeting, [line], in_room=True),
-            words=words,
+            words=labels,
         )
     if forms.refused:
         return _write(agenda_item.meeting, forms, agenda_item.id)

@@ -1,4 +1,4 @@
-"""What home shows: the items pending for a person, the cards beside them, and how far the setup is."""
+"""What is pending for a person or a leaving member, the cards of Home, and how far the setup is."""
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -28,7 +28,7 @@ from govern.extensions import db
 from govern.finance.banking.queries.lines import pending_items as bank_needs
 from govern.finance.dues.models import Tariff
 from govern.finance.dues.queries.accounts import standing_of
-from govern.finance.dues.queries.needs import pending_items as dues_needs
+from govern.finance.dues.queries.pending import pending_items as dues_needs
 from govern.finance.dues.queries.tariffs import weights
 from govern.finance.dues.queries.totals import YearTotals, find_year_totals
 from govern.finance.dues.rules import may_read_totals
@@ -36,13 +36,16 @@ from govern.finance.dues.rules.standing import Standing
 from govern.finance.invoices.models import Billing
 from govern.kernel.actor import Actor, Capacity
 from govern.meetings.queries.lists import find_next_meeting
+from govern.meetings.queries.lists import held_by as meetings_held_by
 from govern.meetings.queries.lists import pending_items as meeting_needs
 from govern.overview import signals
 from govern.overview.queries.register import newest
 from govern.overview.rules import FOR_MINISTRIES, Counts, StepState, steps_of
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import pending_items as appointment_needs
+from govern.people.accounts.queries.terms import people_of
 from govern.people.bodies.models import Body
+from govern.people.bodies.queries import held_by as seats_held_by
 from govern.people.bodies.queries import pending_items as body_needs
 from govern.people.installation.queries import pending_items as alarm_needs
 from govern.people.interests.queries import pending_items as interest_needs
@@ -56,15 +59,18 @@ from govern.services.cluster.queries import get_cluster, today_here, uses
 from govern.services.cluster.rules import Extra
 from govern.services.notifications.queries import pending_items as mail_needs
 from govern.services.notifications.queries import pending_pause as pause_needs
+from govern.tasks.queries import held_by as tasks_held_by
 from govern.tasks.queries import list_kept, tasks_late
 from govern.tasks.queries import pending_goals as goal_needs
 from govern.tasks.queries import pending_items as task_needs
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import pending_items as paper_vote_needs
+from govern.voting.elections.queries import held_by as elections_held_by
 from govern.voting.elections.queries import pending_items as nomination_needs
 from govern.voting.elections.queries import pending_seats as seat_needs
 from govern.voting.secret_ballots.queries import pending_items as key_needs
 from govern.voting.votes.queries.counting import needs_of_recounts
+from govern.voting.votes.queries.lists import held_by as votes_held_by
 from govern.voting.votes.queries.lists import list_open, turnout_lately
 from govern.voting.votes.queries.lists import pending_items as vote_needs
 
@@ -344,3 +350,30 @@ def _setup_statement(day: date) -> Any:
         _count(Department, Department.reviews).label("departments"),
         select(func.aggregate_strings(SetupSkip.step, ",")).scalar_subquery().label("skipped"),
     )
+
+
+KINDS = ("vote", "proxy", "candidate", "seat", "task", "meeting", "agreement", "person")
+
+
+def list_held(member_id: int, day: date) -> dict[str, Sequence[Any]]:
+    """Kind to what the member holds on ``day``: rows as of a need (kind, object_id, title, detail, due_at, due_on).
+
+    Every one of ``KINDS`` stands there.
+    """
+    parts = [
+        votes_held_by(member_id),
+        seats_held_by(member_id, day),
+        tasks_held_by(member_id),
+        meetings_held_by(member_id),
+        people_of(member_id, day),
+        elections_held_by(member_id, day),
+        *signals.member_leaving.send(member_id, day),
+    ]
+    rows = union_all(*(select(part.subquery()) for part in parts)).subquery()
+    ordered = select(rows).order_by(
+        nulls_last(rows.c.due_at), nulls_last(rows.c.due_on), rows.c.title, rows.c.object_id
+    )
+    found: dict[str, list[Any]] = {kind: [] for kind in KINDS}
+    for row in db.session.execute(ordered):
+        found[row.kind].append(row)
+    return dict(found)

@@ -31,8 +31,8 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.rules import may_read_books
 from govern.kernel.actor import VOTING_ROLES, Actor
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.access import conflicted_items
 from govern.meetings.queries.lists import readable_items, readable_meetings
+from govern.meetings.queries.meetings import conflicted_items
 from govern.overview.rules import reads_shelf
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.signed_in import valid_on

@@ -12,19 +12,19 @@ from sqlalchemy.orm import aliased
 from govern.database import in_year
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, Tariff
-from govern.finance.dues.queries.needs import waiting_for
+from govern.finance.dues.queries.pending import waiting_for
 from govern.finance.dues.queries.statements import Statement, get_statement
 from govern.finance.dues.queries.tariffs import find_share
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules import Sender
 from govern.finance.ledger.models import Closing, Entry
 from govern.finance.ledger.queries.balances import Balance
-from govern.finance.ledger.queries.closing import closed_through
 from govern.finance.ledger.queries.reports import (
     Position,
     Span,
     balance_sheets,
+    closed_through,
     income_elsewhere,
     list_lines,
     owed_by_member,

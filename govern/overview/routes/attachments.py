@@ -1,4 +1,4 @@
-"""Attachments of motions, tasks and members, and the pack of all papers of a meeting."""
+"""Attachments of motions, tasks and members, the shelf of statutes, and the pack of all papers of a meeting."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -9,17 +9,21 @@ from flask import redirect, url_for
 from werkzeug.wrappers import Response
 
 from govern.config import address
-from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel.actor import SYSTEM, Actor
 from govern.kernel.errors import NotFoundError
 from govern.kernel.messages import gettext as _
 from govern.meetings.models import Meeting
 from govern.meetings.queries.meetings import get_meeting
 from govern.meetings.rules.access import may_read
+from govern.overview import rules
 from govern.overview.queries.packs import ask_pack, read_pack
 from govern.overview.routes import bp
+from govern.people.bodies.queries import get_body_by_id, list_bodies
+from govern.people.bodies.rules import BodyKind
 from govern.reviews import rules as reviews
 from govern.reviews.queries import ReviewLine, get_line, lock_review
+from govern.services.attachments.queries import list_papers
 from govern.services.attachments.rules import PACK, Holder
 from govern.services.attachments.rules.renderer import Joined
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
@@ -194,3 +198,23 @@ def _length(joined: Joined | None) -> int:
 
 MAKERS = {PACK: Maker(make=make_document, alone=True)}
 """What the worker makes."""
+
+
+SHELF = Holder(
+    find=get_body_by_id,
+    lock=get_body_by_id,
+    reads=lambda reader, body: rules.reads_shelf(reader, body.id, body.kind),
+    adds=lambda reader, _body: reader.is_staff,
+    fixed=lambda _body: "",
+    name=lambda body: str(body.name),
+    href=lambda _body: url_for("overview.shelf"),
+    readers=lambda body: "everybody" if body.kind is BodyKind.ASSEMBLY else "body",
+)
+
+
+@bp.get("/statutes")
+@allow(rules.may_open_shelf)
+def shelf() -> Response:
+    bodies = [body for body in list_bodies() if SHELF.reads(actor(), body)]
+    papers = list_papers("body", [body.id for body in bodies])
+    return page("overview/shelf.html", bodies=bodies, papers=papers, may_add=actor().is_staff)

@@ -11,7 +11,7 @@ from flask_babel import lazy_gettext as lazy
 from werkzeug.wrappers import Response as Answer
 
 from govern.extensions import db
-from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotFoundError
@@ -37,13 +37,13 @@ from govern.tasks.rules import is_overdue
 from govern.voting.bylaws.queries import noun_of
 from govern.voting.elections.models import Contest
 from govern.voting.elections.queries import lot_of
-from govern.voting.elections.routes import words as contest_words
+from govern.voting.elections.routes import labels as contest_words
 from govern.voting.elections.rules import contest_to_dict, labels_of, question_of
 from govern.voting.votes.models import RegisterAct
 from govern.voting.votes.queries.decisions import ActLine, DossierContents, RollEntry, get_decision, in_words
 from govern.voting.votes.queries.votes import VoteDetail, find_annulment, find_certificate
+from govern.voting.votes.routes.labels import VOTED, why_no_vote
 from govern.voting.votes.routes.results import glance_at, own_vote
-from govern.voting.votes.routes.words import VOTED, why_no_vote
 from govern.voting.votes.rules.access import is_closed_to, sees_reasons
 from govern.voting.votes.rules.decisions import may_manage_register, steps_of
 from govern.voting.votes.rules.lifecycle import VoteKind

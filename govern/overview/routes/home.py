@@ -1,5 +1,6 @@
-"""Home: what needs this person, by when."""
+"""Home and the weekly summary: what needs this person, by when."""
 
+from calendar import MONDAY
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
@@ -10,8 +11,11 @@ from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
 from flask_login import current_user
+from sqlalchemy import select
 from werkzeug.wrappers import Response as Redirect
 
+from govern.config import address
+from govern.extensions import db
 from govern.finance.banking.rules import may_manage_bank
 from govern.finance.dues.queries.totals import YearTotals
 from govern.finance.dues.rules import may_manage_dues, may_read_ledger, may_read_totals
@@ -26,16 +30,19 @@ from govern.overview.routes import bp
 from govern.overview.routes.register import decision_rows
 from govern.overview.routes.setup import setup_lines
 from govern.people.accounts.actions.mails import ROLE_NAMES
-from govern.people.accounts.models import Appointment
+from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.queries.people import get_appointment, get_appointment_label, get_user, list_held
-from govern.people.accounts.queries.terms import Term, list_terms
+from govern.people.accounts.queries.signed_in import capacity_of
+from govern.people.accounts.queries.terms import Term, list_posts_of, list_terms
 from govern.people.accounts.rules import may_read_person
 from govern.people.bodies.queries import get_seat
 from govern.people.installation.rules import ALARMS, Event
-from govern.services.cluster.queries import get_cluster, today_here, uses
+from govern.services.cluster.queries import get_cluster, today_here, translated_for, uses
 from govern.services.cluster.rules import Extra
-from govern.services.notifications.actions.queue import send_again, settle
+from govern.services.notifications.actions.queue import queue_mail, send_again, settle
+from govern.services.notifications.models import SummaryReader
 from govern.services.notifications.queries import find_pause, list_undelivered
+from govern.voting.votes.queries.access import seat_holder
 from govern.voting.votes.rules.access import may_manage as may_manage_votes
 from govern.web import formats
 from govern.web.access import actor, allow
@@ -577,3 +584,36 @@ def undelivered() -> Response | Redirect:
             )
         )
     return redirect(url_for(".undelivered"), code=303)
+
+
+def send_summaries(_arguments: object = None) -> None:
+    """On Mondays; nobody gets an empty one."""
+    for user in db.session.scalars(select(User).join(SummaryReader).where(User.active.is_(True))).all():
+        if today_here().weekday() == MONDAY and (roles := _roles_of(user)) and (items := list_pending(*roles)):
+            with translated_for(user), formats.in_zone(get_cluster().zone):
+                _write(user, items)
+
+
+def _roles_of(user: User) -> list[Actor]:
+    person, found = seat_holder(user.id, 0), dict[str, Actor]()
+    for post in list_posts_of(user.id, today_here(), tuple(Role)):
+        known = found.setdefault(capacity_of(post), acting_in(post, person))
+        found[capacity_of(post)] = replace(known, roles=known.roles | {post.role})
+    return list(found.values())
+
+
+def _write(user: User, items: Sequence[PendingItem]) -> None:
+    written, lines = formats.current(), []
+    for item in items:
+        due = written.closing_text(item.due_at) if item.due_at else written.day(item.due_on) if item.due_on else ""
+        lines.append(" · ".join(filter(None, [KINDS[item.kind].told(item.title), due])))
+    subject = ngettext("This week: %(num)s thing waits for you", "This week: %(num)s things wait for you", len(items))
+    queue_mail(
+        key=f"summary:{today_here().isoformat()}:{user.id}",
+        to=user.email,
+        subject=subject,
+        text="\n\n".join([f"{subject}.", *lines]),
+        button=(_("Go to home"), address("/")),
+        small=_("No more e-mails of this kind: %(link)s", link=address("/reminders")),
+        user_id=user.id,
+    )

@@ -11,7 +11,7 @@ from werkzeug.wrappers import Response as Redirect
 from govern.finance.dues.queries.accounts import standing_of
 from govern.overview import actions
 from govern.overview.forms import MERGED, LeavingForm
-from govern.overview.queries.leaving import list_held
+from govern.overview.queries.pending import list_held
 from govern.overview.routes import bp
 from govern.people.accounts.actions.mails import ROLE_NAMES
 from govern.people.members.forms import STATUS_NAMES

@@ -27,9 +27,9 @@ from govern.voting.votes.models import Decision, RegisterAct
 from govern.voting.votes.queries.counting import Corrected, get_corrected
 from govern.voting.votes.queries.decisions import DECISION_KEY, RegisterFilter, get_act, get_decision, list_years
 from govern.voting.votes.queries.votes import VoteDetail
-from govern.voting.votes.routes import words as votes
+from govern.voting.votes.routes import labels as votes
+from govern.voting.votes.routes.labels import result_words
 from govern.voting.votes.routes.votes import list_frame
-from govern.voting.votes.routes.words import result_words
 from govern.voting.votes.rules.decisions import ActKind, may_manage_register, steps_of
 from govern.web import formats
 from govern.web.access import LARGEST_KEY, actor, allow

@@ -22,7 +22,7 @@ from govern.services.audit.actions import record
 from govern.services.audit.models import Cosignature
 from govern.services.audit.queries import find_latest_head, load_tree
 from govern.services.audit.queries.checkpoints import sign_checkpoint
-from govern.services.audit.rules.checkpoints import find_cosignature, parse_witness_key, with_path
+from govern.services.audit.rules.heads import find_cosignature, parse_witness_key, with_path
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import link, queue_mail
 

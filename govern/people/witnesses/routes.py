@@ -14,7 +14,7 @@ from govern.people.witnesses.forms import PastedMailForm, WitnessForm
 from govern.people.witnesses.models import Witness
 from govern.services.audit.queries.checkpoints import check_mail, find_log_key
 from govern.services.audit.rules import may_see_hashes
-from govern.services.audit.rules.checkpoints import read_checkpoint
+from govern.services.audit.rules.heads import read_checkpoint
 from govern.web.access import actor, allow, public
 from govern.web.forms import attempt, run_and_flash, submitted, text_value
 from govern.web.pages import page

@@ -8,7 +8,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.services.audit.actions import record
-from govern.standards.actions.commitments import recount
+from govern.standards.actions.evidence import recount
 from govern.standards.mails import Said, tell_member
 from govern.standards.models import Answer, Checked, Evidence, Standard
 from govern.standards.queries.evidence import lock_evidence

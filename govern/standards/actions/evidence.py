@@ -5,8 +5,9 @@ from datetime import date
 from functools import partial
 
 from flask_babel import gettext as _
-from sqlalchemy import select
+from sqlalchemy import delete, select
 
+from govern.database import upsert_into
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -17,9 +18,11 @@ from govern.services.attachments.queries import find_place
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
 from govern.standards.mails import Said, tell_member
-from govern.standards.models import Evidence, EvidenceClause
+from govern.standards.models import Answer, Evidence, EvidenceClause, Waiting
+from govern.standards.queries.commitments import count_waiting, find_party, open_book
 from govern.standards.queries.evidence import concerns, in_effect, lock_evidence, out_of_network
 from govern.standards.queries.questions import Question
+from govern.standards.rules.commitments import Choice, check_answer
 
 
 def add_evidence(  # noqa: PLR0913 - the fields of a piece of evidence
@@ -133,3 +136,46 @@ def _lapsed(name: str, title: str) -> Said:
         title=title,
     )
     return _("Your agreement with %(name)s does not count now", name=name), text, _("See the agreement")
+
+
+def answer_clauses(  # noqa: PLR0913 - the parts of an answer
+    actor: Actor,
+    member_id: int,
+    questions: Sequence[Question],
+    choice: Choice = Choice.KEPT,
+    *,
+    until: date | None = None,
+    reason: str = "",
+) -> list[Answer]:
+    """Give one answer to each of ``questions``; earlier answers stay."""
+    check_answer(choice, until, reason, today_here())
+    said = {
+        "choice": choice,
+        "until": until if choice is Choice.EXCEPTION else None,
+        "reason": "" if choice is Choice.KEPT else reason.strip(),
+    }
+    given = {"member_id": member_id, "given_at": clock.now(), "given_by": actor.signature}
+    answers = [
+        Answer(standard_id=each.held.standard.id, code=each.clause.code, words_hash=each.key, **said, **given)
+        for each in questions
+    ]
+    db.session.add_all(answers)
+    db.session.flush()
+    for each, answer in zip(questions, answers, strict=True):
+        told = {"member": member_id, "standard": each.held.standard.code, "clause": answer.code, "words": each.key}
+        record(actor, "commitment.given", "commitment", answer.id, after=told | said)
+    return answers
+
+
+def recount(*member_ids: int) -> None:
+    """Note how many clauses wait for the answers of these members."""
+    if not member_ids:
+        return
+    book = open_book(today_here(), *member_ids)
+    db.session.execute(delete(Waiting).where(Waiting.member_id.in_(member_ids)))
+    for member in map(find_party, member_ids):
+        for standard_id, (due_on, clauses) in count_waiting(member, book.lines_of(member)).items():
+            values = {"due_on": due_on, "clauses": clauses}
+            # Two people of one member may answer at the same time.
+            added = upsert_into(Waiting).values(member_id=member.id, standard_id=standard_id, **values)
+            db.session.execute(added.on_conflict_do_update(index_elements=["member_id", "standard_id"], set_=values))

@@ -19,8 +19,7 @@ from govern.reviews.models import Review
 from govern.services.cluster.queries import find_cluster, today_here, translated_for
 from govern.services.jobs.actions import Finish, enqueue
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
-from govern.standards.actions.commitments import recount
-from govern.standards.actions.evidence import follow_agreements
+from govern.standards.actions.evidence import follow_agreements, recount
 from govern.standards.mails import Said, tell_member
 from govern.standards.models import Waiting
 from govern.standards.queries.commitments import Line, count_waiting, list_parties, list_waiting, open_book

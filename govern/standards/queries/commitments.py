@@ -14,6 +14,7 @@ from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Member
 from govern.people.members.queries.register import member_card, on_the_roll
 from govern.standards.models import Answer, Evidence, Waiting
+from govern.standards.queries.editions import Held
 from govern.standards.queries.evidence import concerns, in_effect, is_newest, list_proofs, serves
 from govern.standards.queries.questions import Catalogue, Question, Questionnaire, get_catalogue
 from govern.standards.rules.clauses import Clause
@@ -241,4 +242,28 @@ def list_network(day: date) -> list[tuple[Clause, list[tuple[str, list[str]]]]]:
                     others = {each.partner if each.member_id == member.id else each.owner for each in agreed}
                     rows.append((member.name, sorted(others)))
             found.append((question.clause, sorted(rows, key=lambda row: bool(row[1]))))
+    return found
+
+
+class Shown(NamedTuple):
+    """A standard in force, and the keys of the members that it binds and of those that have shown to keep it."""
+
+    held: Held
+    bound: frozenset[int]
+    shown: frozenset[int]
+
+
+def list_shown(day: date, members: Sequence[Party]) -> list[Shown]:
+    """Shown: the member complies with every duty and ban, each proof they ask for is accepted, and there is one."""
+    book, found = open_book(day, *(member.id for member in members)), []
+    for asking in book.catalogue.current:
+        binding = {each.key for each in asking.questions if each.clause.level.is_binding}
+        bound, shown = set(), set()
+        for member in members:
+            states = {state for state, keys in book.states_of(member, asking).items() if keys & binding}
+            if states - {State.EXEMPT}:
+                bound.add(member.id)
+            if State.SHOWN in states and states <= {State.SHOWN, State.KEPT, State.EXEMPT}:
+                shown.add(member.id)
+        found.append(Shown(asking.held, frozenset(bound), frozenset(shown)))
     return found

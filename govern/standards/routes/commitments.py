@@ -11,7 +11,7 @@ from werkzeug.wrappers import Response as Redirect
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.services.cluster.queries import today_here
-from govern.standards.actions.commitments import answer_clauses, recount
+from govern.standards.actions.evidence import answer_clauses, recount
 from govern.standards.forms import AnswerForm
 from govern.standards.queries.commitments import (
     Line,

@@ -22,7 +22,7 @@ from govern.standards.routes.notation import wording
 from govern.standards.rules import blocks as paragraphs
 from govern.standards.rules import clauses as rules
 from govern.standards.rules.blocks import Block, Kind, read_blocks
-from govern.standards.rules.levels import Level
+from govern.standards.rules.clauses import Level
 from govern.standards.rules.reading import free_code
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_motion

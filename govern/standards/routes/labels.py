@@ -6,10 +6,9 @@ from flask_babel import lazy_gettext as lazy
 
 from govern.standards import forms
 from govern.standards.queries.editions import Course, Held
-from govern.standards.rules.clauses import Clause, Reach
-from govern.standards.rules.levels import Level
+from govern.standards.rules.clauses import Clause, Level, Reach
 from govern.texts.asides import Why
-from govern.voting.votes.routes.words import tag_of
+from govern.voting.votes.routes.labels import tag_of
 
 LEVELS = {
     Level.MUST: ("info", forms.LEVELS[Level.MUST], "circle-dot"),

@@ -11,9 +11,14 @@ from flask_login import current_user
 from sqlalchemy import Row
 from werkzeug.wrappers import Response as Redirect
 
+from govern.kernel.actor import Actor
 from govern.kernel.errors import NotAllowedError, NotFoundError
+from govern.kernel.texts import fold
+from govern.overview.queries.search import Search
+from govern.overview.routes.search import Group, Hit, group_of
 from govern.people.members.queries.register import list_categories
 from govern.services.cluster.queries import today_here
+from govern.services.search.rules import excerpt, words_of
 from govern.standards.actions import editions
 from govern.standards.forms import ChangeForm, LawForm
 from govern.standards.models import Standard
@@ -32,6 +37,7 @@ from govern.standards.routes import bp, labels
 from govern.standards.routes.commitments import links
 from govern.standards.rules import clauses as rules
 from govern.standards.rules.blocks import read_blocks, turned_round
+from govern.standards.rules.clauses import read_clauses
 from govern.standards.rules.reading import write_standard
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
@@ -204,3 +210,17 @@ def mark_clauses(state: BlueprintSetupState) -> None:
     """Let every page that shows a clause say that its law changes (ui.law_changes)."""
     asked: Any = state.app.jinja_env.globals["areas"]
     asked.law_changes = lambda clause: [each for each in _changes() if rules.comes_from(clause, each[0])]
+
+
+def find_clauses(_reader: Actor, asked: Search) -> Group:
+    """Whoever may search may read the standards."""
+    words, hits = words_of(asked.words), []
+    for held in in_force(today_here()) if words else ():
+        for clause in read_clauses(held.text) if asked.year in {None, held.adopted_on.year} else ():
+            said = fold(f"{clause.code} {clause.words}")
+            if all(word in said for word in words):
+                href = url_for("standards.clause", standard_id=held.standard.code, code=clause.code)
+                hits.append(
+                    Hit(f"{clause.code} · {held.standard.title}", href, excerpt(clause.words, words), "badge-check")
+                )
+    return group_of(asked, "clause", _("Clauses"), hits)

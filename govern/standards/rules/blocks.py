@@ -12,8 +12,17 @@ from functools import lru_cache
 
 from govern import texts
 from govern.kernel.messages import gettext as _
-from govern.standards.rules.clauses import CODES, Clause, quote, read_clause, unquote, write_clause
-from govern.standards.rules.levels import Level, levels_in, propose_level
+from govern.standards.rules.clauses import (
+    CODES,
+    Clause,
+    Level,
+    levels_in,
+    propose_level,
+    quote,
+    read_clause,
+    unquote,
+    write_clause,
+)
 from govern.texts.asides import Aside, Why
 from govern.texts.markers import read_marker, without_marker
 

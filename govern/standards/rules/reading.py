@@ -16,8 +16,7 @@ from govern.kernel.messages import gettext as _
 from govern.standards.rules import blocks
 from govern.standards.rules.blocks import Block, Kind
 from govern.standards.rules.changes import pair
-from govern.standards.rules.clauses import CODES, Clause, Relation, is_code, next_code
-from govern.standards.rules.levels import Level, levels_in, propose_level
+from govern.standards.rules.clauses import CODES, Clause, Level, Relation, is_code, levels_in, next_code, propose_level
 from govern.texts.asides import Aside, Brought, Why
 from govern.texts.markers import ARTICLE, BULLET, CHAPTER, DOTTED, without_marker
 from govern.texts.outline import Paragraph, read_outline

@@ -29,7 +29,7 @@ from govern.voting.proxies.queries import (
 from govern.voting.votes.models import Proxy
 from govern.voting.votes.queries.ballots import OwnElector
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, terms_of_vote
-from govern.voting.votes.routes import words
+from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.ballots import (
     NOTHING,
     OWN,
@@ -68,7 +68,7 @@ def by_proxy(vote: VoteDetail, own: OwnElector, sent: Sent = NOTHING) -> dict[st
     cap = terms_of_vote(vote).proxies
     if not cap:
         return {}
-    free = not own.recused and not words.gate_shut(own)
+    free = not own.recused and not labels.gate_shut(own)
     lines = list_ballots_carried(actor(), vote.vote) if free else []
     before = {line.proxy.id: rules.carried_before(line, lines) for line in lines}
     beyond = {key: codes for key, codes in before.items() if len(codes) >= cap}

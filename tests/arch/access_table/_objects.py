@@ -32,8 +32,7 @@ from govern.reviews.rules import ReviewState, state_of
 from govern.services.attachments.models import Attachment
 from govern.services.audit.actions import seal
 from govern.services.files.rules import check_upload
-from govern.standards.actions.commitments import answer_clauses
-from govern.standards.actions.evidence import add_evidence
+from govern.standards.actions.evidence import add_evidence, answer_clauses
 from govern.standards.models import Edition, Standard
 from govern.standards.queries.questions import get_catalogue
 from govern.standards.rules.commitments import Choice

@@ -5,7 +5,6 @@ STAFF = {"secretariat"}
 KEPT = (
     "upload",
     "columns",
-    "map_import",
     "confirm",
     "discard",
     "undo",
@@ -22,13 +21,11 @@ KEPT = (
     "return_payment",
     "take_back",
     "past_imports",
-    "upload_past",
 )
 WAITING, RECORDED = {"run_id": "@waiting_past"}, {"run_id": "@recorded_past"}
 PAST = {
     "show_past": WAITING,
     "past_columns": WAITING,
-    "map_past": WAITING,
     "record_past": WAITING,
     "discard_past": WAITING,
     "undo_past": RECORDED,

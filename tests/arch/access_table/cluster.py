@@ -6,7 +6,6 @@ NAMES = (
     "edit",
     "extras",
     "logo",
-    "set_logo",
     "stage",
     "holidays",
     "import_holidays",

@@ -7,7 +7,6 @@ KEPT = (
     "end_mandate",
     "renew_reference",
     "new_batch",
-    "create_batch",
     "batch_file",
     "send_batch",
     "remake_batch",

@@ -6,7 +6,6 @@ MEMBERS = {"delegate", "alternate", "dues_contact"}
 EVERYBODY = READERS | MEMBERS | {"seat", "chair", "liaison", "observer"}
 KEPT = (
     "opening",
-    "opening_create",
     "cancel",
     "reissue",
     "plan",
@@ -30,9 +29,7 @@ KEPT = (
     "take_up",
     "decline",
     "new_draft",
-    "create_draft",
     "edit_draft",
-    "update_draft",
     "new_draft_text",
     "edit_draft_text",
     "adopt_draft",

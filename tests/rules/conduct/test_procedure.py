@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from govern.conduct.rules.procedure import (
+from govern.conduct.rules import (
     BENCH,
     STEPS,
     Exclusion,
@@ -16,10 +16,13 @@ from govern.conduct.rules.procedure import (
     Stance,
     State,
     Step,
+    Terms,
+    check_terms,
     may_take,
+    propose_bench,
+    propose_rung,
     whose_turn,
 )
-from govern.conduct.rules.rulings import Terms, check_terms, propose_bench, propose_rung
 from govern.kernel.errors import InputError
 
 BEFORE, TODAY, AFTER = (date(2027, 5, day) for day in (2, 3, 4))

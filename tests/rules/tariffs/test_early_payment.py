@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from govern.finance.dues.rules.early import Claim, Offer, earned
+from govern.finance.dues.rules.account import Claim, Offer, earned
 from govern.kernel.errors import InputError
 from govern.tariffs import as_json, as_text, offers_of, read_tariff
 from govern.tariffs.words import early_in_words

@@ -7,8 +7,8 @@ from sqlalchemy import select
 from govern.database import start_writing
 from govern.extensions import db
 from govern.finance.banking.models import BankAccount
-from govern.finance.banking.rules.accounts import plain_number
-from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.banking.rules.identity import plain_number
+from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.ledger.actions import seed_chart
 from govern.finance.ledger.queries.balances import get_account as get_ledger_account
 from govern.finance.ledger.rules import BANK, AccountKind

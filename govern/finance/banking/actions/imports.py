@@ -13,7 +13,7 @@ from govern.database import start_writing
 from govern.extensions import db
 from govern.finance.banking.actions.accounts import add_billed_account
 from govern.finance.banking.models import BankImport, BankLine, BankMovement, BankStatement, LineBooking
-from govern.finance.banking.queries.previews import MAPS, PreviewStatement, kept_map, preview_for, read_parts
+from govern.finance.banking.queries.imports import MAPS, PreviewStatement, kept_map, preview_for, read_parts
 from govern.finance.banking.rules.identity import Found, Keys
 from govern.finance.dues.actions.accounts import book_alone
 from govern.kernel import clock
@@ -21,7 +21,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.kernel.stored_messages import packed
+from govern.kernel.messages import packed
 from govern.people.members.actions.importing import keep_mapping
 from govern.services.audit.actions import record
 from govern.tables.headings import check_map

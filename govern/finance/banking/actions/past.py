@@ -19,7 +19,7 @@ from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_text, sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.kernel.stored_messages import packed
+from govern.kernel.messages import packed
 from govern.people.members.actions.importing import keep_mapping
 from govern.people.members.queries.imports import fitting_mapping, list_mappings
 from govern.services.audit.actions import record

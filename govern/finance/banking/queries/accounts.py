@@ -1,4 +1,4 @@
-"""The cluster's bank accounts and how far their statements reach."""
+"""The cluster's bank accounts, how far their statements reach, and whether the books agree with them."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -9,8 +9,14 @@ from sqlalchemy import and_, func, select
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.finance.banking.models import BankAccount, BankImport, BankStatement
-from govern.finance.banking.rules.accounts import is_same_account
+from govern.finance.banking.models import BankAccount, BankImport, BankLine, BankMovement, BankStatement
+from govern.finance.banking.queries.lines import is_open, is_set_aside
+from govern.finance.banking.rules.identity import is_same_account
+from govern.finance.ledger.queries.balances import select_balance
+from govern.finance.ledger.rules import ClosingPoint
+from govern.kernel.currency import Money
+from govern.kernel.messages import gettext as _
+from govern.kernel.messages import ngettext
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,3 +93,88 @@ def list_bank_days() -> list[tuple[str, date | None]]:
         .order_by(BankAccount.id)
     )
     return [(name, day) for name, day in db.session.execute(statement)]
+
+
+@dataclass(frozen=True, slots=True)
+class Agreement:
+    """Money at the bank on a day: what the statements say, what the books say, and what explains the difference.
+
+    ``waiting_minor``: of lines that nobody has booked yet; ``aside_minor``: of those set aside as not ours.
+    """
+
+    on: date
+    currency: str
+    bank_minor: int
+    books_minor: int
+    waiting_minor: int
+    aside_minor: int
+
+    @property
+    def missing_minor(self) -> int:
+        """What the books still lack once every line is booked; 0 when both agree."""
+        return self.bank_minor - self.books_minor - self.waiting_minor - self.aside_minor
+
+
+def find_agreement(rows: Sequence[AccountRow]) -> Agreement | None:
+    """Books and bank on the last day of the statements; None while these do not all end with a balance on one day."""
+    days = {row.last_day for row in rows}
+    currencies = {row.account.currency for row in rows}
+    day = next(iter(days), None)
+    if day is None or len(days) > 1 or len(currencies) > 1 or any(row.balance_minor is None for row in rows):
+        return None
+    waiting, aside = (
+        select(func.coalesce(func.sum(BankLine.amount_minor), 0))
+        .join(BankMovement, BankMovement.id == BankLine.movement_id)
+        .where(which, BankMovement.booked_on <= day)
+        .scalar_subquery()
+        for which in (is_open(), is_set_aside())
+    )
+    books = select_balance({row.account.ledger_account for row in rows}, day)
+    said = db.session.execute(select(books.scalar_subquery(), waiting, aside)).one()
+    bank = sum(row.balance_minor or 0 for row in rows)
+    return Agreement(day, currencies.pop(), bank, *(int(minor) for minor in said))
+
+
+def closing_points(last_on: date) -> list[ClosingPoint]:
+    """The statements reach to the end of the period, and every line of it is booked; neither stops a closing."""
+    statements = read_statements()
+    accounts = rows_up_to(statements, None)
+    if not accounts:
+        return []
+    days = [row.last_day for row in accounts if row.last_day is not None]
+    newest = min(days) if len(days) == len(accounts) else None
+    waiting = db.session.scalars(
+        select(func.count())
+        .select_from(BankLine)
+        .join(BankMovement, BankMovement.id == BankLine.movement_id)
+        .where(is_open(), BankMovement.booked_on <= last_on)
+    ).one()
+    missing = [row.account.name for row in accounts if row.last_day is None]
+    said = (
+        _("Bank statements are missing: %(accounts)s.", accounts=missing)
+        if missing
+        else _("You have bank statements up to %(day)s.", day=newest)
+    )
+    lines = _("Every bank transaction is booked.")
+    if waiting:
+        lines = ngettext(
+            "%(num)s bank transaction of this period is not booked.",
+            "%(num)s bank transactions of this period are not booked.",
+            waiting,
+        )
+    found = find_agreement(rows_up_to(statements, last_on))
+    agree = []
+    if found is not None:
+        differ, aside = Money(abs(found.missing_minor), found.currency), Money(abs(found.aside_minor), found.currency)
+        if found.missing_minor:
+            told = _("Books and bank differ by %(amount)s on %(day)s.", amount=differ, day=found.on)
+        elif found.aside_minor:
+            told = _("Books and bank agree, apart from %(amount)s that are marked as not ours.", amount=aside)
+        else:
+            told = _("Books and bank agree.")
+        agree = [ClosingPoint(told, not found.missing_minor)]
+    return [
+        *agree,
+        ClosingPoint(said, newest is not None and newest >= last_on),
+        ClosingPoint(lines, not waiting),
+    ]

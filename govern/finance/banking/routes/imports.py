@@ -25,15 +25,13 @@ from govern.finance.banking.actions.imports import (
 )
 from govern.finance.banking.forms import BANK_FIELDS, AccountForm, ImportForm, StatementForm, account_names
 from govern.finance.banking.models import BankAccount, BankImport
-from govern.finance.banking.queries.accounts import get_account, list_account_rows, list_accounts
-from govern.finance.banking.queries.agreement import find_agreement
-from govern.finance.banking.queries.imports import get_import, list_imports
+from govern.finance.banking.queries.accounts import find_agreement, get_account, list_account_rows, list_accounts
+from govern.finance.banking.queries.imports import Preview, get_import, list_imports, preview_of, table_of
 from govern.finance.banking.queries.lines import count_open
-from govern.finance.banking.queries.previews import Preview, preview_of, table_of
 from govern.finance.banking.routes import bp
-from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.papers import sender_on
 from govern.kernel.errors import InputError
-from govern.kernel.stored_messages import unpacked
+from govern.kernel.messages import unpacked
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.tables.sheet import Sheet
 from govern.web.access import actor, allow

@@ -17,7 +17,7 @@ from govern.finance.banking.queries import past as queries
 from govern.finance.banking.routes import bp
 from govern.finance.banking.rules.past import HEADINGS, PastPlan, understood
 from govern.kernel.errors import InputError
-from govern.kernel.stored_messages import unpacked
+from govern.kernel.messages import unpacked
 from govern.services.cluster.queries import get_cluster, today_here, written_here
 from govern.tables.headings import columns_by
 from govern.tables.sheet import read_sheet

@@ -24,7 +24,7 @@ from govern.finance.invoices.actions import issue_invoice
 from govern.finance.invoices.rules import CHARGE, InvoiceDraft, Line
 from govern.finance.ledger.actions import post_entries, post_entry, seed_chart
 from govern.finance.ledger.queries.balances import balances_by_member
-from govern.finance.ledger.queries.closing import closed_through
+from govern.finance.ledger.queries.reports import closed_through
 from govern.finance.ledger.rules import CHARGES_PASSED_ON, PREPAYMENTS, RECEIVABLES, EntryDraft, LegDraft
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor

@@ -12,8 +12,7 @@ from govern.finance.dues.actions.movements import check_write_off, start_deferra
 from govern.finance.dues.actions.requests import answer_asked, reschedule
 from govern.finance.dues.actions.tariffs import renew_unbilled
 from govern.finance.dues.models import Assessment, DuesRequest, InvoicePlan, Relief, UnitDeclaration
-from govern.finance.dues.queries.accounts import standing_of
-from govern.finance.dues.queries.early import has_waiting_plan
+from govern.finance.dues.queries.accounts import has_waiting_plan, standing_of
 from govern.finance.dues.queries.tariffs import engine_of, find_tariff, found_day
 from govern.finance.dues.queries.years import Missing
 from govern.finance.dues.rules.declarations import (

@@ -28,7 +28,7 @@ from govern.finance.dues.rules.standing import due_day
 from govern.finance.invoices.actions import issue_invoice, issue_note, take_over
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import find_live_invoice, get_invoice, list_billed, remainder_of
-from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules import (
     CHARGE,
     DUES,

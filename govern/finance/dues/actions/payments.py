@@ -10,8 +10,7 @@ from govern.extensions import db
 from govern.finance.dues import signals
 from govern.finance.dues.actions.accounts import book_alone, settle
 from govern.finance.dues.models import EarlyDiscount, Payment
-from govern.finance.dues.queries.accounts import standing_of
-from govern.finance.dues.queries.early import discounts_to_change, is_discount
+from govern.finance.dues.queries.accounts import discounts_to_change, is_discount, standing_of
 from govern.finance.dues.queries.invoices import select_payments_near
 from govern.finance.invoices.models import Invoice
 from govern.finance.invoices.queries import get_invoice, live_on

@@ -15,7 +15,7 @@ from govern.finance.dues.queries.accounts import list_open_items
 from govern.finance.dues.rules.account import MovementKind
 from govern.finance.dues.rules.standing import AGES, age_of
 from govern.finance.invoices.models import EarlyOffer, Invoice
-from govern.finance.invoices.queries.billing import sender_on
+from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules import NOTES, Party, Sender, title_of
 from govern.kernel.currency import Money
 from govern.kernel.messages import gettext as _

@@ -10,12 +10,10 @@ from sqlalchemy import ColumnElement, Select, and_, case, exists, func, literal,
 
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, OpenItem
-from govern.finance.dues.queries.accounts import open_on, suspension_on
-from govern.finance.dues.queries.early import discounted_on
+from govern.finance.dues.queries.accounts import discounted_on, open_on, suspension_on
 from govern.finance.dues.queries.invoices import credited_on, has_open, is_overdue, written_off_on
-from govern.finance.dues.rules import may_read_ledger
+from govern.finance.dues.rules import FEWEST, Part, may_read_ledger, tellable
 from govern.finance.dues.rules.standing import AGES, age_of
-from govern.finance.dues.rules.telling import FEWEST, Part, tellable
 from govern.finance.invoices.models import Instalment, Invoice
 from govern.finance.invoices.queries import live_on
 from govern.kernel.actor import Actor

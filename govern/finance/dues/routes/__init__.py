@@ -12,7 +12,5 @@ from govern.finance.dues.routes import (  # noqa: E402 - they hang on bp
     opening,
     payments,
     requests,
-    scenarios,
-    statements,
     years,
 )

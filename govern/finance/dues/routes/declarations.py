@@ -13,7 +13,7 @@ from govern.finance.dues.models import Relief, UnitDeclaration
 from govern.finance.dues.queries import declarations as queries
 from govern.finance.dues.queries.accounts import list_granted
 from govern.finance.dues.queries.declarations import list_requests
-from govern.finance.dues.queries.needs import first_unbilled
+from govern.finance.dues.queries.pending import first_unbilled
 from govern.finance.dues.routes import bp
 from govern.finance.dues.rules.declarations import ReliefKind, may_approve_relief, may_declare_units
 from govern.finance.invoices.queries.payers import get_payer

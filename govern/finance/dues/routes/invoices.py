@@ -9,7 +9,7 @@ from govern.finance.dues import rules
 from govern.finance.dues.actions import declarations
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_joiner, reissue_invoice
 from govern.finance.dues.forms import CreditNoteForm, IssueForm, PlanForm
-from govern.finance.dues.queries.early import has_waiting_plan
+from govern.finance.dues.queries.accounts import has_waiting_plan
 from govern.finance.dues.queries.invoices import InvoiceFilter, list_instalments, list_invoices
 from govern.finance.dues.routes import bp
 from govern.finance.invoices.actions import send_invoice as send_one
@@ -32,9 +32,9 @@ from govern.people.members.queries.register import Card, get_card
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
-from govern.web.fonts import list_unprintable
 from govern.web.forms import PlainForm, attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
+from govern.web.pdf import list_unprintable
 
 
 def _to(invoice_id: int) -> Response:

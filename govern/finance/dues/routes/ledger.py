@@ -10,8 +10,7 @@ from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.finance.dues import rules, signals
-from govern.finance.dues.queries.accounts import list_open_items, standing_of
-from govern.finance.dues.queries.early import find_offer
+from govern.finance.dues.queries.accounts import find_offer, list_open_items, standing_of
 from govern.finance.dues.queries.invoices import InvoiceFilter, InvoiceRow, list_invoices, list_payments
 from govern.finance.dues.queries.statements import by_band, list_receivables
 from govern.finance.dues.queries.tariffs import find_share
@@ -22,10 +21,9 @@ from govern.finance.dues.rules.declarations import may_declare_units
 from govern.finance.dues.rules.standing import MOVED, Standing
 from govern.finance.invoices.handlers import payment_code
 from govern.finance.invoices.queries import find_live_invoice
-from govern.finance.invoices.queries.billing import sender_on
-from govern.finance.invoices.queries.papers import tax_name_of
+from govern.finance.invoices.queries.papers import sender_on, tax_name_of
 from govern.finance.invoices.rules import lines_of, payment_address, reference_of
-from govern.finance.ledger.routes.reports import day_of
+from govern.finance.ledger.routes import day_of
 from govern.kernel.currency import major_text
 from govern.people.members.queries.register import get_card, list_categories
 from govern.services.cluster.queries import get_cluster, today_here

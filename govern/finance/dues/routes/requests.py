@@ -9,7 +9,7 @@ from werkzeug.wrappers import Response
 
 from govern.finance.dues import rules
 from govern.finance.dues.actions import declarations, requests
-from govern.finance.dues.forms.requests import DeclineForm, PlanRequestForm, ReliefRequestForm
+from govern.finance.dues.forms import DeclineForm, PlanRequestForm, ReliefRequestForm
 from govern.finance.dues.models import DuesRequest
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.declarations import find_last, find_waiting, get_request

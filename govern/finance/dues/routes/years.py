@@ -19,17 +19,17 @@ from govern.finance.dues.forms import FirstIssueForm, IssueForm
 from govern.finance.dues.models import Assessment
 from govern.finance.dues.queries.declarations import list_drafts
 from govern.finance.dues.queries.invoices import list_unsent
-from govern.finance.dues.queries.needs import first_unbilled
+from govern.finance.dues.queries.pending import first_unbilled
 from govern.finance.dues.queries.tariffs import list_tariffs, words_of
 from govern.finance.dues.queries.years import FiscalYear, get_year
 from govern.finance.dues.routes import bp
 from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.handlers import INVOICES_ZIP
 from govern.finance.invoices.queries import count_issued
-from govern.finance.invoices.queries.billing import sender_on
 from govern.finance.invoices.queries.contacts import contacts_of
+from govern.finance.invoices.queries.papers import sender_on
 from govern.finance.invoices.rules import check_payable, may_be_paid
-from govern.finance.ledger.queries.closing import closed_through
+from govern.finance.ledger.queries.reports import closed_through
 from govern.finance.ledger.rules import check_open
 from govern.kernel import messages
 from govern.kernel.countries import country_of_zone
@@ -38,9 +38,9 @@ from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.actions import start_export
 from govern.services.files.models import ExportJob
 from govern.web.access import actor, allow
-from govern.web.fonts import list_unprintable
 from govern.web.forms import PlainForm, attempt, date_value, flash_message, text_value
 from govern.web.pages import page
+from govern.web.pdf import list_unprintable
 
 FIRST_YEAR, LAST_YEAR = 1900, 2200
 FAULTS_SHOWN = 20

@@ -7,7 +7,7 @@ from sqlalchemy import Select, func, select
 from govern.extensions import db
 from govern.finance.ledger.models import Closing, Entry, Leg
 from govern.finance.ledger.queries.balances import trial_balance
-from govern.finance.ledger.queries.closing import digest_of
+from govern.finance.ledger.queries.reports import digest_of
 from govern.finance.ledger.rules import FEWEST_LEGS, LATER_DUES
 from govern.kernel.findings import Finding
 from govern.services.audit.queries.verification import missing_triggers

@@ -17,11 +17,10 @@ from govern.kernel.actor import Capacity, Role, under
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts import keys, rules
 from govern.people.accounts.actions import closing
-from govern.people.accounts.actions.answering import accept_invitation, agree, refuse
 from govern.people.accounts.actions.appointments import AWAITED, told_after
 from govern.people.accounts.actions.login import INVITATION, switch_capacity
 from govern.people.accounts.actions.mails import ROLE_NAMES, post_text
-from govern.people.accounts.actions.people import dismiss, invite
+from govern.people.accounts.actions.people import accept_invitation, agree, dismiss, invite, refuse
 from govern.people.accounts.forms import (
     AcceptForm,
     EndForm,

@@ -10,7 +10,7 @@ from werkzeug.utils import secure_filename
 from werkzeug.wrappers import Response
 
 from govern.kernel.errors import InputError
-from govern.kernel.stored_messages import unpacked
+from govern.kernel.messages import unpacked
 from govern.people.members import rules
 from govern.people.members.actions.importing import (
     apply_import,

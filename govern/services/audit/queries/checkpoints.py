@@ -12,8 +12,7 @@ from govern.services.audit.keys import signing_key
 from govern.services.audit.models import AuditEntry, AuditHead, AuditSeal, Cosignature
 from govern.services.audit.queries import load_tree
 from govern.services.audit.queries.verification import verify_log
-from govern.services.audit.rules.checkpoints import LOG, Checkpoint, Key, origin_of, proof_text
-from govern.services.audit.rules.heads import Head, is_signed, public_bytes
+from govern.services.audit.rules.heads import LOG, Checkpoint, Head, Key, is_signed, origin_of, proof_text, public_bytes
 from govern.services.audit.rules.merkle import Tree
 
 

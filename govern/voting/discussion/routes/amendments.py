@@ -11,8 +11,7 @@ from govern.voting.discussion.actions import amendments as actions
 from govern.voting.discussion.forms import AmendmentForm, DistanceForm
 from govern.voting.discussion.models import Amendment
 from govern.voting.discussion.queries import Forum
-from govern.voting.discussion.routes import bp
-from govern.voting.discussion.routes import words as say_it
+from govern.voting.discussion.routes import bp, labels
 from govern.voting.discussion.routes.comments import clause_of, frame
 from govern.voting.discussion.rules import AmendmentState
 from govern.voting.votes.forms import PassageForm
@@ -124,7 +123,7 @@ def _form_page(form: AmendmentForm, own: PassageForm | None, clause: texts.Claus
         clause=clause,
         clauses=texts.split(vote.sheet.text),
         for_others=actor().is_staff,
-        place=say_it.place_of(clause) if clause else say_it.GONE,
+        place=labels.place_of(clause) if clause else labels.GONE,
         is_figures=clause is not None and figures.is_line(clause.text),
         **frame(vote),
     )
@@ -132,7 +131,7 @@ def _form_page(form: AmendmentForm, own: PassageForm | None, clause: texts.Claus
 
 def _page(vote: Forum, found: Amendment, form: DistanceForm) -> Response:
     me, every = actor(), read.list_amendments(vote.motion.id)
-    shown = say_it.proposals_of(texts.split(vote.sheet.text), every)
+    shown = labels.proposals_of(texts.split(vote.sheet.text), every)
     is_open = read.is_undecided(found)
     return page(
         "discussion/amendment.html",

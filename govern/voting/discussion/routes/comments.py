@@ -23,14 +23,14 @@ from govern.voting.discussion.actions import comments as comments_actions
 from govern.voting.discussion.forms import CommentForm, DispositionForm, EditCommentForm, WindowForm
 from govern.voting.discussion.models import Amendment, Comment
 from govern.voting.discussion.queries import Forum, get_forum, list_unanswered
-from govern.voting.discussion.routes import bp
-from govern.voting.discussion.routes import words as say_it
-from govern.voting.discussion.routes.words import ANSWERS, STATES
+from govern.voting.discussion.routes import bp, labels
+from govern.voting.discussion.routes.labels import ANSWERS, STATES
 from govern.voting.discussion.rules import Disposition
 from govern.voting.votes.queries.decisions import DossierContents
 from govern.voting.votes.queries.motions import count_versions, find_proposed, list_versions_of
 from govern.voting.votes.queries.votes import VoteDetail, votes_of
-from govern.voting.votes.routes import wording, words
+from govern.voting.votes.routes import labels as vote_labels
+from govern.voting.votes.routes import wording
 from govern.voting.votes.rules.access import may_see
 from govern.voting.votes.rules.lifecycle import VoteState
 from govern.web.access import actor, allow
@@ -54,14 +54,13 @@ def versions(vote: Forum) -> Response:
     """Every version of the text, and two of them side by side."""
     found = list_versions_of(vote.motion)
     old, new = request.args.get("old", type=int), request.args.get("new", type=int)
-    compared = say_it.compare(found, old, new)
+    compared = labels.compare(found, old, new)
     return page("discussion/versions.html", fragment="compared", versions=found, compared=compared, **frame(vote))
 
 
 @bp.get("/<int:vote_id>/versions/<int:number>.md")
 @allow(may.may_read_discussion, vote=read.get_forum)
 def text_file(vote: Forum, number: int) -> Response:
-    """One version of the text as a Markdown file."""
     found = next((each for each in list_versions_of(vote.motion) if each.number == number), None)
     if found is None:
         raise NotFoundError
@@ -118,7 +117,6 @@ def edit_comment(vote: Forum, number: int) -> Response | Redirect:
 @bp.route("/<int:vote_id>/comments/<int:number>/disposition", methods=["GET", "POST"])
 @allow(may.may_settle, vote=read.get_forum)
 def disposition(vote: Forum, number: int) -> Response | Redirect:
-    """Give the secretariat's answer to a comment."""
     comment = read.get_comment(vote.motion.id, number)
     given = comment.disposition.value if comment.disposition else None
     form = editing(DispositionForm, disposition=given, reason=comment.reason)
@@ -130,14 +128,13 @@ def disposition(vote: Forum, number: int) -> Response | Redirect:
     if submitted(form, act, _("Comment answered")):
         return _back(vote, comment)
     clause = texts.find_clause(texts.split(vote.sheet.text), comment.clause_key, comment.clause_hash)
-    place = say_it.place_or_gone(clause) if comment.clause_key else ""
+    place = labels.place_or_gone(clause) if comment.clause_key else ""
     return page("discussion/disposition.html", form=form, comment=comment, place=place, **frame(vote))
 
 
 @bp.route("/<int:vote_id>/comments-until", methods=["GET", "POST"])
 @allow(may.may_settle, vote=read.get_forum)
 def window(vote: Forum) -> Response | Redirect:
-    """Set until when comments are taken."""
     kept, zone = read.find_discussion(vote.motion.id), current_user.cluster.zone
     last = clock.local_day(kept.closes_at - timedelta(microseconds=1), zone) if kept and kept.closes_at else None
     form = editing(WindowForm, obj=kept, last_day=last)
@@ -149,7 +146,7 @@ def window(vote: Forum) -> Response | Redirect:
         return redirect(url_for(".index", vote_id=vote.vote.id), code=303)
     at = read.find_window(vote.vote, vote.terms)
     return page(
-        "discussion/window.html", form=form, until=say_it.until(at), days=vote.terms.consultation_days, **frame(vote)
+        "discussion/window.html", form=form, until=labels.until(at), days=vote.terms.consultation_days, **frame(vote)
     )
 
 
@@ -173,7 +170,7 @@ def _comment_page(form: CommentForm, vote: Forum) -> Response:
     parent = read.get_comment(vote.motion.id, int(given)) if given.isdecimal() else None
     key, seen = form.clause.data or "", form.seen.data or ""
     clause = texts.find_clause(texts.split(vote.sheet.text), key, seen) if key and not parent else None
-    place = say_it.place_of(clause) if clause else say_it.GONE if key else _("The whole text")
+    place = labels.place_of(clause) if clause else labels.GONE if key else _("The whole text")
     at = read.find_window(vote.vote, vote.terms)
     late = may.is_late(actor(), vote.state, at, clock.now())
     return page(
@@ -183,23 +180,23 @@ def _comment_page(form: CommentForm, vote: Forum) -> Response:
 
 def frame(vote: Forum) -> dict[str, Any]:
     """What every page of a discussion shows."""
-    return {"vote": vote.sheet, "words": words, "say_it": say_it, "state": words.stage_tag(vote.sheet)}
+    return {"vote": vote.sheet, "words": vote_labels, "say_it": labels, "state": vote_labels.stage_tag(vote.sheet)}
 
 
 def _shown(vote: Forum) -> dict[str, Any]:
     me, at = actor(), read.find_window(vote.vote, vote.terms)
     comments, papers = read.list_comments_with_papers(vote.motion.id)
     amendments = read.list_amendments(vote.motion.id)
-    clauses, whole, late = say_it.passages(me, vote.sheet.text, comments, amendments)
+    clauses, whole, late = labels.passages(me, vote.sheet.text, comments, amendments)
     return frame(vote) | {
         "clauses": clauses,
         "whole": whole,
         "late": late,
         "papers": papers,
-        "counts": say_it.counts(vote, say_it.remarks_of(me, comments)),
+        "counts": labels.counts(vote, labels.remarks_of(me, comments)),
         "proposals": [each for passage in (*clauses, whole) for each in passage.proposals],
-        "until": say_it.until(at),
-        "grace": say_it.grace(at),
+        "until": labels.until(at),
+        "grace": labels.grace(at),
         "is_over": may.is_late(me, vote.state, at, clock.now()),
         "version": count_versions(vote.motion),
         "may_comment": may.may_comment(me, vote),

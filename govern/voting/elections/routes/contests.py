@@ -26,7 +26,7 @@ from govern.voting.elections.forms import ContestForm, contest_data, contest_for
 from govern.voting.elections.models import ContestOption
 from govern.voting.elections.queries import get_contest, get_nomination, list_barred, list_nominable, plan_seats
 from govern.voting.elections.routes import bp
-from govern.voting.elections.routes.words import STANDINGS, vacancies
+from govern.voting.elections.routes.labels import STANDINGS, vacancies
 from govern.voting.elections.rules import Standing, surely_vacant
 from govern.voting.votes.actions.lifecycle import change_profile
 from govern.voting.votes.actions.motions import draft_motion, revise_motion

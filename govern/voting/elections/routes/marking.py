@@ -22,12 +22,12 @@ from govern.voting.elections.queries import (
     tally_of,
 )
 from govern.voting.elections.routes import bp
-from govern.voting.elections.routes import words as contest_words
+from govern.voting.elections.routes import labels as contest_words
 from govern.voting.secret_ballots.actions import seal_ballot
 from govern.voting.votes.forms import MarksForm
 from govern.voting.votes.queries.ballots import MOST_SHOWN, OwnElector, find_own_elector
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, terms_of_vote
-from govern.voting.votes.routes import words
+from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.ballots import (
     COUNTED,
     Other,
@@ -238,7 +238,7 @@ def _ballot(
         said=contest_words.said(content, sheet.paper.labels) if content is not None else [],
         given=_given(sheet, content, fields),
         locked=locked(vote, own),
-        gate_shut=words.gate_shut(own),
+        gate_shut=labels.gate_shut(own),
         just_cast=cast is not None and request.args.get("receipt") == cast.receipt,
         **_asked(vote, sheet),
         **shown_beside(vote, own),
@@ -282,7 +282,7 @@ def _result(vote: VoteDetail, own: OwnElector, sheet: ContestSheet) -> Response:
         declined=sheet.declined,
         further=find_further(vote.vote) if "further" in result.count.figures else None,
         headline=contest_words.headline(result),
-        outcome=words.tag_of(vote.vote, result.outcome),
+        outcome=labels.tag_of(vote.vote, result.outcome),
         colleges=tally.colleges,
         ballots=told,
         more=len(lines) > size,
@@ -307,7 +307,7 @@ def _shown(vote: VoteDetail, sheet: ContestSheet) -> dict[str, Any]:
 
 
 def _asked(vote: VoteDetail, sheet: ContestSheet) -> dict[str, Any]:
-    quorum = [each.sentence(words.noun_of(vote)) for each in vote.rule.quorum]
+    quorum = [each.sentence(labels.noun_of(vote)) for each in vote.rule.quorum]
     return {
         "sheet": sheet,
         "paper": sheet.paper,
@@ -316,5 +316,5 @@ def _asked(vote: VoteDetail, sheet: ContestSheet) -> dict[str, Any]:
         "say": contest_words,
         "rule": contest_words.rules_of(sheet) + quorum,
         "on_paper": ON_PAPER if vote.vote.room is Room.PAPER else "",
-        "note": words.secrecy_words(secret=vote.vote.secret),
+        "note": labels.secrecy_words(secret=vote.vote.secret),
     }

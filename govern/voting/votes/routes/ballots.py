@@ -50,9 +50,9 @@ from govern.voting.votes.queries.votes import (
     list_extensions,
     terms_of_vote,
 )
-from govern.voting.votes.routes import bp, words
+from govern.voting.votes.routes import bp, labels
+from govern.voting.votes.routes.labels import by_another
 from govern.voting.votes.routes.results import own_vote
-from govern.voting.votes.routes.words import by_another
 from govern.voting.votes.rules.access import (
     may_cast,
     may_declare,
@@ -281,7 +281,7 @@ def or_too_late(view: Callable[..., Any]) -> Callable[..., Any]:
             now = clock.now().astimezone(formats.current().zone)
             came = f"{formats.current().day(now)}, {now:%H:%M:%S}"
             shown: dict[str, Any] = {"title": ended(vote), "told": str(late), "came": came, "written": _written(vote)}
-            return page("votes/late.html", fragment="main", status=409, vote=vote, words=words, **shown)
+            return page("votes/late.html", fragment="main", status=409, vote=vote, words=labels, **shown)
 
     return kept
 
@@ -417,7 +417,7 @@ def cast(vote_id: int) -> Response:
     if marked := find_marked(vote_id, OWN):
         return show_again(marked, Sent(cast=OWN))
     if wants_fragment():
-        shown: dict[str, Any] = {"vote_id": vote_id, "choice": choice, "receipt": receipt, "words": words}
+        shown: dict[str, Any] = {"vote_id": vote_id, "choice": choice, "receipt": receipt, "words": labels}
         return in_sight(page("votes/cast.html", fragment="cast", **shown))
     return Response(status=303, headers={"Location": f"/votes/{vote_id}?receipt={receipt}#ballot"})
 
@@ -493,7 +493,7 @@ def _ballot(vote: VoteDetail, own: OwnElector, form: BallotForm | None, sent: Se
     shown = form or own_form(given, sent)
     if form is not None:
         form.ask_again(mandate.number if mandate else None)
-    lock, shut = locked(vote, own), words.gate_shut(own)
+    lock, shut = locked(vote, own), labels.gate_shut(own)
     return ballot_page(
         "votes/ballot.html",
         vote,
@@ -555,10 +555,10 @@ def _result(vote: VoteDetail, own: OwnElector) -> Response:
         own=own,
         result=result,
         sums=sums,
-        headline=words.headline(vote.rule, result),
-        outcome=words.tag_of(vote.vote, result.outcome),
+        headline=labels.headline(vote.rule, result),
+        outcome=labels.tag_of(vote.vote, result.outcome),
         bars=[
-            words.bar_of(criterion, found, counted.within(criterion.within).of(criterion.count, None, HERE))
+            labels.bar_of(criterion, found, counted.within(criterion.within).of(criterion.count, None, HERE))
             for criterion, found in zip(vote.rule.criteria, result.criteria, strict=True)
         ],
         lines=_own_first(lines[:MOST_SHOWN], own),
@@ -608,12 +608,12 @@ def declared(vote: VoteDetail) -> dict[str, Any]:
     return {
         "may_annul": may_propose_annulling(actor(), vote) and terms_of_vote(vote).annulling != "nobody",
         "annulment": find_annulment(decision.id) if decision and vote.vote.annulled_at else None,
-        "decision_href": words.decision_href(decision.number) if decision else None,
+        "decision_href": labels.decision_href(decision.number) if decision else None,
     }
 
 
 def _head(vote: VoteDetail) -> dict[str, Any]:
-    return {"vote": vote, "terms": terms_of_vote(vote), "noun": words.noun_of(vote), "words": words}
+    return {"vote": vote, "terms": terms_of_vote(vote), "noun": labels.noun_of(vote), "words": labels}
 
 
 def common(vote: VoteDetail) -> dict[str, Any]:
@@ -622,8 +622,8 @@ def common(vote: VoteDetail) -> dict[str, Any]:
     return _head(vote) | {
         "prepare_again": other.new if other else "votes.new",
         "links": [part.template for part in signals.title_links.all().values()],
-        "state": words.stage_tag(vote),
-        "stage": words.stage_of_sheet(vote),
+        "state": labels.stage_tag(vote),
+        "stage": labels.stage_of_sheet(vote),
         "rule": sentences(as_shown(bylaw)),
         "deciding": deciding(bylaw),
         "may_manage": may_manage(actor()),

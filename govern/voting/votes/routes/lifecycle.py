@@ -57,7 +57,7 @@ from govern.voting.votes.queries.votes import (
     subjects_of,
     terms_of_vote,
 )
-from govern.voting.votes.routes import bp, words
+from govern.voting.votes.routes import bp, labels
 from govern.voting.votes.routes.ballots import shown_by
 from govern.voting.votes.rules import recusals
 from govern.voting.votes.rules.access import (
@@ -213,11 +213,11 @@ def _shown(planned: Opening, vote: VoteDetail) -> dict[str, Any]:
         "recused": [line for line in planned.roll if line.recused],
         "without": [line for line in planned.roll if not line.entitled],
         "sentences": sentences(as_shown(bylaw)),
-        "majority": None if kind else words.majority(bylaw.rule),
+        "majority": None if kind else labels.majority(bylaw.rule),
         "method": next((each for each in bylaw.question if each in HELD.values()), None),
-        "quorum": [words.quorum_words(each) for each in count_motion(planned.rule, electors).quorum],
+        "quorum": [labels.quorum_words(each) for each in count_motion(planned.rule, electors).quorum],
         "reviewing": reviewing,
-        "words": words,
+        "words": labels,
         "remarks": [
             *_apart(planned),
             *_arrears(planned),
@@ -314,7 +314,7 @@ def extension(vote: VoteDetail) -> Response | Redirect:
 
     if submitted(form, act, _("The vote closes later. All voters are told by e-mail.")):
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
-    return page("votes/extension.html", vote=vote, form=form, words=words)
+    return page("votes/extension.html", vote=vote, form=form, words=labels)
 
 
 @bp.post("/<int:vote_id>/extension/check")
@@ -324,9 +324,9 @@ def check_extension(vote: VoteDetail) -> Response:
     form = ExtensionForm()
     wanted = attempt(form, lambda: _plan_extension(form, vote)) if form.validate_on_submit() else None
     if wanted is None or "again" in request.form:
-        return page("votes/extension.html", vote=vote, form=form, words=words)
+        return page("votes/extension.html", vote=vote, form=form, words=labels)
     warned = remarks(wanted, vote.profile.opening_days)
-    return page("votes/extension_check.html", vote=vote, form=form, words=words, closes_at=wanted, remarks=warned)
+    return page("votes/extension_check.html", vote=vote, form=form, words=labels, closes_at=wanted, remarks=warned)
 
 
 def _plan_extension(form: ExtensionForm, vote: VoteDetail) -> datetime:
@@ -344,7 +344,7 @@ def certification(vote: VoteDetail) -> Response:
         "votes/certification.html",
         vote=vote,
         steps=steps_of(verdict.to_dict()),
-        outcome=words.OUTCOMES[verdict.outcome],
+        outcome=labels.OUTCOMES[verdict.outcome],
         seen=hash_of(verdict),
         officer=actor().signature,
     )
@@ -364,10 +364,10 @@ def certificate(vote: VoteDetail) -> Response:
         cosignatures=list_cosignatures(found.decision_id) if found else [],
         document=document,
         grounds=list_recused(vote.vote.id) if reads_grounds(actor()) else {},
-        paper_href=words.certificate_href(document["number"]) if document else None,
+        paper_href=labels.certificate_href(document["number"]) if document else None,
         part=other.certificate if other else None,
         **(other.certified(document) if other and document else {}),
-        outcome=words.OUTCOMES.get(vote.decision.outcome if vote.decision else "", ("plain", "", "stamp")),
+        outcome=labels.OUTCOMES.get(vote.decision.outcome if vote.decision else "", ("plain", "", "stamp")),
         annulment=find_annulment(vote.decision.id) if vote.decision and vote.vote.annulled_at else None,
         currency=current_user.cluster.currency,
     )

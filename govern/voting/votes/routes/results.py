@@ -12,7 +12,7 @@ from govern.counting.rule import Criterion, Rule
 from govern.voting.votes.models import CastBallot, Elector
 from govern.voting.votes.queries.counting import recount
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
-from govern.voting.votes.routes import bp, words
+from govern.voting.votes.routes import bp, labels
 from govern.voting.votes.rules.access import may_see, may_see_ballots
 from govern.voting.votes.rules.decisions import method_of, read_motion_result, steps_of
 from govern.voting.votes.rules.lifecycle import Choice
@@ -26,17 +26,17 @@ class Glance(NamedTuple):
     """What stands at the top of a decision on a motion."""
 
     headline: str
-    bars: list[words.Bar]
+    bars: list[labels.Bar]
 
 
 def glance_at(rule: Rule, stored: Mapping[str, Any]) -> Glance:
     """The stored result of a motion, as it was declared."""
     result = read_motion_result(rule, stored)
     bars = [
-        words.bar_of(criterion, found, _absent(result, criterion, found))
+        labels.bar_of(criterion, found, _absent(result, criterion, found))
         for criterion, found in zip(rule.criteria, result.criteria, strict=True)
     ]
-    return Glance(words.headline(rule, result), bars)
+    return Glance(labels.headline(rule, result), bars)
 
 
 def _absent(result: MotionResult, criterion: Criterion, found: CriterionResult) -> Fraction | None:
@@ -53,8 +53,8 @@ def own_vote(elector: Elector | None, choice: Choice | None, ballot: CastBallot 
         return None
     name = "" if ballot is None or ballot.user_id == actor().user_id else elector.label
     if choice is not None:
-        tone, _word, icon = words.VOTED[choice]
-        return tone, words.voted(choice, name), icon
+        tone, _word, icon = labels.VOTED[choice]
+        return tone, labels.voted(choice, name), icon
     if ballot is None:
         return "mute", str(_("You did not vote")), "minus"
     return "ok", str(_("%(name)s voted", name=name) if name else _("You voted")), "check"
@@ -71,8 +71,8 @@ def count(vote: VoteDetail) -> Response:
     return page(
         "votes/count.html",
         vote=vote,
-        outcome=words.tag_of(vote.vote, again["outcome"]),
-        state=words.stage_tag(vote),
+        outcome=labels.tag_of(vote.vote, again["outcome"]),
+        state=labels.stage_tag(vote),
         same=same,
         steps=steps_of(again),
         method=method_of(again),

@@ -36,7 +36,7 @@ from govern.voting.votes.queries.motions import (
 )
 from govern.voting.votes.queries.roll import days_proposed
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_reviewers, subjects_of
-from govern.voting.votes.routes import bp, words
+from govern.voting.votes.routes import bp, labels
 from govern.voting.votes.routes.wording import find_editor, readable
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.access import may_declare, may_manage, may_manage_prepared, may_read, may_withdraw
@@ -62,7 +62,7 @@ def index() -> Response:
         fragment="list",
         chosen=chosen,
         found=rows,
-        words=words,
+        words=labels,
         state_of=lambda vote: state_of(vote, clock.now()),
         own=_own,
         **list_frame(chosen.view),
@@ -90,7 +90,7 @@ def export() -> File:
             row.title,
             row.number or "",
             row.body_name,
-            words.tag_of(row.Vote, row.outcome)[1],
+            labels.tag_of(row.Vote, row.outcome)[1],
             row.Vote.closes_at.astimezone(zone) if row.Vote.closes_at else "",
             _own(row)[1],
         ]

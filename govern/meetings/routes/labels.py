@@ -16,10 +16,7 @@ from govern.meetings.forms import KINDS, MODES
 from govern.meetings.models import Attendance, Meeting, Movement
 from govern.meetings.queries.agenda import is_about_tasks, list_followed_up
 from govern.meetings.queries.attendance import vote_of
-from govern.meetings.queries.meetings import (
-    ItemLine,
-    Minutes,
-)
+from govern.meetings.queries.meetings import ItemLine, Minutes
 from govern.meetings.queries.presence import count_expected
 from govern.meetings.routes.ballots import takes_votes
 from govern.meetings.rules.competition import (

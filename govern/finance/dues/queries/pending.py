@@ -3,18 +3,7 @@
 from datetime import date
 from typing import Any
 
-from sqlalchemy import (
-    ColumnElement,
-    Date,
-    Select,
-    and_,
-    exists,
-    func,
-    literal,
-    or_,
-    select,
-    union_all,
-)
+from sqlalchemy import ColumnElement, Date, Select, and_, exists, func, literal, or_, select, union_all
 
 from govern.extensions import db
 from govern.finance.dues.models import Assessment, OpenItem, Tariff

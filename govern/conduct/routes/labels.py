@@ -3,8 +3,7 @@
 from typing import NamedTuple
 
 from govern.conduct import forms
-from govern.conduct.rules.procedure import Circle, Outcome, Rung, Side, State, Step
-from govern.conduct.rules.rulings import Promise
+from govern.conduct.rules import Circle, Outcome, Promise, Rung, Side, State, Step
 from govern.kernel.messages import gettext as _
 
 

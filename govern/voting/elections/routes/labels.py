@@ -12,7 +12,7 @@ from govern.people.bodies.queries import get_body_by_id
 from govern.voting.bylaws.rules.terms import ELECTIONS, reserved_words
 from govern.voting.elections.queries import ContestSheet
 from govern.voting.elections.rules import ContestResult, Method, Standing, conditions_words, limits_words, places_words
-from govern.voting.votes.routes.words import VOTED
+from govern.voting.votes.routes.labels import VOTED
 from govern.voting.votes.rules.ballots import BallotPaper, Content, ContentKind
 from govern.voting.votes.rules.lifecycle import Choice
 

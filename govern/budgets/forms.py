@@ -1,26 +1,150 @@
-"""The grid in which budget lines are typed: a row for each line, a column for each payer, all as it was typed."""
+"""Shape of what is sent about budgets, orders, costs, limits and payers."""
 
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 from itertools import count
 from typing import Any
 
+from flask import request
 from flask_babel import gettext as _
+from flask_babel import lazy_gettext as _l
+from flask_wtf import FlaskForm
+from flask_wtf.file import FileField
+from wtforms import BooleanField, HiddenField, IntegerField, SelectField, StringField, TextAreaField
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
+from wtforms.validators import InputRequired, Length, NumberRange
 
 from govern.budgets.rules.columns import OWN, is_dash
 from govern.budgets.rules.limits import kind_of, name_of_kind
 from govern.budgets.rules.sheets import SheetLine
+from govern.budgets.rules.spending import PROOFS, USUAL
+from govern.finance.ledger.forms import LONG
+from govern.kernel.canonical import digest
 from govern.kernel.currency import grouped
 from govern.kernel.errors import InputError
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster
 from govern.tables.headings import key_of
-from govern.voting.votes.forms import LONGEST_TITLE
+from govern.voting.votes.forms import LONGEST_TEXT, LONGEST_TITLE
 from govern.voting.votes.rules.figures import BUDGET_LINE
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from govern.web.amounts import read_amounts
+from govern.web.forms import CheckboxList, EditForm, Required, text_value
+
+PROOF_NAMES = {"invoice": _l("Invoice"), "payment": _l("Proof of payment"), "advert": _l("The advert itself")}
+
+
+class OrderForm(FlaskForm):
+    """What is ordered, from whom, for how much."""
+
+    what = StringField(_l("What"), [Required(), Length(max=LONG)])
+    supplier = StringField(_l("Supplier"), [Required(), Length(max=LONG)])
+    amount = StringField(_l("Amount"), [Required(), Length(max=40)])
+
+
+class CostForm(EditForm):
+    """What a cost was for."""
+
+    use = SelectField(_l("Budget line"), [Required()], validate_choice=False)
+    supplier = StringField(_l("Supplier"), [Length(max=LONG)])
+    invoice = StringField(_l("Number of the invoice"), [Length(max=LONG)])
+
+
+# --- A limit of an agreement.
+
+LONGEST = 200
+SHORT = 40
+YEARS = (2000, 2999)
+
+
+class LimitForm(FlaskForm):
+    """What a department may pay. Made by ``offer``."""
+
+    payer = SelectField(_l("Who pays"), coerce=int)
+    on_total = SelectField(
+        _l("Measured on"),
+        choices=[SelectChoice("", _l("each line")), SelectChoice("1", _l("all lines together"))],
+    )
+    cost = SelectField(_l("Kind of cost"), default="")
+    new_cost = StringField(_l("Or a new kind of cost"), [Length(max=SHORT)])
+    share = StringField(_l("At most this share"), [Length(max=SHORT)])
+    ceiling = StringField(_l("At most this amount"), [Length(max=SHORT)])
+    document = StringField(_l("Document"), [InputRequired(_l("Name the agreement or decision.")), Length(max=LONGEST)])
+    proofs = CheckboxList(
+        _l("Papers it asks for"),
+        choices=[SelectChoice(key, PROOF_NAMES[key]) for key in PROOFS],
+        default=sorted(USUAL),
+    )
+    from_year = IntegerField(_l("From the budget of"), [Required(), NumberRange(*YEARS)])
+
+    def offer(self, departments: Sequence[tuple[int, str]], kinds: Sequence[str]) -> "LimitForm":
+        """Fill the lists; 0 stands for all public payers together."""
+        self.cost.choices = [
+            SelectChoice("", _("Every kind")),
+            *(SelectChoice(each, str(name_of_kind(each))) for each in kinds),
+        ]
+        self.payer.choices = [
+            SelectChoice(0, _l("All public payers together")),
+            *(SelectChoice(key, name) for key, name in departments),
+        ]
+        return self
+
+
+class PayerForm(FlaskForm):
+    """Somebody who pays shares and is no department."""
+
+    name = StringField(_l("Name"), [Required(), Length(max=LONGEST)])
+    public = BooleanField(_l("Its money is public money"))
+
+
+class DraftForm(EditForm):
+    """``taken``: a fingerprint of the sheet whose lines stand in the grid; any other is read before it is saved."""
+
+    question = StringField(_l("Question"), [Length(max=LONGEST_TITLE)])
+    text = TextAreaField(_l("Text above the lines"), [Required(), Length(max=LONGEST_TEXT)])
+    mover = StringField(_l("Proposed by"), [Length(max=LONGEST_TITLE)])
+    file = FileField(_l("A CSV or XLSX file"))
+    cells = TextAreaField(_l("Or paste the cells"))
+    taken = HiddenField()
+    profile = SelectField(_l("Rule"), default="")
+
+    @cached_property
+    def workbook(self) -> dict[str, str]:
+        """The cells of each sheet of the last file by name, where it had several; the page keeps them."""
+        sent = zip(request.form.getlist("sheet-name"), request.form.getlist("sheet-cells"), strict=False)
+        return {} if self.file.data else dict(sent)
+
+    @property
+    def sheet(self) -> str:
+        """The name of the one that stands in ``cells``; "" where somebody changed them."""
+        words = text_value(self.cells).split()
+        return next((name for name, cells in self.workbook.items() if words and cells.split() == words), "")
+
+    def offer(self, rules: Sequence[tuple[str, str]]) -> "DraftForm":
+        """Fill the list of rules (code, name)."""
+        self.profile.choices = [SelectChoice("", _l("Choose a rule")), *(SelectChoice(*rule) for rule in rules)]
+        return self
+
+    def chosen(self) -> dict[str, str]:
+        """Return the roles that were given to the columns of the sheet; none for a new one."""
+        sent = {} if self.file.data or "sheet" in request.form else request.form
+        return {key: role for key, role in sent.items() if key.startswith("column-")}
+
+    def fingerprint(self, roles: dict[str, str]) -> str:
+        return digest([text_value(self.cells).replace("\r\n", "\n"), roles])
+
+    def new_sheet(self) -> bytes | None:
+        """Return the file or the cells that were sent and do not stand in the grid yet."""
+        if self.file.data:
+            return bytes(self.file.data.read())
+        if cells := self.workbook.get(request.form.get("sheet", "")):
+            return cells.encode()
+        is_new = "read" in request.form or self.taken.data != self.fingerprint(self.chosen())
+        return (self.cells.data or "").encode() if text_value(self.cells) and is_new else None
+
 
 WORDS = ("code", "title", "cost")
 SPARE_ROWS = 3
