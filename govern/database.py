@@ -144,7 +144,6 @@ def set_mode(mode: str) -> None:
 
 
 def is_reading() -> bool:
-    """Whether the transactions this context begins now are read-only."""
     return _mode.get() != WRITE
 
 
@@ -313,7 +312,6 @@ class PoolByMode(QueuePool):
         return self.recreate()
 
     def connect(self) -> PoolProxiedConnection:
-        """A connection for the present mode."""
         return QueuePool.connect(self if is_reading() else self._writers)
 
     def dispose(self) -> None:

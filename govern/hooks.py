@@ -53,7 +53,6 @@ class Slot(Generic[T]):
         return answer
 
     def find(self) -> T | None:
-        """Return the answer of a feature, or None where it is left out."""
         return _hooks(current_app).get(self)
 
 

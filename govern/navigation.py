@@ -85,5 +85,4 @@ PLACES = {"money": lambda: _("Money")}
 
 
 def with_entries(more: Iterable[NavEntry]) -> tuple[NavEntry, ...]:
-    """The navigation with what features add."""
     return (*NAVIGATION, *more, SETTINGS)

@@ -68,7 +68,6 @@ class Entry:
         return -sum(detail.amount_minor for detail in self.details if detail.charge)
 
     def as_json(self) -> dict[str, Any]:
-        """The public fields."""
         return {
             "date": self.date.isoformat(),
             "value_date": self.value_date.isoformat() if self.value_date else None,
@@ -94,7 +93,6 @@ class Statement:
 
     @property
     def credits_minor(self) -> int:
-        """Sum of what came in."""
         return sum(entry.amount_minor for entry in self.entries if entry.amount_minor > 0)
 
     @property
@@ -109,7 +107,6 @@ class Statement:
         return max(days, default=None)
 
     def as_json(self) -> dict[str, Any]:
-        """The public fields."""
         return {
             "account": self.account,
             "currency": self.currency,

@@ -41,12 +41,10 @@ class Field:
 
     @property
     def place(self) -> str:
-        """Where it stands, for a refusal."""
         return _("line %(line)s, field :%(tag)s:", line=self.line, tag=self.tag)
 
     @property
     def text(self) -> str:
-        """Its first line."""
         return self.lines[0]
 
 

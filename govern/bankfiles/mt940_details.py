@@ -42,7 +42,6 @@ class Information:
 
     @property
     def empty(self) -> bool:
-        """The bank told nothing."""
         return not self.text.strip()
 
 

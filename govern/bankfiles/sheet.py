@@ -69,7 +69,6 @@ class Sheet:
         return found
 
     def heading(self, name: str) -> str:
-        """The heading of a field's column."""
         return self.titled(self.table.columns[name][0])
 
     def titled(self, place: int) -> str:

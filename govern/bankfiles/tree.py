@@ -28,7 +28,6 @@ class Node:
     text: str = ""
 
     def all(self, name: str) -> list["Node"]:
-        """Children of that name."""
         return [child for child in self.children if child.name == name]
 
     def find(self, *path: str) -> "Node | None":
@@ -52,7 +51,6 @@ class Node:
 
     @property
     def place(self) -> str:
-        """Where it stands, for a refusal."""
         return _("line %(line)s, element %(name)s", line=self.line, name=self.name)
 
 

@@ -124,7 +124,6 @@ class DraftForm(EditForm):
         return next((name for name, cells in self.workbook.items() if words and cells.split() == words), "")
 
     def offer(self, rules: Sequence[tuple[str, str]]) -> "DraftForm":
-        """Fill the list of rules (code, name)."""
         self.profile.choices = [SelectChoice("", _l("Choose a rule")), *(SelectChoice(*rule) for rule in rules)]
         return self
 
@@ -210,7 +209,6 @@ def typed_rows(form: Any, payers: Mapping[str, str]) -> list[Row]:
 
 
 def written_rows(lines: Iterable[Any], currency: str) -> list[Row]:
-    """Lines as the grid shows them."""
     return [
         {"code": line.code, "title": line.title, "cost": line.cost}
         | {OWN: grouped(line.own_minor, currency) if line.own_minor or not line.shares else ""}

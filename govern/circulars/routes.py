@@ -66,7 +66,6 @@ def _to_whom(body: Body) -> str:
 
 
 def find_circulars(reader: Actor, asked: Search) -> Group:
-    """The part of the search."""
     wanted = queries.select_readable(reader, asked.words)
     if asked.year:
         wanted = wanted.where(in_year(Circular.sent_at, asked.year, get_cluster().zone))

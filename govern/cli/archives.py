@@ -92,7 +92,6 @@ def _write_zip(out: IO[bytes], manifest: Manifest, files: Mapping[str, Path], ve
 
 
 def file_digest(file: Path) -> str:
-    """Compute the SHA-256 of a file of any size."""
     with file.open("rb") as source:
         return hashlib.file_digest(source, "sha256").hexdigest()
 

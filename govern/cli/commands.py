@@ -35,11 +35,9 @@ class Commands(click.Group):
     """A group that knows its commands by name."""
 
     def list_commands(self, _ctx: click.Context) -> list[str]:
-        """Return their names."""
         return sorted(COMMANDS)
 
     def get_command(self, _ctx: click.Context, cmd_name: str) -> click.Command | None:
-        """Import one."""
         if cmd_name not in COMMANDS:
             return None
         module, name = COMMANDS[cmd_name]

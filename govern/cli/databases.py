@@ -115,7 +115,6 @@ class PostgresDatabase:
             )
 
     def contents(self) -> Sequence[str]:
-        """Words for the tables that are there."""
         count = self._ask("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'")
         return [f"{count} tables in the database {self.url.database}"] if int(count) else []
 
@@ -189,7 +188,6 @@ def find_tool(tool: str) -> Path:
 
 
 def of_url(url: str) -> Database:
-    """The database behind an SQLAlchemy URL."""
     parsed = make_url(url)
     if parsed.get_backend_name() == "sqlite":
         if not parsed.database or parsed.database == ":memory:":
@@ -199,7 +197,6 @@ def of_url(url: str) -> Database:
 
 
 def of_application() -> Database:
-    """The database of the running application."""
     from govern.extensions import db
 
     return of_url(db.engine.url.render_as_string(hide_password=False))

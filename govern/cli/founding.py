@@ -166,7 +166,6 @@ def _link(app: Flask, user_id: int) -> str:
 
 
 def show_link(link: str) -> None:
-    """Say what to do with it."""
     if link:
         click.echo("Open this link within 14 days; it works once:")
         click.echo(f"  {link}")

@@ -267,7 +267,6 @@ def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
 
 
 def _draft(read: "Reading") -> str:
-    """Write it, and say where it stands."""
     from govern.cli.checking import require_database
     from govern.cli.running import make_app, opened
     from govern.extensions import db

@@ -322,7 +322,6 @@ def why_not(case: Case, person: Person) -> str:
 
 
 def seat(doing: Doing, *, people: Sequence[int]) -> None:
-    """Appoint holders of seats."""
     _appoint(
         doing, [each for each in list_seat_holders(doing.case, BENCHES[doing.case.state]) if each.user.id in people]
     )

@@ -89,7 +89,6 @@ def tie_accused(subjects: Sequence[SubjectDraft]) -> list[Tie]:
 
 
 def follow_decision(decision: Decision, vote: Vote, _profile: object, subjects: Sequence[SubjectDraft]) -> None:
-    """The office carries out an exclusion that was adopted."""
     for case in _before_assembly(subjects) if decision.outcome == "adopted" else ():
         with changing(case):
             case.exclusion, case.vote_id = Exclusion.ADOPTED, vote.id

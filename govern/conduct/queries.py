@@ -59,7 +59,6 @@ _POST, _SEAT, _OWN, _ACCUSED = aliased(Appointment), aliased(Seat), aliased(Memb
 
 
 def _members_of(user_id: Any, day: date) -> Select[Any]:
-    """The members for which the person acts, or holds a seat."""
     whose = func.coalesce(_POST.member_id, _SEAT.member_id)
     posts = select(whose).select_from(_POST).outerjoin(_SEAT, _SEAT.id == _POST.seat_id)
     held = posts.where(_POST.user_id == user_id, agreed_on(day, _POST), whose.is_not(None))
@@ -158,7 +157,6 @@ def list_readers(case: Case, side: Side) -> Sequence[User]:
 
 
 def member_of(case: Case, side: Side) -> int | None:
-    """The member that reads the case as this side."""
     return {Side.MEMBER: case.member_id if case.told else None, Side.COMPLAINANT: case.complainant_id}.get(side)
 
 

@@ -247,7 +247,6 @@ class Position:
 
     @property
     def bench(self) -> Side | None:
-        """The bench that has the case now."""
         return BENCHES.get(self.state)
 
     @property

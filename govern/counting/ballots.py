@@ -94,17 +94,14 @@ class Ballots:
         return tuple(option for option in range(len(self.options)) if option not in self.withdrawn)
 
     def names(self, options: Iterable[int]) -> list[str]:
-        """Return the names of `options` in the order given."""
         return [self.options[option] for option in options]
 
     def total(self) -> Fraction:
-        """Return the weight of all papers, blank ones included."""
         papers: tuple[Papers[Any], ...] = (self.rankings, self.approvals, self.scores)
         counted = self.counted.valid + self.counted.blank if self.counted else 0
         return Fraction(sum(sum(each.weights.values()) for each in papers) + self.against + counted)
 
     def blank(self) -> Fraction:
-        """Return the weight of the papers that mark nothing."""
         empty = self.rankings.weights.get("", 0) + self.approvals.weights.get((), 0) + self.scores.weights.get((), 0)
         return Fraction(empty + (self.counted.blank if self.counted else 0))
 
@@ -326,7 +323,6 @@ class _Papers:
         return set(map(type, names)) <= {str} and len(self.numbers.keys() & names) == len(names)
 
     def read(self, node: Node) -> None:
-        """Read any other paper, noting faults."""
         if self.ballots.for_and_against and "against" in node.data:
             node.only(("count", "weight", "against"))
             if not _named(node.items("against"), self.numbers, f"{node.where}.against", self.faults):
@@ -409,5 +405,4 @@ class _Papers:
 
 
 def whole_if_possible(number: Fraction) -> Weight:
-    """Return an int where the number is whole."""
     return number.numerator if number.denominator == 1 else number

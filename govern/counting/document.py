@@ -86,13 +86,11 @@ class Pairs:
     """
 
     def __init__(self) -> None:
-        """Nothing is read yet."""
         self.doubled = False
         numbers = {"parse_int": _integer, "parse_float": InexactNumber, "parse_constant": InexactNumber}
         self.hooks: dict[str, Any] = {"object_pairs_hook": self.read} | numbers
 
     def read(self, pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-        """Return the members of one object as a dict that knows which stood there twice."""
         plain = dict(pairs)
         if len(plain) == len(pairs):
             return plain
@@ -187,7 +185,6 @@ class Node:
                 self.note(key, "is not known here", "Use " + ", ".join(allowed) + ".")
 
     def note(self, key: str, wrong: str, remedy: str) -> None:
-        """Note a fault at `key`."""
         self.faults.add(join(self.where, key), wrong, remedy)
 
     def _get(self, key: str, default: Any) -> tuple[bool, Any]:
@@ -225,7 +222,6 @@ class Node:
         return value
 
     def flag(self, key: str, *, default: bool) -> bool:
-        """Read true or false."""
         _, value = self._get(key, default)
         if not isinstance(value, bool):
             self.note(key, f"is {kind_of(value)}", "Use true or false.")
@@ -274,7 +270,6 @@ class Node:
         return []
 
     def inner(self, key: str, default: Any = REQUIRED) -> "Node | None":
-        """Read an object."""
         _, value = self._get(key, default)
         if isinstance(value, dict):
             return Node(value, join(self.where, key), self.faults)

@@ -167,7 +167,6 @@ class _Reader:
         return True
 
     def read(self, node: Node) -> None:
-        """Read any other elector, noting faults."""
         before = len(self.faults.found)
         elector = _elector(node)
         self.know(elector.id, self.place, casting=elector.casting)

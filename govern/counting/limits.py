@@ -16,11 +16,9 @@ class Limits:
         self.left = {limit: limit.seats for limit in limits}
 
     def has_room(self, option: int) -> bool:
-        """Return whether none of its organisations is at the limit."""
         return all(left > 0 for limit, left in self.left.items() if option in limit.options)
 
     def take(self, options: Iterable[int]) -> None:
-        """Count a seat for each of `options`."""
         for option in options:
             for limit in self.left:
                 self.left[limit] -= option in limit.options

@@ -44,7 +44,6 @@ class CriterionResult:
     holds: bool
 
     def to_dict(self) -> dict[str, object]:
-        """Return the figures as exact texts."""
         figures = ("yes", "no", "abstain", "base", "value", "needed")
         return {"name": self.name, **{name: exact(getattr(self, name)) for name in figures}, "holds": self.holds}
 
@@ -67,7 +66,6 @@ class QuorumResult:
         return floor(self.needed) + 1 if self.strict else ceil(self.needed)
 
     def to_dict(self) -> dict[str, object]:
-        """Return the figures as exact texts."""
         figures = {name: exact(getattr(self, name)) for name in ("took_part", "entitled", "needed")}
         return {"count": self.count, "within": self.within, **figures, "holds": self.holds}
 
@@ -83,7 +81,6 @@ class CollegeResult:
     holds: bool
 
     def to_dict(self) -> dict[str, object]:
-        """Return the figures as exact texts."""
         figures = {name: exact(getattr(self, name)) for name in ("yes", "no", "base")}
         return {"college": self.college, **figures, "holds": self.holds}
 
@@ -119,12 +116,10 @@ class Sums:
     __slots__ = ("heads", "weight")
 
     def __init__(self) -> None:
-        """Start at zero."""
         self.heads: dict[str | None, Fraction] = dict.fromkeys(_ANSWERS, Fraction(0))
         self.weight: dict[str | None, Fraction] = dict.fromkeys(_ANSWERS, Fraction(0))
 
     def add(self, vote: str | None, heads: Fraction, weight: Fraction) -> None:
-        """Add electors that voted alike."""
         self.heads[vote] += heads
         self.weight[vote] += weight
 
@@ -134,7 +129,6 @@ class Sums:
         return sum((by_vote[vote] for vote in votes), Fraction(0))
 
     def base(self, count: Count, base: Base) -> Fraction:
-        """Return the base of that name."""
         return self.of(count, *_IN_BASE[base])
 
     def took_part(self, count: Count) -> Fraction:

@@ -29,7 +29,6 @@ class Kind:
         return node.name(key, default, null=default is None)
 
     def write(self, value: Any) -> object:
-        """As it is stored."""
         return value
 
 
@@ -41,11 +40,9 @@ class Choice(Kind):
 
     @property
     def told(self) -> str:  # type: ignore[override]
-        """For the manual."""
         return ", ".join(f"`{option}`" for option in self.options)
 
     def read(self, node: Node, key: str, default: Any) -> Any:
-        """One of the options."""
         return node.choice(key, tuple(self.options), default)
 
 
@@ -65,7 +62,6 @@ class Share(Kind):
         return share
 
     def write(self, value: Fraction | None) -> object:
-        """As text."""
         return None if value is None else exact(value)
 
 
@@ -82,7 +78,6 @@ class Number(Kind):
         return number
 
     def write(self, value: Fraction | None) -> object:
-        """As an integer where it is one."""
         return None if value is None else exact_int(value)
 
 
@@ -118,7 +113,6 @@ class Flag(Kind):
     told = "`true` or `false`"
 
     def read(self, node: Node, key: str, default: Any) -> Any:
-        """True or false."""
         return node.flag(key, default=default)
 
 
@@ -130,7 +124,6 @@ class Place(Kind):
 
     @property
     def told(self) -> str:  # type: ignore[override]
-        """For the manual."""
         return "`college:I`, `each_college`, or `null` for all" if self.each else "`college:I`, or `null` for all"
 
     def read(self, node: Node, key: str, default: Any) -> Any:
@@ -156,12 +149,10 @@ class Part(Kind):
     told = "object, see below"
 
     def read(self, node: Node, key: str, default: Any) -> Any:
-        """The object read in its turn."""
         inner = node.inner(key, None) if node.data.get(key) or not self.null else None
         return default if inner is None else self.of.read(inner)
 
     def write(self, value: "Declared | None") -> object:
-        """Its object."""
         return value and value.to_dict()
 
 
@@ -173,11 +164,9 @@ class Parts(Kind):
     told = "list, see below"
 
     def read(self, node: Node, key: str, default: Any) -> Any:
-        """Each read in its turn."""
         return tuple(self.of.read(inner) for inner in node.nodes(key, REQUIRED if default is REQUIRED else []))
 
     def write(self, value: "Sequence[Declared]") -> object:
-        """Their objects."""
         return [each.to_dict() for each in value]
 
 
@@ -250,7 +239,6 @@ class Declared:
         """Note what no parameter shows alone."""
 
     def to_dict(self) -> dict[str, object]:
-        """Return it as it stands in a file."""
         values = [(each, getattr(self, each.name)) for each in parameters(type(self))]
         return {each.key: each.kind.write(value) for each, value in values if not (each.rare and value == each.default)}
 

@@ -38,11 +38,9 @@ class _Locked:
     ahead: tuple[int, ...]
 
     def allows(self, pair: Pair) -> bool:
-        """Return whether locking `pair` closes no circle."""
         return not self.ahead[pair[1]] >> pair[0] & 1
 
     def lock(self, pair: Pair) -> "_Locked":
-        """Return the state with `pair` locked too."""
         winner, loser = pair
         gained = self.ahead[loser] | 1 << loser
         ahead = tuple(
@@ -52,7 +50,6 @@ class _Locked:
         return _Locked(self.pairs | {pair}, ahead)
 
     def lock_all(self, pairs: Iterable[Pair]) -> "_Locked":
-        """Lock each of `pairs` in turn that closes no circle."""
         state = self
         for pair in pairs:
             if state.allows(pair):

@@ -21,12 +21,10 @@ EQUAL = "\0"
 
 
 def letter_of(option: int) -> str:
-    """Return the character of an option."""
     return chr(option + 1)
 
 
 def option_of(mark: str) -> int:
-    """Return the option of a character."""
     return ord(mark) - 1
 
 
@@ -36,7 +34,6 @@ def marks_of(ranking: Iterable[Iterable[int]]) -> str:
 
 
 def ranking_of(marks: str) -> Ranking:
-    """Return the ranks that `marks` stand for."""
     if EQUAL not in marks:
         return tuple([(option_of(mark),) for mark in marks])
     ranks: list[list[int]] = []
@@ -80,7 +77,6 @@ class Papers(Generic[Marked]):
         return self._told.format(place)
 
     def has_parts(self) -> bool:
-        """Return whether any pile is no whole number of papers."""
         return Fraction in set(map(type, self.weights.values()))
 
 
@@ -90,7 +86,6 @@ class Rankings(Papers[str]):
     __slots__ = ()
 
     def has_equals(self) -> bool:
-        """Return whether any paper ranks options equally."""
         return EQUAL in "".join(self.weights)
 
 

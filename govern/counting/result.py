@@ -86,7 +86,6 @@ def one_seat(ballots: Ballots, seats: int, method: str) -> None:
 
 
 def totals_by_name(options: tuple[str, ...], totals: dict[int, Fraction]) -> dict[str, str]:
-    """Return totals as exact texts by option name."""
     return {options[option]: exact(total) for option, total in totals.items()}
 
 

@@ -79,7 +79,6 @@ class Criterion(Majority):
         return _(self.name)
 
     def sentence(self, noun: str) -> Message:
-        """Return the condition as a sentence."""
         figures = {"name": self.title, "needed": self.share(noun, self.within), "answer": ANSWERS[self.of]}
         if self.comparison == "at_most":
             return _("%(name)s: %(needed)s may be %(answer)s.", **figures)
@@ -127,7 +126,6 @@ class Quorum(Declared):
             node.note("share", "is not given, and no number either", "Give a share, a number or both.")
 
     def sentence(self, noun: str) -> Message:
-        """Return it as a sentence."""
         what = unit(self.count, noun)
         parts: list[Message] = []
         if self.number is not None:

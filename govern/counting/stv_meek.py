@@ -191,5 +191,4 @@ class _Count:
 
 
 def _up(above: int, below: int) -> int:
-    """Divide and round up."""
     return -(-above // below)

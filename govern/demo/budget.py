@@ -61,7 +61,6 @@ LINE_3 = flow(
 
 
 def plan(record: "Record") -> None:
-    """Add what comes before the vote to the timeline."""
     line = record.world.timeline
     line.add(line.at(line.on(-310), 10), lambda: _note_limits(record))
     line.add(line.at(line.on(-52), 16), lambda: _draft(record, FIRST_DRAFT))

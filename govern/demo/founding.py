@@ -117,7 +117,6 @@ class World:
 
 
 def found(world: World) -> None:
-    """Profile, departments, organs, members with their people, staff and liaisons."""
     founded = date(world.timeline.day.year - 7, 3, 1)
     found_cluster(
         SYSTEM,

@@ -289,7 +289,6 @@ class Story:
 
     @property
     def held(self) -> Meeting:
-        """The meeting, once it was called."""
         if self.meeting is None:
             raise AssertionError("the story calls a meeting before it speaks of it")
         return self.meeting

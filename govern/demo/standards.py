@@ -40,7 +40,6 @@ ON_PAPER = (
 
 
 def plan(world: World) -> None:
-    """Add the founding of the standards to the timeline."""
     line = world.timeline
     line.add(line.at(line.on(-325), 9), lambda: _add_instruments(world))
     for each in ON_PAPER:

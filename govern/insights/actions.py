@@ -26,7 +26,6 @@ def plan_count(_arguments: object = None) -> None:
 
 
 def count_figures() -> None:
-    """Count now, in the caller's transaction."""
     read_figures()()
 
 

@@ -22,7 +22,6 @@ class ActionForm(FlaskForm):
     action = SelectField(_l("Action"))
 
     def offer(self) -> "ActionForm":
-        """Fill the list."""
         names = [SelectChoice(action.value, str(NAMES[action])) for action in Action]
         self.action.choices = [SelectChoice("", _("Not assigned")), *names]
         return self

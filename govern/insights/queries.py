@@ -66,7 +66,6 @@ YEAR = timedelta(days=365)
 
 
 def on_the_day(day: date) -> Sequence[Item]:
-    """The members of that day."""
     return _members(day, true())
 
 
@@ -171,7 +170,6 @@ def decided(day: date) -> Sequence[Row[int, str, str]]:
 
 
 def decisions(day: date) -> Sequence[Item]:
-    """The decisions of the year."""
     return [Item(f"{number} · {title}", kind="decision", key=number) for _vote, number, title in decided(day)]
 
 
@@ -292,7 +290,6 @@ def judged_goals(day: date) -> Sequence[Item]:
 
 
 def years(day: date) -> Sequence[Item]:
-    """The full years since the cluster was founded."""
     founded = get_cluster().founded_on
     if founded is None:
         return []
@@ -437,7 +434,6 @@ class Kept:
 
 
 def newest() -> Kept:
-    """The figures counted last."""
     rows = db.session.scalars(select(Figure).where(Figure.on == select(func.max(Figure.on)).scalar_subquery())).all()
     amounts = {row.name: Amount(row.part, row.whole) for row in rows}
     return Kept(rows[0].on if rows else None, amounts, find_thresholds())

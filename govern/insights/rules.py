@@ -79,12 +79,10 @@ class Measure(StrEnum):
 
     @property
     def is_share(self) -> bool:
-        """Whether the figure is a part of a whole."""
         return self not in {Measure.COUNT, Measure.MONEY}
 
     @property
     def is_money(self) -> bool:
-        """Whether what is counted are minor units."""
         return self in {Measure.MONEY, Measure.MONEY_SHARE}
 
 
@@ -133,7 +131,6 @@ def least_of(measure: Measure, typed: str) -> int:
 
 
 def is_reached(measure: Measure, found: Amount, least: int) -> bool:
-    """Whether the figure is at least what the cluster asks."""
     if not measure.is_share:
         return found.part >= least
     return found.share is not None and found.share * PERCENT * PERCENT >= least

@@ -19,7 +19,6 @@ SOURCE = "en"
 
 @cache
 def languages(folder: Path = FOLDER) -> dict[str, str]:
-    """Code -> name in that language, English first."""
     found = sorted(path.parent.parent.name for path in folder.glob(f"*/{FILE}"))
     names = {code: str(Locale.parse(code).get_display_name(code)) for code in (SOURCE, *found)}
     return {code: name[0].upper() + name[1:] for code, name in names.items()}

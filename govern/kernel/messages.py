@@ -48,7 +48,6 @@ class Message(str):
         return format(_show(self), how)
 
     def __html__(self) -> Markup:
-        """The same in a page."""
         return escape(_show(self))
 
     def __reduce__(self) -> tuple[type["Message"], tuple[str, str, dict[str, Any]]]:

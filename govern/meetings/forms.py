@@ -63,13 +63,11 @@ class GuestForm(FlaskForm):
     )
 
     def offer(self, members: Sequence[tuple[int, str]]) -> None:
-        """Fill the list of members."""
         self.names: dict[int, str] = dict(members)
         self.member.choices = [SelectChoice(0, _l("No member")), *(SelectChoice(key, name) for key, name in members)]
 
     @property
     def values(self) -> dict[str, Any]:
-        """What the action takes."""
         member_id = self.member.data or None
         return {
             "name": self.name.data or "",
@@ -110,7 +108,6 @@ class CorrectionForm(FlaskForm):
     )
 
     def offer(self, items: Sequence[tuple[int, str]]) -> None:
-        """Fill the list of items."""
         self.item.choices = [*(SelectChoice(key, title) for key, title in items), SelectChoice(0, _l("Attendance"))]
 
 
@@ -160,7 +157,6 @@ class ListAnswerForm(AnswerForm):
     )
 
     def offer(self, lines: Sequence[Attendance]) -> None:
-        """Fill the list of people."""
         self.person.choices = [
             SelectChoice(-1, _l("Choose a person")),
             SelectChoice(MISSING, _l("Somebody who is missing from the list")),
@@ -215,7 +211,6 @@ class BodyForm(FlaskForm):
     body: SelectField
 
     def offer(self, bodies: Sequence[tuple[int, str]]) -> None:
-        """Fill the list of bodies."""
         self.body.choices = [SelectChoice(key, name) for key, name in bodies]
 
 
@@ -269,7 +264,6 @@ class ItemForm(EditForm):
 
     @property
     def values(self) -> dict[str, Any]:
-        """What the actions take."""
         return {
             "title": self.title.data or "",
             "purpose": self.purpose.data or "",
@@ -331,11 +325,9 @@ class VoteForm(FlaskForm):
     vote = SelectField(_l("Vote"), coerce=int, default=0)
 
     def offer(self, votes: Sequence[tuple[int, str]]) -> None:
-        """Fill the list of votes."""
         self.vote.choices = [SelectChoice(0, _l("Choose a vote")), *(SelectChoice(key, title) for key, title in votes)]
 
     def validate_vote(self, field: SelectField) -> None:
-        """One has to be chosen."""
         if not field.data:
             raise ValidationError(_l("Choose the vote on this item."))
 
@@ -376,7 +368,6 @@ class MotionForm(OpeningForm):
     confidential = BooleanField(_l("Closed to others"))
 
     def offer(self, rules: Sequence[tuple[int, str]]) -> None:
-        """Fill the list of rules."""
         self.rule.choices = [SelectChoice(key, name) for key, name in rules]
 
 
@@ -443,5 +434,4 @@ class NumbersForm(FlaskForm):
 
     @property
     def numbers(self) -> Numbers:
-        """What the action takes."""
         return Numbers(self.yes.data or 0, self.no.data or 0, self.abstain.data or 0)

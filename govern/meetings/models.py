@@ -108,7 +108,6 @@ class Meeting(Model):
 
     @property
     def is_over(self) -> bool:
-        """Whether it has ended, or was cancelled."""
         return self.state is MeetingState.CANCELLED or (self.state is MeetingState.HELD and not runs(self, clock.now()))
 
     @property

@@ -58,7 +58,6 @@ class AnswerForm(EditForm):
 
     @property
     def chosen_ground(self) -> Ground | None:
-        """The ground of the objection, None while none is chosen."""
         return Ground(self.ground.data) if self.ground.data else None
 
 

@@ -223,7 +223,6 @@ def late_of(review_id: int) -> Sequence[LateReaction]:
 
 
 def reviews_of(decision_id: int) -> Sequence[Review]:
-    """The reviews of a decision in the order of its subjects."""
     return db.session.scalars(select(Review).where(Review.decision_id == decision_id).order_by(Review.id)).all()
 
 
@@ -316,7 +315,6 @@ def list_asked() -> Sequence[ReviewPause]:
 
 
 def list_running() -> Sequence[Review]:
-    """Reviews whose clock runs, by key."""
     running = (IS_OPEN, ~IS_PAUSED, Review.ends_at > clock.now())
     return db.session.scalars(select(Review).where(*running).order_by(Review.id)).all()
 

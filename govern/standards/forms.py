@@ -276,7 +276,6 @@ class EvidenceForm(FlaskForm):
     clauses = CheckboxList(_l("Evidence for"))
 
     def offer(self, sources: Mapping[str, str], clauses: Mapping[str, str]) -> None:
-        """Fill both lists."""
         self.source.choices = [SelectChoice(key, name) for key, name in sources.items()]
         self.clauses.offer(clauses)
 

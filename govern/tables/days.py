@@ -131,7 +131,6 @@ def order_of(days: Iterable[Day], given: str) -> str:
 
 
 def resolve(day: Day, order: str, where: str) -> date:
-    """The calendar day."""
     order = day.order or order
     first, second, third = day.parts
     if order == "ymd":

@@ -24,7 +24,6 @@ class UndecidedError(InputError):
 
 @lru_cache
 def words_of(kind: str) -> dict[str, frozenset[str]]:
-    """The headings of one kind of tables."""
     said = tomllib.loads((files("govern.tables") / "headings.toml").read_text(encoding="utf-8"))[kind]
     return {name: frozenset(" ".join(words.split()).split(", ")) for name, words in said.items()}
 

@@ -70,7 +70,6 @@ def _facts(tree: Node, *, holds: bool = False) -> Iterator[str]:
 
 
 def formulas_of(tariff: Tariff) -> list[Formula]:
-    """Every formula in the tariff that computes a fee."""
     found: list[Formula | None] = []
     components = [one for rule in tariff.rules for one in (*rule.components, *rule.after_cap)]
     for one in components:

@@ -26,7 +26,6 @@ class Pot:
 
     @property
     def weight(self) -> Fraction:
-        """What all of them count together."""
         return sum(self.weights.values(), Fraction(0))
 
 
@@ -51,7 +50,6 @@ class Case:
 
     @property
     def proration(self) -> Proration:
-        """How this member's first year is shared."""
         return self.rule.proration or self.tariff.proration
 
     @property

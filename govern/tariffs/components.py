@@ -115,7 +115,6 @@ class Worker:
 
 
 def labelled(label: str, text: str) -> str:
-    """A sentence behind the name that the tariff gives it."""
     return _("%(label)s: %(step)s", label=label, step=text) if label else text
 
 

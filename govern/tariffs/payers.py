@@ -106,7 +106,6 @@ class Facts:
         return self.calculated(key)
 
     def unit(self, key: str) -> Unit:
-        """The unit as the tariff describes it."""
         return self.tariff.units.get(key) or unit_called(key)
 
     def declared(self, key: str) -> Known:
@@ -128,12 +127,10 @@ class Facts:
         return TRUTHS.get(text.casefold(), text)
 
     def no_count(self, key: str, text: Known) -> InputError:
-        """What to say of a figure that is none."""
         values = {"text": repr(text), "units": self.unit(key).plural, "year": self.year, "remedy": WHERE}
         return InputError(_("%(text)s is no count of %(units)s for %(year)s. %(remedy)s", **values))
 
     def missing(self, key: str, text: str) -> str:
-        """What to say of a figure that is not there."""
         if key in self.tariff.attributes:
             said = _("no %(what)s for %(year)s", what=key.replace("_", " "), year=self.year)
         else:
@@ -236,7 +233,6 @@ def full_years(since: date, on: date) -> int:
 
 
 def first_day(tariff: Tariff, year: int) -> date:
-    """The first day of the fiscal year."""
     return tariff.year_start.in_year(year)
 
 

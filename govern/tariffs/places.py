@@ -80,7 +80,6 @@ class Faults:
         self.adopted = adopted
 
     def add(self, place: str, message: str) -> None:
-        """One more."""
         self.found.append(f"{place or 'tariff'}: {message}")
 
     def stop(self) -> None:

@@ -118,7 +118,6 @@ def _step(step: Step, currency: str) -> dict[str, str | None]:
 
 
 def as_text(found: Preview) -> str:
-    """The same for a reader."""
     currency, lines = (
         found.tariff.currency,
         [f"{found.tariff.name}, {found.year}, amounts in {found.tariff.currency}", ""],

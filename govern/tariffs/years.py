@@ -12,7 +12,6 @@ IN_A_YEAR = 12
 
 
 def last_day(tariff: Tariff, year: int) -> date:
-    """The last day of the fiscal year."""
     return first_day(tariff, year + 1) - timedelta(days=1)
 
 

@@ -103,7 +103,6 @@ def new() -> Response | Redirect:
 @bp.get("/goals")
 @allow(rules.may_read)
 def goals() -> Response:
-    """Every goal that this person may open, with its measure, its judge and what was found."""
     today, rows = today_here(), queries.list_goals(actor())
     return page(
         "tasks/goals.html",
@@ -145,7 +144,6 @@ def close_goal(goal: Goal) -> Response | Redirect:
 @bp.get("/<int:task_id>")
 @allow(rules.may_read, task=queries.get_task_with_owner)
 def show(task: Row[*tuple[Any, ...]]) -> Response:
-    """One task with its history and what this person can do to it."""
     readable, opens = queries.reach(actor(), task.Task)
     if not readable:
         raise NotAllowedError(_("You cannot open this task: it comes from something you cannot read."))

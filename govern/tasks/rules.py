@@ -204,7 +204,6 @@ def check_asking(state: TaskState, due_on: date, until: date, today: date, reaso
 
 
 def check_comment(text: str) -> None:
-    """A comment says something."""
     if not text.strip():
         raise RuleBrokenError(_("Write your comment."))
 

@@ -51,7 +51,6 @@ class Paragraph:
         return not self.is_table and (not said.endswith((".", "!", "?", ";")) or bool(_FOLLOWING.search(said)))
 
     def lines(self, depth: int = 0) -> Iterator[str]:
-        """Yield itself and all that is nested in it, as Markdown."""
         yield f"\n{self.text}\n" if self.is_table else "    " * depth + self.text
         for point in self.points:
             yield from point.lines(depth + 1)

@@ -70,7 +70,6 @@ class Passage(NamedTuple):
 
     @property
     def source(self) -> str:
-        """Its text as Markdown."""
         return f"{'## ' if self.kind == 'heading' else ''}{self.marker}{self.text}"
 
 
@@ -105,7 +104,6 @@ class _Reader:
         self.base: tuple[str, int, int] | None = None
 
     def read(self) -> Iterator[Passage]:
-        """The passages in their order."""
         begun: Passage | None = None
         held: list[str] = []
         apart = True

@@ -36,7 +36,6 @@ def actor() -> Actor:
 
 
 def find_actor() -> Actor | None:
-    """The actor, or None for a visitor."""
     found: Actor | None = getattr(current_user._get_current_object() if current_user else None, "actor", None)
     return found
 
@@ -88,7 +87,6 @@ def public(right: str) -> Callable[[View], View]:
 
 
 def declared(app: Flask, endpoint: str) -> str | None:
-    """The access rule an endpoint declared, or None."""
     found: str | None = getattr(app.view_functions[endpoint], DECLARED, None)
     return found
 

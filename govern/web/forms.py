@@ -143,13 +143,11 @@ def text_value(field: Field) -> str:
 
 
 def date_value(field: Field) -> date:
-    """The day of a date field that must be filled (the form was validated)."""
     day: date = field.data
     return day
 
 
 def int_value(field: Field) -> int:
-    """The whole number of a field that must be filled (the form was validated)."""
     number: int = field.data
     return number
 

@@ -55,7 +55,6 @@ def list_undecided(year: int) -> Sequence[Row[*tuple[Any, ...]]]:
 
 
 def find_budget(vote_id: int) -> Budget | None:
-    """The budget that a vote is about."""
     return db.session.scalar(select(Budget).join(Vote, Vote.motion_id == Budget.motion_id).where(Vote.id == vote_id))
 
 
@@ -93,7 +92,6 @@ class Line:
 
     @property
     def minor(self) -> int:
-        """All shares together."""
         return self.own_minor + sum(self.shares.values())
 
     @property
@@ -188,7 +186,6 @@ def select_adopted(day: date) -> Select[*tuple[Any, ...]]:
 
 
 def lines_of(motion_id: int) -> list[SubjectDraft]:
-    """The budget lines that a motion sets."""
     return [each for each in subjects_of(motion_id) if each.kind == BUDGET_LINE]
 
 
@@ -219,7 +216,6 @@ def find_standing(motion_id: int) -> tuple[int, bool]:
 
 
 def list_codes() -> Sequence[str]:
-    """Every code that a budget line has had."""
     return db.session.scalars(select(Subject.code).where(Subject.kind == BUDGET_LINE).distinct()).all()
 
 

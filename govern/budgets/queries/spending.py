@@ -40,7 +40,6 @@ class Place(NamedTuple):
 
     @property
     def id(self) -> str:
-        """How addresses name it."""
         return f"{self.year}-{self.line.code}"
 
 
@@ -55,7 +54,6 @@ def get_place(line_id: str) -> Place:
 
 
 def _billed() -> ScalarSelect[Any]:
-    """What was billed of an Order."""
     billed = select(func.coalesce(func.sum(COSTS.c.minor), 0)).join(Booking, Booking.leg_id == COSTS.c.id)
     return billed.where(Booking.order_id == Order.id).scalar_subquery()
 

@@ -67,7 +67,6 @@ class Account:
 
     @property
     def department_id(self) -> int:
-        """Whose it is."""
         return self.department.id
 
 
@@ -222,7 +221,6 @@ def get_proof(key: int) -> tuple[Row[*tuple[Any, ...]], str]:
 
 
 def was_told(leg_id: int) -> bool:
-    """Whether a department was told of the cost."""
     return bool(db.session.scalar(select(func.count()).where(StatementBooking.leg_id == leg_id)))
 
 

@@ -105,7 +105,6 @@ def limits(year: int) -> Response:
 @bp.post(f"/{YEAR}/limits")
 @allow(rules.may_manage)
 def add_limit(year: int) -> Response | Redirect:
-    """Note what an agreement allows."""
     form = _offer(LimitForm(), year)
     if not form.validate_on_submit() or attempt(form, lambda: _add(form)) is None:
         return _limits_page(year, form)
@@ -116,7 +115,6 @@ def add_limit(year: int) -> Response | Redirect:
 @bp.post("/limits/<int:limit_id>/remove")
 @allow(rules.may_manage, limit=get_limit)
 def remove_limit(limit: Limit) -> Redirect:
-    """Take it away."""
     year = limit.from_year
     actions.remove_limit(actor(), limit)
     flash_message(_("Removed."))
@@ -159,7 +157,6 @@ def _limits_page(year: int, form: LimitForm) -> Response:
 @bp.route(f"/{YEAR}/payers/new", methods=["GET", "POST"])
 @allow(rules.may_manage)
 def new_payer(year: int) -> Response | Redirect:
-    """Add a city or a sponsor."""
     form = PayerForm()
 
     def act() -> None:

@@ -75,7 +75,6 @@ def _line(place: Place, form: OrderForm) -> Response:
 @bp.post("/lines/<string:line_id>/orders")
 @allow(rules.may_manage, line=spending.get_place)
 def place_order(line: Place) -> Response:
-    """Record an order on it."""
     form = OrderForm()
     if form.validate_on_submit() and attempt(form, lambda: _order(line, form)):
         flash_message(_("The order is recorded. Choose it when you book the bill."))
@@ -155,7 +154,6 @@ def _warnings(costs: Sequence[Row[Any]]) -> list[tuple[str, str]]:
 @bp.post("/costs/<int:cost_id>")
 @allow(rules.may_manage, cost=spending.get_cost)
 def assign_cost(cost: Row[Any]) -> Response:
-    """Give it a line, or another one."""
     form, key = _cost_form(cost.Booking), cost.id
     use = Use(text_value(form.use), text_value(form.supplier), text_value(form.invoice))
     if submitted(form, lambda: actions.assign_cost(actor(), key, use), _("The cost belongs to this line now.")):
@@ -211,7 +209,6 @@ def _next(department_id: int, form: PlainForm) -> Response:
 @bp.post("/departments/<int:department_id>/next")
 @allow(rules.may_manage, department=get_department_by_id)
 def send(department: Department) -> Response:
-    """Tell it of those that were chosen."""
     form, key = PlainForm(), department.id
     chosen = {int(cost) for cost in request.form.getlist("cost") if cost.isdecimal()}
     if form.validate_on_submit() and attempt(
@@ -239,7 +236,6 @@ def statement(statement: Statement) -> Response:
 @bp.get("/statements/<int:statement_id>/pdf")
 @allow(may_read_account, statement=get_statement)
 def statement_pdf(statement: Statement) -> Response:
-    """The same as one PDF that holds the proofs."""
     context = _context(statement)
     files = [get_file(key) for key in sorted({key for cost in context["told"]["costs"] for key in cost["files"]})]
     proofs = [Attachment(f"{file.id}-{file.name}", content_of(file), file.name, "Supplement") for file in files]

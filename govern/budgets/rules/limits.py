@@ -124,7 +124,6 @@ class Use:
 
 
 def find_breaches(lines: Sequence[Costed], limits: Sequence[AgreedLimit]) -> list[Use]:
-    """Every limit that these lines of a year break."""
     return [use for use in measure(lines, limits) if use.is_broken]
 
 

@@ -29,7 +29,6 @@ class Usage:
 
     @property
     def over(self) -> int:
-        """How much more is spent and ordered than planned."""
         return max(0, -self.left)
 
 

@@ -55,7 +55,6 @@ def _correct(form: StepForm, opened: Opened, _at: Position) -> Notes:
 
 
 def members_today() -> dict[int, str]:
-    """By name."""
     return {each.id: each.name for each in sorted(list_parties(today_here()), key=lambda each: each.name.casefold())}
 
 

@@ -327,7 +327,6 @@ def list_changed(batch: DebitBatch, today: date) -> list[str]:
 
 
 def is_possible() -> bool:
-    """Whether SEPA direct debit can collect the cluster's currency."""
     return get_cluster().currency == EURO
 
 

@@ -92,7 +92,6 @@ def renew_reference(mandate: Mandate) -> Response:
 @bp.get("/debits")
 @allow(may_read_ledger)
 def debits() -> Response:
-    """Batches, newest first."""
     return page("direct_debits/debits.html", rows=queries.list_batches(), keeps=may_manage_dues(actor()))
 
 

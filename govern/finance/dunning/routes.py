@@ -50,7 +50,6 @@ def send() -> Response:
 @bp.get("/sent")
 @allow(rules.may_read_reminders)
 def sent() -> Response:
-    """What was sent, newest first."""
     letters, reminds = queries.list_letters(), rules.may_remind(actor())
     return page(
         "dunning/sent.html", rows=queries.list_notices(), runs=queries.list_runs(), letters=letters, reminds=reminds

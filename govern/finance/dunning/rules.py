@@ -238,12 +238,10 @@ def check_terms(terms: Terms) -> None:
 
 
 def levels_text(levels: Sequence[Level]) -> str:
-    """Levels as they are kept."""
     return json.dumps([[level.days, level.fee_minor] for level in levels])
 
 
 def levels_of(text: str) -> tuple[Level, ...]:
-    """Levels as they were kept."""
     return tuple(Level(days, fee) for days, fee in json.loads(text))
 
 

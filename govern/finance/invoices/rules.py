@@ -377,7 +377,6 @@ class EInvoice:
 
     @property
     def total(self) -> int:
-        """Sum of the lines, without tax."""
         return sum(item.minor for item in self.items)
 
 

@@ -170,7 +170,6 @@ def close_period(  # noqa: PLR0913 - a period, its checklist and what is remarke
 
 
 def _first_day(last_on: date) -> date:
-    """The day of the first entry, or of the year when there is none."""
     first = db.session.scalar(select(func.min(Entry.booked_on)).where(Entry.booked_on <= last_on))
     return first or date(last_on.year, 1, 1)
 

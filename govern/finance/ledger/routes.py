@@ -188,7 +188,6 @@ def balance_sheet() -> Response:
 @bp.get("/journal")
 @allow(rules.may_read_books)
 def journal() -> Response:
-    """Every entry of a time with its legs, newest first."""
     span = span_of()
     statement, backwards = keyset(reports.select_journal(span), Entry.id)
     found = cut(run(statement), backwards=backwards)

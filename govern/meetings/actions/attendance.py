@@ -133,7 +133,6 @@ def add_attendee(  # noqa: PLR0913 - the fields of a line
 
 
 def remove_attendee(actor: Actor, line: Attendance) -> None:
-    """Take somebody off the list who was put on it by mistake."""
     meeting = lock_register(line.meeting)
     before = {"name": line.name, "organisation": line.organisation, "presence": line.presence}
     strike([line])

@@ -50,7 +50,6 @@ def release_item(actor: Actor, item: AgendaItem, *, reason: str) -> None:
 
 
 def note_statement(actor: Actor, meeting: Meeting, *, read: bool) -> None:
-    """Note that the competition statement was read out just now, or take that back."""
     _lock_running(meeting)
     meeting.statement = meeting.statement or competition_statement()
     meeting.statement_read_at = clock.now() if read else None

@@ -205,7 +205,6 @@ def moved(meeting: Meeting, people: Iterable[Participant], others: Sequence[Addr
 
 
 def cancelled(meeting: Meeting, people: Iterable[Participant], others: Sequence[Addressee]) -> None:
-    """That the meeting does not take place, and why."""
 
     def letter(person: Participant | None) -> Words:
         return Words(

@@ -120,7 +120,6 @@ def _last_of(actor: Actor, item: AgendaItem) -> MinuteVersion | None:
 
 
 def _keep_unknown(item: AgendaItem) -> None:
-    """The text that stands, where no version holds it yet."""
     held = select(MinuteVersion.id).where(MinuteVersion.item_id == item.id, MinuteVersion.text == item.minute)
     if item.minute and db.session.scalar(held.limit(1)) is None:
         db.session.add(MinuteVersion(item_id=item.id, text=item.minute, by="", at=clock.now()))

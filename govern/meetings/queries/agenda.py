@@ -65,7 +65,6 @@ def approval_title(meeting: Meeting) -> str:
 
 
 def day_of(meeting: Meeting) -> str:
-    """The day of a meeting in words."""
     return day_text(clock.local_day(meeting.starts_at, get_cluster().zone))
 
 

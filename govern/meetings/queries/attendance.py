@@ -136,7 +136,6 @@ def list_invited(meeting_id: int) -> list[Participant]:
 
 
 def participant_of(line: Attendance, user: User) -> Participant:
-    """Somebody on the list, with where mails go."""
     seat = line.seat_id is not None
     role = capacity_key(Capacity.SEAT if seat else Capacity.MEMBER, line.seat_id or line.member_id)
     where = (user.email, user.locale, line.organisation)
@@ -144,7 +143,6 @@ def participant_of(line: Attendance, user: User) -> Participant:
 
 
 def list_lines(meeting_id: int) -> Sequence[Attendance]:
-    """The whole list as it is stored."""
     return db.session.scalars(
         select(Attendance).where(Attendance.meeting_id == meeting_id).order_by(Attendance.id)
     ).all()
@@ -231,7 +229,6 @@ class Notice:
 
     @property
     def recipients(self) -> int:
-        """How many mails go out."""
         return len({one.user_id for one in self.participants}) + len(
             {to for one in self.others for to in one.addresses}
         )

@@ -115,7 +115,6 @@ class ItemLine:
 
     @property
     def title(self) -> str:
-        """What the reader may know it by."""
         return str(_("Closed item")) if self.closed else self.item.title
 
     @property
@@ -130,7 +129,6 @@ class ItemLine:
 
     @property
     def voted(self) -> bool:
-        """Whether one of them has opened."""
         return any(each.sheet.opened for each in self.held)
 
 
@@ -173,7 +171,6 @@ def get_attendee(attendance_id: int) -> Attendance:
 
 
 def list_items(meeting_id: int) -> Sequence[AgendaItem]:
-    """The agenda by position."""
     statement = select(AgendaItem).where(AgendaItem.meeting_id == meeting_id).order_by(AgendaItem.position)
     return db.session.scalars(statement).all()
 
@@ -184,7 +181,6 @@ def list_item_lines(actor: Actor, meeting_id: int, *, with_tasks: bool = False) 
 
 
 def get_item_line(actor: Actor, item: AgendaItem) -> ItemLine:
-    """One item with its vote and what was agreed."""
     return _read_lines(actor, AgendaItem.id == item.id, with_tasks=False)[0]
 
 

@@ -46,7 +46,6 @@ def list_undeclared_items(meeting_id: int) -> Sequence[int]:
 
 
 def count_unanswered(meeting_id: int) -> int:
-    """Corrections that wait for an answer."""
     statement = select(func.count()).where(Correction.meeting_id == meeting_id, Correction.answered_at.is_(None))
     return db.session.scalars(statement).one()
 
@@ -101,7 +100,6 @@ def list_to_approve(meeting: Meeting) -> Sequence[Meeting]:
 
 
 def list_versions(item_id: int) -> Sequence[MinuteVersion]:
-    """Newest first."""
     statement = select(MinuteVersion).where(MinuteVersion.item_id == item_id).order_by(MinuteVersion.id.desc())
     return db.session.scalars(statement).all()
 
@@ -140,7 +138,6 @@ IN_NOTICE = ("notice_days", "short_notice", "unreached", "moves", "second_call_a
 
 
 def read_whole(meeting: Meeting) -> Minutes:
-    """The minutes with nothing hidden."""
     items = list_items(meeting.id)
     keys = [item.id for item in items]
     agreed, votes = agreed_by_item(keys), votes_by_item(keys)

@@ -61,14 +61,12 @@ class Count:
 
     @property
     def mark(self) -> str:
-        """Tells this count from another, for pages that stay open."""
         return digest(
             [[list(each) for each in (*self.quorums, *self.proxies)], sorted(self.without_vote), self.voting_on]
         )[:12]
 
 
 def is_here(line: Attendance) -> bool:
-    """Whether this person is in the room or online now."""
     return db.session.scalar(select(Attendance.id).where(Attendance.id == line.id, _stays())) is not None
 
 
@@ -117,7 +115,6 @@ def count_came(meeting: Meeting, lines: Iterable[Attendance]) -> Count:
 
 
 def count_expected(meeting: Meeting, lines: Iterable[Attendance] | None = None) -> Count:
-    """Those who will be there if everybody keeps their word."""
     listed = list_lines(meeting.id) if lines is None else lines
     coming = [line for line in listed if line.answer in {Answer.YES, Answer.ONLINE}]
     return _count(meeting, coming, day_of_meeting(meeting))

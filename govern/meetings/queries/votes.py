@@ -40,7 +40,6 @@ def select_votes() -> Select[Vote, AgendaItem]:
 
 
 def list_votes(item: AgendaItem) -> Sequence[Vote]:
-    """The votes that an item holds, in order."""
     return db.session.scalars(select_votes().where(AgendaItem.id == item.id)).all()
 
 
@@ -79,7 +78,6 @@ def find_open_vote(meeting_id: int) -> Row[Vote, AgendaItem] | None:
 
 
 def find_link(vote_id: int) -> ItemVote | None:
-    """Where a vote stands on an agenda."""
     return db.session.scalar(select(ItemVote).where(ItemVote.vote_id == vote_id, ~ItemVote.moved))
 
 
@@ -105,7 +103,6 @@ def _taken() -> Select[int]:
 
 
 def is_taken(vote_id: int) -> bool:
-    """Whether the vote stands under an item that keeps it."""
     return db.session.scalar(_taken().where(Vote.id == vote_id)) is not None
 
 
@@ -131,7 +128,6 @@ def check_unheld(vote: Vote, planned: Opening) -> None:
 
 
 def day_of_meeting(meeting: Meeting) -> date:
-    """In the cluster's calendar."""
     return clock.local_day(meeting.starts_at, get_cluster().zone)
 
 

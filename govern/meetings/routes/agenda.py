@@ -66,7 +66,6 @@ def new_item(meeting: Meeting) -> Response | Redirect:
 @bp.route("/items/<int:agenda_item_id>/edit", methods=["GET", "POST"])
 @allow(may_manage, agenda_item=get_item)
 def edit_item(agenda_item: AgendaItem) -> Response | Redirect:
-    """Change an item."""
     item = agenda_item
     kept: dict[str, object] = {"title": item.title, "purpose": item.purpose, "kind": item.kind.value}
     kept |= {"minutes_planned": item.minutes_planned, "confidential": is_confidential(item)}
@@ -81,7 +80,6 @@ def edit_item(agenda_item: AgendaItem) -> Response | Redirect:
 @bp.post("/items/<int:agenda_item_id>/move")
 @allow(may_manage, agenda_item=get_item)
 def move_item(agenda_item: AgendaItem) -> Response | Redirect:
-    """One place up or down."""
     agenda.move_item(actor(), agenda_item, up=request.form.get("direction") == "up")
     return _back(agenda_item)
 
@@ -89,7 +87,6 @@ def move_item(agenda_item: AgendaItem) -> Response | Redirect:
 @bp.post("/items/<int:agenda_item_id>/remove")
 @allow(may_manage, agenda_item=get_item)
 def remove_item(agenda_item: AgendaItem) -> Redirect:
-    """Take the item off the agenda."""
     agenda.remove_item(actor(), agenda_item)
     flash_message(_("Removed."))
     return redirect(url_for(".show", meeting_id=agenda_item.meeting.id), code=303)
@@ -113,7 +110,6 @@ def edit_vote(agenda_item: AgendaItem) -> Response | Redirect:
 @bp.post("/items/<int:agenda_item_id>/vote/remove")
 @allow(may_manage, agenda_item=get_item)
 def remove_vote(agenda_item: AgendaItem) -> Redirect:
-    """Take a vote that has not opened off the item."""
     detach_vote(actor(), agenda_item, request.form.get("vote", 0, type=int))
     flash_message(_("The vote is taken off the item. You find it under Voting."))
     return _back(agenda_item)
@@ -156,7 +152,6 @@ def release(agenda_item: AgendaItem) -> Response | Redirect:
 @bp.post("/<int:meeting_id>/statement")
 @allow(may_manage, meeting=get_meeting)
 def note_statement(meeting: Meeting) -> Redirect:
-    """The competition statement was read out just now."""
     competition.note_statement(actor(), meeting, read=request.form.get("read") != "no")
     if "room" in request.form:
         return redirect(url_for(".edit_minutes", meeting_id=meeting.id), code=303)

@@ -125,7 +125,6 @@ def see_register(meeting: Meeting) -> Response | Redirect:
 @bp.route("/<int:meeting_id>/attendance/people", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_meeting)
 def new_attendee(meeting: Meeting) -> Response | Redirect:
-    """Put somebody on the list who was not invited."""
     form = prefilled(GuestForm, member=request.args.get("member", 0, type=int))
     form.offer(tasks.list_owners(today_here()))
     if form.validate_on_submit() and accepted(form, lambda: add_attendee(actor(), meeting, **form.values)):
@@ -166,7 +165,6 @@ def attendee(attendance: Attendance) -> Response:
 @bp.post("/attendance/<int:attendance_id>/name")
 @allow(may_manage, attendance=get_attendee)
 def rename_attendee(attendance: Attendance) -> Response | Redirect:
-    """Put right how the person or its organisation is written."""
     form = editing(NameForm, obj=attendance)
     if form.validate_on_submit():
         given = {"name": text_value(form.name), "organisation": text_value(form.organisation)}
@@ -188,7 +186,6 @@ def give_duty(attendance: Attendance) -> Redirect:
 @bp.post("/attendance/<int:attendance_id>/remove")
 @allow(may_manage, attendance=get_attendee)
 def remove_attendee(attendance: Attendance) -> Redirect:
-    """Take somebody off the list who was put on it by mistake."""
     name, meeting_id = attendance.name, attendance.meeting_id
     attendance_actions.remove_attendee(actor(), attendance)
     flash_message(_("%(name)s is removed from the list.", name=name))

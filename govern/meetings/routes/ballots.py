@@ -198,7 +198,6 @@ def _action(meeting: Meeting, line: ItemLine, each: VoteLine, *, running: bool) 
 
 
 def waits_again(line: ItemLine, each: VoteLine) -> bool:
-    """Whether a vote ended undecided, and the item holds no repeat of it."""
     repeated = any(other.sheet.motion.follows_id == each.vote.motion_id for other in line.votes)
     return each.sheet.state is VoteState.WITHDRAWN and not repeated
 
@@ -209,6 +208,5 @@ def tell_sensitive(vote: VoteDetail) -> dict[str, Any]:
 
 
 def takes_votes(meeting: Meeting, line: ItemLine) -> bool:
-    """Whether the reader can put another vote under the item."""
     writable = meeting.minutes_state is MinutesState.DRAFT and meeting.cancelled_at is None
     return writable and may_manage(actor()) and not names_no_subject(line.item.title)

@@ -158,7 +158,6 @@ def is_under_way(meeting: Meeting) -> bool:
 
 
 def is_running(meeting: Meeting) -> bool:
-    """Whether people meet now."""
     return runs(meeting, clock.now())
 
 

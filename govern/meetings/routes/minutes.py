@@ -152,7 +152,6 @@ def _said(hint: Hint) -> str:
 @bp.get("/<int:meeting_id>/minutes")
 @allow(may_read_minutes, meeting=get_meeting)
 def minutes(meeting: Meeting) -> Response:
-    """The minutes as a document, with the corrections asked for."""
     return show_minutes(meeting)
 
 
@@ -267,7 +266,6 @@ def _lacking(meeting: Meeting) -> str:
 @bp.post("/<int:meeting_id>/corrections")
 @allow(may_ask_correction, meeting=get_meeting)
 def ask_correction(meeting: Meeting) -> Response | Redirect:
-    """Ask for a correction to the circulated minutes."""
     lines = list_item_lines(actor(), meeting.id)
     form, items = CorrectionForm(), {line.item.id: line.item for line in lines if not line.hidden}
     form.offer([(item.id, item.title) for item in items.values()])
@@ -354,7 +352,6 @@ def approve(meeting: Meeting) -> Answer:
 @bp.post("/<int:meeting_id>/signature")
 @allow(minutes_rules.may_sign, meeting=get_signing)
 def sign(meeting: SigningCase) -> Answer:
-    """Put one's name under the minutes of the meeting one presided over."""
     minutes_actions.sign(actor(), meeting.meeting)
     flash_message(_("You signed the minutes."))
     return redirect(url_for(".minutes", meeting_id=meeting.meeting.id), code=303)
@@ -376,14 +373,12 @@ def add_to_minutes(meeting: Meeting) -> Answer:
 @bp.get("/<int:meeting_id>/minutes/print")
 @allow(may_read_minutes, meeting=get_meeting)
 def print_minutes(meeting: Meeting) -> Response:
-    """The minutes as a document to be printed, at every stage."""
     return make_response(render_print(TEMPLATE, notice=why_no_pdf(), **on_paper(meeting)))
 
 
 @bp.get("/<int:meeting_id>/minutes.pdf")
 @allow(may_read_minutes, meeting=get_meeting)
 def minutes_pdf(meeting: Meeting) -> Answer:
-    """The same as PDF."""
     instead = url_for(".print_minutes", meeting_id=meeting.id)
     return send_pdf(Document(render_document(TEMPLATE, **on_paper(meeting))), f"minutes-{meeting.id}", instead)
 

@@ -188,7 +188,6 @@ def call(meeting: Meeting) -> Response | Redirect:
 @bp.route("/<int:meeting_id>/cancel", methods=["GET", "POST"])
 @allow(may_manage, meeting=get_meeting)
 def cancel(meeting: Meeting) -> Response | Redirect:
-    """Cancel a meeting."""
     form = ReasonForm()
     if submitted(
         form,

@@ -125,7 +125,6 @@ def withdraw_candidate(agenda_item: AgendaItem) -> Response | Redirect:
 @bp.get("/items/<int:agenda_item_id>/ballot/count")
 @allow(may_manage, agenda_item=get_item)
 def count_ballots(agenda_item: AgendaItem) -> Response | Redirect:
-    """The one line that says how many have voted."""
     if not wants_fragment():
         return redirect(url_for(".ballot", agenda_item_id=agenda_item.id), code=303)
     running = find_open_vote(agenda_item.meeting_id)
@@ -138,7 +137,6 @@ def count_ballots(agenda_item: AgendaItem) -> Response | Redirect:
 @bp.post("/items/<int:agenda_item_id>/take-up")
 @allow(may_manage, agenda_item=get_item)
 def take_up(agenda_item: AgendaItem) -> Redirect:
-    """The meeting is at this item now."""
     voting.take_up(agenda_item)
     return _to_item(agenda_item)
 
@@ -146,7 +144,6 @@ def take_up(agenda_item: AgendaItem) -> Redirect:
 @bp.post("/<int:meeting_id>/second-call")
 @allow(may_manage, meeting=get_meeting)
 def second_call(meeting: Meeting) -> Redirect:
-    """Open the meeting on second call."""
     voting.open_second_call(actor(), meeting)
     flash_message(_("The meeting is open on second call. Votes whose rule has none today keep their quorum."))
     return redirect(url_for(".edit_minutes", meeting_id=meeting.id), code=303)

@@ -49,7 +49,6 @@ class ItemForms(NamedTuple):
 
     @property
     def refused(self) -> FlaskForm | None:
-        """The part that was refused, if one was."""
         return next((form for form in (self.minute, self.task) if form.errors), None)
 
 
@@ -94,7 +93,6 @@ def assign_task(agenda_item: AgendaItem) -> Response | Redirect:
 @bp.get("/items/<int:agenda_item_id>/tasks/new")
 @allow(may_manage, agenda_item=get_item)
 def new_task(agenda_item: AgendaItem) -> Response | Redirect:
-    """The fields of a task, for the form of an item that was drawn without them."""
     item = agenda_item
     if not wants_fragment():
         return redirect(
@@ -116,7 +114,6 @@ def note_outcome(agenda_item: AgendaItem) -> Redirect:
 @bp.get("/items/<int:agenda_item_id>/versions")
 @allow(may_manage, agenda_item=get_item)
 def versions(agenda_item: AgendaItem) -> Response:
-    """Every text that was typed under an item, newest first."""
     return page(
         "meetings/versions.html",
         meeting=agenda_item.meeting,
@@ -268,7 +265,6 @@ def edit_agreed(agreed: ActionItem) -> Response | Redirect:
 @bp.post("/agreed/<int:agreed_id>/remove")
 @allow(may_manage, agreed=get_agreed)
 def remove_agreed(agreed: ActionItem) -> Redirect:
-    """It was entered by mistake."""
     take_out(actor(), agreed)
     flash_message(_("The task is removed from the minutes and cancelled."))
     return _back_to_agreed(agreed)

@@ -196,7 +196,6 @@ class Running(Acts, Protocol):
 
 
 def runs(meeting: Running, now: datetime) -> bool:
-    """Whether people meet now."""
     return lasts(meeting, now) and meeting.ended_at is None
 
 

@@ -183,7 +183,6 @@ class ListChange:
 
     @property
     def is_empty(self) -> bool:
-        """Whether the list would read as before."""
         return not (self.name or self.organisation or self.presence or self.off)
 
 
@@ -467,7 +466,6 @@ def hash_of_first(content: Mapping[str, object]) -> str:
 
 
 def item_part(position: int) -> str:
-    """The name of the part that holds an item."""
     return f"item {position}"
 
 

@@ -29,7 +29,6 @@ class Needed(NamedTuple):
 
     @property
     def holds(self) -> bool:
-        """Whether enough are there."""
         return self.here >= self.least
 
 

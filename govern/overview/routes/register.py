@@ -130,7 +130,6 @@ def decision_row(decision: Any, body: str, state: DecisionState, effect: Effect)
 @bp.get("/decisions")
 @allow(rules.may_read_register)
 def decisions() -> Response:
-    """Every declared decision with its state, newest first."""
     text, state, chosen, here = _asked()
     day = today_here()
     statement, backwards = keyset(register(actor(), chosen, text=text, state=state, day=day), DECISION_KEY)

@@ -69,7 +69,6 @@ class Group:
 @bp.get("/search")
 @allow(rules.may_read_register)
 def search() -> Response:
-    """Find by its words whatever the reader may open."""
     kind, more = request.args.get("kind", ""), signals.searches.all()
     asked = Search(request.args.get("q", "").strip(), asked_year(), kind if kind in PLACES or kind in more else "")
     found = {kind: list(hits) for kind, hits in groupby(search_everything(actor(), asked), lambda hit: hit.kind)}

@@ -25,7 +25,6 @@ THEMES = {"auto": _l("As the device"), "light": _l("Light"), "dark": _l("Dark")}
 
 
 def secret(field: Field) -> str:
-    """A password as it was typed, spaces included."""
     return str(field.data or "")
 
 

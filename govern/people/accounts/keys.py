@@ -56,7 +56,6 @@ def token_hash(token: str) -> str:
 
 
 def new_totp_secret() -> str:
-    """A secret for an authenticator (base32)."""
     return pyotp.random_base32()
 
 

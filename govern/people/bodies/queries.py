@@ -55,7 +55,6 @@ def get_body_by_id(body_id: int) -> Body:
 
 
 def list_bodies() -> Sequence[Body]:
-    """All bodies in the order in which they were added."""
     return db.session.scalars(select(Body).order_by(Body.id)).all()
 
 
@@ -67,7 +66,6 @@ def count_seats() -> dict[int, tuple[int, int]]:
 
 
 def list_seats(body_id: int) -> Sequence[Seat]:
-    """The seats of a body by position."""
     return db.session.scalars(select(Seat).where(Seat.body_id == body_id).order_by(Seat.position)).all()
 
 
@@ -104,7 +102,6 @@ def list_seats_of(member_id: int, body_id: int, day: date, *, besides: int | Non
 
 
 def name_of_member(member_id: int) -> str:
-    """How a member is called."""
     return str(db.session.scalars(select(Member.name).where(Member.id == member_id)).one())
 
 

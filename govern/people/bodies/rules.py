@@ -35,7 +35,6 @@ SOON = timedelta(weeks=8)
 
 
 def free_number(taken: Collection[int]) -> int:
-    """The first number that no seat has yet."""
     return next(number for number in count(1) if number not in taken)
 
 

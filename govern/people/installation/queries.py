@@ -66,7 +66,6 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
 
 
 def free_megabytes(folder: Path) -> int:
-    """How much the disk of the data still takes."""
     return shutil.disk_usage(folder).free // _MEGABYTE
 
 
@@ -82,7 +81,6 @@ def awaits_confirmation() -> bool:
 
 
 def is_idle() -> bool:
-    """Whether no worker runs."""
     return rules.worker_sign(find_instant(Event.ROUND), clock.now()).level != rules.OK
 
 

@@ -130,7 +130,6 @@ def check_confirmed(actor: Actor) -> None:
 
 
 def is_due(actor: Actor) -> bool:
-    """Whether the person has to confirm its interests first."""
     asked_at, _confirmed_at, valid_until = find_confirmation(actor.user_id)
     return rules.is_due(asked_at, valid_until, clock.now())
 

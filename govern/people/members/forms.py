@@ -79,7 +79,6 @@ FIELD_NAMES = {
 
 
 def an_email(_form: FlaskForm, field: Field) -> None:
-    """Refuse what cannot be the e-mail address of an organisation."""
     if not looks_like_email(text_value(field)) or "." not in text_value(field).rpartition("@")[2]:
         raise ValidationError(_l("Type an e-mail address like name@example.org."))
 
@@ -170,7 +169,6 @@ class DeputyForm(WhoseForm):
     valid_to = DateField(_l("Last day"), [Required()])
 
     def offer(self, colleagues: Mapping[int, str]) -> "DeputyForm":
-        """Offer these people (key -> name), and somebody else."""
         self.deputy.choices = [*colleagues.items(), (0, _("Somebody else"))]
         return self
 
@@ -444,7 +442,6 @@ class MinimumForm(FlaskForm):
     least = _whole(_l("At least"), 1, 1000)
 
     def offer(self, categories: Iterable[Any]) -> "MinimumForm":
-        """Offer these categories."""
         self.category.choices = {"": _("Choose")} | {c.code: c.name for c in categories}
         return self
 

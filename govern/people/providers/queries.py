@@ -30,7 +30,6 @@ def list_providers() -> Sequence[Provider]:
 
 
 def list_connected(user_id: int) -> Sequence[int]:
-    """Keys of the providers at which the person has connected an account."""
     return db.session.scalars(select(ProviderAccount.provider_id).filter_by(user_id=user_id)).all()
 
 

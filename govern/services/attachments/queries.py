@@ -140,5 +140,4 @@ CHECKS = (check_papers,)
 
 
 def find_later(paper: Attachment) -> Attachment | None:
-    """The version that replaced it, or None."""
     return db.session.scalar(select(Attachment).where(Attachment.earlier_id == paper.id))

@@ -127,7 +127,6 @@ class ProfileForm(EditForm):
     competition_statement = TextAreaField(_l("Competition statement"), [Length(max=LONGEST_STATEMENT)])
 
     def offer(self, languages: Mapping[str, str]) -> "ProfileForm":
-        """Offer these languages (code -> name)."""
         self.locale.choices = dict(languages)
         return self
 
@@ -190,6 +189,5 @@ class StageForm(FlaskForm):
     decide_by = DayToCome(_l("Decided by"), [Optional()])
 
     def offer(self, stages: Mapping[str, str]) -> "StageForm":
-        """Offer these stages (value -> word)."""
         self.stage.choices = list(stages.items())
         return self

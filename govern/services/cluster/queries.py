@@ -174,7 +174,6 @@ def find_stage(day: date) -> StageChange | None:
 
 
 def list_stages() -> Sequence[StageChange]:
-    """Every stage recorded, the newest first."""
     newest = (StageChange.valid_from.desc(), StageChange.id.desc())
     return db.session.scalars(select(StageChange).order_by(*newest)).all()
 

@@ -55,7 +55,6 @@ def enqueue(
 
 @cache
 def _queueing(_engine: str) -> compiled.Compiled:
-    """INSERT that leaves a row with the same key alone."""
     statement = database.upsert_into(Job.__table__).on_conflict_do_nothing(index_elements=["key"])
     return compiled.Compiled(statement, ("key", "kind", "arguments", "run_at", "tries", "last_error"))
 

@@ -61,7 +61,6 @@ def _in_pause() -> ColumnElement[bool]:
 
 
 def find_pause() -> Pause | None:
-    """Why no mail goes out at present, or None."""
     mails = select(func.count()).where(_in_pause()).correlate(None).scalar_subquery()
     found = select(Mail.paused_by, Mail.last_error, mails, func.min(Mail.created_at).over())
     row = db.session.execute(found.where(_paused()).order_by(Mail.not_before.desc()).limit(1)).first()

@@ -61,7 +61,6 @@ class Line:
 
     @property
     def waits(self) -> bool:
-        """Whether the member has to answer."""
         return self.state in WAITING
 
     @property
@@ -88,7 +87,6 @@ class Book(NamedTuple):
     proofs: Mapping[Pair, Sequence[Proof]]
 
     def states_of(self, member: Party, asking: Questionnaire) -> dict[State, set[str]]:
-        """The keys of what one standard asks of the member, by where it stands."""
         pair = member.id, asking.held.standard.id
         said = self.kept.get(pair, frozenset()), self.objections.get(pair, {})
         return sort_by_state(
@@ -125,13 +123,11 @@ def find_party(member_id: int) -> Party:
 
 
 def list_parties(day: date, *wanted: ColumnElement[bool]) -> Sequence[Party]:
-    """The members of that day, by code."""
     statement = select(member_card).join(Member, Member.id == member_card.c.id).where(on_the_roll(day), *wanted)
     return db.session.execute(statement.order_by(Member.code)).all()
 
 
 def open_book(day: date, *member_ids: int) -> Book:
-    """Read what these members said and handed in."""
     return _read(get_catalogue(day), Answer.member_id.in_(member_ids), concerns(*member_ids))
 
 

@@ -69,7 +69,6 @@ class Held:
 
     @property
     def clauses(self) -> tuple[Clause, ...]:
-        """Its duties in their order."""
         return read_clauses(self.text)
 
 
@@ -91,7 +90,6 @@ class Draft:
 
     @property
     def body_id(self) -> int | None:
-        """The committee that drafts it."""
         return None if self.motion else self.standard.body_id
 
     @property
@@ -164,7 +162,6 @@ def list_held(courses: Sequence[Course]) -> list[Held]:
 
 
 def find_course(courses: Sequence[Course], motion_id: int) -> Course | None:
-    """Return the edition that a motion proposes."""
     moved = (each for each in courses if motion_id in {each.edition.motion_id, each.vote and each.vote.motion_id})
     return next(moved, None)
 
@@ -179,7 +176,6 @@ def find_earlier(courses: Sequence[Course], edition: Edition) -> Held | None:
 
 
 def list_reviewer_ids(standard: Standard) -> Sequence[int]:
-    """Return the keys of the departments that review every edition."""
     own = select(StandardReviewer.department_id).where(StandardReviewer.standard_id == standard.id)
     return db.session.scalars(own.order_by(StandardReviewer.department_id)).all()
 
@@ -254,7 +250,6 @@ UNSETTLED = exists().where(
 
 
 def list_instruments() -> Mapping[str, Instrument]:
-    """Every instrument by its code, in the order of the codes."""
     found = db.session.scalars(select(Instrument).order_by(Instrument.code))
     return {instrument.code: instrument for instrument in found}
 
@@ -266,7 +261,6 @@ def list_changes() -> Sequence[Row[*tuple[Any, ...]]]:
 
 
 def reviews_standards(department_id: int | None) -> bool:
-    """Whether the department reviews any standard."""
     own = select(StandardReviewer.standard_id).where(StandardReviewer.department_id == department_id)
     return db.session.scalar(own.limit(1)) is not None
 
@@ -294,7 +288,6 @@ def inspect(motion: Motion) -> Sequence[str]:
 
 
 def faults_of(text: str, standard_code: str, instruments: Collection[str], courses: Sequence[Course]) -> list[str]:
-    """The faults of a text that shall be the next edition of a standard."""
     clauses = read_clauses(text)
     held = [each for each in list_held(courses) if each.standard.code == standard_code]
     newest = max((each for each in held if each.until is None), key=lambda each: each.adopted_on, default=None)

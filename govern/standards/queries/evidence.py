@@ -182,7 +182,6 @@ def list_unchecked(actor: Actor, day: date, most: int) -> tuple[Sequence[Evidenc
 
 
 def list_possible_checkers(day: date) -> Sequence[User]:
-    """Everybody who holds a seat, by name."""
     seated = select(Appointment.user_id).where(Appointment.seat_id.is_not(None), valid_on(day))
     return db.session.scalars(select(User).where(User.id.in_(seated)).order_by(User.name, User.id)).all()
 

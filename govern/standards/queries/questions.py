@@ -39,7 +39,6 @@ class Questionnaire:
         return [each for each in self.questions if each.clause.binds_category(category)]
 
     def asked_of(self, category: str) -> Asked:
-        """The same as keys."""
         if category not in self._asked:
             found = self.of(category)
             self._asked[category] = Asked(

@@ -38,7 +38,6 @@ from govern.web.transaction import reads_first
 @allow(rules.may_found)
 @reads_first
 def new() -> Response | Redirect:
-    """Add a standard, with the text that its authors have."""
     form = NewStandardForm()
     _offer(form)
 
@@ -61,7 +60,6 @@ def new() -> Response | Redirect:
 @bp.route("/<string:standard_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_found, standard=get_by_code)
 def change(standard: Standard) -> Response | Redirect:
-    """Change the name, the committee and the reviewers."""
     reviewers = [str(key) for key in queries.list_reviewer_ids(standard)]
     form = editing(StandardForm, title=standard.title, body=str(standard.body_id or ""), reviewers=reviewers)
     _offer(form)
@@ -77,7 +75,6 @@ def change(standard: Standard) -> Response | Redirect:
 @bp.post("/<string:standard_id>/delete")
 @allow(rules.may_found, standard=get_by_code)
 def remove(standard: Standard) -> Redirect:
-    """Delete a standard that was never put to the vote."""
     run_and_flash(lambda: actions.remove_standard(actor(), standard), _("The standard is deleted."))
     return redirect(url_for(".index"), code=303)
 
@@ -200,7 +197,6 @@ def _free_code(draft: Draft) -> str:
 @bp.post("/editions/<int:draft_id>/kind")
 @allow(rules.may_draft, draft=get_draft)
 def set_kind(draft: Draft) -> Redirect:
-    """Make a paragraph a heading, a clause or an explanation."""
     form, blocks = KindForm(), read_blocks(draft.text)
     if not form.validate_on_submit():
         return redirect(url_for(".edition", draft_id=draft.edition.id), code=303)
@@ -247,7 +243,6 @@ def _place(blocks: tuple[Block, ...]) -> int | None:
 @bp.post("/editions/<int:draft_id>/sources")
 @allow(rules.may_draft, draft=get_draft)
 def add_source(draft: Draft) -> Response | Redirect:
-    """Name the law behind the whole text."""
     form = _source_form()
 
     def act() -> None:

@@ -167,7 +167,6 @@ def laws() -> Response:
 @bp.route("/laws/new", methods=["GET", "POST"])
 @allow(rules.may_found)
 def new_law() -> Response | Redirect:
-    """Add a law."""
     form = LawForm()
     form.level.choices = [(key.value, name) for key, name in labels.REACHES.items()]
     if form.validate_on_submit():

@@ -33,7 +33,6 @@ class Level(StrEnum):
 
     @property
     def is_answered(self) -> bool:
-        """Whether members say that they keep it."""
         return self is not Level.MAY
 
     @property
@@ -215,7 +214,6 @@ class Clause:
     lead: str = ""
 
     def worded(self, written: str, lead: str = "") -> "Clause":
-        """Return the same clause with other words."""
         said = " ".join(without_marker(texts.plain(each).strip()) for each in (lead, written))
         return replace(self, words=" ".join(said.split()), written=written, lead=lead)
 
@@ -225,7 +223,6 @@ class Clause:
         return texts.hash_of(f"{self.level} {self.words}")
 
     def binds_category(self, code: str) -> bool:
-        """Whether members of this category have to keep it."""
         return not self.binds or code in self.binds
 
 
@@ -246,7 +243,6 @@ _FIELD = re.compile(rf"^\s*(?P<name>{PARTNER}|{PROOF}|{JUDGED}|{WHY}):\s*", re.M
 
 @lru_cache(maxsize=256)
 def read_clauses(text: str) -> tuple[Clause, ...]:
-    """The clauses of a standard's text in their order."""
     passages = (each for each in texts.split(text) if each.kind == "point")
     return tuple(filter(None, (read_clause(each.text, each.section) for each in passages)))
 
@@ -292,7 +288,6 @@ def _basis(found: re.Match[str]) -> Basis:
 
 
 def write_clause(clause: Clause) -> str:
-    """The clause as a passage of the text."""
     binds = f"({', '.join(clause.binds)})" if clause.binds else ""
     words = "" if clause.written else clause.words
     head = " ".join(filter(None, (clause.code, clause.level, binds, words, *map(_write_basis, clause.bases))))

@@ -65,7 +65,6 @@ class Reading:
 
     @property
     def text(self) -> str:
-        """The draft as it is stored."""
         return blocks.write_blocks(self.blocks, self.asides)
 
     @property

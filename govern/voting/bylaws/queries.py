@@ -74,7 +74,6 @@ def find_profile_for(purpose: str, day: date, *, body_id: int | None = None) -> 
 
 
 def choose_for(purpose: str, profiles: Sequence[RuleProfile]) -> RuleProfile | None:
-    """The same among these."""
     fitting = [profile for profile in profiles if _is_for(profile, purpose)]
     return max(fitting, key=lambda each: (each.code.startswith(purpose), each.id), default=None)
 
@@ -95,7 +94,6 @@ def _is_for(profile: RuleProfile, purpose: str) -> bool:
 
 
 def find_newest_profile(code: str) -> RuleProfile | None:
-    """The highest version of a rule, or None when there is none."""
     statement = select(RuleProfile).where(RuleProfile.code == code).order_by(RuleProfile.version.desc()).limit(1)
     return db.session.scalar(statement)
 
@@ -119,7 +117,6 @@ def list_in_force(day: date) -> list[RuleProfile]:
 
 
 def terms_of(stored: HasTerms) -> Terms:
-    """The terms of a profile, or those a vote froze at its opening."""
     return _read_terms(stored.terms)
 
 
@@ -130,7 +127,6 @@ def _read_terms(text: str) -> Terms:
 
 @lru_cache(maxsize=64)
 def read_rule(text: str) -> Rule:
-    """A rule as profiles and votes store it."""
     return parse_rule(loads(text))
 
 

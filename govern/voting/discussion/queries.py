@@ -52,22 +52,18 @@ class Forum:
 
     @property
     def vote(self) -> Vote:
-        """The vote."""
         return self.sheet.vote
 
     @property
     def motion(self) -> Motion:
-        """What is discussed."""
         return self.sheet.motion
 
     @property
     def state(self) -> VoteState:
-        """Where the vote stands now."""
         return self.sheet.state
 
     @property
     def opened(self) -> bool:
-        """Whether it was ever opened."""
         return self.sheet.opened
 
     @property
@@ -77,22 +73,18 @@ class Forum:
 
     @property
     def body_id(self) -> int:
-        """The body that votes."""
         return self.sheet.body_id
 
     @property
     def body_kind(self) -> BodyKind:
-        """The kind of that body."""
         return self.sheet.body_kind
 
     @property
     def confidential(self) -> bool:
-        """Whether its words stay with the body."""
         return self.sheet.confidential
 
     @property
     def mover(self) -> str:
-        """Who moved the motion."""
         return self.motion.mover
 
     def is_moved_by(self, body_id: int | None) -> bool:
@@ -102,7 +94,6 @@ class Forum:
 
     @property
     def terms(self) -> Terms:
-        """The terms of the vote's rule."""
         return terms_of(self.vote if self.opened else self.sheet.profile)
 
     def hides_from(self, actor: Actor) -> bool:
@@ -145,7 +136,6 @@ def list_wordings(comment_id: int) -> Sequence[CommentWording]:
 
 
 def list_amendments(motion_id: int, *, limit: int | None = MOST_SHOWN) -> Sequence[Amendment]:
-    """The amendments to this motion in the order in which they were proposed."""
     statement = select(Amendment).where(Amendment.motion_id == motion_id).order_by(Amendment.id).limit(limit)
     return db.session.scalars(statement).all()
 

@@ -214,7 +214,6 @@ def check_disposition(disposition: Disposition, reason: str) -> None:
 
 
 def check_change(old: str, new: str) -> None:
-    """An amendment changes words."""
     if texts.tidy(old) == texts.tidy(new):
         raise InputError(_("You have not changed the text. Change it, or write a comment instead."))
 
@@ -253,7 +252,6 @@ def conflicts(amendments: Sequence[Proposed]) -> dict[int, list[int]]:
 
 
 def collides(one: Proposed, two: Proposed) -> bool:
-    """Whether both cannot be adopted as they are."""
     same = one.clause_key == two.clause_key
     return same and (one.old_text != two.old_text or _both(one.old_text, one.new_text, two.new_text) is None)
 

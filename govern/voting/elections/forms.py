@@ -43,7 +43,6 @@ class OptionRow(Form):
 
     @property
     def is_blank(self) -> bool:
-        """Whether nothing was entered in the row."""
         return not any((self.label.data, self.detail.data, self.person.data, self.cost.data))
 
 
@@ -172,7 +171,6 @@ def contest_form(  # noqa: PLR0913 - what the lists of the form offer
 
 
 def contest_data(sheet: ContestSheet, currency: str) -> dict[str, Any]:
-    """A stored contest as the form holds it."""
     draft = sheet.draft
     kept: dict[str, Any] = {
         name: getattr(draft, name) for name in ("seats", "most", "top", "electorate", "public_input")

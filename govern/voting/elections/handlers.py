@@ -50,7 +50,6 @@ class Options:
     """A vote between options, as votes.queries.votes.Kind says it; its question is a ContestSheet."""
 
     def get(self, vote: Vote) -> ContestSheet:
-        """The contest with its options."""
         return get_contest(vote.id)
 
     def plan(self, vote: Vote, profile: RuleProfile) -> ContestSheet:
@@ -63,7 +62,6 @@ class Options:
         return sheet.under(terms_of(profile))
 
     def paper(self, vote: Vote) -> BallotPaper:
-        """The options and how they can be marked."""
         return get_contest(vote.id).paper
 
     def list_options(self, vote_ids: Collection[int]) -> dict[int, list[str]]:

@@ -165,7 +165,6 @@ class ContestSheet:
 
     @property
     def declined(self) -> list[ContestOption]:
-        """Those who declined the seat they were elected to."""
         return [option for option in self.options if option.declined_at]
 
     def head(self, title: str = "") -> dict[str, object]:
@@ -188,7 +187,6 @@ class ContestSheet:
 
     @property
     def standing(self) -> list[ContestOption]:
-        """The options that stand."""
         return [each for each in self.able if each.standing is Standing.ACCEPTED]
 
     @property
@@ -198,7 +196,6 @@ class ContestSheet:
 
     @property
     def paper(self) -> BallotPaper:
-        """The ballot paper."""
         return paper_of(self.frozen)
 
     @property
@@ -299,7 +296,6 @@ def _ends_soon(post: Appointment, day: date) -> bool:
 
 
 def find_further(vote: Vote) -> Vote | None:
-    """The further ballot that was prepared after this one."""
     statement = select(Vote).join(Contest, Contest.vote_id == Vote.id).where(Contest.follows != "")
     return db.session.scalar(statement.where(Vote.follows_id == vote.id).order_by(Vote.id).limit(1))
 
@@ -332,7 +328,6 @@ def list_nominable() -> Sequence[Row[int, str]]:
 
 
 def content_of(ballot: OptionBallot) -> Content:
-    """What the ballot says."""
     found: Content = loads(ballot.content)
     return found
 

@@ -130,7 +130,6 @@ def noticed(draft: ContestDraft) -> ContestDraft:
 
 
 def content_kind(method: Method) -> ContentKind:
-    """What a ballot of this method asks for."""
     if method in MARKED:
         return ContentKind.APPROVE
     return ContentKind.SCORES if method is Method.SCORE else ContentKind.RANKING
@@ -325,7 +324,6 @@ class ContestResult:
     vacant: Mapping[str, int]
 
     def to_dict(self) -> dict[str, object]:
-        """The stored result of the decision."""
         return {
             "outcome": self.outcome,
             "count": self.count.to_dict(),
@@ -405,7 +403,6 @@ def freeze(draft: ContestDraft, counting: str, conditions: Conditions | None = N
 
 
 def paper_of(frozen: Frozen) -> BallotPaper:
-    """The ballot paper."""
     if conditions_of(frozen).get("for_and_against"):
         return BallotPaper(ContentKind.CHOICE, labels_of(frozen))
     method = Method(frozen["method"])
@@ -414,7 +411,6 @@ def paper_of(frozen: Frozen) -> BallotPaper:
 
 
 def labels_of(frozen: Frozen) -> tuple[str, ...]:
-    """The options' names by number."""
     return tuple(option["label"] for option in frozen["options"])
 
 

@@ -23,7 +23,6 @@ class ProxyForm(FlaskForm):
     whole_meeting = BooleanField(lazy("For all votes of this meeting"))
 
     def offer(self, members: Sequence[tuple[int, str]], holders: Sequence[tuple[int, str]]) -> "ProxyForm":
-        """Fill the lists."""
         self.member.choices = [SelectChoice(key, name) for key, name in members]
         self.holder.choices = [SelectChoice(key, name) for key, name in holders]
         return self

@@ -148,7 +148,6 @@ class Carried(NamedTuple):
 
     @property
     def key(self) -> str:
-        """What addresses name it by."""
         return str(self.proxy.id)
 
     @property
@@ -158,12 +157,10 @@ class Carried(NamedTuple):
 
     @property
     def member_id(self) -> int:
-        """Whose vote it is."""
         return self.proxy.member_id
 
     @property
     def code(self) -> str:
-        """Of that member."""
         return self.elector.code
 
     @property
@@ -274,7 +271,6 @@ def list_principals(vote_id: int) -> Sequence[int]:
 
 
 def find_elector(member_id: int, vote_id: int) -> Elector | None:
-    """The member's line on the roll, or None."""
     statement = select(Elector).where(
         Elector.vote_id == vote_id, Elector.member_id == member_id, Elector.kind == ElectorKind.MEMBER
     )

@@ -155,7 +155,6 @@ def index() -> Response:
 @bp.route("/<int:vote_id>/proxies/new", methods=["GET", "POST"])
 @allow(rules.may_grant, vote=get_vote_detail)
 def new(vote: VoteDetail) -> Response | Redirect:
-    """Give a proxy."""
     form = _offered(ProxyForm(), vote)
 
     def act() -> None:
@@ -178,7 +177,6 @@ def new(vote: VoteDetail) -> Response | Redirect:
 @bp.post("/proxies/<int:proxy_id>/answer")
 @allow(rules.is_holder, proxy=get_proxy)
 def answer(proxy: Proxy) -> Redirect:
-    """Accept or decline."""
     accept = request.form.get("answer") == "accept"
     actions.answer_proxy(actor(), proxy, accept=accept)
     flash_message(_("The proxy is accepted. You can now vote for the member.") if accept else _("Proxy declined"))
@@ -188,7 +186,6 @@ def answer(proxy: Proxy) -> Redirect:
 @bp.post("/proxies/<int:proxy_id>/revoke")
 @allow(rules.may_revoke, proxy=get_proxy)
 def revoke(proxy: Proxy) -> Redirect:
-    """Take it back."""
     actions.revoke_proxy(actor(), proxy)
     flash_message(_("Proxy revoked"))
     return redirect(url_for(".index"), code=303)

@@ -22,7 +22,6 @@ class HoldersForm(EditForm):
 
     @property
     def people(self) -> list[Any]:
-        """The five fields."""
         return [self.first, self.second, self.third, self.fourth, self.fifth]
 
     def offer(self, people: Sequence[tuple[int, str]]) -> None:
@@ -30,7 +29,6 @@ class HoldersForm(EditForm):
             field.choices = [("", ""), *((str(key), name) for key, name in people)]
 
     def chosen(self) -> list[int]:
-        """The keys of the people named."""
         return [int(field.data) for field in self.people if field.data]
 
 

@@ -51,17 +51,14 @@ class KeyRing:
 
     @property
     def vote(self) -> Vote:
-        """The vote."""
         return self.sheet.vote
 
     @property
     def state(self) -> VoteState:
-        """Where the vote stands at this instant."""
         return self.sheet.state
 
     @property
     def holder_ids(self) -> list[int]:
-        """The people who hold the key."""
         return [line.holder.user_id for line in self.holders]
 
     @property
@@ -76,7 +73,6 @@ class KeyRing:
 
     @property
     def is_open(self) -> bool:
-        """Whether the ballots are opened."""
         return self.box is not None and self.box.opened_at is not None
 
 
@@ -86,17 +82,14 @@ def get_key_ring(vote_id: int) -> KeyRing:
 
 
 def key_ring_of(sheet: VoteDetail) -> KeyRing:
-    """The same for a vote that was read already."""
     return KeyRing(sheet, find_box(sheet.vote.id), list_holders(sheet.vote.id))
 
 
 def find_box(vote_id: int) -> BallotBox | None:
-    """The ballot box of a vote, or None where none was set up."""
     return db.session.get(BallotBox, vote_id)
 
 
 def get_box(vote_id: int) -> BallotBox:
-    """The ballot box of a secret vote that has opened."""
     return db.session.scalars(select(BallotBox).where(BallotBox.vote_id == vote_id)).one()
 
 
@@ -112,7 +105,6 @@ def list_holders(vote_id: int) -> list[HolderLine]:
 
 
 def find_holder(actor: Actor, vote_id: int) -> KeyHolder | None:
-    """This person's part of the key, or None."""
     statement = select(KeyHolder).where(KeyHolder.vote_id == vote_id, KeyHolder.user_id == actor.user_id)
     return db.session.scalar(statement)
 

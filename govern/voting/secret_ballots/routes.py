@@ -218,7 +218,6 @@ def receipt(vote: VoteDetail) -> Response:
 @bp.get("/<int:vote_id>/receipt-file")
 @allow(may_see, vote=get_vote_detail)
 def receipt_file(vote: VoteDetail) -> Response:
-    """The same as a file to keep."""
     mine = find_own_receipt(actor(), vote.vote.id)
     proof = find_proof(mine[0]) if mine else None
     if proof is None:

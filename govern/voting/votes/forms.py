@@ -78,7 +78,6 @@ class BallotForm(MarksForm):
 
 
 def read_choice(text: str | None) -> Choice | None:
-    """The answer, or None when there is none that the ballot offers."""
     return Choice(text) if text in set(Choice) else None
 
 
@@ -95,7 +94,6 @@ class SubjectRow(Form):
 
     @property
     def is_blank(self) -> bool:
-        """Whether nothing was entered in the row."""
         return not any(field.data for field in self if field.short_name not in {"kind", "reviewers"})
 
 
@@ -181,7 +179,6 @@ def motion_form(
 
 
 def subject_data(drafts: Sequence[SubjectDraft], currency: str) -> list[dict[str, Any]]:
-    """Stored subjects as the rows of the form hold them."""
     return [
         {
             "kind": draft.kind,
@@ -244,7 +241,6 @@ class NoticeForm(FlaskForm):
     expires_on = DayToCome(_l("Must have opened by"), validators=[Optional()])
 
     def expiry(self, zone: str) -> datetime | None:
-        """The end of the day given, or None."""
         return clock.end_of_day(self.expires_on.data, zone) if self.expires_on.data else None
 
 

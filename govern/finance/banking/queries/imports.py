@@ -37,7 +37,6 @@ def get_import(import_id: int) -> BankImport:
 
 
 def list_imports() -> Sequence[BankImport]:
-    """The last imports, newest first."""
     return db.session.scalars(select(BankImport).order_by(BankImport.id.desc()).limit(SHOWN)).all()
 
 
@@ -70,17 +69,14 @@ class Preview:
 
     @property
     def new(self) -> int:
-        """How many movements are new."""
         return self._count(Found.NEW)
 
     @property
     def known(self) -> int:
-        """How many are here already."""
         return self._count(Found.KNOWN)
 
     @property
     def alike(self) -> int:
-        """How many seem to be here already, in other words."""
         return self._count(Found.ALIKE)
 
     def _count(self, state: Found) -> int:

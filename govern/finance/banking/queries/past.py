@@ -58,5 +58,4 @@ def last_past_import() -> PastImport:
 
 
 def list_past_imports() -> Sequence[PastImport]:
-    """The last imports, newest first."""
     return db.session.scalars(select(PastImport).order_by(PastImport.id.desc()).limit(SHOWN)).all()

@@ -189,7 +189,6 @@ def record_payments(actor: Actor, received: Sequence[Received]) -> list[int]:
 
 
 def account_into(payment: Payment) -> str:
-    """The account of the chart that the money came into."""
     return next(leg.account for leg in legs_of(get_entry(payment.entry_id)) if leg.minor > 0)
 
 

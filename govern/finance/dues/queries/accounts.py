@@ -128,7 +128,6 @@ def list_granted() -> Sequence[AccountMovement]:
 
 
 def list_mergers() -> Sequence[Succession]:
-    """Return every merger, by day."""
     return db.session.scalars(select(Succession).order_by(Succession.on, Succession.id)).all()
 
 

@@ -183,7 +183,6 @@ def tariff_of_year(year: int) -> Tariff:
 
 
 def list_tariffs() -> Sequence[Tariff]:
-    """All tariffs, newest first."""
     return db.session.scalars(select(Tariff).order_by(Tariff.from_year.desc())).all()
 
 

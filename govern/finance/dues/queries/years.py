@@ -226,7 +226,6 @@ def _done(year: int) -> Sequence[Any]:
 
 
 def list_fiscal_years() -> Sequence[int]:
-    """Years that have invoices, newest first."""
     return db.session.scalars(select(Invoice.fiscal_year).distinct().order_by(Invoice.fiscal_year.desc())).all()
 
 
@@ -252,12 +251,10 @@ class Trial:
 
     @property
     def before_minor(self) -> int:
-        """What these members are assessed now."""
         return sum(group.before_minor for group in self.groups)
 
     @property
     def after_minor(self) -> int:
-        """What they would be."""
         return sum(group.after_minor for group in self.groups)
 
 

@@ -153,7 +153,6 @@ def _start(year: FiscalYear, form: IssueForm, kind: str, *, total: int, back: st
 @bp.post("/years/<int:year_id>/open")
 @allow(rules.may_manage_dues, year=get_fiscal_year)
 def open_year(year: FiscalYear) -> Response:
-    """Assess everybody who is not assessed yet, or nobody and say whose data are missing."""
     form = PlainForm()
     made = attempt(form, lambda: _open(year)) if form.validate_on_submit() else None
     if made is None:

@@ -49,7 +49,6 @@ class OpeningPlan:
 
     @property
     def total_minor(self) -> int:
-        """Sum of all items, minor units."""
         return sum(item.amount_minor for item in self.items)
 
 

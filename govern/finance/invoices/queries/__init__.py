@@ -103,7 +103,6 @@ def find_sending(invoice: Invoice) -> InvoiceSending | None:
 
 
 def is_cancelled(invoice: Invoice) -> bool:
-    """Whether a credit note answers the invoice."""
     return db.session.scalar(select(Invoice.id).where(Invoice.cancels_id == invoice.id)) is not None
 
 

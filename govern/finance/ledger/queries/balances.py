@@ -331,7 +331,6 @@ def list_payments() -> list[Payment]:
 
 
 def paid_by(department_id: int, payments: Sequence[Payment]) -> int:
-    """Return what the payer has paid, in minor units."""
     return sum(each.minor for each in payments if each.department_id == department_id)
 
 

@@ -45,7 +45,6 @@ def select_journal(span: Span) -> Select[Any]:
 
 
 def legs_of_entries(ids: Sequence[int]) -> dict[int, list[Any]]:
-    """Legs with the names of account and fund, by entry, as they were written."""
     found: dict[int, list[Any]] = {key: [] for key in ids}
     statement: Any = (
         select(

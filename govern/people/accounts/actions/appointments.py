@@ -91,7 +91,6 @@ def ask_secretariat(actor: Actor, appointment: Appointment) -> None:
 
 
 def tell_refused(appointment: Appointment, reason: str) -> None:
-    """Tell those who speak for the member that the secretariat did not accept whom they named."""
     person, label = get_user(appointment.user_id), get_appointment_label(appointment)
     for reader in list_confirmers(appointment.member_id or 0):
         with written_for(reader):

@@ -108,7 +108,6 @@ def invitation(actor: Actor, user: User, held: Appointment, label: str, token: s
 
 
 def new_capacity(actor: Actor, user: User, held: Appointment, label: str) -> None:
-    """Ask somebody who already signs in to accept one more thing to act for."""
     with written_for(user):
         queue_mail(
             key=f"accept:{held.id}",

@@ -273,7 +273,6 @@ def name_in_shared_mailbox() -> ScalarSelect[str]:
 
 
 def has_own_proof(user: User) -> bool:
-    """Whether the person has a password or an authenticator."""
     return user.password_hash is not None or user.totp_secret is not None
 
 
@@ -415,5 +414,4 @@ def list_rescuers(user_id: int) -> list[User]:
 
 
 def has_two_rescuers(user_id: int) -> bool:
-    """Whether one can ask and another confirm."""
     return len(list_staff() - {user_id}) >= PEOPLE_NEEDED

@@ -80,7 +80,6 @@ def _remembered() -> tuple[str, list[int]]:
 
 
 def visitor() -> Visitor:
-    """Where this request comes from, as far as it counts for attempts to sign in."""
     device, people = _remembered()
     return Visitor(request.remote_addr or "", device, frozenset(people))
 

@@ -388,7 +388,6 @@ def _file(user_id: int, data: dict[str, list[dict[str, Any]]]) -> Answer:
 @bp.get("/account/data")
 @allow(rules.is_signed_in)
 def own_data() -> Answer:
-    """Everything this installation holds about the person who asks."""
     me = actor().user_id
     return _file(me, collect(me))
 

@@ -14,7 +14,6 @@ from govern.people.members.queries.register import on_the_roll
 
 
 def find_application(number: str) -> Application | None:
-    """The application with this number, or None."""
     return db.session.scalar(select(Application).where(Application.number == number))
 
 

@@ -80,7 +80,6 @@ def last_run() -> ImportRun:
 
 
 def list_runs() -> Sequence[ImportRun]:
-    """The last imports, newest first."""
     return db.session.scalars(select(ImportRun).order_by(ImportRun.id.desc()).limit(RUNS_SHOWN)).all()
 
 

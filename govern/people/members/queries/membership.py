@@ -69,7 +69,6 @@ def restricted_on(day: date) -> ColumnElement[str | None]:
 
 
 def list_changes(member_id: int) -> Sequence[StatusChange]:
-    """Every change of a member's status, the newest first."""
     return db.session.scalars(
         select(StatusChange)
         .where(StatusChange.member_id == member_id)
@@ -107,7 +106,6 @@ def get_class(class_id: int) -> MembershipClass:
 
 
 def list_assignments(member_id: int) -> Sequence[Row[ClassAssignment, MembershipClass]]:
-    """The classes of a member, the newest first."""
     return db.session.execute(
         select(ClassAssignment, MembershipClass)
         .join(MembershipClass, MembershipClass.id == ClassAssignment.class_id)
@@ -117,7 +115,6 @@ def list_assignments(member_id: int) -> Sequence[Row[ClassAssignment, Membership
 
 
 def list_restrictions(member_id: int) -> Sequence[Restriction]:
-    """The restrictions of a member, the newest first."""
     return db.session.scalars(
         select(Restriction).where(Restriction.member_id == member_id).order_by(Restriction.valid_from.desc())
     ).all()

@@ -203,12 +203,10 @@ def has_colleges() -> ColumnElement[bool]:
 
 
 def list_colleges() -> Sequence[College]:
-    """All colleges by code."""
     return db.session.scalars(select(College).order_by(College.code)).all()
 
 
 def list_categories() -> Sequence[Category]:
-    """All categories by name."""
     return db.session.scalars(select(Category).order_by(Folded(Category.name), Category.id)).all()
 
 
@@ -342,7 +340,6 @@ def list_members(
 
 
 def count_by_category() -> dict[int, int]:
-    """Members of each category that has any."""
     rows = db.session.execute(select(Member.category_id, func.count()).group_by(Member.category_id))
     return {row[0]: row[1] for row in rows}
 

@@ -53,7 +53,6 @@ def _signer() -> URLSafeSerializer:
 
 
 def status_address(number: str) -> str:
-    """Where the applicant follows the application with this number."""
     return url_for("members.application_status", token=_signer().dumps(number), _external=True)
 
 
@@ -135,7 +134,6 @@ def new_application() -> Response:
 
 
 def receive(form: Any, category: Any, criteria: Any) -> Application:
-    """The application that was typed, received by whoever is at the page."""
     values, answers = form.values(), form.answers(criteria)
     return actions.submit_application(actor(), category=category, answers=answers, link=status_address, **values)
 

@@ -311,7 +311,6 @@ class Plan:
 
     @property
     def people(self) -> int:
-        """How many people the file brings, each of whom can be invited afterwards."""
         return sum(bool(one.name) for change in (*self.created, *self.changed) for one in change.people)
 
     def _more(self) -> dict[str, Any]:

@@ -104,7 +104,6 @@ def get_entry(entry_id: int) -> Row[AuditEntry, int | None, bytes | None]:
 
 
 def find_latest_head() -> Head | None:
-    """The newest signed head, or None before the first seal."""
     found = find_latest_head_row()
     return None if found is None else head_of(found)
 

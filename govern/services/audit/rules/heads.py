@@ -46,12 +46,10 @@ def fingerprint(public_key: bytes) -> str:
 
 
 def public_bytes(key: "Ed25519PrivateKey") -> bytes:
-    """The 32 raw bytes of the public half."""
     return key.public_key().public_bytes_raw()
 
 
 def signed_bytes(size: int, root: bytes, signed_at: datetime, key_id: str) -> bytes:
-    """What the signature covers."""
     return canonical_bytes(
         {"format": FORMAT, "size": size, "root": root.hex(), "signed_at": signed_at, "key_id": key_id}
     )

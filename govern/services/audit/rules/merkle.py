@@ -17,7 +17,6 @@ def leaf_hash(data: bytes) -> bytes:
 
 
 def node_hash(left: bytes, right: bytes) -> bytes:
-    """Hash of an inner node over its two children."""
     return sha256(b"\x01" + left + right).digest()
 
 

@@ -74,7 +74,6 @@ def unsubscriber(token: str) -> tuple[int, set[MailKind]]:
 
 
 def feed_address(user_id: int) -> str:
-    """The person's calendar address, "" while there is none."""
     feed = db.session.get(CalendarFeed, user_id)
     if feed is None or not feed.active:
         return ""
@@ -294,7 +293,6 @@ def forget_mails(user_id: int, address: str) -> None:
 
 
 def send_again(address: str) -> None:
-    """Try the mails to this address anew that were given up."""
     anew = {"given_up_at": None, "tries": 0, "not_before": clock.now(), "last_error": ""}
     db.session.execute(update(Mail).where(refused(), Mail.to == address).values(**anew))
 

@@ -441,7 +441,6 @@ class Terms(Declared):
 
     @property
     def has_further_ballots(self) -> bool:
-        """Whether an election may need more than one ballot."""
         return self.majority != "none" or self.repeat_tie
 
     def to_dict(self) -> dict[str, object]:

@@ -67,7 +67,6 @@ def amendment(vote: Forum, number: int) -> Response:
 @bp.post("/<int:vote_id>/amendments/<int:number>/order")
 @allow(may.may_order, vote=read.get_forum)
 def order_amendment(vote: Forum, number: int) -> Response | Redirect:
-    """Say how far it goes."""
     found = read.get_amendment(vote.motion.id, number)
     form = editing(DistanceForm, distance=found.distance)
     if form.validate_on_submit() and accepted(
@@ -81,7 +80,6 @@ def order_amendment(vote: Forum, number: int) -> Response | Redirect:
 @bp.post("/<int:vote_id>/amendments/<int:number>/accept")
 @allow(may.may_accept, vote=read.get_forum)
 def accept_amendment(vote: Forum, number: int) -> Redirect:
-    """The mover takes it over."""
     found = read.get_amendment(vote.motion.id, number)
     actions.accept_amendment(actor(), vote, found)
     if found.state is AmendmentState.ADOPTED:  # else its page says why it has lapsed
@@ -92,7 +90,6 @@ def accept_amendment(vote: Forum, number: int) -> Redirect:
 @bp.post("/<int:vote_id>/amendments/<int:number>/withdraw")
 @allow(may.may_amend, vote=read.get_forum)
 def withdraw_amendment(vote: Forum, number: int) -> Redirect:
-    """Its author takes it back."""
     found = read.get_amendment(vote.motion.id, number)
     actions.withdraw_amendment(actor(), vote, found)
     flash_message(_("Amendment withdrawn"))
@@ -102,7 +99,6 @@ def withdraw_amendment(vote: Forum, number: int) -> Redirect:
 @bp.post("/<int:vote_id>/amendments/<int:number>/vote")
 @allow(may.may_settle, vote=read.get_forum)
 def vote_on_amendment(vote: Forum, number: int) -> Redirect:
-    """Prepare the vote on it."""
     found = read.get_amendment(vote.motion.id, number)
     made = actions.put_amendment_to_vote(actor(), vote, found)
     flash_message(_("The vote is prepared. Check it, then open it."))

@@ -58,7 +58,6 @@ def new() -> Response | Redirect:
 @bp.route("/<int:vote_id>/options", methods=["GET", "POST"])
 @allow(may_manage_prepared, vote=get_vote_detail)
 def edit(vote: VoteDetail) -> Response | Redirect:
-    """Change a vote between options while it is only prepared."""
     _only_options(vote)
     stored, announced = _form(_kept(vote)), vote.announced
     form = (_form() if request.method == "POST" else stored).guard(stored)

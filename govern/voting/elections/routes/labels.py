@@ -70,7 +70,6 @@ def in_a_row(content: Content, labels: Sequence[str]) -> str:
 
 
 def headline(result: ContestResult) -> str:
-    """The result in one sentence."""
     names = "; ".join(result.count.winners)
     texts = {
         "elected": _("Elected: %(names)s", names=names),
@@ -174,7 +173,6 @@ def stage_rows(figures: dict[str, Any], names: Sequence[str]) -> list[dict[str, 
 
 
 def stage_title(stage: dict[str, Any], at: int) -> str:
-    """What a stage did."""
     if stage["excluded"]:
         return str(_("Exclusion of %(names)s", names="; ".join(stage["excluded"])))
     if stage["surplus_of"]:

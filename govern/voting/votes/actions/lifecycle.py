@@ -525,7 +525,6 @@ def withdraw_vote(actor: Actor, vote: Vote, *, reason: str = "") -> None:
 
 
 def end_undecided(actor: Actor, vote: Vote, reason: str) -> None:
-    """End a locked vote without a decision."""
     vote.withdrawn_at = clock.now()
     settle_draft(vote.motion_id, "", adopted_on=None)
     signals.withdrawn.send(vote)

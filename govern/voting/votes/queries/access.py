@@ -105,7 +105,6 @@ def _stored(capacity: Capacity, body_id: int | None) -> CompoundSelect[Any]:
 
 
 def find_ground(actor: Actor, vote: Vote) -> str | None:
-    """The person's conflict of interest in the vote, None where there is none."""
     return barred_for(actor, vote).grounds.get(vote.id)
 
 

@@ -247,5 +247,4 @@ def list_salted_contents(vote: Vote) -> Sequence[Row[*tuple[Any, ...]]]:
 
 
 def list_blocks(vote_id: int) -> Sequence[RollBlock]:
-    """The roll added up, by block."""
     return db.session.scalars(select(RollBlock).where(RollBlock.vote_id == vote_id).order_by(RollBlock.number)).all()

@@ -78,7 +78,6 @@ def get_decision_by_number(number: str) -> Decision:
 
 
 def find_decision_of(vote_id: int) -> Decision | None:
-    """The decision the vote led to, or None before it is declared."""
     return db.session.scalar(select(Decision).where(Decision.vote_id == vote_id))
 
 
@@ -374,7 +373,6 @@ def verdict_hash(vote: Vote) -> str:
 
 
 def hash_of(verdict: Verdict) -> str:
-    """The hash a decision keeps of its result."""
     return sha256_hex(canonical_text(verdict.to_dict()).encode())
 
 

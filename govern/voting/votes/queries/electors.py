@@ -166,7 +166,6 @@ class Notes(NamedTuple):
         return self if reads_grounds(actor) else self.without_grounds()
 
     def without_grounds(self) -> "Notes":
-        """As outsiders read them."""
         return self._replace(recused=tuple((name, "") for name, _why in self.recused))
 
 
@@ -200,7 +199,6 @@ def list_carriers(vote_id: int) -> Sequence[Row[str, str, str]]:
 
 
 def list_notes(vote_ids: Collection[int]) -> dict[int, Notes]:
-    """Return the notes of each of these votes."""
     recused = select(Elector.vote_id, Elector.label, Elector.recusal_ground).where(Elector.recused.is_(True))
     under = cast_under(*vote_ids)
     proxied = (

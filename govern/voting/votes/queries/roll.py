@@ -61,7 +61,6 @@ class Recusals:
     contests: dict[str, RecusalContest]
 
     def of(self, code: str) -> Proposal | None:
-        """The proposal for an elector, or None."""
         return next((each for each in self.proposals if each.code == code), None)
 
 
@@ -321,7 +320,6 @@ def list_without_voter(lines: Sequence[RollLine], day: date) -> list[RollLine]:
 
 
 def holidays_between(first: date, last: date) -> frozenset[date]:
-    """Public holidays of the years of both days."""
     return list_holidays(first.year, last.year)
 
 

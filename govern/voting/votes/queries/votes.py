@@ -73,17 +73,14 @@ class VoteDetail:
 
     @property
     def state(self) -> VoteState:
-        """Where the vote stands at this instant."""
         return state_of(self.vote, clock.now())
 
     @property
     def opened(self) -> bool:
-        """Whether it was ever opened."""
         return self.vote.opens_at is not None
 
     @property
     def announced(self) -> bool:
-        """Whether notice was given."""
         return self.vote.announced_at is not None
 
     @property
@@ -98,12 +95,10 @@ class VoteDetail:
 
     @property
     def body_id(self) -> int:
-        """The body that votes."""
         return self.vote.body_id
 
     @property
     def confidential(self) -> bool:
-        """Whether its words and its result stay with the body."""
         return self.vote.confidential
 
     @property
@@ -225,7 +220,6 @@ class SubjectLine:
 
     @property
     def total_minor(self) -> int:
-        """All shares together."""
         return self.own_minor + sum(minor for _name, minor in self.shares)
 
 
@@ -297,7 +291,6 @@ def find_call(vote_id: int) -> VoteCall | None:
 
 
 def find_call_after(earlier_id: int) -> VoteCall | None:
-    """The call that follows this vote, or None."""
     return db.session.scalar(select(VoteCall).where(VoteCall.earlier_id == earlier_id))
 
 
@@ -321,7 +314,6 @@ def list_waiting_calls() -> Sequence[VoteCall]:
 
 
 def list_extensions(vote_id: int) -> Sequence[VoteExtension]:
-    """The extensions of a vote, oldest first."""
     statement = select(VoteExtension).where(VoteExtension.vote_id == vote_id).order_by(VoteExtension.id)
     return db.session.scalars(statement).all()
 
@@ -360,12 +352,10 @@ def find_certificate(decision_id: int) -> Certificate | None:
 
 
 def find_annulment(decision_id: int) -> Annulment | None:
-    """The annulment of a decision, or None."""
     return db.session.get(Annulment, decision_id)
 
 
 def list_appeal_bodies() -> set[int]:
-    """Keys of the bodies that hear appeals."""
     return set(db.session.scalars(select(Body.id).where(Body.kind == BodyKind.APPEAL)))
 
 

@@ -161,7 +161,6 @@ def find_other(vote: VoteDetail, key: str) -> Other:
 
 
 def mark_other(vote_id: int, other: Other, content: Content, mandate: str) -> None:
-    """Cast it in a vote between options."""
     signals.voting_for_others.get().mark(vote_id, other.key, content, mandate)
 
 
@@ -222,7 +221,6 @@ class Secret(NamedTuple):
 
 
 def tell_subjects(vote: VoteDetail, subjects: Sequence[SubjectLine]) -> list[str]:
-    """The sentences on these subjects."""
     return [said for said in signals.subject_notes.send(vote, subjects) if said]
 
 
@@ -617,7 +615,6 @@ def _head(vote: VoteDetail) -> dict[str, Any]:
 
 
 def common(vote: VoteDetail) -> dict[str, Any]:
-    """What every page of a vote shows."""
     bylaw, other = bylaw_of_vote(vote), signals.kind_pages.find(vote.vote.kind)
     return _head(vote) | {
         "prepare_again": other.new if other else "votes.new",

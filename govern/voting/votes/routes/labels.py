@@ -73,12 +73,10 @@ def tag_of(vote: Vote, outcome: str | None) -> tuple[str, str, str]:
 
 
 def stage_of_sheet(vote: VoteDetail) -> Stage:
-    """Where a vote stands, as its page says it."""
     return stage_of(vote.vote, clock.now(), terms_of_vote(vote).contest_days)
 
 
 def stage_tag(vote: VoteDetail) -> tuple[str, str, str]:
-    """Kind, word and icon of a vote's stage."""
     stage = stage_of_sheet(vote)
     kind, word, icon = OUTCOMES[NO_QUORUM] if vote.vote.inquorate else STAGES.get(stage) or STATES[vote.state]
     return kind, str(word), icon
@@ -108,7 +106,6 @@ class Bar:
 
 
 def base_name(count: Count, base: Base) -> str:
-    """What a share is taken of, for people."""
     names = {
         ("heads", "cast"): _("of the votes cast"),
         ("weight", "cast"): _("of the votes cast"),

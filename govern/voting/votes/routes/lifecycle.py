@@ -152,7 +152,6 @@ def tell_recused(vote: VoteDetail) -> Response:
 @bp.post("/<int:vote_id>/open")
 @allow(may_manage_prepared, vote=get_vote_detail)
 def open_now(vote: VoteDetail) -> Response | Redirect:
-    """Freeze and open."""
     form = OpeningForm()
     opened = attempt(form, lambda: _open(form, vote)) if form.validate_on_submit() else None
     if opened:
@@ -291,7 +290,6 @@ def _reviewing(planned: Opening) -> list[str]:
 @bp.route("/<int:vote_id>/notice", methods=["GET", "POST"])
 @allow(may_manage_prepared, vote=get_vote_detail)
 def notice(vote: VoteDetail) -> Response | Redirect:
-    """Give notice and open the discussion."""
     form = NoticeForm()
     if submitted(
         form,
@@ -305,7 +303,6 @@ def notice(vote: VoteDetail) -> Response | Redirect:
 @bp.route("/<int:vote_id>/extension", methods=["GET", "POST"])
 @allow(may_extend, vote=get_vote_detail)
 def extension(vote: VoteDetail) -> Response | Redirect:
-    """Close later, and tell everybody."""
     form = ExtensionForm()
 
     def act() -> None:
@@ -404,7 +401,6 @@ def show_recusals(vote: Recusals) -> Response:
 @bp.post("/<int:vote_id>/recusals/contest", endpoint="contest_recusal")
 @allow(recusals.may_see_recusals, vote=get_recusals)
 def contest_recusal(vote: Recusals) -> Response | Redirect:
-    """Object to the own recusal."""
     form = ContestForm()
     code, reason = form.code.data or "", form.reason.data or ""
     if not form.validate_on_submit() or not accepted(
@@ -418,7 +414,6 @@ def contest_recusal(vote: Recusals) -> Response | Redirect:
 @bp.post("/<int:vote_id>/recusals/ruling", endpoint="rule_recusal")
 @allow(recusals.may_see_recusals, vote=get_recusals)
 def rule_recusal(vote: Recusals) -> Response | Redirect:
-    """Write down what the chair has ruled."""
     form = RulingForm()
     if not form.validate_on_submit() or not accepted(form, lambda: _rule(vote, form)):
         return _page(get_recusals(vote.sheet.vote.id), form)

@@ -53,7 +53,6 @@ from govern.web.sheets import Cell
 @bp.get("/")
 @allow(may_read)
 def index() -> Response:
-    """Votes this person may see, newest first."""
     chosen = _chosen()
     statement, backwards = paging.keyset(votes_statement(actor(), chosen), VOTE_KEY)
     rows = paging.cut(db.session.execute(statement).all(), backwards=backwards, key="key")
@@ -70,7 +69,6 @@ def index() -> Response:
 
 
 def list_frame(view: str) -> dict[str, Any]:
-    """What votes/list.html wants."""
     return {"view": view, "may_manage": may_manage(actor()), "others": signals.kind_pages.all().values()}
 
 
@@ -147,7 +145,6 @@ def _taken_up(earlier: VoteDetail) -> dict[str, Any]:
 @bp.post("/tariffs/<int:draft_id>")
 @allow(may_manage, draft=get_draft)
 def propose_tariff(draft: TariffDraft) -> Redirect:
-    """Put a drafted tariff to the vote."""
     return _prepared(lifecycle.propose_tariff(actor(), draft))
 
 
@@ -206,7 +203,6 @@ def say_saved(vote: VoteDetail, *, announced: bool) -> None:
 @bp.route("/<int:vote_id>/withdraw", methods=["GET", "POST"])
 @allow(may_withdraw, vote=get_vote_detail)
 def withdraw(vote: VoteDetail) -> Response | Redirect:
-    """Take the vote back."""
     form = ReasonForm()
     if form.validate_on_submit():
         withdraw_vote(actor(), vote.vote, reason=form.reason.data or "")

@@ -56,7 +56,6 @@ class BallotPaper:
 
     @property
     def limit(self) -> int:
-        """How many options one ballot may mark or rank."""
         return len(self.labels) if self.most is None else min(self.most, len(self.labels))
 
 
@@ -76,7 +75,6 @@ def blank(paper: BallotPaper) -> Content:
 
 
 def is_blank(content: Content) -> bool:
-    """Whether nothing is marked."""
     return not next(iter(content.values())) or content == blank(MOTION)
 
 

@@ -51,12 +51,10 @@ def agree(subjects: Iterable[SubjectDraft], logged: Sequence[Mapping[str, Any]])
 
 
 def is_line(text: str) -> bool:
-    """Whether a clause of the text is a line of figures."""
     return _LINE.fullmatch(text.strip()) is not None
 
 
 def is_budget_line(text: str) -> bool:
-    """Whether a clause of the text is the line of a budget."""
     return text.lstrip().startswith(f"- {KINDS[BUDGET_LINE]} ") and is_line(text)
 
 

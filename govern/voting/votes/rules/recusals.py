@@ -73,7 +73,6 @@ class Proposal:
         return ("seat", self.seat_id) if self.seat_id else ("member", self.member_id or 0)
 
     def is_of(self, actor: Actor) -> bool:
-        """Whether the actor acts for this elector."""
         if self.seat_id is not None:
             return self.seat_id == actor.seat_id
         return self.member_id is not None and self.member_id == actor.member_id

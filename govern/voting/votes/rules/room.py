@@ -33,7 +33,6 @@ class Numbers:
 
     @property
     def together(self) -> int:
-        """How many hands were counted."""
         return self.yes + self.no + self.abstain
 
 
