@@ -5,7 +5,7 @@ from datetime import timedelta
 from sqlalchemy import select
 
 from govern.circulars.models import Circular
-from govern.circulars.queries import Recipients, list_recipients
+from govern.circulars.queries import Recipients, list_recipients, name_audience
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
@@ -42,7 +42,7 @@ def send_circular(actor: Actor, body: Body, *, subject: str, text: str, release_
 
 def _mail(circular: Circular, recipients: Recipients) -> None:
     """Everybody gets it once, alone: competitors do not see each other's addresses."""
-    sender = _("From %(name)s, to: %(body)s", name=circular.sent_by, body=circular.body.name)
+    sender = _("From %(name)s, to: %(body)s", name=circular.sent_by, body=name_audience(circular.body))
     for person in recipients.people:
         with translated_for(person):
             queue_mail(

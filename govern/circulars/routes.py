@@ -9,15 +9,14 @@ from govern.circulars import queries, rules
 from govern.circulars.actions import send_circular
 from govern.circulars.forms import CircularForm
 from govern.circulars.models import Circular
+from govern.circulars.queries import name_audience
 from govern.database import in_year
 from govern.extensions import db
 from govern.kernel.actor import Actor
 from govern.meetings.rules.competition import sensitive_words
 from govern.overview.queries.search import MOST, Search
 from govern.overview.routes.search import Group, Hit, group_of
-from govern.people.bodies.models import Body
 from govern.people.bodies.queries import list_bodies
-from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import get_cluster
 from govern.web import formats, paging
 from govern.web.access import actor, allow
@@ -32,20 +31,20 @@ bp = Blueprint("circulars", __name__, url_prefix="/messages")
 def index() -> Response:
     statement, backwards = paging.keyset(queries.select_readable(actor()), Circular.id)
     found = paging.cut(db.session.scalars(statement).all(), backwards=backwards)
-    return page("circulars/index.html", found=found, to_whom=_to_whom, may_send=rules.may_send(actor()))
+    return page("circulars/index.html", found=found, to_whom=name_audience, may_send=rules.may_send(actor()))
 
 
 @bp.get("/<int:circular_id>")
 @allow(rules.may_read, circular=queries.get_circular)
 def show(circular: Circular) -> Response:
-    return page("circulars/show.html", circular=circular, to_whom=_to_whom(circular.body))
+    return page("circulars/show.html", circular=circular, to_whom=name_audience(circular.body))
 
 
 @bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_send)
 def new() -> Response | Redirect:
     form, bodies = CircularForm(), {body.id: body for body in list_bodies()}
-    form.body.choices = [SelectChoice(key, _to_whom(body)) for key, body in bodies.items()]
+    form.body.choices = [SelectChoice(key, name_audience(body)) for key, body in bodies.items()]
     said = {
         "subject": text_value(form.subject),
         "text": text_value(form.text),
@@ -59,10 +58,6 @@ def new() -> Response | Redirect:
             flash_message(_("No e-mail address is known for: %(names)s.", names=", ".join(unreached)), kind="warn")
         return redirect(url_for(".show", circular_id=sent.id), code=303)
     return page("circulars/new.html", form=form, held=sensitive_words(said["subject"], said["text"]))
-
-
-def _to_whom(body: Body) -> str:
-    return _("All members") if body.kind is BodyKind.ASSEMBLY else body.name
 
 
 def find_circulars(reader: Actor, asked: Search) -> Group:

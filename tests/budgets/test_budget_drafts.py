@@ -210,7 +210,7 @@ def test_an_amount_typed_beside_those_of_the_page_may_have_other_signs(house):
 
 def test_cells_copied_from_a_spreadsheet_become_lines_without_its_sums(house):
     said = seen(take(house, cells=GERMAN))
-    assert "Your total EUR 36,000.00, ours EUR 36,000.00." in said
+    assert "The sheet says EUR 36,000.00. Its lines add up to EUR 36,000.00." in said
     assert "“shows” is not in the list" in said
     (found,) = subjects_of(find_draft(2027).id)
     assert (found.code, found.title, found.cost) == ("L2", "Kampagne", "shows")
@@ -265,7 +265,9 @@ def test_an_exported_budget_reads_back(house, kind):
     adopt(house, "Budget 2026", *lines)
     db.session.commit()
     file = house.client.get(f"/budgets/2026/export?file={kind}").data
-    assert "Your total EUR 1,900.05, ours EUR 1,900.05." in seen(take(house, file=(io.BytesIO(file), f"budget.{kind}")))
+    assert "The sheet says EUR 1,900.05. Its lines add up to EUR 1,900.05." in seen(
+        take(house, file=(io.BytesIO(file), f"budget.{kind}"))
+    )
     assert subjects_of(find_draft(2027).id) == lines
 
 

@@ -105,3 +105,11 @@ def test_help_fits_who_asks(app, keys):
     assert "<h1><bdi>Set up a new cluster</bdi></h1>" in page
     assert "<table>" in page
     assert app.test_client().get("/help/manual/../../pyproject.toml").status_code == 404
+
+
+def test_key_figures_have_the_currency_where_the_language_puts_it(app, keys):
+    client = app.test_client().as_user(keys["staff"], "staff")
+    assert '<span class="cur">EUR</span>6,240.00' in client.get("/dues/?year=2026").text
+    db.session.get(User, keys["staff"]).locale = "pt_PT"
+    db.session.commit()
+    assert '6\u00a0240,00 <span class="cur">€</span>' in client.get("/dues/?year=2026").text

@@ -95,6 +95,8 @@ def test_a_vote_takes_four_fields_and_home_tells_how_many_have_voted(lite_app):
     key = db.session.scalars(select(Vote.id)).one()
     assert f'action="/votes/{key}/open"' in checked.text
     assert f'name="closes_on" value="{last}"' in checked.text
+    assert links(staff, "/", "open-votes") == ["/votes/?view=prepared"]
+    assert 'id="open-votes"' not in delegate.get("/").text
     staff.post(f"/votes/{key}/open", data={"closes_on": last})
     assert delegate.get("/").text.count(f'href="/votes/{key}"') == 1
     delegate.post(f"/votes/{key}/ballots", data={"choice": "yes"})

@@ -44,6 +44,13 @@ def test_blanks_alone_are_no_name(petra):
     assert (refused.status_code, "Name: fill this in" in refused.text) == (422, True)
 
 
+def test_an_empty_field_is_named_by_its_label(petra):
+    category = factories.category()
+    refused = petra.post("/members/new", data={"name": "Grand Hotel", "code": "M01", "category": ""})
+    assert '<a href="#category">Category: choose one.</a>' in refused.text
+    assert petra.post("/members/new", data={"name": "0", "code": "M01", "category": category.code}).status_code == 303
+
+
 def test_reloading_the_address_of_a_ballot_leads_back_to_the_vote(app):
     house = story.found(members=["M01", "M02"], weights=False)
     vote = story.open_now(house, story.prepare(house, story.adopt(house, story.simple()))).id

@@ -287,7 +287,8 @@ def _asking(meeting: Meeting, person: Participant | None, words: Words) -> Words
         words["button"] = (_("Say whether you are coming"), reply_address(meeting.id, person.user_id))
     else:
         words["text"] += "\n\n" + _(
-            "Your organisation has no delegate in Govern yet. Accept the invitation, or tell the secretariat who comes."
+            "Your organisation has no delegate in Govern yet. If another mail invited you to Govern, open its link. "
+            "Otherwise tell the secretariat who comes."
         )
     return words
 

@@ -206,7 +206,7 @@ SHELF = Holder(
     reads=lambda reader, body: rules.reads_shelf(reader, body.id, body.kind),
     adds=lambda reader, _body: reader.is_staff,
     fixed=lambda _body: "",
-    name=lambda body: str(body.name),
+    name=lambda body: "{} ({})".format(_("Statutes and contracts"), body.name),
     href=lambda _body: url_for("overview.shelf"),
     readers=lambda body: "everybody" if body.kind is BodyKind.ASSEMBLY else "body",
 )

@@ -43,6 +43,7 @@ from govern.services.notifications.actions.queue import queue_mail, send_again, 
 from govern.services.notifications.models import SummaryReader
 from govern.services.notifications.queries import find_pause, list_undelivered
 from govern.voting.votes.queries.access import seat_holder
+from govern.voting.votes.queries.lists import count_prepared
 from govern.voting.votes.rules.access import may_manage as may_manage_votes
 from govern.web import formats
 from govern.web.access import actor, allow
@@ -407,6 +408,7 @@ def home() -> Response:
         greeting=_greeting(),
         badges=badges,
         votes=votes,
+        prepared=count_prepared(current),
         has_to_vote=any(told),
         needs=[_line(need, [current, *others]) for need in needs if not _is_old(need)],
         old=[_line(need, [current, *others]) for need in needs if _is_old(need)],

@@ -96,11 +96,11 @@ MOVED = Standing(reason=_("Another member took this one over, with what it owed.
 
 
 def label_of(kind: str, fiscal_year: int, position: int, count: int) -> str:
-    """How a sentence names an instalment: ``second 2026 instalment``, ``2026 dues``, ``joining fee``."""
+    """How a sentence names an instalment: ``second 2026 instalment``, ``2026 dues invoice``, ``joining fee``."""
     if kind == "charge":
         return _("charge")
     if count == 1:
-        return _("joining fee") if kind == "joining" else _("%(year)s dues", year=fiscal_year)
+        return _("joining fee") if kind == "joining" else _("%(year)s dues invoice", year=fiscal_year)
     nth = ORDINALS[position - 1] if position <= len(ORDINALS) else _("%(number)sth", number=position)
     if kind == "joining":
         return _("%(nth)s instalment of the joining fee", nth=nth)

@@ -278,6 +278,13 @@ def list_open(actor: Actor, most: int) -> Sequence[Row[*tuple[Any, ...]]]:
     return db.session.execute(found.order_by(Vote.closes_at, Vote.id).limit(most)).all()
 
 
+def count_prepared(actor: Actor) -> int:
+    """Count the votes that are still to be opened, for those who open them."""
+    if not may_manage(actor):
+        return 0
+    return db.session.scalar(select(func.count(Vote.id)).where(in_state(VoteState.PREPARED))) or 0
+
+
 def turnout_lately(votes: int) -> Select[int, int, int]:
     """One row for others to join: (took_part, could, votes) over the last ``votes`` declared ones of members.
 

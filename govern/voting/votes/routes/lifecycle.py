@@ -249,7 +249,7 @@ def _arrears(planned: Opening) -> list[Remark]:
     read = _("No bank statement has been imported.")
     if known is not None:
         read = _("You have bank statements up to %(day)s.", day=formats.current().day(known))
-    since = _("Who paid since then gets its vote once the payment is booked.")
+    since = _("Book later payments first, so that these members can vote.")
     return [Remark(title, f"{read} {since}")]
 
 

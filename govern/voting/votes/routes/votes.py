@@ -261,7 +261,7 @@ def offered_rules(*, elections: bool = False) -> list[tuple[str, str]]:
     rules = list_in_force(today_here())
     electing = list(filter(_elects, rules))
     offered = (electing if elections else []) + [each for each in rules if each not in electing]
-    return [(each.code, f"{each.name} ({each.body.name})") for each in offered]
+    return [(it.code, it.name if it.body.name in it.name else f"{it.name} ({it.body.name})") for it in offered]
 
 
 def chosen_rule(code: str) -> RuleProfile:
