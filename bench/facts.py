@@ -10,7 +10,7 @@ from importlib.metadata import version
 from pathlib import Path
 from statistics import median
 
-from tests.pgserver import find_binaries
+from tests.support.pgserver import find_binaries
 
 SYNCS = 200
 

@@ -15,7 +15,7 @@ from bench import floor
 from govern import config, database
 from govern.app import create_app
 from govern.extensions import db
-from tests.pgserver import temp_postgres
+from tests.support.pgserver import temp_postgres
 
 SQLITE, POSTGRESQL = "sqlite", "postgresql"
 ENGINES = {SQLITE: "SQLite", POSTGRESQL: "PostgreSQL"}

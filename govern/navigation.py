@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from flask_babel import gettext as _
 
 from govern.circulars.rules import may_list as may_list_circulars
-from govern.conduct.rules import may_keep as may_keep_cases
+from govern.conduct.rules import may_manage_cases
 from govern.finance.banking import rules as banking_rules
 from govern.finance.dues import rules as dues_rules
 from govern.finance.ledger import rules as ledger_rules
@@ -76,7 +76,7 @@ NAVIGATION = (
         "members",
         count_key="interests",
     ),
-    NavEntry(lambda: _("Complaints"), "scale", "conduct.index", may_keep_cases, "members", count_key="cases"),
+    NavEntry(lambda: _("Complaints"), "scale", "conduct.index", may_manage_cases, "members", count_key="cases"),
 )
 SETTINGS = NavEntry(
     lambda: _("Settings"), "settings", "cluster.index", may_administer, "settings", count_key="settings"

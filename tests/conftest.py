@@ -20,12 +20,14 @@ from govern.app import create_app
 from govern.demo.seed import seed_demo
 from govern.extensions import db
 from govern.kernel import clock
-from tests import quick
-from tests.client import CheckedClient
-from tests.pgserver import temp_postgres
+
+pytest.register_assert_rewrite("tests.support")  # before any of it is imported
+
+from tests.support import quick  # noqa: E402
+from tests.support.client import CheckedClient  # noqa: E402
+from tests.support.pgserver import temp_postgres  # noqa: E402
 
 quick.install()
-pytest.register_assert_rewrite("tests.support")
 # The same cases every time, so that what fails somewhere fails everywhere. TESTS_AT_RANDOM=1 looks further.
 settings.register_profile("same", derandomize=not os.environ.get("TESTS_AT_RANDOM"))
 settings.load_profile("same")

@@ -8,8 +8,7 @@ from typing import Any
 from sqlalchemy import select, update
 
 from govern.budgets.models import Booking, Budget, Limit, Notice, Order, Statement, StatementBooking
-from govern.budgets.queries.limits import breaches_of, list_limits
-from govern.budgets.queries.plans import Line, list_lines, read_years, year_of
+from govern.budgets.queries.plans import Line, breaches_of, list_limits, list_lines, read_years, year_of
 from govern.budgets.queries.spending import ORDER, TREASURER, Place, get_place, list_usage
 from govern.budgets.queries.statements import Claim, get_account, list_claims, was_told
 from govern.budgets.rules.limits import kind_of, list_kinds, read_share

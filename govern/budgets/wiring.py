@@ -7,8 +7,7 @@ from sqlalchemy import exists
 from govern.budgets.actions import enter_lines, follow_entry
 from govern.budgets.models import Budget, Limit
 from govern.budgets.queries import spending
-from govern.budgets.queries.limits import check_opening, check_subjects
-from govern.budgets.queries.plans import list_planned
+from govern.budgets.queries.plans import check_opening, check_subjects, list_planned
 from govern.budgets.queries.statements import check_spending
 from govern.budgets.routes import bp
 from govern.budgets.routes.spending import PROOF_HOLDER, list_warnings

@@ -175,7 +175,7 @@ def _record(
     """The report and the rows that stop the import; a dry run is rolled back whatever it finds."""
     from govern.extensions import db
     from govern.finance.banking.actions.past import import_past
-    from govern.finance.banking.queries.past import plan_of
+    from govern.finance.banking.queries.imports import plan_of
     from govern.kernel import clock
     from govern.kernel.actor import SYSTEM
 
@@ -212,7 +212,7 @@ def undo_payments(run: int | None) -> None:
     from govern.cli.running import make_app, opened
     from govern.extensions import db
     from govern.finance.banking.actions.past import undo_past
-    from govern.finance.banking.queries.past import get_past_import, last_past_import
+    from govern.finance.banking.queries.imports import get_past_import, last_past_import
     from govern.kernel.actor import SYSTEM
     from govern.kernel.errors import NotFoundError
 

@@ -429,7 +429,7 @@ def may_complain(actor: Actor) -> bool:
     return actor.is_staff or answers_for(actor).member_id is not None
 
 
-def may_keep(actor: Actor) -> bool:
+def may_manage_cases(actor: Actor) -> bool:
     """The secretariat may enter what the by-laws say about complaints."""
     return actor.is_staff
 

@@ -6,8 +6,7 @@ from typing import NamedTuple
 from govern.demo.founding import World
 from govern.services.attachments.actions import Upload
 from govern.services.cluster.queries import today_here
-from govern.standards.actions.checks import check_evidence, check_request
-from govern.standards.actions.evidence import add_evidence, answer_clauses, confirm
+from govern.standards.actions.evidence import add_evidence, answer_clauses, check_evidence, check_request, confirm
 from govern.standards.actions.reminders import remind_members, tell_board
 from govern.standards.queries.commitments import Line, list_parties, open_book
 from govern.standards.rules.commitments import Choice, State, Verdict

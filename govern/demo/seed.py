@@ -4,7 +4,6 @@ from datetime import date
 
 from govern import database
 from govern.demo import (
-    bank,
     books,
     commitments,
     complaints,
@@ -16,10 +15,8 @@ from govern.demo import (
     membership,
     money,
     office,
-    reminders,
     spending,
     standards,
-    today,
 )
 from govern.demo.founding import World, found
 from govern.demo.timeline import ZONE, Timeline
@@ -41,9 +38,9 @@ def seed_demo(day: date | None = None) -> bool:
     interests.plan(world)
     membership.plan(world)
     money.plan(world)
-    bank.plan(world)
+    books.plan_statement(world)
     books.plan(world)
-    reminders.plan(world)
+    money.plan_reminders(world)
     standards.plan(world)
     commitments.plan(world)
     record = decisions.plan(world)
@@ -53,7 +50,7 @@ def seed_demo(day: date | None = None) -> bool:
     gatherings.plan(world, record)
     complaints.plan(world)
     office.plan(world)
-    today.plan(world)
+    gatherings.plan_running(world)
     timeline.add(timeline.at(timeline.on(0), 1), count_figures)
     timeline.run()
     return True

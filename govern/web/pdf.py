@@ -3,6 +3,9 @@
 ``render`` makes one document, ``render_all`` many at once. Templates extend ``documents/paper.html``; the same
 HTML gives the same bytes. Where WeasyPrint's libraries are missing PdfMissingError says so in a sentence; every
 document also has a page that the browser can print.
+
+Templates extend ``documents/paper.html`` and are rendered in the cluster's language, whoever reads them, so that the
+same record gives the same document.
 """
 
 import os
@@ -19,11 +22,17 @@ from multiprocessing.connection import Connection
 from pathlib import Path
 from queue import Empty, LifoQueue
 from threading import Timer
+from typing import Any
+
+from flask import Flask, current_app
+from flask_babel import force_locale
 
 from govern.config import ROOT
 from govern.kernel.errors import GovernError
 from govern.kernel.messages import gettext as _
+from govern.kernel.texts import in_fours
 from govern.web import pdf_child
+from govern.web.assets import asset
 
 CHILD = Path(pdf_child.__file__)
 STYLESHEET = ROOT / "static" / "css" / "document.css"
@@ -198,3 +207,21 @@ def _covered(_period: int) -> frozenset[range]:
         return frozenset()
     spans = (span.split("-") for span in set(told.stdout.split()))
     return frozenset(range(int(span[0], 16), int(span[-1], 16) + 1) for span in spans)
+
+
+def render_document(template: str, *, language: str, **context: Any) -> str:
+    return _render(template, language, stylesheet="", **context)
+
+
+def render_print(template: str, *, language: str, notice: str = "", **context: Any) -> str:
+    """The same document as a page with its style sheet; ``notice`` stands above it on the screen only."""
+    return _render(template, language, stylesheet=asset("css/document.css"), notice=notice, **context)
+
+
+def _render(template: str, language: str, **context: Any) -> str:
+    with force_locale(language):
+        return current_app.jinja_env.get_template(template).render(language=language, **context)
+
+
+def init_app(app: Flask) -> None:
+    app.jinja_env.filters["in_fours"] = in_fours

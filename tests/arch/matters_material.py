@@ -31,7 +31,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests.factories import seat_holder
+from tests.support.factories import seat_holder
 
 DAY = timedelta(days=1)
 

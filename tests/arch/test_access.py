@@ -16,9 +16,9 @@ from govern.people.members.models import Category
 from govern.people.members.rules import MemberStatus
 from govern.services.audit.models import AuditEntry
 from govern.web import access
-from tests import factories
 from tests.arch.access_table import audit as log_table
 from tests.arch.conftest import file_of, kept_of
+from tests.support import factories
 from tests.support.access import TABLE, arguments_of
 
 SIGNED_OUT = {302, 303, 401}

@@ -23,9 +23,9 @@ from govern.services.audit.queries.verification import check_references
 from govern.services.cluster.models import Holiday
 from govern.voting.secret_ballots.queries import CHECKS
 from govern.voting.votes.queries import checks
-from tests import factories
 from tests.arch.conftest import appointment_of
 from tests.conftest import running_app
+from tests.support import factories
 
 OWN_PROOF = {
     "audit_entry": "action",

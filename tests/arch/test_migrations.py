@@ -24,8 +24,7 @@ from govern.voting.proxies.queries import get_proxy
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.models import Ballot
 from govern.voting.votes.queries.checks import check_commitments
-from tests import factories
-from tests.support import proxies, votes
+from tests.support import factories, proxies, votes
 
 ROOT = Path(__file__).resolve().parents[2]
 MERGED = "tests/arch/merged_migrations.txt"

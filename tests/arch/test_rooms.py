@@ -18,7 +18,7 @@ from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.services.attachments.models import Attachment
-from tests.client import CheckedClient
+from tests.support.client import CheckedClient
 
 NAMES = [feature.bp.name for feature in FEATURES]
 NOTHING = ""
@@ -56,7 +56,7 @@ def open_all(demo, left_out):
     settings = config.load(given | {"GOVERN_DATABASE_URL": f"sqlite:///{folder / 'govern.db'}"}, mode="test")
     app = create_app(settings, features=[feature for feature in FEATURES if feature.bp.name not in left_out.split()])
     app.test_client_class = CheckedClient
-    with app.app_context(), patch("tests.client.check_html"):  # other tests read the pages
+    with app.app_context(), patch("tests.support.client.check_html"):  # other tests read the pages
         opened = {}
         for who, role in (("secretariat", Role.SECRETARIAT), ("delegate", Role.DELEGATE)):
             post = select_post(role)

@@ -19,7 +19,7 @@ from jinja2 import meta, nodes
 from govern.web import assets, formats, markdown, pages, shell, styleguide
 from govern.web.formats import Formats
 from govern.web.shell import NavItem, Shell
-from tests.client import check_html
+from tests.support.client import check_html
 
 GOVERN = Path(__file__).parents[2] / "govern"
 TEMPLATES = GOVERN / "templates"

@@ -121,7 +121,7 @@ class Walk:
         return False
 
     def _open(self, address):
-        for name in list(g):  # as tests.client does, which also checks what is known to be right here
+        for name in list(g):  # as tests.support.client does, which also checks what is known to be right here
             g.pop(name)
         db.session.remove()
         return FlaskClient.open(self.client, address)

@@ -29,7 +29,7 @@ from govern.voting.votes.actions.lifecycle import announce_vote, prepare_vote, w
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.queries.motions import list_versions_of
 from govern.voting.votes.queries.votes import subjects_of
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, line
 from tests.support.reviews import decide

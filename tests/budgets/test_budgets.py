@@ -20,8 +20,8 @@ from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import get_motion, subjects_of
-from tests import factories
 from tests.support import budgets as shared
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, line
 

@@ -19,7 +19,7 @@ from govern.services.audit.actions import record, seal
 from govern.services.audit.queries.verification import check_references
 from govern.services.audit.signals import checks
 from govern.services.cluster.models import Cluster
-from tests import factories
+from tests.support import factories
 
 LOGGED = 7
 """Three tasks, and four entries with the facts of the cluster."""

@@ -16,7 +16,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts.models import Appointment, SignInLink, User
 from govern.services.audit.models import AuditEntry
 from govern.services.cluster.models import Cluster, Department
-from tests.client import CheckedClient
+from tests.support.client import CheckedClient
 
 ANSWERS = {
     "--name": "Lake Health Cluster",

@@ -28,12 +28,12 @@ from govern.people.installation.rules import Event
 from govern.services.audit.models import AuditEntry
 from govern.services.cluster.queries import list_departments
 from govern.services.notifications.models import Mail
-from tests import quick
 from tests.conftest import _postgres_database, running_app
 from tests.journeys.conftest import free_port, wait_until_up
-from tests.pgserver import find_binaries
+from tests.support import quick
 from tests.support import secrecy as secret
 from tests.support import votes as story
+from tests.support.pgserver import find_binaries
 
 ROOT = Path(__file__).parents[2]
 SAMPLE = ROOT / "tests" / "samples" / "376f59b"

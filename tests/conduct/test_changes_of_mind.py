@@ -15,7 +15,7 @@ from govern.people.members.models import Member, Restriction
 from govern.people.members.rules import MemberStatus
 from govern.services.jobs.actions import run_due
 from govern.services.notifications.models import Mail
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.cases import APPEAL, PANEL, Matter, on, undertaking
 
 TODAY = date(2026, 11, 20)

@@ -16,7 +16,7 @@ from govern.public.rules import Published
 from govern.services.audit.actions import seal
 from govern.services.audit.models import AuditEntry
 from govern.services.search.actions import index_pending
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.cases import APPEAL, PDF, undertaking, upload
 
 WORD, REPORTED = "Quokkaword", "Wombatword"

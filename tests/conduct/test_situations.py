@@ -36,7 +36,7 @@ from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Elector
 from govern.voting.votes.queries.votes import get_vote_detail
 from govern.voting.votes.rules.lifecycle import Choice as Ballot
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.cases import APPEAL, PANEL, PDF, on, undertaking, upload
 from tests.support.commitments import adopt
 

@@ -21,8 +21,8 @@ from govern.people.bodies.models import Body
 from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from tests import factories
 from tests.journeys.conftest import wait_until_up
+from tests.support import factories
 
 SECRET = "k" * 40
 # Makes processes that share nothing with this one, and are born with everything imported.

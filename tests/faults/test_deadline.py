@@ -19,9 +19,9 @@ from govern.kernel.errors import GovernError
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Ballot, Decision, Elector, Vote
 from govern.voting.votes.queries.counting import count_bytes
-from tests import factories
 from tests.faults.room import cast, members, open_one, run, send, serve, sign_in
 from tests.journeys.conftest import free_port
+from tests.support import factories
 
 MEMBERS = 100
 SECONDS_OPEN = 5

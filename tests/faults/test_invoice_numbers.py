@@ -13,9 +13,9 @@ from govern.finance.invoices.queries.invariants import check_numbers
 from govern.finance.ledger.actions import post_entry, seed_chart
 from govern.finance.ledger.rules import DUES_INCOME, RECEIVABLES, LegDraft
 from govern.kernel.actor import SYSTEM
-from tests import factories
 from tests.conftest import make_app
 from tests.faults import room
+from tests.support import factories
 
 PROCESSES, EACH = 8, 60
 ONE_IN = 5

@@ -14,9 +14,9 @@ from govern.app import create_app
 from govern.extensions import db
 from govern.kernel import clock
 from govern.voting.votes.models import Ballot, Elector
-from tests import factories
 from tests.faults.room import SECRET, cast, members, open_one, run, serve, sign_in
 from tests.journeys.conftest import free_port
+from tests.support import factories
 
 ELECTORS = 320
 CLIENTS = 16

@@ -18,9 +18,9 @@ from govern.finance.ledger.models import Entry
 from govern.finance.ledger.queries.invariants import CHECKS as BOOKS
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.register import report_units
-from tests import factories
 from tests.conftest import make_app
 from tests.faults import room
+from tests.support import factories
 
 MEMBERS, KILLED_AT = 12, 7
 DAY = date(2026, 1, 10)

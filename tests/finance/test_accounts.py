@@ -20,8 +20,7 @@ from govern.finance.direct_debits.queries import list_collectable, list_debits
 from govern.finance.direct_debits.rules import Scheme
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
-from govern.finance.dues.actions.movements import refund
-from govern.finance.dues.actions.payments import record_payment, reverse_payment, take_back_by_hand
+from govern.finance.dues.actions.payments import record_payment, refund, reverse_payment, take_back_by_hand
 from govern.finance.dues.models import AccountMovement, OpenItem, Payment, Relief
 from govern.finance.dues.queries.accounts import standing_of
 from govern.finance.dues.queries.invariants import check_balances
@@ -30,7 +29,7 @@ from govern.finance.dues.queries.statements import get_statement
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.queries import get_invoice
-from govern.finance.invoices.queries.contacts import contacts_of
+from govern.finance.invoices.queries.payers import contacts_of
 from govern.finance.invoices.rules import reference_of
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules import BANK, BANK_CHARGES, DUES_INCOME, PREPAYMENTS, RECEIVABLES, WRITTEN_OFF
@@ -41,8 +40,8 @@ from govern.people.members.actions.register import report_units
 from govern.people.members.actions.status import merge_member
 from govern.people.members.models import Member
 from govern.people.members.rules import MemberStatus
-from tests import factories
 from tests.conftest import running_app
+from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.dues import OTHER, SENDER, STAFF, TODAY, browse
 

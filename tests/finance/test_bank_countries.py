@@ -11,8 +11,7 @@ from sqlalchemy import select, update
 from govern.bankfiles.command import BY_MAP, run
 from govern.bankfiles.reading import read_bank_file
 from govern.extensions import db
-from govern.finance.banking.actions.accounts import add_account
-from govern.finance.banking.actions.imports import confirm_import, undo_import, upload_statement
+from govern.finance.banking.actions.imports import add_account, confirm_import, undo_import, upload_statement
 from govern.finance.banking.models import BankLine, BankMovement
 from govern.finance.banking.queries import imports
 from govern.finance.banking.queries.invariants import check_misread
@@ -21,7 +20,7 @@ from govern.kernel import clock
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError
 from govern.services.cluster.models import Cluster
-from tests import factories
+from tests.support import factories
 
 HOLDER = (
     ',Account,"LOTUS CLUSTER LTD. 12 BEACH ROAD 83000",,,Reference Code,1234\n'

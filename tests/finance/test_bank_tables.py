@@ -10,7 +10,7 @@ from sqlalchemy import select
 from govern.extensions import db
 from govern.finance.banking.models import BankAccount, BankLine, BankMovement
 from govern.people.members.actions.importing import keep_mapping
-from tests import factories
+from tests.support import factories
 from tests.support.banking import billed, camt, transaction
 
 

@@ -8,7 +8,6 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from govern.extensions import db
-from govern.finance.banking.actions.accounts import add_account, close_account
 from govern.finance.banking.actions.booking import (
     book_certain,
     book_charge,
@@ -18,7 +17,14 @@ from govern.finance.banking.actions.booking import (
     set_aside,
     take_back,
 )
-from govern.finance.banking.actions.imports import confirm_import, discard_import, undo_import, upload_statement
+from govern.finance.banking.actions.imports import (
+    add_account,
+    close_account,
+    confirm_import,
+    discard_import,
+    undo_import,
+    upload_statement,
+)
 from govern.finance.banking.models import LineBooking
 from govern.finance.banking.queries.accounts import list_bank_days
 from govern.finance.banking.queries.invariants import CHECKS

@@ -10,7 +10,7 @@ from govern.finance.banking.models import BankImport
 from govern.finance.banking.queries.imports import preview_of
 from govern.finance.banking.queries.lines import count_open, list_open
 from govern.kernel.messages import Message, unpacked
-from tests import factories
+from tests.support import factories
 from tests.support.banking import IBAN, billed, bring_in, camt, transaction
 
 MOVEMENTS = (

@@ -22,7 +22,7 @@ from govern.finance.ledger.queries.invariants import check_books
 from govern.finance.ledger.rules import BANK, BANK_CHARGES, FundKind, LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.services.jobs.actions import run_chains
-from tests import factories
+from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 
 

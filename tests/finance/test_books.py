@@ -33,8 +33,8 @@ from govern.finance.ledger.queries.reports import closed_through, own_points
 from govern.finance.ledger.rules import BANK, OPENING_BALANCES, RECEIVABLES, AccountKind, FundKind, LegDraft
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
-from tests import factories
-from tests.client import refused_by_database
+from tests.support import factories
+from tests.support.client import refused_by_database
 
 DAY, END, TODAY = date(2025, 5, 2), date(2025, 12, 31), date(2026, 11, 20)
 GRANT = [LegDraft(BANK, 90_00, fund="g1"), LegDraft("4200", -90_00, fund="g1")]

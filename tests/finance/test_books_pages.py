@@ -15,7 +15,7 @@ from govern.finance.ledger.rules import BANK, FundKind, LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.clock import at_local, frozen_at
 from govern.people.accounts.models import User
-from tests import factories
+from tests.support import factories
 
 DAY = date(2025, 5, 2)
 HEAD = {"booked_on": "2026-11-19", "text": "Paper", "document": "Receipt 12"}

@@ -11,7 +11,7 @@ from govern.people.accounts.actions.people import invite
 from govern.people.accounts.queries.people import get_user, list_held
 from govern.people.accounts.rules import Awaits
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 
 

@@ -9,8 +9,8 @@ import pytest
 from sqlalchemy import select
 
 from govern.extensions import db
-from govern.finance.banking.actions.accounts import add_account
 from govern.finance.banking.actions.booking import book_payment
+from govern.finance.banking.actions.imports import add_account
 from govern.finance.banking.queries.lines import list_open, proposals
 from govern.finance.dues.actions.invoicing import cancel_invoice, issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
@@ -27,7 +27,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import InputError
 from govern.services.audit.signals import checks
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 from tests.support.banking import bring_in
 from tests.support.dues import TODAY, browse
 

@@ -30,9 +30,9 @@ from govern.finance.dues.queries.invariants import CHECKS
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.invoices.actions import agree_plan, set_billing
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries.contacts import contacts_of
 from govern.finance.invoices.queries.invariants import CHECKS as INVOICE_CHECKS
 from govern.finance.invoices.queries.papers import get_paper
+from govern.finance.invoices.queries.payers import contacts_of
 from govern.finance.invoices.rules import title_of
 from govern.finance.ledger.queries.balances import balance_of
 from govern.finance.ledger.rules import BANK, BANK_CHARGES

@@ -26,7 +26,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.actions.register import change_member
 from govern.web import pdf
-from tests import factories
+from tests.support import factories
 from tests.support.dues import SENDER, billed, browse, missing, pdf_text
 
 EXEMPT = {"tax_category": "E", "vat_id": "PT503504564", "exemption": "Exempt under article 132 of the Directive."}

@@ -24,7 +24,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import UnitReport
 from govern.people.members.rules import MemberStatus
-from tests import factories
+from tests.support import factories
 from tests.support.dues import EUR, STAFF
 
 

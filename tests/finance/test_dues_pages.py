@@ -23,7 +23,7 @@ from govern.people.members.models import Member
 from govern.people.members.rules import MemberStatus
 from govern.services.cluster.models import Cluster
 from govern.services.jobs.actions import run_chains
-from tests import factories
+from tests.support import factories
 from tests.support.dues import TODAY, billed, browse
 
 

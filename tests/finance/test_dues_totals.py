@@ -13,7 +13,7 @@ from govern.finance.dues.queries.totals import list_year_totals
 from govern.finance.invoices.models import Invoice
 from govern.kernel.actor import SYSTEM, Role
 from govern.people.members.models import Member
-from tests import factories
+from tests.support import factories
 
 DAY = date(2026, 1, 15)
 

@@ -22,7 +22,7 @@ from govern.people.members.models import Member, UnitReport
 from govern.services.jobs.actions import forget_done
 from govern.services.jobs.models import Submission
 from govern.services.jobs.rules import submission_key
-from tests import factories
+from tests.support import factories
 
 DAY = date(2026, 1, 15)
 SOON = 60

@@ -7,7 +7,7 @@ from sqlalchemy import func, select
 from sqlalchemy.exc import IntegrityError
 
 from govern.extensions import db
-from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.actions.imports import add_account
 from govern.finance.banking.models import BankImport, BankStatement
 from govern.finance.direct_debits.actions import add_mandate, prepare_batch
 from govern.finance.direct_debits.rules import Scheme
@@ -38,7 +38,7 @@ from govern.finance.dunning.rules import Level, Terms
 from govern.finance.dunning.signals import exclusions_proposed
 from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.models import Invoice
-from govern.finance.invoices.queries.contacts import contacts_of
+from govern.finance.invoices.queries.payers import contacts_of
 from govern.finance.invoices.rules import title_of
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Role
@@ -48,7 +48,7 @@ from govern.people.accounts.models import Appointment
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import Category, Member
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 from tests.support.dues import SENDER
 
 TODAY = date(2026, 11, 20)

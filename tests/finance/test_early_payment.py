@@ -26,7 +26,7 @@ from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import Message
 from govern.services.audit.signals import checks
-from tests import factories
+from tests.support import factories
 
 STAFF = Actor(
     user_id=1, name="Petra Lund", capacity=Capacity.STAFF, capacity_key="staff", roles=frozenset({Role.SECRETARIAT})

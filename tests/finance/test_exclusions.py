@@ -5,7 +5,7 @@ from datetime import date, timedelta
 import pytest
 
 from govern.extensions import db
-from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.actions.imports import add_account
 from govern.finance.banking.queries.accounts import closing_points
 from govern.finance.dues.actions.payments import record_payment, reverse_payment
 from govern.finance.dunning.actions import propose_exclusions

@@ -23,7 +23,7 @@ from govern.finance.ledger.rules import BANK, LATER_DUES, RECEIVABLES, LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.messages import Message
 from govern.services.audit.signals import checks
-from tests import factories
+from tests.support import factories
 from tests.support.dues import on_day
 
 TARIFF = {

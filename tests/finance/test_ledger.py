@@ -17,8 +17,8 @@ from govern.finance.ledger.queries.invariants import CHECKS, check_books
 from govern.finance.ledger.rules import BANK, CHART, DUES_INCOME, RECEIVABLES, LegDraft
 from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.errors import RuleBrokenError
-from tests import factories
-from tests.client import refused_by_database
+from tests.support import factories
+from tests.support.client import refused_by_database
 
 DAY = date(2026, 3, 1)
 LEGS = [LegDraft(BANK, 100_00), LegDraft(DUES_INCOME, -60_00), LegDraft(RECEIVABLES, -40_00)]

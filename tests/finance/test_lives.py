@@ -16,7 +16,7 @@ from govern.finance.direct_debits import actions as debits
 from govern.finance.direct_debits.models import Debit, DebitBatch
 from govern.finance.direct_debits.queries import list_changed, list_debits
 from govern.finance.direct_debits.rules import Scheme
-from govern.finance.dues.actions import movements
+from govern.finance.dues.actions import payments
 from govern.finance.dues.actions.accounts import book_mergers
 from govern.finance.dues.actions.declarations import approve_relief, propose_relief
 from govern.finance.dues.actions.invoicing import cancel_invoice, charge_costs
@@ -40,7 +40,7 @@ from govern.people.members.actions.status import merge_member, move_member
 from govern.people.members.models import Member
 from govern.people.members.rules import MemberStatus
 from govern.services.audit.signals import checks
-from tests import factories
+from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
 from tests.support.dues import OTHER, SENDER, STAFF, on_day
 
@@ -147,17 +147,17 @@ class Life:
         return {member.id: -minor}
 
     def withhold(self, member):
-        movements.record_withheld(SYSTEM, member, on=self.day, amount_minor=12_00, reason="Certificate")
+        payments.record_withheld(SYSTEM, member, on=self.day, amount_minor=12_00, reason="Certificate")
         return {member.id: -12_00}
 
     def refund(self, member):
         minor = standing_of(member.id, self.day).credit_minor
-        movements.refund(SYSTEM, member, on=self.day, amount_minor=minor, reason="Too much")
+        payments.refund(SYSTEM, member, on=self.day, amount_minor=minor, reason="Too much")
         return {member.id: minor}
 
     def undo(self, _member):
         movement = self.any(AccountMovement)
-        movements.reverse_movement(SYSTEM, movement, on=self.day, reason="Wrong")
+        payments.reverse_movement(SYSTEM, movement, on=self.day, reason="Wrong")
         return {} if movement.kind is MovementKind.DEFERRAL else {movement.member_id: -movement.amount_minor}
 
     def prepare_debits(self, _member):

@@ -24,7 +24,7 @@ from govern.people.members.models import Category, Member
 from govern.people.members.queries.membership import list_changes
 from govern.people.members.rules import MemberStatus
 from govern.services.jobs.actions import run_chains
-from tests import factories
+from tests.support import factories
 from tests.support.dues import billed
 
 JANUARY = datetime(2027, 1, 5, 9, tzinfo=UTC)

@@ -9,7 +9,7 @@ from govern.voting.discussion.actions.comments import write_comment
 from govern.voting.discussion.queries import get_forum
 from govern.voting.votes.actions.lifecycle import announce_vote
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.motions import liaison, sign_in
 

@@ -15,7 +15,7 @@ from govern.finance.invoices.queries import find_live_invoice
 from govern.finance.invoices.rules import Sender, reference_of
 from govern.kernel.texts import in_fours
 from govern.people.members.models import Member
-from tests import factories
+from tests.support import factories
 from tests.support.dues import OTHER, STAFF
 
 SENDER = Sender(

@@ -12,7 +12,7 @@ from sqlalchemy import func, select
 from govern.cli.importing import payments, undo_payments
 from govern.extensions import db
 from govern.finance.banking.actions.past import import_past, undo_past
-from govern.finance.banking.queries.past import last_past_import, plan_of
+from govern.finance.banking.queries.imports import last_past_import, plan_of
 from govern.finance.dues.actions.payments import (
     Received,
     record_payment,

@@ -9,7 +9,7 @@ from govern.finance.ledger.queries.balances import get_fund, list_promises
 from govern.finance.ledger.rules import BANK, FundKind, LegDraft
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
-from tests import factories
+from tests.support import factories
 
 TODAY = date(2026, 11, 20)
 PARTS = [(date(2026, 9, 1), 16_800_00), (date(2027, 3, 1), 11_200_00)]

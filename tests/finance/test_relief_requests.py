@@ -22,7 +22,7 @@ from govern.kernel.actor import Actor, Capacity, Role
 from govern.kernel.errors import NotAllowedError, RuleBrokenError
 from govern.people.accounts.queries.people import get_user
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 from tests.support.dues import OTHER, STAFF
 
 ON = date(2026, 11, 20)

@@ -23,7 +23,7 @@ from govern.voting.votes.actions.mails import remind_due
 from govern.voting.votes.models import Ballot
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import ReminderStage, due_stage
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.votes import YES, simple
 

@@ -10,7 +10,7 @@ from govern.finance.dues.actions.tariffs import save_draft
 from govern.finance.dues.queries.tariffs import document_of, find_tariff
 from govern.people.members.models import Member
 from govern.services.audit.models import AuditEntry
-from tests import factories
+from tests.support import factories
 from tests.support.dues import STAFF
 
 

@@ -23,7 +23,7 @@ from govern.people.members.models import Member
 from govern.services.jobs.actions import run_chains
 from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 from tests.support.dues import billed
 
 TODAY = date(2026, 11, 20)

@@ -12,7 +12,7 @@ from govern.finance.dues.actions.tariffs import save_draft
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.tariffs import document_of, find_tariff, read_document
 from govern.tariffs import read_tariff
-from tests import factories
+from tests.support import factories
 from tests.support.dues import STAFF
 from tests.support.tariffs import BUDGET, BY_STAFF, NEW_MEMBERS
 

@@ -40,7 +40,7 @@ from govern.finance.invoices.queries import find_live_invoice
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.people.members.actions.status import merge_member
-from tests import factories
+from tests.support import factories
 from tests.support.dues import OTHER, STAFF, on_day
 
 ON = date(2026, 11, 20)

@@ -17,7 +17,7 @@ from govern.finance.dues.queries.totals import list_year_totals, open_figures, y
 from govern.finance.dues.rules.declarations import ReliefKind
 from govern.finance.dunning.queries import preview
 from govern.finance.invoices.actions import set_billing
-from tests import factories
+from tests.support import factories
 from tests.support.dues import OTHER, SENDER, STAFF
 
 ON = date(2026, 11, 20)

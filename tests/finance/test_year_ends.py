@@ -18,7 +18,7 @@ from govern.kernel.clock import frozen_at
 from govern.services.jobs.actions import run_chains
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 
 

@@ -8,7 +8,7 @@ from govern.database import in_year
 from govern.extensions import db
 from govern.meetings.models import Meeting
 from govern.services.cluster.models import Cluster
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.meetings import found as house_of
 from tests.support.meetings import plan
 

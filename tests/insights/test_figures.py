@@ -21,7 +21,7 @@ from govern.voting.votes.queries import motions
 from govern.voting.votes.queries.checks import check_motions
 from govern.voting.votes.queries.votes import find_call_after, get_vote, subjects_of
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.audit import seal_all
 from tests.support.votes import YES

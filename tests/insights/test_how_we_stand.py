@@ -25,10 +25,10 @@ from govern.people.members.rules import MemberStatus
 from govern.services.audit.models import AuditEntry
 from govern.tasks.models import Task
 from govern.voting.votes.models import Elector, Vote
-from tests import factories
-from tests.client import counted_statements
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, line
+from tests.support.client import counted_statements
 
 
 def text(node):

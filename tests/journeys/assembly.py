@@ -30,7 +30,7 @@ from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Proxy
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
+from tests.support import factories
 from tests.support.secrecy import PASSPHRASE
 
 DELEGATES = {each.code: each.delegate for each in ORGANISATIONS}

@@ -16,7 +16,7 @@ from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Ballot, Elector
-from tests import factories
+from tests.support import factories
 from tests.support.votes import simple
 
 TITLES = ("A hall for Sorriso", "A hall for the other", "A hall for the board")

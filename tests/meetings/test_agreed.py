@@ -14,7 +14,7 @@ from govern.meetings.queries.minutes import check_minutes
 from govern.services.notifications.models import Mail
 from govern.tasks.models import Task
 from govern.tasks.rules import TaskState
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.meetings import START, found, hold, minute
 
 AFTER = START + timedelta(hours=3)

@@ -35,7 +35,7 @@ from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Decision, Proxy
 from govern.voting.votes.queries.votes import get_vote, subjects_of
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.assembly import NAMES, Assembly
 from tests.support.meetings import START, mails
 from tests.support.room import SWAP

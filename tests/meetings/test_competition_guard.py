@@ -21,7 +21,7 @@ from govern.services.cluster.models import Cluster
 from govern.voting.bylaws.queries import find_newest_profile
 from govern.voting.votes.actions.lifecycle import open_vote
 from govern.voting.votes.rules.lifecycle import Room
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
 
 RUNNING = START + timedelta(minutes=5)

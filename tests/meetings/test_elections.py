@@ -25,7 +25,7 @@ from govern.voting.votes.actions.lifecycle import end_complete_votes, open_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.queries.counting import count_bytes
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail
-from tests import factories as make
+from tests.support import factories as make
 from tests.support import secrecy
 from tests.support.assembly import NAMES, Assembly
 from tests.support.room import SWAP

@@ -23,7 +23,7 @@ from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Ballot
 from govern.voting.votes.queries.counting import count_bytes, result_of
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_recused
-from tests import factories as make
+from tests.support import factories as make
 from tests.support import secrecy
 from tests.support.assembly import NAMES, Assembly
 from tests.support.room import SWAP

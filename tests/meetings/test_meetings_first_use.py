@@ -18,7 +18,7 @@ from govern.meetings.rules.lifecycle import ItemKind, Mark
 from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions import adopt_ordinary
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.meetings import START, circulated, found, hold, plan
 from tests.support.room import Room
 

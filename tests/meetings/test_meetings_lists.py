@@ -18,7 +18,7 @@ from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import get_cluster
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.meetings import START, found, minute, plan
 
 AFTER = START + timedelta(hours=3)

@@ -23,7 +23,7 @@ from govern.people.accounts.models import Appointment
 from govern.people.bodies.models import Seat
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.meetings import START, circulated, found, hold
 
 AFTER = START + timedelta(hours=3)

@@ -24,7 +24,7 @@ from govern.people.members.models import Member
 from govern.voting.bylaws.actions import adopt_ordinary
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.models import Proxy
-from tests import factories as make
+from tests.support import factories as make
 from tests.support import meetings as material
 from tests.support.meetings import START
 

@@ -29,7 +29,7 @@ from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote, set_c
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.queries.votes import find_certificate, get_vote, list_recused
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.meetings import START, circulated, found, minute, plan, pressed
 from tests.support.room import Room, fields
 

@@ -28,8 +28,8 @@ from govern.voting.votes.actions.register import enter_act
 from govern.voting.votes.models import Decision
 from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
 from tests.support import contests as contests_material
+from tests.support import factories
 from tests.support import votes as story
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")

@@ -12,7 +12,7 @@ from govern.people.accounts.models import User
 from govern.people.members.models import Member
 from govern.tasks.actions import assign_task
 from govern.voting.votes.actions.lifecycle import open_vote
-from tests import factories as make
+from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.dues import billed
 

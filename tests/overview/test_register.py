@@ -24,8 +24,7 @@ from govern.voting.votes.actions.register import end_act, enter_act
 from govern.voting.votes.models import Motion
 from govern.voting.votes.queries.decisions import RegisterFilter, acts_of
 from govern.voting.votes.rules.decisions import ActKind
-from tests import factories
-from tests.support import contests
+from tests.support import contests, factories
 from tests.support import votes as story
 from tests.support.votes import NO, YES, simple
 

@@ -23,7 +23,7 @@ from govern.services.notifications.models import Mail
 from govern.standards.queries.editions import in_force
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Decision
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.audit import rewrite_log, seal_all
 

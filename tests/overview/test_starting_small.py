@@ -13,8 +13,7 @@ from govern.kernel.actor import Role
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.signed_in import capacity_of
 from govern.voting.votes.models import Vote
-from tests import factories
-from tests.support import votes
+from tests.support import factories, votes
 
 UNUSED = re.compile(
     r"colleg|department|ministr|own share|by dues|direct debit|budget|standard|\bbooks\b", re.IGNORECASE

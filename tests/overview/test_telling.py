@@ -18,8 +18,7 @@ from govern.services.attachments.models import Attachment
 from govern.services.jobs.actions import run_due
 from govern.services.notifications.models import Mail
 from govern.tasks.actions import assign_task, remind_of_tasks
-from tests import factories
-from tests.support import votes
+from tests.support import factories, votes
 
 WORD = (Path(__file__).parents[1] / "standards" / "files" / "recovery.docx").read_bytes()
 

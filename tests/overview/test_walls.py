@@ -13,7 +13,7 @@ from govern.services.cluster.actions import draw_number
 from govern.services.cluster.models import NumberSeries
 from govern.web import access
 from govern.web.headers import HEADERS
-from tests import factories as make
+from tests.support import factories as make
 
 
 def test_a_bare_route_stops_the_start():

@@ -10,7 +10,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.meetings.actions.agenda import plan_meeting
 from govern.meetings.models import Meeting
 from govern.services.cluster.queries import get_cluster
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.dues import billed
 
 JANUARY = datetime(2027, 1, 4, 9, tzinfo=UTC)

@@ -16,7 +16,7 @@ from govern.people.accounts import rules
 from govern.people.accounts.actions.login import forget_expired
 from govern.people.accounts.models import Appointment, SignInLink, SignInSession, User
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 from tests.support.accounts import LINK, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
 
 

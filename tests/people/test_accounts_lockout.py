@@ -16,7 +16,7 @@ from govern.people.accounts.actions.login import Visitor, check_password
 from govern.people.accounts.models import SignInLink, User
 from govern.people.accounts.routes.login import let_in
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 from tests.support.accounts import HASHED, LINK, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
 
 HALL = 200

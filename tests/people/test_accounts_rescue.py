@@ -16,7 +16,7 @@ from govern.people.accounts.actions.auth_methods import stop_second_step
 from govern.people.accounts.models import Appointment, Rescue, User
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 from tests.support.accounts import found_house, hash_cheaply, is_in, post, sign_in
 
 LINK = re.compile(r"http://127\.0\.0\.1:8000(/\S+)")

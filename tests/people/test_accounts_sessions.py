@@ -19,8 +19,7 @@ from govern.people.accounts.queries.people import list_representatives
 from govern.people.accounts.queries.signed_in import load_signed_in
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
-from tests import factories
-from tests.client import counted_statements
+from tests.support import factories
 from tests.support.accounts import (
     PASSWORD,
     found_house,
@@ -30,6 +29,7 @@ from tests.support.accounts import (
     post,
     sign_in,
 )
+from tests.support.client import counted_statements
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ from govern.extensions import db
 from govern.kernel import clock
 from govern.people.accounts import keys, rules
 from govern.people.accounts.models import RateWindow, SignInSession, User
-from tests import factories
+from tests.support import factories
 from tests.support.accounts import HASHED, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
 
 

@@ -8,8 +8,8 @@ from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.models import Appointment
 from govern.voting.votes.models import Ballot, Elector
-from tests import factories
 from tests.conftest import D
+from tests.support import factories
 from tests.support import votes as story
 
 

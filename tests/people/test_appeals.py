@@ -23,7 +23,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import open_vote
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail
 from govern.voting.votes.rules.lifecycle import Choice
-from tests import factories
+from tests.support import factories
 from tests.support import membership as board
 
 house = board.house

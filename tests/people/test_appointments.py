@@ -13,7 +13,7 @@ from govern.people.accounts.rules import Awaits, same_name
 from govern.people.members.actions.mails import tell_of_staff_votes
 from govern.people.members.models import Category, Member
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 
 TODAY = date(2026, 11, 20)
 LETTER = {"document": "Letter of 19 November"}

@@ -13,7 +13,7 @@ from govern.people.accounts.rules import seat_label
 from govern.people.bodies import actions, queries
 from govern.people.bodies.rules import BodyKind
 from govern.voting.bylaws.queries import find_profile_for, rule_data
-from tests import factories
+from tests.support import factories
 
 
 @pytest.fixture

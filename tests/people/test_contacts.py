@@ -7,7 +7,7 @@ import pytest
 from sqlalchemy import func, select
 
 from govern.extensions import db
-from govern.finance.invoices.queries.contacts import contacts_of
+from govern.finance.invoices.queries.payers import contacts_of
 from govern.kernel.actor import SYSTEM, Role
 from govern.people.accounts.models import Appointment, User
 from govern.people.members.actions.importing import undo_import
@@ -15,7 +15,7 @@ from govern.people.members.actions.invitations import forget_contacts
 from govern.people.members.models import Contact, Member
 from govern.people.members.queries.imports import last_run
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 
 TODAY = date(2026, 11, 20)
 LIST = (

@@ -19,7 +19,7 @@ from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.mails import remind_due
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Ballot
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.votes import simple
 

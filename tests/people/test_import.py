@@ -22,7 +22,7 @@ from govern.people.members.models import Category, ImportRun, Member, UnitReport
 from govern.people.members.queries.imports import last_run, plan_of
 from govern.people.members.queries.membership import list_payers
 from govern.services.cluster.queries import get_cluster
-from tests import factories
+from tests.support import factories
 
 TODAY = date(2026, 11, 20)
 SMALL = (

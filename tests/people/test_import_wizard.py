@@ -12,7 +12,7 @@ from govern.people.members.actions.importing import apply_import, undo_import, u
 from govern.people.members.models import ImportRun, Member, UnitReport
 from govern.people.members.queries.imports import plan_of
 from govern.services.jobs.actions import run_due
-from tests import factories
+from tests.support import factories
 
 TODAY = date(2026, 11, 20)
 HOSPITALS = "Establishment,Kind,Beds\nAlpha Hospital,General,120\nBeta Hospital,General,-999\nGamma Hospital,General,\n"

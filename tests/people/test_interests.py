@@ -14,7 +14,7 @@ from govern.people.interests.models import Interest, InterestConfirmation
 from govern.people.interests.rules import Counterparty, InterestDraft, InterestKind
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.models import Ballot
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.votes import YES
 

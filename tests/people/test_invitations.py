@@ -33,7 +33,7 @@ from govern.services.jobs.actions import run_chains
 from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions import ProfileDraft, store_version
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.meetings import START, found, mails, plan, vote_on
 
 

@@ -32,7 +32,7 @@ from govern.voting.votes.models import Elector
 from govern.voting.votes.queries.counting import count_file
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 
 TODAY = date(2026, 11, 20)

@@ -14,7 +14,7 @@ from govern.kernel.messages import gettext as _
 from govern.services.cluster.models import Cluster, Logo
 from govern.services.notifications.actions.queue import claim, queue_mail
 from govern.services.notifications.actions.sending import compose, read_letterhead
-from tests import factories
+from tests.support import factories
 
 LINK = "https://govern.example.org/votes/7"
 

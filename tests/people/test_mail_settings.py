@@ -20,8 +20,7 @@ from govern.people.installation.rules import Event
 from govern.services.audit.models import AuditEntry
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.models import Mail
-from tests import factories
-from tests.support import edits
+from tests.support import edits, factories
 
 PASSWORD = "a/long#secret?"
 

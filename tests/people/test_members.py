@@ -18,7 +18,7 @@ from govern.people.members.actions.status import move_member
 from govern.people.members.models import Category, College, Licence, Member, Site, UnitReport
 from govern.people.members.queries.register import list_roll
 from govern.people.members.rules import MemberStatus
-from tests import factories
+from tests.support import factories
 
 TODAY = date(2026, 11, 20)
 

@@ -34,7 +34,7 @@ from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Ballot, Elector
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
-from tests import factories
+from tests.support import factories
 from tests.support import membership as shared
 from tests.support.membership import TODAY, applied, brought_to_the_board, browse, decide, member, on_roll
 

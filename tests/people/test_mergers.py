@@ -18,7 +18,7 @@ from govern.people.members.queries.membership import list_heirs
 from govern.people.members.queries.register import list_roll
 from govern.people.members.rules import MemberStatus
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 
 TODAY = date(2026, 11, 20)
 

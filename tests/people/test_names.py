@@ -17,7 +17,7 @@ from govern.people.members.rules.persons import people_in
 from govern.services.cluster.models import Cluster
 from govern.tariffs.payers import ungrouped
 from govern.web import pdf
-from tests import factories
+from tests.support import factories
 from tests.support.banking import billed
 
 NAMES = ["Clínica Sul", "İzmir Göz", "Özel Ege", "Yıldız Kıbrıs Tıp", "zeta 100%", "새빛병원"]

@@ -22,7 +22,7 @@ from govern.people.providers import queries
 from govern.people.providers.models import Provider, ProviderAccount
 from govern.people.providers.rules import GOOGLE, MICROSOFT
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 from tests.support.accounts import found_house, hash_cheaply, is_in, sign_in
 
 KEY = RSAKey.generate_key(2048, auto_kid=True)

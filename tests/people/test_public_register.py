@@ -4,7 +4,7 @@ from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.register import add_site
 from govern.people.members.rules import MemberStatus
-from tests import factories
+from tests.support import factories
 
 
 def test_the_public_register_shows_members_of_today_and_never_persons(app, at_d):

@@ -23,8 +23,8 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.models import Elector
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.rules.lifecycle import Choice
-from tests import factories
 from tests.support import contests as material
+from tests.support import factories
 from tests.support import votes as story
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")

@@ -18,7 +18,7 @@ from govern.people.accounts.actions.login import make_ballot_link
 from govern.people.accounts.models import Appointment, User
 from govern.people.accounts.routes.login import find_present
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 from tests.support.accounts import CHEAP, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
 
 OFFICE = "office@lumen.example"

@@ -17,7 +17,7 @@ from govern.people.members.actions.status import move_member
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules import MemberStatus
 from govern.tasks.actions import assign_task
-from tests import factories
+from tests.support import factories
 
 
 @contextmanager

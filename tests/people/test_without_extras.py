@@ -10,7 +10,7 @@ from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Category
 from govern.voting.bylaws.queries import find_newest_profile, rule_data
 from govern.voting.bylaws.rules.patterns import ORDINARY
-from tests import factories
+from tests.support import factories
 
 
 def save(client, address, **typed):

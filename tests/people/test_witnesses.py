@@ -26,8 +26,7 @@ from govern.services.audit.queries.checkpoints import find_log_key
 from govern.services.audit.rules.heads import WITNESS, Key, parse_witness_key
 from govern.services.notifications.models import Mail
 from govern.voting.votes.models import Decision
-from tests import factories
-from tests.support import peers
+from tests.support import factories, peers
 from tests.support.audit import rewrite_log, seal_all, write
 
 NEW = "/audit/witnesses/new"

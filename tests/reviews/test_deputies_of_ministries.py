@@ -15,7 +15,7 @@ from govern.reviews.actions import answer, ask, record_deemings, remind_departme
 from govern.reviews.queries import pending_items
 from govern.reviews.rules import Answer
 from govern.services.notifications.models import Mail
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.reviews import DAY_0, _world, budget, decide, on_day, review
 
 SINCE = DAY_0 - timedelta(days=300)

@@ -16,7 +16,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.motions import decide
 

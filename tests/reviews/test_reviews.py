@@ -19,7 +19,7 @@ from govern.reviews.rules import Answer, EffectState, Ground, ReviewState, clock
 from govern.services.notifications.models import Mail
 from govern.tasks.queries import tasks_of
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.reviews import DAY_0, ZONE, _world, budget, decide, on_day, review, state
 
 AT_NOON = time(12)

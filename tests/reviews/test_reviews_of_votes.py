@@ -9,7 +9,7 @@ from govern.reviews.models import Review
 from govern.reviews.rules import EffectState
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")

@@ -8,7 +8,7 @@ from click.testing import CliRunner
 from govern import texts
 from govern.cli.comparing import compare
 from govern.kernel.errors import InputError
-from tests.steps import steps_of
+from tests.support.steps import steps_of
 
 BEFORE = """\\_\\_\\_\\_
 

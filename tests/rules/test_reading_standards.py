@@ -12,8 +12,7 @@ from pypdf import PdfWriter
 
 from govern.kernel.errors import InputError
 from govern.standards.rules import blocks
-from govern.standards.rules.blocks import Kind, read_blocks, write_blocks
-from govern.standards.rules.changes import list_changes, lost_references
+from govern.standards.rules.blocks import Kind, list_changes, lost_references, read_blocks, write_blocks
 from govern.standards.rules.clauses import Level, propose_level, read_clauses
 from govern.standards.rules.reading import read_standard
 from govern.texts.asides import Why

@@ -19,7 +19,7 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.services.audit.actions import record, seal
 from govern.services.audit.models import AuditEntry
 from govern.services.audit.queries.verification import verify_log
-from tests.pgserver import find_binaries
+from tests.support.pgserver import find_binaries
 
 DONE = AuditEntry.object_kind != "table"
 """Entries of what somebody did, without the hashes of certified facts."""

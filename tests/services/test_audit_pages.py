@@ -15,7 +15,7 @@ from govern.services.audit.forms import read_filters
 from govern.services.audit.models import AuditEntry
 from govern.services.audit.queries import Filters
 from govern.services.audit.rules.heads import parse_head
-from tests import factories
+from tests.support import factories
 
 PETRA = Actor(7, "Petra Lund", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
 SAMIR = Actor(8, 'Samir "Sam" Okoye', Capacity.STAFF, "staff", "Finance", frozenset({Role.SECRETARIAT}))

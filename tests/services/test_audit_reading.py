@@ -10,7 +10,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.services.audit.actions import record, seal
 from govern.services.audit.models import AuditEntry
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 
 SECRETS = {

@@ -11,7 +11,7 @@ from govern.extensions import db
 from govern.kernel.actor import SYSTEM
 from govern.services.audit.actions import record, seal
 from govern.services.audit.queries.verification import check_triggers
-from tests.client import refused_by_database
+from tests.support.client import refused_by_database
 
 TABLES = {"audit_entry": "id", "audit_seal": "position", "audit_head": "size"}
 

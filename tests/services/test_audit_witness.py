@@ -18,8 +18,8 @@ from govern.services.audit.models import AuditEntry, AuditHead, AuditSeal
 from govern.services.audit.queries.verification import verify_log
 from govern.services.audit.rules.heads import head_text, parse_head
 from govern.services.audit.rules.merkle import includes, leaf_hash
-from tests.client import counted_statements
 from tests.support.audit import PETRA, TABLES, fill, named, raw, tamper, texts, write
+from tests.support.client import counted_statements
 
 
 @pytest.fixture

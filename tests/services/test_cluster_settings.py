@@ -19,7 +19,7 @@ from govern.services.cluster.models import Cluster, Department, Holiday
 from govern.services.cluster.queries import list_holidays
 from govern.services.cluster.rules import HolidayDraft, parse_holidays
 from govern.voting.bylaws.actions import ProfileDraft, store_version
-from tests import factories
+from tests.support import factories
 
 PROFILE = {
     "name": "Aurel Coast Health Cluster",

@@ -22,7 +22,7 @@ from govern.services.files.queries import check_contents, content_of, get_export
 from govern.services.files.rules import PDF, PNG, TEXT, XLSX, ZIP, ExportState, check_upload, clean_name, type_of
 from govern.services.jobs.actions import run_chains, run_due
 from govern.services.jobs.models import Job
-from tests import factories
+from tests.support import factories
 
 CLERK = Actor(7, "Clerk", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
 OTHER = Actor(8, "Other", Capacity.MEMBER, "member:1", "Clinic", frozenset({Role.DELEGATE}), member_id=1)

@@ -8,7 +8,7 @@ import pytest
 from govern.extensions import db
 from govern.services.cluster.queries import find_logo
 from govern.services.notifications.actions.sending import read_letterhead
-from tests import factories
+from tests.support import factories
 
 
 def png(width=40, height=20):

@@ -27,7 +27,7 @@ from govern.services.notifications.actions.queue import claim, mark_failed, queu
 from govern.services.notifications.actions.sending import Letterhead, compose, read_server, send_due
 from govern.services.notifications.models import Mail
 from govern.services.notifications.rules import LEASE, MOST_TRIES, WIPED
-from tests import factories
+from tests.support import factories
 
 USER, PASSWORD = "govern", "p@ss/word"
 ENCODED = "p%40ss%2Fword"

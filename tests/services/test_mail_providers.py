@@ -26,7 +26,7 @@ from govern.services.notifications.actions import sending
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
-from tests import factories
+from tests.support import factories
 
 OFFICE, PASSWORD, SECRET = "office@example.org", "coração§ [1]", "Xy8Q~se.cr+et&"
 APPLICATION = {"tenant": "our-tenant", "client": "govern-1", "secret": SECRET, "mailbox": OFFICE}

@@ -25,7 +25,7 @@ from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
 from govern.services.notifications.rules import LEASE, LONGEST_ANSWER
-from tests import factories
+from tests.support import factories
 
 SOON = timedelta(seconds=30)
 

@@ -27,7 +27,7 @@ from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import barred_for, find_ground
 from govern.voting.votes.queries.votes import find_call_after, get_vote, list_recused
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 
 pytestmark = pytest.mark.usefixtures("at_d")

@@ -14,9 +14,9 @@ from govern.services.cluster.actions import record_stage
 from govern.services.cluster.queries import find_stage, list_stages
 from govern.services.cluster.rules import Stage, StageDraft, check_binding
 from govern.voting.bylaws.rules.terms import Terms
-from tests import factories
-from tests.client import refused_by_database
+from tests.support import factories
 from tests.support import votes as story
+from tests.support.client import refused_by_database
 
 FORM = {"stage": "exploring", "valid_from": "2026-11-02", "reason": "a first round of talks"}
 STATUTES = "Statutes of the founding assembly"

@@ -9,7 +9,7 @@ import pytest
 from flask.testing import FlaskClient
 
 from govern import config, database
-from govern.finance.banking.actions.accounts import add_account
+from govern.finance.banking.actions.imports import add_account
 from govern.finance.ledger.actions import seed_chart
 from govern.kernel.writing import MEGABYTE
 from govern.people.members.routes import importing

@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from govern.extensions import db
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.commitments import TODAY, add, client_of, file, mails, say, staff_of, state
 
 

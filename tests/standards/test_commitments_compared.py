@@ -12,7 +12,7 @@ from govern.services.jobs.actions import run_due
 from govern.standards.actions.reminders import plan_reminders
 from govern.standards.models import Standard
 from govern.standards.queries.editions import history_of, list_courses
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, mails, say, staff_of, state
 
 

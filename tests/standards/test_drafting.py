@@ -14,7 +14,7 @@ from govern.standards.queries.editions import check_editions, get_by_code, in_fo
 from govern.standards.rules.clauses import read_clauses
 from govern.voting.discussion.models import Amendment
 from govern.voting.votes.models import Motion
-from tests.factories import actor_of
+from tests.support.factories import actor_of
 
 NOTATION = re.compile(
     r"\d MUST|\d SHOULD|\[restates|\[fills a gap|\[exceeds|Codes of members|reviewed by health|&gt;&gt;"

@@ -14,7 +14,7 @@ from govern.people.members.rules import MemberStatus
 from govern.services.notifications.models import Mail
 from govern.standards.actions.reminders import remind_members
 from govern.standards.models import Evidence
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.commitments import TODAY, add, client_of, file, mails, say, staff_of, state
 
 

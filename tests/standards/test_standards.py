@@ -29,9 +29,9 @@ from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.queries.votes import get_motion, subjects_of
 from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories as make
-from tests.factories import actor_of
+from tests.support import factories as make
 from tests.support.budgets import adopt, house  # noqa: F401 - a fixture
+from tests.support.factories import actor_of
 
 
 def _client(app, member):

@@ -8,7 +8,7 @@ from argon2 import PasswordHasher
 from govern.extensions import db
 from govern.people.accounts import keys
 from govern.people.accounts.actions.login import open_session
-from tests import factories
+from tests.support import factories
 
 PASSWORD = "seven quiet harbours"
 CHEAP = PasswordHasher(time_cost=1, memory_cost=8, parallelism=1)

@@ -19,7 +19,7 @@ from govern.voting.bylaws.queries import get_profile
 from govern.voting.bylaws.rules.terms import SecondCall, Terms
 from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.meetings import START, found, plan
 from tests.support.room import SWAP
 

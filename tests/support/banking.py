@@ -2,13 +2,12 @@
 
 from datetime import date
 
-from govern.finance.banking.actions.accounts import add_account
-from govern.finance.banking.actions.imports import confirm_import, upload_statement
+from govern.finance.banking.actions.imports import add_account, confirm_import, upload_statement
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
 from govern.kernel.actor import SYSTEM
 from govern.people.members.actions.register import report_units
-from tests import factories
+from tests.support import factories
 
 IBAN = "DE89370400440532013000"
 SENDER = "DE02120300000000202051"

@@ -17,7 +17,7 @@ from govern.kernel.actor import Role
 from govern.people.bodies.rules import BodyKind
 from govern.services.notifications.models import Mail
 from govern.standards.models import Standard
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.commitments import adopt
 
 ADVERTS = """M-01 MUST No result is guaranteed.

@@ -13,7 +13,7 @@ from govern.kernel.actor import Capacity, Role
 from govern.services.notifications.models import Mail
 from govern.standards.models import Edition, Standard
 from govern.standards.queries.commitments import find_party, open_book
-from tests import factories as make
+from tests.support import factories as make
 
 TODAY = date(2026, 11, 20)
 CARE = """## Care

@@ -18,7 +18,7 @@ from govern.kernel.actor import SYSTEM, Actor, Capacity, Role
 from govern.people.members.actions.register import report_units
 from govern.people.members.models import UnitReport
 from govern.web import pdf
-from tests import factories
+from tests.support import factories
 
 SENDER = Sender(
     seller="Aurel Coast Health Cluster",

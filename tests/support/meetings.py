@@ -29,7 +29,7 @@ from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions import ProfileDraft, store_version
 from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
-from tests import factories as make
+from tests.support import factories as make
 
 START = datetime(2026, 11, 30, 14, tzinfo=UTC)
 AGENDA = (

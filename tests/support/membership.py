@@ -17,7 +17,7 @@ from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import open_vote
 from govern.voting.votes.queries.votes import get_vote
-from tests import factories
+from tests.support import factories
 
 TODAY = date(2026, 11, 20)
 

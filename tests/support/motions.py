@@ -14,7 +14,7 @@ from govern.voting.discussion import queries as read
 from govern.voting.discussion.actions import amendments
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import announce_vote
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 
 CHAIR = Terms(annulling="chair")

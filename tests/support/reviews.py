@@ -14,7 +14,7 @@ from govern.reviews.actions import start_reviews
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.votes.models import Decision, Motion, Vote
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories as make
+from tests.support import factories as make
 
 ZONE = "Europe/Lisbon"
 DAY_0 = date(2026, 10, 23)

@@ -13,8 +13,8 @@ from govern.voting.secret_ballots.actions import (
 )
 from govern.voting.secret_ballots.queries import find_holder
 from govern.voting.votes.rules.ballots import MOTION, read_fields
-from tests import factories
 from tests.support import contests as contests_material
+from tests.support import factories
 from tests.support import votes as story
 
 PASSPHRASE = "otter lantern seventeen quiet river"

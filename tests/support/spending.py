@@ -10,7 +10,7 @@ from govern.reviews.actions import start_reviews
 from govern.voting.votes.actions.motions import store_subjects
 from govern.voting.votes.models import Motion
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.reviews import decide, on_day
 
 LINES = {

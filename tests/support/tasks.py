@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from govern.kernel.actor import Capacity, Role
 from govern.tasks.actions import assign_task
-from tests import factories as make
+from tests.support import factories as make
 
 TODAY = date(2026, 11, 20)
 

@@ -15,7 +15,7 @@ from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.lifecycle import open_vote, prepare_vote
 from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.rules.lifecycle import Choice, SubjectDraft
-from tests import factories
+from tests.support import factories
 
 COLLEGES = {"I": "Care", "II": "Hospitality and travel", "III": "Public and knowledge"}
 CATEGORIES = {"HOS": "I", "CLI": "I", "PRO": "I", "REC": "II", "TOU": "II", "GOV": "III", "KNO": "III"}

@@ -20,7 +20,7 @@ from govern.tasks import actions
 from govern.tasks.actions import accept, close_goal, complete, correct_task, judge_goal, reassign, reopen
 from govern.tasks.queries import get_goal
 from govern.tasks.rules import GoalState, Owner, goal_state
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.meetings import START, found, plan
 from tests.support.tasks import TODAY, _world
 

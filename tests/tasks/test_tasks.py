@@ -18,8 +18,8 @@ from govern.tasks.models import Task
 from govern.tasks.queries import Show, TaskFilter
 from govern.tasks.rules import TaskAction, TaskState, allowed_actions
 from govern.tasks.signals import source_links
-from tests import factories as make
 from tests.support import edits
+from tests.support import factories as make
 from tests.support.tasks import TODAY, _world, assign
 
 

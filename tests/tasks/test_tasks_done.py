@@ -15,7 +15,7 @@ from govern.tasks import queries
 from govern.tasks.actions import ask_longer, cancel, complete, decline, remind_of_tasks
 from govern.tasks.models import Task
 from govern.tasks.rules import TaskState
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.tasks import TODAY, _world, assign
 
 

@@ -30,8 +30,8 @@ from govern.voting.votes.actions.register import annul_decision, enter_act
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
 from tests.support import contests as contests_material
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.motions import CHAIR, decide
 

@@ -25,8 +25,7 @@ from govern.voting.votes.actions.lifecycle import change_profile, open_vote, pre
 from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.models import Ballot, BallotReceipt, Motion, OptionBallot, Vote
 from govern.voting.votes.rules.ballots import check_gates
-from tests import factories
-from tests.support import contests
+from tests.support import contests, factories
 from tests.support import secrecy as secret
 from tests.support import votes as story
 

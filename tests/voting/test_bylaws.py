@@ -20,7 +20,7 @@ from govern.voting.bylaws.rules.terms import ProfileStatus, parse_terms, rule_of
 from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.queries.votes import get_vote
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.motions import attached, fields_of
 from tests.support.votes import YES

@@ -262,7 +262,7 @@ def test_the_elected_take_their_seats(house):
         today = clock.now().date()
         with pytest.raises(RuleBrokenError, match="no vacant seat"):
             seat_elected(house.staff, decision, on=today)
-        from tests import factories  # noqa: PLC0415 - seats only this test needs
+        from tests.support import factories  # noqa: PLC0415 - seats only this test needs
 
         for position in (21, 22):
             factories.seat(house.board, position, f"New seat {position}")

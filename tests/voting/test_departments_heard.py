@@ -17,7 +17,7 @@ from govern.voting.discussion.queries import get_forum
 from govern.voting.discussion.rules import Disposition
 from govern.voting.votes.actions.lifecycle import announce_vote
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories as make
+from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.motions import TEXT
 

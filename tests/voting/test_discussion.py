@@ -26,7 +26,7 @@ from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.queries import motions
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.motions import TEXT, YEAR, announced, liaison, propose, speaker
 from tests.support.votes import NO, YES

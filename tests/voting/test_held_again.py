@@ -8,8 +8,7 @@ from govern.kernel import clock
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
-from tests.support import contests
+from tests.support import contests, factories
 from tests.support import votes as story
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")

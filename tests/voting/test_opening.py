@@ -15,7 +15,7 @@ from govern.finance.dues.rules.opening import plan_opening, understood
 from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.models import Leg
 from govern.tables.sheet import read_sheet
-from tests import factories
+from tests.support import factories
 
 TODAY = date(2026, 11, 20)
 FILE = "member,due,amount,reference\nM01,2026-03-31,1250.00,R-17\nSouth,2026-12-31,80,\n"

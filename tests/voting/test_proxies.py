@@ -32,8 +32,7 @@ from govern.voting.votes.queries.decisions import get_decision_by_number
 from govern.voting.votes.queries.electors import is_bound, list_carriers
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.ballots import PROXY, may_replace, rank_of, read_fields
-from tests import factories
-from tests.support import contests
+from tests.support import contests, factories
 from tests.support import secrecy as secret
 from tests.support import votes as story
 from tests.support.proxies import accepted, given, opened

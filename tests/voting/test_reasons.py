@@ -7,7 +7,7 @@ import pytest
 from govern.kernel.actor import SYSTEM, Role
 from govern.people.members.actions.status import assign_class, merge_member, move_member, restrict_vote, save_class
 from govern.people.members.rules import MemberStatus
-from tests import factories
+from tests.support import factories
 
 TODAY = date(2026, 11, 20)
 WHY = {

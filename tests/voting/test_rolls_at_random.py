@@ -24,7 +24,7 @@ from govern.voting.votes.models import Ballot, Elector, Proxy
 from govern.voting.votes.queries.counting import count_file, result_of, turnout_of
 from govern.voting.votes.rules.ballots import PROXY
 from govern.voting.votes.rules.lifecycle import Choice
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 
 CODES = ("M01", "M02", "M03")

@@ -31,10 +31,10 @@ from govern.voting.votes.actions.declaring import declare, declare_due
 from govern.voting.votes.actions.lifecycle import withdraw_vote
 from govern.voting.votes.queries.counting import count_bytes, count_file, groups_of, result_of, turnout_of
 from govern.voting.votes.rules.lifecycle import Choice
-from tests.client import refused_by_database
 from tests.support import contests as contests_material
 from tests.support import secrecy as secret
 from tests.support import votes as story
+from tests.support.client import refused_by_database
 from tests.support.secrecy import PASSPHRASE, SECRET, cast, give
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")

@@ -15,8 +15,8 @@ from govern.voting.bylaws.rules.terms import SecondCall
 from govern.voting.secret_ballots.queries import find_box
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.queries.votes import find_call_after, get_vote
-from tests import factories
 from tests.support import contests as contests_material
+from tests.support import factories
 from tests.support import secrecy as secret
 from tests.support import votes as story
 from tests.support.secrecy import PASSPHRASE, SECRET

@@ -13,7 +13,7 @@ from govern.meetings.rules.lifecycle import Mark, Presence
 from govern.people.accounts.models import Appointment, User
 from govern.voting.bylaws.actions import adopt_ordinary
 from govern.voting.votes.queries.lists import list_closings
-from tests import factories as make
+from tests.support import factories as make
 from tests.support.meetings import found
 from tests.support.room import Room
 

@@ -27,7 +27,7 @@ from govern.voting.votes.actions.recusals import contest, rule_on
 from govern.voting.votes.actions.register import annul_decision
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import SubjectDraft
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.motions import tie
 from tests.support.votes import YES

@@ -23,9 +23,9 @@ from govern.voting.votes.queries.counting import count_file, groups_of, result_o
 from govern.voting.votes.queries.lists import pending_items
 from govern.voting.votes.rules import lifecycle
 from govern.voting.votes.rules.lifecycle import VoteState, commitment, state_of
-from tests import factories
-from tests.client import counted_statements
+from tests.support import factories
 from tests.support import votes as story
+from tests.support.client import counted_statements
 from tests.support.votes import ABSTAIN, NO, YES
 
 TICK = timedelta(microseconds=1)

@@ -25,7 +25,7 @@ from govern.voting.votes.queries.decisions import list_decisions
 from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from govern.voting.votes.signals import declared
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.votes import ABSTAIN, ADMISSION, BUDGET, NO, STANDARD, STATUTES, YES
 

@@ -37,7 +37,7 @@ from govern.voting.votes.queries.votes import (
     list_waiting_calls,
 )
 from govern.voting.votes.rules.lifecycle import Stage, stage_of
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.votes import ABSTAIN, NO, STATUTES, YES
 

@@ -18,8 +18,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import open_due_calls
 from govern.voting.votes.queries.counting import turnout_of
 from govern.voting.votes.queries.votes import find_call_after, get_vote, list_mandates
-from tests import factories
-from tests.support import contests
+from tests.support import contests, factories
 from tests.support import secrecy as material
 from tests.support import votes as story
 from tests.support.motions import attached, opened, sign_in

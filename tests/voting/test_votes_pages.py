@@ -22,7 +22,7 @@ from govern.voting.votes.actions.lifecycle import open_vote
 from govern.voting.votes.models import Ballot, Decision, Elector, Motion, RollBlock, Vote
 from govern.voting.votes.queries.votes import get_vote, subjects_of
 from govern.voting.votes.rules.lifecycle import Choice, SubjectDraft
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 from tests.support.votes import ABSTAIN, BUDGET, NO, YES
 

@@ -18,8 +18,7 @@ from govern.voting.votes.actions.lifecycle import open_vote
 from govern.voting.votes.models import Ballot, BallotReason, Elector
 from govern.voting.votes.queries.lists import participation, turnout_lately
 from govern.voting.votes.queries.motions import list_statements
-from tests import factories
-from tests.support import contests
+from tests.support import contests, factories
 from tests.support import votes as story
 from tests.support.votes import NO, YES
 

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from govern.extensions import db
-from tests import factories as make
+from tests.support import factories as make
 
 SAFE = {"GET", "HEAD", "OPTIONS"}
 

@@ -17,9 +17,9 @@ from govern.compiled import Compiled
 from govern.config import SettingsError
 from govern.extensions import db
 from govern.people.installation.rules import OK, WARN
-from tests.client import CheckedClient, check_html
-from tests.pgserver import find_binaries, running
 from tests.support import votes as story
+from tests.support.client import CheckedClient, check_html
+from tests.support.pgserver import find_binaries, running
 
 
 def test_an_sqlite_that_cannot_sign_anybody_in_is_refused_at_the_start(tmp_path, monkeypatch):

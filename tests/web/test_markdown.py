@@ -6,8 +6,8 @@ import pytest
 from govern.voting.votes.actions.motions import revise_motion
 from govern.voting.votes.queries.votes import get_motion
 from govern.web.markdown import markdown
-from tests.steps import steps_of
 from tests.support import votes as story
+from tests.support.steps import steps_of
 
 STANDARD = """# Aftercare
 

@@ -5,7 +5,7 @@ import pytest
 from govern.cli.archives import write_private
 from govern.cli.running import make_app, migrate_database
 from govern.extensions import db
-from tests import factories
+from tests.support import factories
 from tests.support import votes as story
 
 TOLD = "A field contains a character that cannot be saved"
@@ -45,10 +45,10 @@ def test_blanks_alone_are_no_name(petra):
 
 
 def test_an_empty_field_is_named_by_its_label(petra):
-    category = factories.category()
+    category = factories.category().code
     refused = petra.post("/members/new", data={"name": "Grand Hotel", "code": "M01", "category": ""})
     assert '<a href="#category">Category: choose one.</a>' in refused.text
-    assert petra.post("/members/new", data={"name": "0", "code": "M01", "category": category.code}).status_code == 303
+    assert petra.post("/members/new", data={"name": "0", "code": "M01", "category": category}).status_code == 303
 
 
 def test_reloading_the_address_of_a_ballot_leads_back_to_the_vote(app):

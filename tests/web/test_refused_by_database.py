@@ -12,8 +12,8 @@ from govern.services.jobs.actions import enqueue, run_due
 from govern.services.jobs.models import Job
 from govern.services.jobs.signals import jobs
 from govern.voting.votes.models import Ballot
-from tests.client import CheckedClient
 from tests.support import votes as story
+from tests.support.client import CheckedClient
 
 VALUES = re.compile(r"abstain|INSERT|UPDATE|SELECT|token_hash|\[parameters|Failing row|a-salt")
 pytestmark = pytest.mark.usefixtures("at_d")

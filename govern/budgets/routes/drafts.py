@@ -21,8 +21,18 @@ from govern.budgets.forms import (
     typed_rows,
     written_rows,
 )
-from govern.budgets.queries.limits import breaches_of, breaches_with, list_limits, overlaid
-from govern.budgets.queries.plans import Line, find_begun, find_draft, find_editable, read_years, year_of
+from govern.budgets.queries.plans import (
+    Line,
+    breaches_of,
+    breaches_with,
+    find_begun,
+    find_draft,
+    find_editable,
+    list_limits,
+    overlaid,
+    read_years,
+    year_of,
+)
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.routes import YEAR, bp
 from govern.budgets.rules import columns
@@ -55,7 +65,7 @@ NEW_PUBLIC, NEW_PRIVATE = "new-public", "new-private"
 
 
 @dataclass(frozen=True, slots=True)
-class Desk:
+class Drafting:
     """What a draft is written beside. ``motion``: the draft so far; ``plan``: the lines adopted for its year."""
 
     year: int
@@ -95,12 +105,12 @@ class Desk:
         return [line for line in (*lines, *gone) if line != adopted.get(line.code) or line in self.saved]
 
 
-def _desk(year: int) -> Desk:
+def _get_drafting(year: int) -> Drafting:
     """``?motion=`` names the one of several that is edited."""
     motion = _named(year) or find_begun(year)
     found, payers = read_years({year - 1, year}, today_here(), reviewed=False), list_payers(ended=True)
     subjects = subjects_of(motion.id) if motion else []
-    return Desk(year, motion, subjects, found[year], found[year - 1], payers, list_limits(year, payers))
+    return Drafting(year, motion, subjects, found[year], found[year - 1], payers, list_limits(year, payers))
 
 
 def _named(year: int) -> Motion | None:
@@ -117,20 +127,20 @@ def _named(year: int) -> Motion | None:
 @allow(rules.may_manage)
 def draft(year: int) -> Response:
     """The year's lines with the draft as it was saved; where there is neither, last year's lines."""
-    desk, rule = _desk(year), find_profile_for("budget", today_here())
-    if desk.motion:
-        title, text, mover = desk.motion.title, figures.split(desk.motion.text)[0], desk.motion.mover
+    drafting, rule = _get_drafting(year), find_profile_for("budget", today_here())
+    if drafting.motion:
+        title, text, mover = drafting.motion.title, figures.split(drafting.motion.text)[0], drafting.motion.mover
     else:
-        (title, text), mover = map(in_cluster_language, _first_words(desk)), ""
+        (title, text), mover = map(in_cluster_language, _first_words(drafting)), ""
     form = DraftForm(formdata=None, question=title, text=text, mover=mover, profile=rule.code if rule else "")
-    lines = overlaid(desk.plan, desk.saved) or [line for line in desk.last_year if line.minor]
-    grid = desk.grid(written_rows(lines, current_user.cluster.currency), ".")
-    return _page(desk, _guard(form, desk.motion), grid)
+    lines = overlaid(drafting.plan, drafting.saved) or [line for line in drafting.last_year if line.minor]
+    grid = drafting.grid(written_rows(lines, current_user.cluster.currency), ".")
+    return _page(drafting, _guard(form, drafting.motion), grid)
 
 
-def _first_words(desk: Desk) -> tuple[messages.Message, messages.Message]:
-    year = str(desk.year)
-    if desk.plan:
+def _first_words(drafting: Drafting) -> tuple[messages.Message, messages.Message]:
+    year = str(drafting.year)
+    if drafting.plan:
         title = messages.gettext("Change of the budget %(year)s", year=year)
         return title, messages.gettext("The budget %(year)s is changed as follows.", year=year)
     title = messages.gettext("Budget %(year)s", year=year)
@@ -142,15 +152,15 @@ def _first_words(desk: Desk) -> tuple[messages.Message, messages.Message]:
 @reads_first
 def save_draft(year: int) -> Response | Redirect:
     """Show the lines of a new sheet; or keep the grid, and put it to the vote where that is asked and allowed."""
-    desk = _desk(year)
-    form = _guard(DraftForm().offer(offered_rules()), desk.motion)
+    drafting = _get_drafting(year)
+    form = _guard(DraftForm().offer(offered_rules()), drafting.motion)
     if (content := form.new_sheet()) is not None:
-        return _preview(desk, form, content)
-    grid, noticed = desk.typed(), _prepared(desk.motion)
+        return _preview(drafting, form, content)
+    grid, noticed = drafting.typed(), _prepared(drafting.motion)
     had_notice = noticed is not None and noticed.announced_at is not None
-    motion = attempt(form, lambda: _save(desk, form, grid)) if form.validate_on_submit() else None
+    motion = attempt(form, lambda: _save(drafting, form, grid)) if form.validate_on_submit() else None
     if motion is None:
-        return _page(desk, form, grid)
+        return _page(drafting, form, grid)
     vote = _prepared(motion)
     if vote is None and "propose" in request.form:
         if breaches_of(motion, subjects_of(motion.id)):
@@ -159,7 +169,7 @@ def save_draft(year: int) -> Response | Redirect:
             )
             return redirect(_address(year), code=303)
         vote = attempt(form, lambda: prepare_vote(actor(), motion, chosen_rule(form.profile.data)))
-        return _page(desk, form, grid) if vote is None else _to_opening(vote, year)
+        return _page(drafting, form, grid) if vote is None else _to_opening(vote, year)
     if vote is None:
         flash_message(_("The draft is saved."))
     else:
@@ -173,8 +183,8 @@ def save_draft(year: int) -> Response | Redirect:
 @allow(rules.may_manage)
 def draft_sums(year: int) -> Response:
     """All sums of what is typed, and the limits it breaks; nothing is kept."""
-    desk = _desk(year)
-    return _page(desk, DraftForm(), desk.typed(), fragment="sums")
+    drafting = _get_drafting(year)
+    return _page(drafting, DraftForm(), drafting.typed(), fragment="sums")
 
 
 def _address(year: int) -> str:
@@ -201,32 +211,34 @@ def _guard(form: DraftForm, begun: Motion | None) -> DraftForm:
     return form.guard((), texts or {_("Text"): ""})
 
 
-def _save(desk: Desk, form: DraftForm, grid: Grid) -> Motion:
+def _save(drafting: Drafting, form: DraftForm, grid: Grid) -> Motion:
     start_writing()
-    motion = _named(desk.year) or find_draft(desk.year)
-    _guard(form, motion or find_begun(desk.year)).check_seen()
+    motion = _named(drafting.year) or find_draft(drafting.year)
+    _guard(form, motion or find_begun(drafting.year)).check_seen()
     if not grid.check():
         raise InputError(_("Write at least one line."))
-    if not (lines := desk.changes(grid.lines)):
+    if not (lines := drafting.changes(grid.lines)):
         raise InputError(_("These are the adopted lines. Change at least one of them."))
-    subjects = [*lines, *(each for each in desk.subjects if each.kind != figures.BUDGET_LINE)]
+    subjects = [*lines, *(each for each in drafting.subjects if each.kind != figures.BUDGET_LINE)]
     words = {"title": text_value(form.question), "text": text_value(form.text), "mover": text_value(form.mover)}
-    return actions.save_draft(actor(), desk.year, motion, subjects=subjects, **words)
+    return actions.save_draft(actor(), drafting.year, motion, subjects=subjects, **words)
 
 
-def _preview(desk: Desk, form: DraftForm, content: bytes) -> Response:
+def _preview(drafting: Drafting, form: DraftForm, content: bytes) -> Response:
     """The page with the lines of the sheet in its grid, or else with what must be put right in the sheet."""
     if form.meanwhile:  # reading saves nothing, so the second writer is stopped when it saves
         form.mark = request.form[form.mark_name]
-    known, currency = overlaid(desk.last_year, desk.plan, desk.saved), current_user.cluster.currency
-    names = {column_of(each.id): {each.name, each.code} for each in desk.payers if column_of(each.id) in desk.columns}
-    setting = Setting(desk.year, currency, names, {line.title for line in known})
+    known, currency = overlaid(drafting.last_year, drafting.plan, drafting.saved), current_user.cluster.currency
+    names = {
+        column_of(each.id): {each.name, each.code} for each in drafting.payers if column_of(each.id) in drafting.columns
+    }
+    setting = Setting(drafting.year, currency, names, {line.title for line in known})
     try:
         rows = _rows_in(form, content, setting)
     except InputError as refused:
-        return _page(desk, form, desk.typed(), Reading(faults=list(refused.faults)))
+        return _page(drafting, form, drafting.typed(), Reading(faults=list(refused.faults)))
     form.cells.data, form.cells.raw_data = as_text(rows), None
-    offered = _roles(desk)
+    offered = _roles(drafting)
     chosen = {
         key: f"{role} {key}" if role in {NEW_PUBLIC, NEW_PRIVATE} else role
         for key, role in form.chosen().items()
@@ -237,13 +249,19 @@ def _preview(desk: Desk, form: DraftForm, content: bytes) -> Response:
     if new and not reading.faults:
         added = attempt(form, lambda: _add_payers(new))
         if added is None:
-            return _page(desk, form, desk.typed(), replace(reading, lines=(), left_out=[]))
-        desk, reading = replace(desk, payers=list_payers(ended=True)), read_budget(rows, setting, chosen | added)
+            return _page(drafting, form, drafting.typed(), replace(reading, lines=(), left_out=[]))
+        drafting, reading = (
+            replace(drafting, payers=list_payers(ended=True)),
+            read_budget(rows, setting, chosen | added),
+        )
     if reading.faults:
-        return _page(desk, form, desk.typed(), reading)
+        return _page(drafting, form, drafting.typed(), reading)
     form.taken.data = form.fingerprint({column.key: column.role for column in reading.columns})
     return _page(
-        desk, form, desk.grid(sheet_rows(reading.lines, known, list_kinds(desk.limits), currency), "."), reading
+        drafting,
+        form,
+        drafting.grid(sheet_rows(reading.lines, known, list_kinds(drafting.limits), currency), "."),
+        reading,
     )
 
 
@@ -268,7 +286,7 @@ def _add_payers(new: Sequence[columns.Column]) -> dict[str, str]:
     }
 
 
-def _roles(desk: Desk) -> dict[str, str]:
+def _roles(drafting: Drafting) -> dict[str, str]:
     """What a column of a sheet can be."""
     return {
         columns.UNDECIDED: _("Choose"),
@@ -276,7 +294,7 @@ def _roles(desk: Desk) -> dict[str, str]:
         columns.TITLE: _("Title"),
         columns.COST: _("Kind of cost"),
         columns.TOTAL: _("Total of the line"),
-        **desk.columns,
+        **drafting.columns,
         columns.OWN: _("Own share"),
         NEW_PUBLIC: _("A new payer: public money"),
         NEW_PRIVATE: _("A new payer: private money"),
@@ -284,10 +302,12 @@ def _roles(desk: Desk) -> dict[str, str]:
     }
 
 
-def _page(desk: Desk, form: DraftForm, grid: Grid, reading: Reading | None = None, fragment: str = "draft") -> Response:
-    changes, public = desk.changes(grid.lines), [each.id for each in desk.payers if each.public]
+def _page(
+    drafting: Drafting, form: DraftForm, grid: Grid, reading: Reading | None = None, fragment: str = "draft"
+) -> Response:
+    changes, public = drafting.changes(grid.lines), [each.id for each in drafting.payers if each.public]
     paid = sum(grid.sums.get(f"total-{column_of(key)}", 0) for key in public)
-    usage = list_usage(desk.year, desk.plan) if desk.plan else {}
+    usage = list_usage(drafting.year, drafting.plan) if drafting.plan else {}
     used = {code: each.spent + each.ordered for code, each in usage.items()}
     return page(
         "budgets/draft.html",
@@ -295,18 +315,20 @@ def _page(desk: Desk, form: DraftForm, grid: Grid, reading: Reading | None = Non
         status=422 if reading and reading.faults else 200,
         swap=wants_fragment() and fragment == "sums",
         form=form.offer(offered_rules()),
-        year=desk.year,
+        year=drafting.year,
         motion_id=request.args.get("motion", type=int),
         grid=grid,
         reading=reading,
         chosen=form.chosen() if request.method == "POST" else {},
-        roles=_roles(desk),
+        roles=_roles(drafting),
         public=percent(Fraction(paid, grid.sums["total"])) if paid else "",
-        breaches=breaches_with(desk.year, desk.plan, changes, desk.limits, desk.motion) if grid.lines else [],
+        breaches=breaches_with(drafting.year, drafting.plan, changes, drafting.limits, drafting.motion)
+        if grid.lines
+        else [],
         gone=[line for line in changes if not total(line)] if grid.lines else [],
         cut=[(line, used[line.code]) for line in changes if total(line) < used.get(line.code, 0)],
-        beside=_("Adopted") if desk.plan else desk.year - 1,
-        before={line.code: line.minor for line in desk.plan or desk.last_year},
-        is_prepared=_prepared(desk.motion) is not None,
+        beside=_("Adopted") if drafting.plan else drafting.year - 1,
+        before={line.code: line.minor for line in drafting.plan or drafting.last_year},
+        is_prepared=_prepared(drafting.motion) is not None,
         currency=current_user.cluster.currency,
     )

@@ -12,8 +12,7 @@ from werkzeug.wrappers import Response as Redirect
 from govern.budgets import actions, rules
 from govern.budgets.forms import LimitForm, PayerForm
 from govern.budgets.models import Limit
-from govern.budgets.queries.limits import get_limit, list_limits
-from govern.budgets.queries.plans import list_planned, list_undecided, list_years, read_years
+from govern.budgets.queries.plans import get_limit, list_limits, list_planned, list_undecided, list_years, read_years
 from govern.budgets.queries.spending import list_usage
 from govern.budgets.routes import YEAR, bp
 from govern.budgets.routes.wording import paid_of

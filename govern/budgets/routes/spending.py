@@ -41,10 +41,9 @@ from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
-from govern.web.documents import render_document, render_print
 from govern.web.forms import PlainForm, attempt, editing, flash_message, run_and_flash, submitted, text_value
 from govern.web.pages import page
-from govern.web.pdf import Attachment, Document
+from govern.web.pdf import Attachment, Document, render_document, render_print
 
 # --- A line with its orders and costs, what a cost was for, and payments on held lines.
 

@@ -9,7 +9,6 @@ from flask_babel import gettext as _
 from markupsafe import Markup
 
 from govern.budgets.forms import Grid, payers_of, read_grid, typed_rows, written_rows
-from govern.budgets.queries.limits import list_limits, measure_reviewed, overlaid
 from govern.budgets.queries.plans import (
     Line,
     find_budget,
@@ -17,6 +16,9 @@ from govern.budgets.queries.plans import (
     find_standing,
     lines_of,
     list_codes,
+    list_limits,
+    measure_reviewed,
+    overlaid,
     read_years,
     year_of,
 )

@@ -45,7 +45,7 @@ def index() -> Response:
         everything=everything,
         unkept=queries.has_unkept(me),
         may_complain=rules.may_complain(me),
-        keeps=rules.may_keep(me),
+        keeps=rules.may_manage_cases(me),
         reads_figures=rules.may_read_figures(me),
         public_form=address("/complain"),
         today=today_here(),
@@ -71,7 +71,7 @@ def figures() -> Response:
 
 
 @bp.route("/cases/rules", methods=["GET", "POST"])
-@allow(rules.may_keep)
+@allow(rules.may_manage_cases)
 def by_laws() -> Response:
     form = editing(ByLawsForm, obj=queries.get_by_laws())
     offer(form.highest_rung, {rung.value: name for rung, name in labels.RUNGS.items() if rung >= Rung.UNDERTAKING})

@@ -37,8 +37,8 @@ from govern.finance.dues.actions.invoicing import charge_costs
 from govern.finance.dues.actions.payments import account_into, record_payment, reverse_payment
 from govern.finance.dues.models import Payment
 from govern.finance.dues.queries.invoices import get_payment
-from govern.finance.invoices.queries.contacts import Contact, contacts_of
 from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.queries.payers import Contact, contacts_of
 from govern.finance.invoices.rules import Sender, checked_bic, checked_iban, reference_of
 from govern.finance.ledger.actions import post_entry, seed_chart
 from govern.finance.ledger.rules import BANK, BANK_CHARGES, LegDraft

@@ -16,7 +16,7 @@ from govern.kernel.actor import Actor
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.actions import Maker, Step
 from govern.web import pdf
-from govern.web.documents import render_document, render_print
+from govern.web.pdf import render_document, render_print
 
 # --- What an adopted motion does to dues.
 

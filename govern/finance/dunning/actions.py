@@ -39,8 +39,8 @@ from govern.finance.dunning.rules import (
     levels_text,
     text_of,
 )
-from govern.finance.invoices.queries.contacts import Contact, contacts_of
 from govern.finance.invoices.queries.papers import party_of, sender_on
+from govern.finance.invoices.queries.payers import Contact, contacts_of
 from govern.finance.invoices.rules import reference_of, title_of
 from govern.kernel import clock
 from govern.kernel.actor import SYSTEM, Actor, Capacity

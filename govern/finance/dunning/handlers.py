@@ -5,7 +5,7 @@ from typing import Any
 from govern.finance.dunning.models import DunningNotice
 from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.web import pdf
-from govern.web.documents import render_document, render_print
+from govern.web.pdf import render_document, render_print
 
 LETTER = "dunning/documents/letter.html"
 

@@ -8,7 +8,7 @@ from werkzeug.wrappers import Response
 from govern.finance.dunning import actions, handlers, queries, rules
 from govern.finance.dunning.forms import HoldForm, OverrideForm, TermsForm, TextForm
 from govern.finance.dunning.models import DunningHold, DunningNotice
-from govern.finance.invoices.queries.contacts import contacts_of
+from govern.finance.invoices.queries.payers import contacts_of
 from govern.kernel import clock
 from govern.people.members.queries.register import Card, get_card
 from govern.services.cluster.queries import get_cluster, today_here

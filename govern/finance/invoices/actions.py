@@ -9,8 +9,8 @@ from sqlalchemy import func, insert, literal, select, update
 from govern.extensions import db
 from govern.finance.invoices.models import Billing, EarlyOffer, Instalment, Invoice, InvoiceParty, InvoiceSending
 from govern.finance.invoices.queries import agreed_on, find_order, is_cancelled, remainder_of
-from govern.finance.invoices.queries.contacts import Contact, contacts_of
 from govern.finance.invoices.queries.papers import InvoiceDocument, papers_of
+from govern.finance.invoices.queries.payers import Contact, contacts_of
 from govern.finance.invoices.rules import (
     CHARGE,
     CREDIT_NOTE,

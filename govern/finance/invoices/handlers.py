@@ -25,7 +25,7 @@ from govern.services.cluster.queries import get_cluster, translated_for
 from govern.services.files.actions import Maker, Part, Step
 from govern.services.notifications.actions.sending import Enclosure
 from govern.web import formats, pdf
-from govern.web.documents import render_document, render_print
+from govern.web.pdf import render_document, render_print
 
 # --- The payment of an invoice as a QR code that banks' apps read, drawn for a page and for paper.
 

@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, and_, select
 
 from govern.extensions import db
 from govern.finance.dues.queries.tariffs import weights
-from govern.finance.invoices.queries.contacts import addresses_in, contacts_of
+from govern.finance.invoices.queries.payers import addresses_in, contacts_of
 from govern.kernel import clock
 from govern.kernel.actor import Actor, Capacity, Role
 from govern.meetings.models import Attendance, Meeting

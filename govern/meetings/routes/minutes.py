@@ -73,10 +73,9 @@ from govern.tasks import rules as task_rules
 from govern.voting.votes.queries.room import Voter, list_voters
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.documents import render_document, render_print
 from govern.web.forms import PlainForm, accepted, attempt, flash_message, prefilled, submitted
 from govern.web.pages import page
-from govern.web.pdf import Document
+from govern.web.pdf import Document, render_document, render_print
 
 # --- Contradictions in minutes, in words: shown to the secretariat before they are circulated.
 

@@ -130,8 +130,8 @@ def readable(actor: Actor, barred: Barred) -> list[ColumnElement[bool]]:
         ),
         "body": [body.id for body in list_bodies() if reads_shelf(actor, body.id, body.kind)],
     }
-    hung = (and_(Attachment.on_kind == kind, Attachment.on_id.in_(keys)) for kind, keys in places.items())
-    papers = select(Attachment.id).where(or_(*hung))
+    attached = (and_(Attachment.on_kind == kind, Attachment.on_id.in_(keys)) for kind, keys in places.items())
+    papers = select(Attachment.id).where(or_(*attached))
     return [
         and_(DOCUMENT.kind == "vote", open_to),
         and_(DOCUMENT.kind == "papers", open_to, DOCUMENT.vote_id.not_in(barred.votes)),

@@ -40,9 +40,8 @@ from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, lock_
 from govern.voting.votes.rules.access import may_manage, may_see
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.documents import render_document
 from govern.web.pages import page
-from govern.web.pdf import Document, render
+from govern.web.pdf import Document, render, render_document
 
 # --- What papers can hang on beside agenda items and comments: motions, tasks and reviews.
 

@@ -49,9 +49,8 @@ from govern.voting.votes.rules.decisions import may_manage_register, steps_of
 from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.documents import render_document, render_print
 from govern.web.pages import page
-from govern.web.pdf import Attachment, Document, PdfMissingError, render
+from govern.web.pdf import Attachment, Document, PdfMissingError, render, render_document, render_print
 
 PAPER = "overview/dossier.html"
 ON_PAPER = 1000

@@ -26,10 +26,9 @@ from govern.services.files.actions import Maker, Part, Step, start_export
 from govern.services.files.models import ExportJob
 from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import actor, allow
-from govern.web.documents import render_document, render_print
 from govern.web.forms import PlainForm, attempt
 from govern.web.pages import page
-from govern.web.pdf import Document, render
+from govern.web.pdf import Document, render, render_document, render_print
 from govern.web.years import FIRST_YEAR, asked_year
 
 # --- The page of a year: what is due when, how far it is, and where it is done.

@@ -107,7 +107,7 @@ def papers_of(kind: str, *keys: int) -> list[Attachment]:
 
 
 def list_versions(kind: str, key: int) -> Sequence[Attachment]:
-    """Every version of every paper that hung there, newest first, as they have to be deleted."""
+    """Every version of every paper that was attached there, newest first, as they have to be deleted."""
     return db.session.scalars(
         select(Attachment).where(Attachment.on_kind == kind, Attachment.on_id == key).order_by(Attachment.id.desc())
     ).all()

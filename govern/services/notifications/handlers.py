@@ -9,7 +9,7 @@ from govern.config import address
 from govern.services.notifications.actions.queue import Due
 from govern.services.notifications.actions.sending import LOGO, Letterhead
 from govern.services.notifications.rules import paragraphs_of
-from govern.web.documents import render_document
+from govern.web.pdf import render_document
 
 LONGEST_SHOWN = 60
 """So much of an address is shown; the link has it whole."""

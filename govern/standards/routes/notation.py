@@ -17,8 +17,7 @@ from govern.standards.forms import ParagraphForm
 from govern.standards.models import Edition
 from govern.standards.queries.editions import Course, find_course, find_earlier, list_courses, list_instruments
 from govern.standards.routes import labels
-from govern.standards.rules.blocks import Block, read_block, read_blocks, turned_round
-from govern.standards.rules.changes import list_changes, lost_references
+from govern.standards.rules.blocks import Block, list_changes, lost_references, read_block, read_blocks, turned_round
 from govern.standards.rules.clauses import CODES, Basis, Clause, common_bases, read_clauses
 from govern.voting.votes.models import Motion
 from govern.voting.votes.routes.wording import Notation

@@ -14,8 +14,7 @@ from govern import texts
 from govern.kernel.errors import InputError
 from govern.kernel.messages import gettext as _
 from govern.standards.rules import blocks
-from govern.standards.rules.blocks import Block, Kind
-from govern.standards.rules.changes import pair
+from govern.standards.rules.blocks import Block, Kind, pair
 from govern.standards.rules.clauses import CODES, Clause, Level, Relation, is_code, levels_in, next_code, propose_level
 from govern.texts.asides import Aside, Brought, Why
 from govern.texts.markers import ARTICLE, BULLET, CHAPTER, DOTTED, without_marker

@@ -11,7 +11,7 @@ FACE = (
 TABLE = {
     "conduct.index": ("may_list", READERS),
     "conduct.figures": ("may_read_figures", READERS),
-    "conduct.by_laws": ("may_keep", OFFICE),
+    "conduct.by_laws": ("may_manage_cases", OFFICE),
     "conduct.new": ("may_complain", OFFICE | OWNERS),
     "conduct.show": ("may_open", OFFICE),
     "conduct.file": ("may_open", OFFICE),

@@ -27,8 +27,14 @@ from govern.finance.banking.queries.lines import (
 from govern.finance.banking.rules import BookingKind, check_parts
 from govern.finance.banking.rules.matching import Proposal
 from govern.finance.dues.actions.accounts import book_alone
-from govern.finance.dues.actions.movements import record_withheld, refund, reverse_movement
-from govern.finance.dues.actions.payments import account_into, record_payment, reverse_payment
+from govern.finance.dues.actions.payments import (
+    account_into,
+    record_payment,
+    record_withheld,
+    refund,
+    reverse_movement,
+    reverse_payment,
+)
 from govern.finance.dues.models import AccountMovement, Payment
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.ledger.actions import book_by_hand, post_entry, reverse_entry, seed_chart

@@ -9,7 +9,7 @@ from sqlalchemy import insert, select, update
 from govern.database import start_writing
 from govern.extensions import db
 from govern.finance.banking.models import PastImport, PastPayment
-from govern.finance.banking.queries.past import plan_for
+from govern.finance.banking.queries.imports import plan_for
 from govern.finance.banking.rules.past import HEADINGS, PastPlan, understood
 from govern.finance.dues.actions.accounts import book_alone
 from govern.finance.dues.actions.payments import Received, record_payments, reverse_payments

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from govern import tariffs as engine
 from govern.extensions import db
 from govern.finance.dues.actions.accounts import book_alone, reckon_anew
-from govern.finance.dues.actions.movements import check_write_off, start_deferral, write_off
+from govern.finance.dues.actions.payments import check_write_off, start_deferral, write_off
 from govern.finance.dues.actions.requests import answer_asked, reschedule
 from govern.finance.dues.actions.tariffs import renew_unbilled
 from govern.finance.dues.models import Assessment, DuesRequest, InvoicePlan, Relief, UnitDeclaration

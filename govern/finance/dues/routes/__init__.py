@@ -11,6 +11,5 @@ from govern.finance.dues.routes import (  # noqa: E402 - they hang on bp
     ledger,
     opening,
     payments,
-    requests,
     years,
 )

@@ -28,8 +28,7 @@ from govern.finance.dues.queries.tariffs import (
 )
 from govern.finance.dues.queries.years import try_draft
 from govern.finance.dues.routes import bp
-from govern.finance.dues.rules.assessment import Assessed, assess_all
-from govern.finance.dues.rules.shocks import Aftermath, Shock, named_in, strike, unknown_in
+from govern.finance.dues.rules.assessment import Aftermath, Assessed, Shock, assess_all, named_in, strike, unknown_in
 from govern.people.members.queries.register import list_categories
 from govern.services.cluster.queries import get_cluster, today_here, translated_for
 from govern.tariffs import FORMAT, over_the_cap, slug

@@ -9,7 +9,7 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.finance.dues import handlers, rules
-from govern.finance.dues.actions import movements, payments
+from govern.finance.dues.actions import payments
 from govern.finance.dues.actions.declarations import propose_relief
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.forms import MovementForm, PaymentForm, ReversalForm, UndoForm, WriteOffForm
@@ -105,7 +105,7 @@ def _movement_page(form: WriteOffForm | UndoForm, member: Member, **words: Any) 
 def refund(member: Member) -> Response:
     today, currency = today_here(), get_cluster().currency
     form = prefilled(MovementForm, on=today, amount=major_text(standing_of(member.id, today).credit_minor, currency))
-    if submitted(form, lambda: _record(movements.refund, member, form), _("Saved.")):
+    if submitted(form, lambda: _record(payments.refund, member, form), _("Saved.")):
         return _to_statement(member.id)
     lead = _("For credit that the cluster has paid back. When the bank brings it, it is recognised.")
     return _movement_page(form, member, title=_("Refund to a member"), lead=lead, submit=_("Record the refund"))
@@ -115,7 +115,7 @@ def refund(member: Member) -> Response:
 @allow(rules.may_manage_dues, member=get_member)
 def withheld(member: Member) -> Response:
     form = prefilled(MovementForm, on=today_here())
-    if submitted(form, lambda: _record(movements.record_withheld, member, form), _("Saved.")):
+    if submitted(form, lambda: _record(payments.record_withheld, member, form), _("Saved.")):
         return _to_statement(member.id)
     lead = _("For a part of the dues that the member paid to the tax office. It counts as paid.")
     return _movement_page(form, member, title=_("Tax withheld by the payer"), lead=lead, submit=_("Record the tax"))
@@ -152,7 +152,7 @@ def reverse_movement(movement: AccountMovement) -> Response:
     form, member = prefilled(UndoForm, on=today_here()), get_member(movement.member_id)
 
     def act() -> None:
-        movements.reverse_movement(actor(), movement, on=date_value(form.on), reason=text_value(form.reason))
+        payments.reverse_movement(actor(), movement, on=date_value(form.on), reason=text_value(form.reason))
 
     if submitted(form, act, _("The movement is taken back.")):
         return _to_statement(member.id)

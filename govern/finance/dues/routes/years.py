@@ -26,8 +26,8 @@ from govern.finance.dues.routes import bp
 from govern.finance.invoices.actions import set_billing
 from govern.finance.invoices.handlers import INVOICES_ZIP
 from govern.finance.invoices.queries import count_issued
-from govern.finance.invoices.queries.contacts import contacts_of
 from govern.finance.invoices.queries.papers import sender_on
+from govern.finance.invoices.queries.payers import contacts_of
 from govern.finance.invoices.rules import check_payable, may_be_paid
 from govern.finance.ledger.queries.reports import closed_through
 from govern.finance.ledger.rules import check_open

@@ -1,13 +1,23 @@
-"""Whose money it is that somebody types a name, a code or an invoice number for."""
+"""Who pays: whom a typed name, code or invoice number means, and whom to write to about money."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
 
 from flask_babel import gettext as _
-from sqlalchemy import select
+from sqlalchemy import and_, select
+from sqlalchemy.orm import aliased
 
 from govern.extensions import db
 from govern.finance.invoices.models import Invoice
+from govern.kernel.actor import Role
 from govern.kernel.errors import InputError
+from govern.people.accounts.models import Appointment, User
+from govern.people.accounts.queries.signed_in import agreed_on
 from govern.people.members.models import Member
-from govern.people.members.queries.register import get_member, list_names
+from govern.people.members.queries.register import get_member, list_names, member_address
 from govern.people.members.rules import by_text
 from govern.tables.headings import key_of
 
@@ -26,3 +36,48 @@ def get_payer(text: str) -> Member:
     if near := [member.name for member in members if key and key in key_of(member.name)][:MOST_NAMED]:
         raise InputError(_("No member is called %(text)s. Do you mean: %(names)s?", text=text, names=", ".join(near)))
     raise InputError(_("No member has the name or code %(text)s, and no invoice this number.", text=text))
+
+
+@dataclass(frozen=True, slots=True)
+class Contact:
+    """An address for bills and reminders; ``id``: the person's, None for the organisation's own address.
+
+    ``locale``: the language that the person chose, if any.
+    """
+
+    id: int | None
+    name: str
+    email: str
+    locale: str = ""
+
+
+def contacts_of(members: Iterable[int], on: date) -> dict[int, list[Contact]]:
+    """For each member its dues contacts, or else its delegates, or else its addresses for billing.
+
+    The people of a member that has left stay: what it owes stays owed.
+    """
+    person = aliased(User)
+    post = and_(
+        Appointment.member_id == member_address.c.id,
+        agreed_on(on),
+        Appointment.role.in_([Role.DUES_CONTACT, Role.DELEGATE]),
+    )
+    statement = (
+        select(member_address.c.id, member_address.c.name, member_address.c.billing, Appointment.role, person)
+        .outerjoin(Appointment, post)
+        .outerjoin(person, person.id == Appointment.user_id)
+        .where(member_address.c.id.in_(list(members)))
+        .order_by(Appointment.id)
+    )
+    people: dict[int, dict[Role | None, list[Contact]]] = defaultdict(lambda: defaultdict(list))
+    for member_id, name, addresses, role, user in db.session.execute(statement):
+        if user is not None:
+            people[member_id][Role(role)].append(Contact(user.id, user.name, user.email, user.locale or ""))
+        else:
+            people[member_id][None] = [Contact(None, name, email) for email in addresses_in(addresses)]
+    return {key: of[Role.DUES_CONTACT] or of[Role.DELEGATE] or of[None] for key, of in people.items()}
+
+
+def addresses_in(written: str) -> list[str]:
+    """Lists of members often have several addresses in the one field."""
+    return [one for one in re.split(r"[\s,;]+", written) if re.fullmatch(r"[^@]+@[^@]+\.[^@]+", one)]
