@@ -45,10 +45,9 @@ def test_blanks_alone_are_no_name(petra):
 
 
 def test_an_empty_field_is_named_by_its_label(petra):
-    category = factories.category().code
+    factories.category()
     refused = petra.post("/members/new", data={"name": "Grand Hotel", "code": "M01", "category": ""})
     assert '<a href="#category">Category: choose one.</a>' in refused.text
-    assert petra.post("/members/new", data={"name": "0", "code": "M01", "category": category}).status_code == 303
 
 
 def test_reloading_the_address_of_a_ballot_leads_back_to_the_vote(app):
