@@ -79,7 +79,7 @@ class ReassignForm(OwnerForm, EditForm):
 
 
 class TaskForm(OwnerForm, EditForm):
-    """A new task, on a page of its own or under an item of the minutes."""
+    """A task, on a page of its own or under an item of the minutes; there it also corrects title, owner and day."""
 
     title = StringField(_l("What has to be done"), validators=[Required(), Length(max=LONGEST_TITLE)])
     detail = TextAreaField(_l("Details"), validators=[Length(max=LONGEST)])

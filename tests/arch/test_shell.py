@@ -210,7 +210,7 @@ def test_an_error_page_needs_neither_a_person_nor_the_database(render):
 
 
 def test_the_error_summary_stands_above_the_heading_and_the_title_says_error(render):
-    frame = shell_with(errors=[("choice", "Choose For, Against or Abstain"), ("main", "Vote closed")])
+    frame = shell_with(errors=[("choice", "Choose For, Against or Abstain"), ("main", "The vote is closed")])
     html = render("errors/error.html", code=422, title="Your vote", message="", shell=frame)
     assert "<title>Error: Your vote" in html
     assert html.index("There is a problem") < html.index("<h1>")

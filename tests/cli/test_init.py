@@ -18,6 +18,8 @@ from govern.services.audit.models import AuditEntry
 from govern.services.cluster.models import Cluster, Department
 from tests.support.client import CheckedClient
 
+pytestmark = pytest.mark.slow  # each test runs all migrations
+
 ANSWERS = {
     "--name": "Lake Health Cluster",
     "--zone": "Europe/Zurich",

@@ -119,7 +119,7 @@ def test_no_says_why_and_nothing_changes(late):
     mail = db.session.scalar(select(Mail).order_by(Mail.id.desc()))
     assert mail.to == get_user(asker.user_id).email
     assert "half of it first" in mail.text
-    with pytest.raises(RuleBrokenError, match="answered already"):
+    with pytest.raises(RuleBrokenError, match="decided already"):
         take_up(STAFF, asked, member)
     again = take_up(STAFF, ask_plan(late), member)
     refuse_relief(OTHER, again)
@@ -127,7 +127,7 @@ def test_no_says_why_and_nothing_changes(late):
     third = ask_plan(late)
     relief = take_up(STAFF, third, member)
     withdraw_request(asker, third)
-    with pytest.raises(RuleBrokenError, match="answered already"):
+    with pytest.raises(RuleBrokenError, match="decided already"):
         approve_relief(OTHER, relief)
     assert not standing_of(member.id, ON).good
 

@@ -15,6 +15,7 @@ from govern.meetings.actions.minutes import answer_correction, ask_correction, c
 from govern.meetings.models import AgendaItem, Meeting
 from govern.meetings.queries.lists import PAGE_SIZE, count_views, find_next_meeting, list_meetings, pending_items
 from govern.meetings.queries.meetings import list_items
+from govern.meetings.rules.access import may_read
 from govern.meetings.rules.lifecycle import ItemKind
 from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import get_cluster
@@ -74,7 +75,10 @@ def test_lists_show_what_may_be_read(house, at_d):
         call_meeting(house["staff"], meeting)
 
     def listed(actor, **given):
-        return {meeting.title for meeting, _body in list_meetings(actor, **given)}
+        found = {meeting.title for meeting, _body in list_meetings(actor, **given)}
+        if not given:  # the condition of lists and papers says what the rule of pages says
+            assert found == {one.title for one in (planned, board, assembly, closed) if may_read(actor, one)}
+        return found
 
     everything = {planned.title, board.title, assembly.title, closed.title}
     assert listed(house["staff"]) == everything

@@ -225,7 +225,7 @@ def test_minutes_on_one_screen(house, sign_in):
         task = {f"task{second}-title": "", f"task{second}-owner": "0", f"task{second}-due_on": "2026-12-20"}
         refused = staff.post(f"/meetings/items/{second}/tasks", data=task)
         assert refused.status_code == 422
-        assert "Say what has to be done." in refused.text
+        assert "What has to be done: fill this in." in refused.text
         assert "Offer A was chosen." in refused.text
         assert staff.post(f"/meetings/items/{second}/tasks", data=task, headers=SWAP).status_code == 422
         good = task | {f"task{second}-title": "Send the dates", f"task{second}-owner": str(house.members["M03"])}
@@ -360,9 +360,9 @@ def test_the_list_turns_pages_by_time(house, sign_in, at_d):
     db.session.execute(db.insert(Meeting), rows)
     staff = sign_in("petra")
     first = staff.get("/meetings/?view=past")
-    assert "50 meetings shown" in first.text
+    assert "50 entries shown" in first.text
     older = first.text.split('id="pager-older"')[1].split('href="')[1].split('"')[0].replace("&amp;", "&")
-    assert "10 meetings shown" in staff.get(older).text
+    assert "10 entries shown" in staff.get(older).text
     assert "<html" not in staff.get("/meetings/?view=past&q=past 7", headers=SWAP).text
     assert "No results." in staff.get("/meetings/?q=nothing").text
     assert staff.get("/meetings/?view=sideways&before=yesterday").status_code == 200

@@ -89,7 +89,7 @@ def test_everything_that_a_new_goal_lacks_is_said_at_once(app, world):
     page = app.test_client().as_user(world["staff"].user_id, "staff").post("/tasks/goals/new", data={})
     said = (
         "Goal: fill this in",
-        "how you will measure",
+        "Measured by: fill this in",
         "Due: fill this in",
         "Owner: choose",
         "Judge: choose",

@@ -310,9 +310,9 @@ def test_the_preview_of_an_election_tells_its_quorum_and_no_majority(client, hou
         ({"least_days": "20", "most_days": "10"}, "at least 20 and at most 10"),
         ({"source": ""}, "Enter where this rule was adopted"),
         ({"seats": "3"}, "Choose a method of election"),
-        ({"name": ""}, "Type a name."),
+        ({"name": ""}, "Name: fill this in."),
         ({"criteria-1-threshold": "1/2"}, "Condition 2, Share of: "),
-        ({"in_force_from": ""}, "Choose the first day."),
+        ({"in_force_from": ""}, "In force from: fill this in."),
     ],
 )
 def test_refused_input_is_kept_and_told_where(client, house, change, said):

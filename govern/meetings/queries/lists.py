@@ -273,19 +273,19 @@ def _of_body(actor: Actor) -> ColumnElement[bool]:
 
 
 def _chairs(actor: Actor) -> ColumnElement[bool]:
-    """rules.chairs as a condition."""
+    """rules.access.chairs as a condition."""
     return or_(_assembly, _own_body(actor)) if actor.has(Role.CHAIR) else false()
 
 
 def _listens(actor: Actor) -> ColumnElement[bool]:
-    """rules.listens as a condition."""
+    """rules.access.listens as a condition."""
     if actor.has(Role.AUDITOR):
         return true()
     return _assembly if actor.capacity in {Capacity.LIAISON, Capacity.OFFICE} else false()
 
 
 def _readable(actor: Actor) -> ColumnElement[bool]:
-    """rules.may_read as a condition."""
+    """rules.access.may_read as a condition."""
     if actor.is_staff:
         return true()
     called = Meeting.called_at.is_not(None)
@@ -293,7 +293,7 @@ def _readable(actor: Actor) -> ColumnElement[bool]:
 
 
 def _reads_minutes(actor: Actor) -> ColumnElement[bool]:
-    """rules.may_read_minutes as a condition, for meetings the actor may read."""
+    """rules.access.may_read_minutes as a condition, for meetings the actor may read."""
     if actor.is_staff:
         return true()
     follows = _listens(actor) if actor.has(Role.AUDITOR, Role.LIAISON, Role.OBSERVER) else false()

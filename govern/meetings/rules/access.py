@@ -40,6 +40,7 @@ def listens(actor: Actor, kind: BodyKind) -> bool:
 def may_read(actor: Actor, meeting: Head) -> bool:
     """Everybody may read called meetings of the assembly (of another body its seats and auditors, the secretariat and
     the chair also before the call)."""
+    # Lists and papers ask the same in SQL (queries/lists.py, _readable); a test holds the two together.
     if actor.is_staff or chairs(actor, meeting):
         return True
     follows = belongs_to(actor, meeting.body_id, meeting.body_kind) or listens(actor, meeting.body_kind)

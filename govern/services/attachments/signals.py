@@ -4,9 +4,9 @@ from govern.hooks import KeyedSlot
 from govern.services.attachments.rules import Holder
 
 holders: KeyedSlot[str, Holder] = KeyedSlot()
-"""What papers can hang on, by its kind; each ``Holder`` says who may open and add them. They stand in ``routes`` of:
+"""What papers can be attached to, by its kind; a ``Holder`` says who may open and add them. They stand in ``routes``:
 
-overview (attachments.py): motions, tasks, reviews; (shelf.py): bodies. meetings (agenda.py): items.
-discussion (comments.py): comments. bylaws (paper_votes.py): minutes.
-standards (commitments.py), budgets (spending.py), insights (elsewhere.py): proofs.
+motion, task, review, body: overview (attachments.py). agenda_item: meetings (agenda.py). comment: discussion
+(comments.py). paper_vote: bylaws (paper_votes.py). evidence: standards (commitments.py). proof: budgets (spending.py).
+indicator: insights (elsewhere.py).
 """
