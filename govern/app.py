@@ -39,9 +39,10 @@ def create_app(settings: Settings | None = None, *, features: Sequence[ModuleTyp
     with app.app_context():
         database.prepare(db.engine)
     watch_session()
-    for part in (transaction, acting, shell, assets, formats, markdown, headers, errors, pages, pdf):
+    for part in (transaction, acting, shell, assets, formats, markdown, headers, errors, pdf):
         part.init_app(app)
     areas.init_app(app, features)
+    pages.init_app(app)
     if behind := chosen.proxies:  # only then: the sender of these headers would choose its own address
         app.wsgi_app = ProxyFix(app.wsgi_app, x_for=behind, x_proto=behind, x_host=behind)  # type: ignore[method-assign]
     access.seal(app)

@@ -3,7 +3,7 @@
 from flask import Flask
 
 from govern.conduct.handlers import follow_annulment, follow_cases, follow_decision, offer_appeal, tie_accused
-from govern.conduct.queries import check_cases, pending_items
+from govern.conduct.queries import check_cases, has_cases, pending_items
 from govern.conduct.routes import bp
 from govern.conduct.routes.office import find_cases
 from govern.overview.signals import pending, searches
@@ -15,6 +15,7 @@ from govern.voting.votes.signals import annulled, declared, tied
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
+    app.add_template_global(has_cases)  # Home leads a stand-in or a former member, who have no menu, to their cases
     daily_jobs.fill(app, {"conduct.follow_cases": follow_cases})
     pending.connect(app, pending_items)
     searches.fill(app, {"case": find_cases})

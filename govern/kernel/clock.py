@@ -72,11 +72,6 @@ def local_day(instant: datetime, zone: str) -> date:
     return instant.astimezone(zone_of(zone)).date()
 
 
-def day_text(day: date | None) -> str:
-    """``Tue 24 Nov 2026``, for the sentences of rules and computations; "" without a day."""
-    return "" if day is None else f"{day:%a} {day.day} {day:%b %Y}"
-
-
 def start_of_day(day: date, zone: str) -> datetime:
     """00:00 of ``day`` in ``zone``, as a UTC instant."""
     return datetime.combine(day, time.min, zone_of(zone)).astimezone(UTC)

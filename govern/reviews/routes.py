@@ -22,9 +22,8 @@ from govern.reviews.rules import Answer, changed_since
 from govern.services.cluster.queries import list_departments
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import barred_for
-from govern.voting.votes.queries.motions import read_motion
+from govern.voting.votes.queries.motions import read_motion, readable
 from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail
-from govern.voting.votes.routes.wording import readable
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
 from govern.web.pages import page

@@ -59,9 +59,11 @@ def _worn_role() -> str:
 
 
 def init_app(app: Flask) -> None:
-    """Make the macros of templates/ui available everywhere: a fragment cannot see its file's top-level imports."""
+    """Make the macros of templates/ui available everywhere: a fragment cannot see its file's top-level imports.
+
+    Macros know the template globals that are there by now, so this comes after the packages.
+    """
     app.jinja_env.globals.update(kept_role=acting.kept, worn_role=_worn_role, offered_years=years.offered_years)
-    app.jinja_env.globals["areas"] = SimpleNamespace()  # what macros ask of areas, which are registered after them
     macros = SimpleNamespace()
     for name in app.jinja_env.list_templates(filter_func=lambda n: n.startswith("ui/") and n.endswith(".html")):
         module = app.jinja_env.get_template(name, globals={"ui": macros}).module

@@ -50,9 +50,9 @@ from govern.tables.sheet import ZIP
 from govern.voting.bylaws.queries import find_profile_for
 from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.models import Motion, Vote
+from govern.voting.votes.queries.motions import readable
 from govern.voting.votes.queries.votes import get_vote_detail, subjects_of, votes_of
 from govern.voting.votes.routes.votes import chosen_rule, offered_rules, say_saved, to_opening
-from govern.voting.votes.routes.wording import readable
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.access import may_manage
 from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteState, state_of

@@ -3,10 +3,8 @@
 import re
 from dataclasses import fields
 from datetime import date
-from typing import Any
 
 from flask import redirect, request, url_for
-from flask.blueprints import BlueprintSetupState
 from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
@@ -90,13 +88,6 @@ def by_laws() -> Response:
         lead=_("Calendar days, as in your by-laws. A last day on a free day moves to the next working day."),
         submit=_("Save"),
     )
-
-
-@bp.record_once
-def tell_home(state: BlueprintSetupState) -> None:
-    """Let Home lead a stand-in or a former member, who have no menu, to their cases."""
-    asked: Any = state.app.jinja_env.globals["areas"]
-    asked.has_cases = queries.has_cases
 
 
 NUMBER = re.compile(r"C-[0-9]{4}-[0-9]+")

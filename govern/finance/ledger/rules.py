@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import StrEnum
@@ -127,10 +127,6 @@ class ClosingPoint:
     text: str
     holds: bool
     blocking: bool = False
-
-
-ClosingCheck = Callable[[date], Sequence[ClosingPoint]]
-"""What another area says about closing everything up to a day."""
 
 
 def check_balanced(legs: Sequence[LegDraft], currency: str) -> None:

@@ -14,7 +14,7 @@ from govern.overview.queries.search import EACH, MOST, SHORTEST, Found, Search, 
 from govern.overview.routes import bp
 from govern.services.search.rules import excerpt, words_of
 from govern.texts import plain
-from govern.voting.votes.routes.wording import readable
+from govern.voting.votes.queries.motions import readable
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.pages import page

@@ -3,7 +3,6 @@
 from typing import Any
 
 from flask import Blueprint, redirect, request, url_for
-from flask.sansio.blueprints import BlueprintSetupState
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from flask_wtf import FlaskForm
@@ -126,18 +125,13 @@ def _limits() -> dict[str, Any]:
     return {"limits": told, "largest": rules.LARGEST}
 
 
+@bp.app_template_global()
 def papers_on(kind: str, key: int) -> list[Line]:
     return queries.list_papers(kind, [key]).get(key, [])
 
 
+@bp.app_template_global()
 def may_add_papers(kind: str, key: int) -> bool:
     """Whether the reader may add papers there now, for pages that do not know it themselves."""
     place = queries.find_place(kind, key)
     return place.holder.adds(actor(), place.thing) and not place.fixed
-
-
-@bp.record_once
-def help_macros(state: BlueprintSetupState) -> None:
-    """Macros see nothing that is registered after them but what stands here."""
-    asked: Any = state.app.jinja_env.globals["areas"]
-    asked.papers_on, asked.may_add_papers = papers_on, may_add_papers

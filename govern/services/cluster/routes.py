@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from typing import Any
 
 from flask import Blueprint, Response, current_app, redirect, request, url_for
-from flask.blueprints import BlueprintSetupState
 from flask_babel import gettext as _
 from flask_babel import ngettext
 from flask_login import current_user
@@ -139,6 +138,7 @@ def logo_file() -> Response:
     return Response(found, mimetype="image/png", headers={"X-Content-Type-Options": "nosniff"})
 
 
+@bp.app_template_global()
 def logo_source(stylesheet: str) -> str:
     """What a document shows as the logo: in a PDF, which loads nothing, the picture itself; "" for none."""
     if not queries.get_cluster().has_logo:
@@ -146,12 +146,6 @@ def logo_source(stylesheet: str) -> str:
     if stylesheet:
         return url_for("cluster.logo_file")
     return f"data:image/png;base64,{b64encode(queries.find_logo() or b'').decode()}"
-
-
-@bp.record_once
-def _offer_logo(state: BlueprintSetupState) -> None:
-    asked: Any = state.app.jinja_env.globals["areas"]
-    asked.logo = logo_source
 
 
 # -- Stage

@@ -1,7 +1,5 @@
 """What this package adds to the application."""
 
-from typing import Any
-
 from flask import Flask
 from sqlalchemy import exists
 
@@ -14,6 +12,5 @@ from govern.services.cluster.signals import extra_data
 
 def register(app: Flask) -> None:
     app.register_blueprint(bp)
-    macros_ask: Any = app.jinja_env.globals["areas"]
-    app.jinja_env.globals["uses"] = macros_ask.uses = uses
+    app.add_template_global(uses)
     extra_data.fill(app, {Extra.MINISTRIES: exists().where(Department.reviews)})

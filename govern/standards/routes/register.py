@@ -5,7 +5,6 @@ from datetime import date
 from typing import Any
 
 from flask import Response, g, redirect, request, url_for
-from flask.blueprints import BlueprintSetupState
 from flask_babel import gettext as _
 from flask_login import current_user
 from sqlalchemy import Row
@@ -37,7 +36,7 @@ from govern.standards.routes import bp, labels
 from govern.standards.routes.commitments import links
 from govern.standards.rules import clauses as rules
 from govern.standards.rules.blocks import read_blocks, turned_round
-from govern.standards.rules.clauses import read_clauses
+from govern.standards.rules.clauses import Clause, read_clauses
 from govern.standards.rules.reading import write_standard
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, flash_message
@@ -204,11 +203,9 @@ def _changes() -> Sequence[Row[*tuple[Any, ...]]]:
     return found
 
 
-@bp.record_once
-def mark_clauses(state: BlueprintSetupState) -> None:
-    """Let every page that shows a clause say that its law changes (ui.law_changes)."""
-    asked: Any = state.app.jinja_env.globals["areas"]
-    asked.law_changes = lambda clause: [each for each in _changes() if rules.comes_from(clause, each[0])]
+@bp.app_template_global()
+def list_law_changes(clause: Clause) -> list[Row[*tuple[Any, ...]]]:
+    return [each for each in _changes() if rules.comes_from(clause, each[0])]
 
 
 def find_clauses(_reader: Actor, asked: Search) -> Group:

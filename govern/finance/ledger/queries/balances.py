@@ -226,10 +226,6 @@ def used_accounts() -> set[str]:
     return set(db.session.scalars(select(Leg.account_code).distinct()))
 
 
-def used_funds() -> set[str]:
-    return set(db.session.scalars(select(Leg.fund_code).distinct()))
-
-
 COSTS: FromClause = (
     select(
         Leg.id,

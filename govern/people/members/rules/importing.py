@@ -38,7 +38,6 @@ UNKNOWN = frozenset(
 )
 """What files write where a figure is not known; so do -99, -999 and longer rows of nines. It never becomes a 0."""
 YES, NO = frozenset({"yes", "y", "true", "1", "x"}), frozenset({"no", "n", "false", "0", "-"})
-TEXTS = ("name", "code", "category", "website", "email", "address", "country")
 FLAGS = ("public_body", "start_up", "needs_mandate")
 COUNTS = "counts"
 """Beside the figure of a row: what it counts, where the cell says so."""

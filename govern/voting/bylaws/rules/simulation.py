@@ -12,9 +12,9 @@ from math import ceil, floor
 
 from govern.counting.choices import Count
 from govern.counting.electors import Elector, Group
-from govern.counting.motion import Roll, adopts
+from govern.counting.motion import adopts
 from govern.counting.parameters import COLLEGE
-from govern.counting.phrases import held, many, noun_for
+from govern.counting.phrases import held, many
 from govern.counting.rule import Criterion, Majority, Rule
 from govern.counting.rule_text import needed_today
 from govern.kernel.messages import gettext as _
@@ -312,7 +312,3 @@ def _abstaining(rule: Rule, voices: Sequence[Voice]) -> list[str]:
             **figures,
         )
     ]
-
-
-def noun_of(groups: Iterable[Group]) -> str:
-    return noun_for(Roll(groups).kinds)

@@ -16,6 +16,7 @@ from govern.voting.discussion.models import Amendment, Comment
 from govern.voting.discussion.queries import Forum
 from govern.voting.discussion.rules import AmendmentState, Disposition, Window
 from govern.voting.votes.models import TextVersion
+from govern.voting.votes.queries.motions import readable
 from govern.voting.votes.routes import wording
 from govern.voting.votes.rules import figures
 from govern.web import formats
@@ -115,7 +116,7 @@ def passages(
 
 
 def _is_read(passage: Passage) -> bool:
-    return passage.clause is not None and bool(wording.readable(passage.clause.text))
+    return passage.clause is not None and bool(readable(passage.clause.text))
 
 
 def remarks_of(actor: Actor, comments: Sequence[Comment]) -> list[Remark]:

@@ -169,9 +169,6 @@ class Notes(NamedTuple):
         return self._replace(recused=tuple((name, "") for name, _why in self.recused))
 
 
-NO_NOTES = Notes()
-
-
 def cast_under(*vote_ids: Any) -> Subquery:
     """(elector_id, proxy_id) of every ballot of these votes that stands and was cast under a proxy, whatever its kind.
 

@@ -31,13 +31,14 @@ from govern.voting.votes.queries.motions import (
     FIXED,
     find_proposed,
     has_brought_into_force,
+    readable,
     rule_for_bylaws,
     write_text,
 )
 from govern.voting.votes.queries.roll import days_proposed
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail, list_reviewers, subjects_of
 from govern.voting.votes.routes import bp, labels
-from govern.voting.votes.routes.wording import find_editor, readable
+from govern.voting.votes.routes.wording import find_editor
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.access import may_declare, may_manage, may_manage_prepared, may_read, may_withdraw
 from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteState, state_of

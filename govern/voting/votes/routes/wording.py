@@ -14,7 +14,7 @@ from govern import texts
 from govern.voting.votes import signals
 from govern.voting.votes.forms import PassageForm
 from govern.voting.votes.models import Motion
-from govern.voting.votes.queries.motions import readable as readable  # noqa: PLC0414 - routes find it here, mails there
+from govern.voting.votes.queries.motions import readable
 from govern.web.markdown import markdown
 
 
