@@ -8,7 +8,7 @@ from bench.figures import Figure, Row
 from bench.recounts import fastest
 from govern.bankfiles.model import BankFile
 from govern.bankfiles.reading import read_bank_file
-from govern.finance.banking.rules.matching import Known, OpenInvoice, Proposal, Received, Sender, propose
+from govern.finance.banking.rules.matching import Known, OpenInvoice, ProposedBooking, Received, Sender, propose
 from govern.finance.invoices.rules import reference_of
 
 TARGET = 10.0
@@ -29,7 +29,7 @@ def bank_rows(count: int) -> Iterator[Row]:
     senders = [Sender(f"DE{key:020}", key) for key in range(count)]
     content = _file(members, invoices).encode()
 
-    def work() -> dict[int, Proposal]:
+    def work() -> dict[int, ProposedBooking]:
         return propose(_received(read_bank_file(content)), invoices, members, senders)
 
     seconds, found = fastest(work)

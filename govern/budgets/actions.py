@@ -8,7 +8,7 @@ from typing import Any
 from sqlalchemy import select, update
 
 from govern.budgets.models import Booking, Budget, Limit, Notice, Order, Statement, StatementBooking
-from govern.budgets.queries.plans import Line, breaches_of, list_limits, list_lines, read_years, year_of
+from govern.budgets.queries.plans import BudgetLine, breaches_of, list_limits, list_lines, read_years, year_of
 from govern.budgets.queries.spending import ORDER, TREASURER, Place, get_place, list_usage
 from govern.budgets.queries.statements import Claim, get_account, list_claims, was_told
 from govern.budgets.rules.limits import kind_of, list_kinds, read_share
@@ -64,7 +64,7 @@ def place_order(actor: Actor, place: Place, *, what: str, supplier: str, minor: 
     return order
 
 
-def why_held(line: Line) -> tuple[str, str]:
+def why_held(line: BudgetLine) -> tuple[str, str]:
     """(why the line may not be used now, when an order may be tried again); empty where it is free."""
     state, at, code = line.effect.state, line.held_until or line.effect.at, line.code
     day = local_day(at, get_cluster().zone) if at else None
@@ -84,7 +84,7 @@ def why_held(line: Line) -> tuple[str, str]:
     return _("%(code)s is under review. A department is waiting for a reply.", code=code), again
 
 
-def _check_left(year: int, line: Line, minor: int) -> None:
+def _check_left(year: int, line: BudgetLine, minor: int) -> None:
     usage, currency = list_usage(year, [line])[line.code], get_cluster().currency
     if minor > usage.left:
         parts = {name: Money(getattr(usage, name), currency) for name in ("left", "planned", "ordered", "spent")}
@@ -190,7 +190,7 @@ def _note(actor: Actor, booking: Booking) -> None:
     record(actor, "cost.assigned", "leg", booking.leg_id, after=_booking_values(booking) | {"held": booking.held})
 
 
-def _tell_held(line: Line, leg_id: int, amount: Money) -> None:
+def _tell_held(line: BudgetLine, leg_id: int, amount: Money) -> None:
     """A mail to each, and a line on their home until they say that they know."""
     db.session.add_all(Notice(leg_id=leg_id, department_id=key) for key in (TREASURER, *line.shares))
     db.session.flush()
@@ -212,7 +212,7 @@ def _concerned(payers: Iterable[int]) -> list[tuple[Any, str]]:
     return [*(treasurers or secretariat()), *(one for key in payers for one in liaisons_of(key))]
 
 
-def _tell_overspent(cause: str, year: int, line: Line, usage: Usage, payers: Iterable[int] = ()) -> None:
+def _tell_overspent(cause: str, year: int, line: BudgetLine, usage: Usage, payers: Iterable[int] = ()) -> None:
     """``payers``: those that are told beside the ones that share the line now."""
 
     def letter(role: str) -> Words:

@@ -19,7 +19,7 @@ MINOR = 100
 PROMOTION, ADMINISTRATION = "promotion", "administration"
 
 
-class Line(NamedTuple):
+class PlannedLine(NamedTuple):
     """A budget line: shares in major units."""
 
     title: str
@@ -30,14 +30,16 @@ class Line(NamedTuple):
 
 
 LINES = {
-    "L1": Line("Secretariat, office, external audit", ADMINISTRATION, 38000),
-    "L2": Line("International campaign 'Heal by the sea'", PROMOTION, 18000, 18000),
-    "L3": Line("Hosted-buyer visits and trade fairs", PROMOTION, 12000, 12000),
-    "L4": Line("Multilingual patient information", PROMOTION, 5000, 5000),
-    "L5": Line("Care standard: peer visits and training", "development", 8000, 0, 14000),
-    "L6": Line("Aftercare network: 24/7 line, hand-over record, nurse training", "integration", 6000, 8000, 10000),
-    "L7": Line("Conduct panel, complaints, mediation", ADMINISTRATION, 4000, 0, 4000),
-    "L8": Line("Contingency", ADMINISTRATION, 2000),
+    "L1": PlannedLine("Secretariat, office, external audit", ADMINISTRATION, 38000),
+    "L2": PlannedLine("International campaign 'Heal by the sea'", PROMOTION, 18000, 18000),
+    "L3": PlannedLine("Hosted-buyer visits and trade fairs", PROMOTION, 12000, 12000),
+    "L4": PlannedLine("Multilingual patient information", PROMOTION, 5000, 5000),
+    "L5": PlannedLine("Care standard: peer visits and training", "development", 8000, 0, 14000),
+    "L6": PlannedLine(
+        "Aftercare network: 24/7 line, hand-over record, nurse training", "integration", 6000, 8000, 10000
+    ),
+    "L7": PlannedLine("Conduct panel, complaints, mediation", ADMINISTRATION, 4000, 0, 4000),
+    "L8": PlannedLine("Contingency", ADMINISTRATION, 2000),
 }
 FIRST_DRAFT = LINES | {"L2": LINES["L2"]._replace(own=15000, tourism=45000)}
 """What Tourism offered at first: more than its own agreement allows."""
@@ -94,7 +96,7 @@ def _note_limits(record: "Record") -> None:
         )
 
 
-def _draft(record: "Record", lines: dict[str, Line]) -> None:
+def _draft(record: "Record", lines: dict[str, PlannedLine]) -> None:
     year = _year(record)
     sums = {name: sum(getattr(line, name) for line in lines.values()) for name in ("own", "tourism", "health")}
     save_draft(
@@ -131,7 +133,7 @@ def _year(record: "Record") -> int:
     return record.world.timeline.day.year + 1
 
 
-def _subjects(record: "Record", lines: dict[str, Line]) -> list[SubjectDraft]:
+def _subjects(record: "Record", lines: dict[str, PlannedLine]) -> list[SubjectDraft]:
     tourism, health = (record.world.departments[code].id for code in ("tourism", "health"))
     return [
         SubjectDraft(

@@ -8,7 +8,7 @@ from govern.services.attachments.actions import Upload
 from govern.services.cluster.queries import today_here
 from govern.standards.actions.evidence import add_evidence, answer_clauses, check_evidence, check_request, confirm
 from govern.standards.actions.reminders import remind_members, tell_board
-from govern.standards.queries.commitments import Line, list_parties, open_book
+from govern.standards.queries.commitments import CommitmentLine, list_parties, open_book
 from govern.standards.rules.commitments import Choice, State, Verdict
 
 SILENT = {"MARKETING": {"M19"}, "AFTERCARE": {"M19"}, "CARE": {"M06", "M08", "M11", "M12"}}
@@ -78,7 +78,7 @@ def _remind(world: World) -> None:
     tell_board()
 
 
-def _lines() -> dict[str, list[Line]]:
+def _lines() -> dict[str, list[CommitmentLine]]:
     """Code of a member -> the clauses that bind it at that time."""
     members = list_parties(today_here())
     book = open_book(today_here(), *(member.id for member in members))
@@ -128,7 +128,7 @@ def _prove(world: World) -> None:
             _show(world, code, "Liability policy 88-2210", policy, POLICY_LEFT)
 
 
-def _show(world: World, code: str, title: str, lines: list[Line], left: int) -> None:
+def _show(world: World, code: str, title: str, lines: list[CommitmentLine], left: int) -> None:
     told = [f"{line.clause.code}: {line.clause.judged} Yes." for line in lines]
     text = "\n".join([world.members[code].name, title, "", *told, ""])
     piece = add_evidence(

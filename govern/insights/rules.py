@@ -222,7 +222,7 @@ TESTS = (DEMARCATED, DEFINED, ORGANISED, GOVERNED, GROWN)
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class ClusterVerdict:
     """What the group is (several where each fits, none without members), what each test lacks, and its weak points."""
 
     kinds: Sequence[Kind]
@@ -230,12 +230,12 @@ class Answer:
     weak: Sequence[Action]
 
 
-def answer(figures: Figures) -> Answer:
+def answer(figures: Figures) -> ClusterVerdict:
     """A cluster passes all five tests. What does not is named by what it does instead."""
     lacks: Mapping[str, Sequence[Fact]] = {
         test.name: [fact for fact in test.facts if not fact.holds(figures.get(fact.source, NOTHING))] for test in TESTS
     }
-    return Answer(_kinds(figures, lacks), lacks, weak_actions(figures))
+    return ClusterVerdict(_kinds(figures, lacks), lacks, weak_actions(figures))
 
 
 def _kinds(figures: Figures, lacks: Mapping[str, Sequence[Fact]]) -> Sequence[Kind]:

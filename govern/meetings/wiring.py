@@ -19,7 +19,7 @@ from govern.services.audit.signals import checks
 from govern.services.jobs.signals import daily_jobs, jobs
 from govern.services.notifications.signals import enclosures
 from govern.tasks.signals import given_by_mistake, missed_goals_changed
-from govern.voting.votes.routes.ballots import Part
+from govern.voting.votes.routes.ballots import PagePart
 from govern.voting.votes.signals import (
     before_opening,
     closed_to_others,
@@ -44,7 +44,7 @@ def register(app: Flask) -> None:
     followed.connect(app, follow_matter)
     withdrawn.connect(app, note_withdrawal)
     before_opening.connect(app, check_unheld)
-    opening_parts.fill(app, {"competition": Part("meetings/sensitive.html", tell_sensitive)})
+    opening_parts.fill(app, {"competition": PagePart("meetings/sensitive.html", tell_sensitive)})
     closed_to_others.connect(app, hide_item_from_tasks)
     given_by_mistake.connect(app, forget_mistake)
     missed_goals_changed.connect(app, follow_missed)

@@ -14,7 +14,7 @@ from govern.overview.queries.dossier import tasks_behind
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.people.bodies.queries import list_bodies, list_seats
 from govern.people.bodies.rules import BodyKind
-from govern.people.members.actions.applications import Proposal
+from govern.people.members.actions.applications import AdmissionMotion
 from govern.people.members.actions.register import Alert
 from govern.people.members.queries.register import get_member
 from govern.people.members.rules import GONE
@@ -44,7 +44,7 @@ NAMED = 20
 """Members that the text of a task names."""
 
 
-def propose_admission(actor: Actor, proposal: Proposal) -> int:
+def propose_admission(actor: Actor, proposal: AdmissionMotion) -> int:
     """Draft the motion to admit, with the application as its subject, and prepare its vote; returns the vote's key."""
     profile = _rule_for(proposal)
     motion = draft_motion(
@@ -57,7 +57,7 @@ def propose_admission(actor: Actor, proposal: Proposal) -> int:
     return prepare_vote(actor, motion, profile).id
 
 
-def _rule_for(proposal: Proposal) -> RuleProfile:
+def _rule_for(proposal: AdmissionMotion) -> RuleProfile:
     code, kind = (APPEAL, BodyKind.ASSEMBLY) if proposal.appeal else (ADMISSION, BodyKind.BOARD)
     today = today_here()
     found = find_profile_in_force(code, today)

@@ -31,7 +31,7 @@ from govern.people.accounts.queries.signed_in import has_left
 from govern.people.bodies.models import Body
 from govern.people.members.models import Member
 from govern.people.members.queries.register import list_roll, member_card
-from govern.services.attachments.queries import Line, lines_of, with_papers
+from govern.services.attachments.queries import PaperVersions, lines_of, with_papers
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.tasks import signals
@@ -212,7 +212,7 @@ def reach(actor: Actor, task: Task) -> tuple[bool, bool]:
     return bool(readable), bool(open_source)
 
 
-def read_task(task: Task) -> tuple[list[TaskEvent], Sequence[Line]]:
+def read_task(task: Task) -> tuple[list[TaskEvent], Sequence[PaperVersions]]:
     """What happened to the task, oldest first, and the papers that hang on it."""
     events = select(TaskEvent).where(TaskEvent.task_id == task.id).order_by(TaskEvent.id)
     rows = db.session.execute(with_papers(events, "task", TaskEvent.task_id)).all()

@@ -13,7 +13,7 @@ from govern.meetings.actions.attendance import end_meeting
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.competition import release_item
 from govern.meetings.actions.minutes import approve, circulate, write_minute
-from govern.meetings.actions.voting import Proposal, put_to_vote
+from govern.meetings.actions.voting import FloorMotion, put_to_vote
 from govern.meetings.queries.meetings import get_meeting, list_attendance, list_items, objections_of
 from govern.meetings.queries.minutes import check_minutes
 from govern.meetings.rules.lifecycle import ItemKind
@@ -120,7 +120,7 @@ def test_no_hand_is_raised_on_a_late_item_that_waits(house):
         profile = find_newest_profile("admission")
         given = {"title": "Room rates of the season", "kind": ItemKind.DECISION, "purpose": "Fix them."}
         item = add_item(house["staff"], meeting, **given, agreed_by="All present")
-        proposal = Proposal(item.title, "Rates are 90.", profile)
+        proposal = FloorMotion(item.title, "Rates are 90.", profile)
         with pytest.raises(RuleBrokenError, match="needs a release"):
             put_to_vote(house["staff"], item, Room.HANDS, proposal)
 

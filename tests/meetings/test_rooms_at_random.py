@@ -84,7 +84,7 @@ class Play:
         recused = {f"M0{self.random.randint(1, 9)}": "supplier"} if self.random.random() < 0.3 else {}
         again = next((vote for vote in self.hall.votes(3) if is_repeatable(vote) or not vote.opens_at), None)
         question = again or (self.nominate() if self.random.random() < 0.4 else None)
-        question = question or voting.Proposal("Hours", f"Open at {self.hall.now:%H%M} sharp.", get_profile(rule))
+        question = question or voting.FloorMotion("Hours", f"Open at {self.hall.now:%H%M} sharp.", get_profile(rule))
         before = count_here(self.hall.meeting).quorums
         vote = voting.put_to_vote(self.house["staff"], self.hall.item(3), Room.PHONES, question, recused)
         if vote.profile_id == self.hall.ordinary and not recused and vote.follows_id is None:

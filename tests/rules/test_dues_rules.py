@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from govern.finance.dues.rules import may_manage_dues, may_read_ledger
-from govern.finance.dues.rules.account import Facts, Part, Span, reckon
+from govern.finance.dues.rules.account import Facts, LiveInstalment, Span, reckon
 from govern.finance.dues.rules.assessment import (
     Band,
     Computation,
@@ -237,7 +237,7 @@ amounts = st.lists(st.integers(1, 10_000), max_size=8)
 
 @given(amounts, st.integers(0, 100_000))
 def test_allocation_gives_out_what_was_paid_and_never_more_than_is_due(due_amounts, paid):
-    parts = [Part(ON, key, key, ON, Span(minor, ON)) for key, minor in enumerate(due_amounts)]
+    parts = [LiveInstalment(ON, key, key, ON, Span(minor, ON)) for key, minor in enumerate(due_amounts)]
     unpaid = {item.instalment_id: item.open_minor for item in reckon(Facts(parts, money=[Span(paid, ON)]), ON).items}
     parts = [minor - unpaid.get(key, 0) for key, minor in enumerate(due_amounts)]
     assert sum(parts) == min(paid, sum(due_amounts))

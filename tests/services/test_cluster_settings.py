@@ -10,7 +10,7 @@ from govern.extensions import db
 from govern.finance.dues.actions.tariffs import adopt_tariff
 from govern.kernel.actor import SYSTEM, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.overview.rules import Counts, Step, steps_of
+from govern.overview.rules import Counts, SetupStep, steps_of
 from govern.people.accounts.models import Appointment
 from govern.people.members.models import Member
 from govern.services.audit.models import AuditEntry
@@ -201,9 +201,11 @@ FULL = Counts(
 
 
 def test_steps_follow_from_what_there_is():
-    assert [state.step for state in steps_of(EMPTY, frozenset())] == [step for step in Step if step != "categories"]
+    assert [state.step for state in steps_of(EMPTY, frozenset())] == [
+        step for step in SetupStep if step != "categories"
+    ]
     assert steps_of(FULL, frozenset()) == []
-    assert [state.step.value for state in steps_of(EMPTY, frozenset(Step) - {"people"})] == ["people"]
+    assert [state.step.value for state in steps_of(EMPTY, frozenset(SetupStep) - {"people"})] == ["people"]
 
 
 def steps(client):

@@ -97,7 +97,7 @@ def makers():
 
     def make(step):
         chosen = LETTERS[step.done : step.done + 2]
-        return [actions.Part(f"{letter}.txt", letter.encode()) for letter in chosen]
+        return [actions.ExportFile(f"{letter}.txt", letter.encode()) for letter in chosen]
 
     def write(step):
         if step.done == 4 and step.arguments.get("refuse"):

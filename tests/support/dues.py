@@ -10,7 +10,7 @@ from govern.extensions import db
 from govern.finance.dues.actions.invoicing import issue_invoices
 from govern.finance.dues.actions.payments import record_payment
 from govern.finance.dues.actions.tariffs import adopt_tariff, open_year
-from govern.finance.dues.rules.account import Facts, Part, Span, reckon
+from govern.finance.dues.rules.account import Facts, LiveInstalment, Span, reckon
 from govern.finance.dues.rules.standing import Due, Policy, standing
 from govern.finance.invoices.rules import Sender
 from govern.kernel import clock
@@ -148,7 +148,9 @@ def on_day(day):
 
 def standing_after(dues, paid_minor, on):
     """The standing on ``on`` of a member with these (what, due day, amount) that has paid so much."""
-    parts = [Part(day, key, key, date.min, Span(minor, date.min)) for key, (_what, day, minor) in enumerate(dues)]
+    parts = [
+        LiveInstalment(day, key, key, date.min, Span(minor, date.min)) for key, (_what, day, minor) in enumerate(dues)
+    ]
     items, credit = reckon(Facts(parts, money=[Span(paid_minor, date.min)]), on)
     found = [Due(dues[item.invoice_id][0], dues[item.invoice_id][2], item) for item in items]
     return standing(found, credit, Policy("EUR"), on)

@@ -83,7 +83,7 @@ def year_of(motion: Motion) -> int:
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class BudgetLine:
     """A line with its shares in minor units, by department; ``effect``: whether reviews leave it free to be used.
 
     ``number``: the decision that set it. ``agreed``: where it is held, the line that was free before it was changed.
@@ -96,7 +96,7 @@ class Line:
     shares: Mapping[int, int]
     number: str
     effect: SubjectEffect
-    agreed: "Line | None" = None
+    agreed: "BudgetLine | None" = None
 
     @property
     def minor(self) -> int:
@@ -131,19 +131,19 @@ class Line:
         return self.effect.at - TICK if under_review and self.effect.at else None
 
 
-def list_lines(year: int, day: date) -> list[Line]:
+def list_lines(year: int, day: date) -> list[BudgetLine]:
     """The lines adopted for ``year`` by ``day``; of a line decided twice the later."""
     return read_years({year}, day)[year]
 
 
-def list_planned(year: int, day: date) -> list[Line]:
+def list_planned(year: int, day: date) -> list[BudgetLine]:
     """The same lines whatever reviews say of them."""
     return read_years({year}, day, reviewed=False)[year]
 
 
 def read_years(
     years: Collection[int], day: date, *, reviewed: bool = True, before: int | None = None
-) -> dict[int, list[Line]]:
+) -> dict[int, list[BudgetLine]]:
     """The lines of each of these years, see list_lines. ``reviewed``: ask reviews too, or else take all as free.
 
     ``before``: as they were before the motion with this key was decided.
@@ -167,9 +167,11 @@ def read_years(
             shares[department] = minor
     decisions = {decision_id for _year, _subject, decision_id, _number in found}
     effects = states_of(decisions) if reviewed else dict.fromkeys(decisions, Effect())
-    lines: dict[int, dict[str, Line]] = {year: {} for year in years}
+    lines: dict[int, dict[str, BudgetLine]] = {year: {} for year in years}
     for (year, one, decision_id, number), shares in found.items():
-        line = Line(one.code, one.title, one.cost, one.own_minor, shares, number, effects[decision_id].of(one.code))
+        line = BudgetLine(
+            one.code, one.title, one.cost, one.own_minor, shares, number, effects[decision_id].of(one.code)
+        )
         if (old := lines[year].get(one.code)) and not line.is_free:
             line = replace(line, agreed=old if old.is_free else old.agreed)
         lines[year][one.code] = line

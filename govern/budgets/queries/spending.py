@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import Row, ScalarSelect, Select, func, select, union_all
 
 from govern.budgets.models import Booking, Notice, Order
-from govern.budgets.queries.plans import Line, list_lines, read_years, select_adopted
+from govern.budgets.queries.plans import BudgetLine, list_lines, read_years, select_adopted
 from govern.budgets.rules.spending import Bill, Usage
 from govern.database import fetch
 from govern.extensions import db
@@ -36,7 +36,7 @@ class Place(NamedTuple):
     """A line of the budget of a year."""
 
     year: int
-    line: Line
+    line: BudgetLine
 
     @property
     def id(self) -> str:
@@ -66,7 +66,7 @@ def list_orders(year: int, code: str = "") -> list[Ordered]:
     return [Ordered(order, int(minor)) for order, minor in db.session.execute(statement)]
 
 
-def list_usage(year: int, lines: Sequence[Line]) -> Mapping[str, Usage]:
+def list_usage(year: int, lines: Sequence[BudgetLine]) -> Mapping[str, Usage]:
     """Planned, ordered and spent of each line by its code."""
     ordered: Counter[str] = Counter()
     for one in list_orders(year):

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from sqlalchemy import Row, func, select
 
 from govern.budgets.models import Booking, Limit, Order, Statement, StatementBooking
-from govern.budgets.queries.plans import Line, list_years, read_years
+from govern.budgets.queries.plans import BudgetLine, list_years, read_years
 from govern.budgets.queries.spending import find_twice, get_cost, select_costs
 from govern.budgets.rules.limits import kind_of, same_cost
 from govern.budgets.rules.spending import PROOFS, USUAL, proof_key
@@ -78,7 +78,7 @@ class Claim:
     """
 
     cost: Row[*tuple[Any, ...]]
-    line: Line
+    line: BudgetLine
     minor: int
     papers: Sequence[Attachment]
     missing: Sequence[str]
@@ -129,7 +129,7 @@ def _corrections_in(statement: Statement) -> list[Correction]:
     return [Correction(**each) for each in loads(statement.content).get("corrections", ())]
 
 
-def _read_lines(years: Collection[int]) -> dict[tuple[int, str], Line]:
+def _read_lines(years: Collection[int]) -> dict[tuple[int, str], BudgetLine]:
     return {(year, line.code): line for year, some in read_years(years, today_here()).items() for line in some}
 
 
@@ -139,7 +139,9 @@ def list_corrections(department: int) -> list[Correction]:
     return _corrections(department, _read_lines(list_years()), sent) if sent else []
 
 
-def _corrections(department: int, lines: Mapping[tuple[int, str], Line], sent: Sequence[Statement]) -> list[Correction]:
+def _corrections(
+    department: int, lines: Mapping[tuple[int, str], BudgetLine], sent: Sequence[Statement]
+) -> list[Correction]:
     costs, shares = _told_before(department)
     for statement in sent:
         for each in _corrections_in(statement):

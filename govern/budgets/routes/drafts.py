@@ -22,7 +22,7 @@ from govern.budgets.forms import (
     written_rows,
 )
 from govern.budgets.queries.plans import (
-    Line,
+    BudgetLine,
     breaches_of,
     breaches_with,
     find_begun,
@@ -71,8 +71,8 @@ class Drafting:
     year: int
     motion: Motion | None
     subjects: Sequence[SubjectDraft]
-    plan: Sequence[Line]
-    last_year: Sequence[Line]
+    plan: Sequence[BudgetLine]
+    last_year: Sequence[BudgetLine]
     payers: Sequence[Department]
     limits: Sequence[AgreedLimit]
 

@@ -10,7 +10,7 @@ from markupsafe import Markup
 
 from govern.budgets.forms import Grid, payers_of, read_grid, typed_rows, written_rows
 from govern.budgets.queries.plans import (
-    Line,
+    BudgetLine,
     find_budget,
     find_editable,
     find_standing,
@@ -111,7 +111,7 @@ def draw(text: str, motion_id: int | None, level: int) -> Markup | None:
     return Markup(template.render(shown | _who_pays(whole, limits)))  # noqa: S704 - the template escapes
 
 
-def _cut(year: int, lines: Sequence[SubjectDraft], plan: Mapping[str, Line]) -> list[str]:
+def _cut(year: int, lines: Sequence[SubjectDraft], plan: Mapping[str, BudgetLine]) -> list[str]:
     """Codes of the lines that are lowered below what is spent or ordered."""
     lower = {line.code: total(line) for line in lines if line.code in plan and total(line) < plan[line.code].minor}
     usage = list_usage(year, [plan[code] for code in lower]) if lower else {}

@@ -117,18 +117,18 @@ def _back(case: Case, where: dict[str, Any]) -> Response:
 def _papers(opened: Opened) -> dict[str, Any]:
     """What this side reads."""
     case, side = opened
-    keeps, draft = side is Side.OFFICE, case.draft
-    unreached = keeps and case.told and case.state is not State.CLOSED and not list_readers(case, Side.MEMBER)
+    manages, draft = side is Side.OFFICE, case.draft
+    unreached = manages and case.told and case.state is not State.CLOSED and not list_readers(case, Side.MEMBER)
     return {
         "case": case,
         "side": side,
         "entries": queries.list_entries(opened),
-        "name": case.name if case.name_shown or keeps or side is Side.COMPLAINANT else "",
+        "name": case.name if case.name_shown or manages or side is Side.COMPLAINANT else "",
         "draft": draft if draft is not None and draft.side is side else None,
         "benches": {each: list_bench(case, each) for each in BENCHES.values()},
         "report": report_of(case, today_here()) if case.report in {Report.SHOWN, Report.PUBLISHED} else None,
         "earlier": queries.find_earlier(case) if case.clause and side is not Side.COMPLAINANT else None,
-        "others": queries.list_others(actor(), case) if keeps and case.state is State.RECEIVED else (),
+        "others": queries.list_others(actor(), case) if manages and case.state is State.RECEIVED else (),
         "unreached": unreached,
         "suffixes": SUFFIXES,
     }

@@ -94,7 +94,7 @@ def new() -> Response:
         flash_message(_("The complaint has the number %(number)s.", number=case.number))
         reads = may_open(actor(), case)
         return redirect(url_for("conduct.show", case_id=case.id) if reads else url_for("conduct.index"), code=303)
-    return page("conduct/new.html", form=form, keeps=actor().is_staff)
+    return page("conduct/new.html", form=form, manages=actor().is_staff)
 
 
 def _file(complaint: Complaint) -> Case:

@@ -43,7 +43,7 @@ def index() -> Response:
         everything=everything,
         unkept=queries.has_unkept(me),
         may_complain=rules.may_complain(me),
-        keeps=rules.may_manage_cases(me),
+        manages=rules.may_manage_cases(me),
         reads_figures=rules.may_read_figures(me),
         public_form=address("/complain"),
         today=today_here(),

@@ -67,7 +67,7 @@ from govern.finance.banking.queries.lines import (
     proposals,
     returnable,
 )
-from govern.finance.banking.rules.matching import Proposal
+from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.banking.rules.past import HEADINGS, PastPlan, understood
 from govern.finance.dues.queries.invoices import get_payment
 from govern.finance.invoices.queries.papers import sender_on
@@ -84,7 +84,7 @@ from govern.tables.sheet import Sheet, read_sheet
 from govern.web.access import actor, allow
 from govern.web.amounts import read_amount
 from govern.web.columns import columns_kept, columns_page
-from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted, text_value
+from govern.web.forms import PlainForm, attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
@@ -107,7 +107,7 @@ def index() -> Response:
 def _index_page(form: StatementForm) -> Response:
     rows = list_account_rows()
     form.offer([row.account for row in rows])
-    keeps = rules.may_manage_bank(actor())
+    manages = rules.may_manage_bank(actor())
     return page(
         "banking/index.html",
         billed="" if rows else sender_on(today_here()).iban,
@@ -116,7 +116,7 @@ def _index_page(form: StatementForm) -> Response:
         agreement=find_agreement(rows),
         runs=list_imports(),
         waiting=count_open(),
-        keeps=keeps,
+        manages=manages,
     )
 
 
@@ -147,18 +147,24 @@ def show_import(run: BankImport) -> Response:
 
 
 def _import_page(run: BankImport, form: ImportForm) -> Response:
-    keeps, warnings = rules.may_manage_bank(actor()), unpacked(json.loads(run.warnings))
+    manages, warnings = rules.may_manage_bank(actor()), unpacked(json.loads(run.warnings))
     preview: Preview | None = None
     if run.content is not None:
         try:
             preview = preview_of(run.content, json.loads(run.mapping))
             warnings = preview.warnings
         except InputError as unclear:
-            if keeps and is_table(run.content):
+            if manages and is_table(run.content):
                 return _columns_page(run, unclear.faults)
             warnings = unclear.faults
     return page(
-        "banking/import.html", form=form, run=run, preview=preview, warnings=warnings, keeps=keeps, most=ENTRIES_SHOWN
+        "banking/import.html",
+        form=form,
+        run=run,
+        preview=preview,
+        warnings=warnings,
+        manages=manages,
+        most=ENTRIES_SHOWN,
     )
 
 
@@ -222,8 +228,7 @@ def _confirm(run: BankImport, form: ImportForm) -> int:
 @allow(rules.may_manage_bank, run=get_import)
 def discard(run: BankImport) -> Response:
     form = ImportForm()
-    if form.validate_on_submit() and accepted(form, lambda: discard_import(actor(), run)):
-        flash_message(_("The import is cancelled. Nothing was changed."))
+    if submitted(form, lambda: discard_import(actor(), run), _("The import is cancelled. Nothing was changed.")):
         return redirect(url_for("banking.index"), code=303)
     return _import_page(get_import(run.id), form)
 
@@ -373,8 +378,7 @@ def _record(run: PastImport, form: RecordForm) -> PastPlan:
 @allow(rules.may_manage_bank, run=queries.get_past_import)
 def discard_past(run: PastImport) -> Response:
     form, key = RecordForm(), run.id
-    if form.validate_on_submit() and accepted(form, lambda: actions.discard_past(actor(), run)):
-        flash_message(_("The import is cancelled. Nothing was changed."))
+    if submitted(form, lambda: actions.discard_past(actor(), run), _("The import is cancelled. Nothing was changed.")):
         return redirect(url_for("banking.past_imports"), code=303)
     return _past_page(queries.get_past_import(key), form)
 
@@ -472,7 +476,7 @@ def _line_page(row: LineRow, form: LineForm | AsideForm | ReturnForm | PlainForm
     )
 
 
-def _filled(row: LineRow, proposal: Proposal | None, names: dict[int, Named]) -> LineForm:
+def _filled(row: LineRow, proposal: ProposedBooking | None, names: dict[int, Named]) -> LineForm:
     form = LineForm(formdata=None)
     if proposal is not None and proposal.debits:
         return form
@@ -524,10 +528,11 @@ def _book(line: LineRow, form: LineForm) -> None:
 @allow(rules.may_manage_bank, line=load_row)
 def aside(line: LineRow) -> Response:
     form = AsideForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: set_aside(actor(), line.line, reason=text_value(form.reason))
+    if submitted(
+        form,
+        lambda: set_aside(actor(), line.line, reason=text_value(form.reason)),
+        _("The transaction is marked as not ours."),
     ):
-        flash_message(_("The transaction is marked as not ours."))
         return _onward(load_row(line.line.id))
     return _line_page(load_row(line.line.id), form)
 
@@ -556,8 +561,7 @@ def other(line: LineRow) -> Response:
 @allow(rules.may_manage_bank, line=load_row)
 def charge(line: LineRow) -> Response:
     form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: book_charge(actor(), line.line)):
-        flash_message(_("The charge is booked."))
+    if submitted(form, lambda: book_charge(actor(), line.line), _("The charge is booked.")):
         return _onward(load_row(line.line.id))
     return _line_page(load_row(line.line.id), form)
 
@@ -566,13 +570,13 @@ def charge(line: LineRow) -> Response:
 @allow(rules.may_manage_bank, line=load_row)
 def return_payment(line: LineRow) -> Response:
     form = ReturnForm()
-    if form.validate_on_submit() and accepted(
+    if submitted(
         form,
         lambda: book_return(
             actor(), line.line, get_payment(int(form.payment.data or 0)), reason=text_value(form.reason)
         ),
+        _("The payment is taken back; what it paid is owed again."),
     ):
-        flash_message(_("The payment is taken back; what it paid is owed again."))
         return _onward(load_row(line.line.id))
     return _line_page(load_row(line.line.id), form)
 
@@ -581,7 +585,8 @@ def return_payment(line: LineRow) -> Response:
 @allow(rules.may_manage_bank, line=load_row)
 def take_back(line: LineRow) -> Response:
     form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: booking.take_back(actor(), line.line, on=today_here())):
-        flash_message(_("The transaction is open again."))
+    if submitted(
+        form, lambda: booking.take_back(actor(), line.line, on=today_here()), _("The transaction is open again.")
+    ):
         return redirect(url_for("banking.line", line_id=line.line.id), code=303)
     return _line_page(load_row(line.line.id), form)

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 
 from govern.finance.banking.queries.lines import Collector
-from govern.finance.banking.rules.matching import Proposal, Received
+from govern.finance.banking.rules.matching import ProposedBooking, Received
 from govern.finance.direct_debits.actions import credit_debits, return_debit, uncredit_debit
 from govern.finance.direct_debits.queries import (
     find_debit_of,
@@ -18,7 +18,9 @@ from govern.finance.dues.models import Payment
 from govern.kernel.actor import Actor
 
 
-def _propose(lines: Sequence[tuple[Received, date]], others: Mapping[int, Proposal]) -> dict[int, Proposal]:
+def _propose(
+    lines: Sequence[tuple[Received, date]], others: Mapping[int, ProposedBooking]
+) -> dict[int, ProposedBooking]:
     return propose_collections(lines, list_collected(), others)
 
 

@@ -37,8 +37,8 @@ def link() -> dict[str, str] | None:
 @bp.get("/mandates")
 @allow(may_read_ledger)
 def mandates() -> Response:
-    rows, keeps = queries.list_mandates(today_here()), may_manage_dues(actor())
-    return page("direct_debits/mandates.html", rows=rows, keeps=keeps, taken=MANDATE.fullmatch)
+    rows, manages = queries.list_mandates(today_here()), may_manage_dues(actor())
+    return page("direct_debits/mandates.html", rows=rows, manages=manages, taken=MANDATE.fullmatch)
 
 
 @bp.route("/mandates/new", methods=["GET", "POST"])
@@ -92,7 +92,7 @@ def renew_reference(mandate: Mandate) -> Response:
 @bp.get("/debits")
 @allow(may_read_ledger)
 def debits() -> Response:
-    return page("direct_debits/debits.html", rows=queries.list_batches(), keeps=may_manage_dues(actor()))
+    return page("direct_debits/debits.html", rows=queries.list_batches(), manages=may_manage_dues(actor()))
 
 
 @bp.route("/debits/new", methods=["GET", "POST"])
@@ -147,7 +147,7 @@ def _show(batch: DebitBatch, form: DayForm) -> Response:
         rows=queries.list_debits(batch),
         changed=queries.list_changed(batch, today_here()),
         today=today_here(),
-        keeps=may_manage_dues(actor()),
+        manages=may_manage_dues(actor()),
     )
 
 

@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from enum import StrEnum
 from xml.etree import ElementTree as ET
 
-from govern.finance.banking.rules.matching import CERTAIN, Proposal, Received
+from govern.finance.banking.rules.matching import CERTAIN, ProposedBooking, Received
 from govern.finance.invoices.rules import Sender
 from govern.kernel.countries import country_code
 from govern.kernel.errors import InputError, RuleBrokenError
@@ -171,14 +171,14 @@ class _Waiting:
 
 
 def propose_collections(
-    lines: Iterable[tuple[Received, date]], debits: Sequence[Collected], others: Mapping[int, Proposal]
-) -> dict[int, Proposal]:
+    lines: Iterable[tuple[Received, date]], debits: Sequence[Collected], others: Mapping[int, ProposedBooking]
+) -> dict[int, ProposedBooking]:
     """Proposals, by line, for the lines (with their booking day) that are money of our debits; each debit once.
 
     ``others``: what the lines are otherwise; a certain one stands unless the line names our file.
     """
     waiting = _Waiting(debits)
-    found: dict[int, Proposal] = {}
+    found: dict[int, ProposedBooking] = {}
     for line, day in lines:
         if line.amount_minor <= 0:
             continue
@@ -229,12 +229,14 @@ def _by_sum(waiting: _Waiting, line: Received, day: date) -> tuple[list[Collecte
     return chosen, reason, CERTAIN + 5 if sure else CERTAIN - 20
 
 
-def _proposal(line: Received, chosen: Sequence[Collected], reason: str, score: int) -> Proposal:
+def _proposal(line: Received, chosen: Sequence[Collected], reason: str, score: int) -> ProposedBooking:
     parts: dict[int, int] = {}
     for debit in chosen:
         parts[debit.member_id] = parts.get(debit.member_id, 0) + debit.amount_minor
     numbers = tuple(debit.number for debit in chosen)
-    return Proposal(line.line_id, tuple(parts.items()), numbers, score, (reason,), tuple(debit.id for debit in chosen))
+    return ProposedBooking(
+        line.line_id, tuple(parts.items()), numbers, score, (reason,), tuple(debit.id for debit in chosen)
+    )
 
 
 # --- The file with which a bank is asked to collect: ISO 20022 pain.008. Pure.

@@ -14,7 +14,7 @@ from govern.finance.invoices.actions import send_invoices
 from govern.finance.invoices.queries.papers import party_of, sender_on
 from govern.kernel.actor import Actor
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.files.actions import Maker, Step
+from govern.services.files.actions import ExportProgress, Maker
 from govern.web import pdf
 from govern.web.pdf import render_document, render_print
 
@@ -95,19 +95,19 @@ def receipt_document(payment: Payment) -> pdf.Document:
     return pdf.Document(html)
 
 
-def next_invoices(step: Step) -> int:
+def next_invoices(step: ExportProgress) -> int:
     """Issue some invoices of the year's run, for an export of kind ``YEARS_RUN``; a second run finds nothing to do."""
     issued_on = date.fromisoformat(step.arguments["issued_on"])
     return len(issue_invoices(step.actor, step.arguments["year"], issued_on=issued_on, most=INVOICES_A_STEP))
 
 
-def next_mails(step: Step) -> int:
+def next_mails(step: ExportProgress) -> int:
     """Send some invoices of the year that nobody has sent, for an export of kind ``YEARS_MAIL``."""
     on = today_here()
     return len(send_invoices(step.actor, list_unsent(step.arguments["year"], on, limit=INVOICES_A_STEP), on=on))
 
 
-def next_bills(step: Step) -> int:
+def next_bills(step: ExportProgress) -> int:
     """Issue some invoices of the year and send them, for an export of kind ``YEARS_BILLS``."""
     return max(next_invoices(step), next_mails(step))
 

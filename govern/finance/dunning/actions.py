@@ -30,7 +30,7 @@ from govern.finance.dunning.models import (
 )
 from govern.finance.dunning.queries import find_text, oldest_late, preview, why_stopped
 from govern.finance.dunning.rules import (
-    Answer,
+    DunningStep,
     Terms,
     check_language,
     check_terms,
@@ -168,7 +168,7 @@ def send_in_worker(arguments: Mapping[str, Any]) -> None:
     record(actor, "dunning.sent", "dunning_run", run.id, after={"notices": run.notices, "stopped": run.outcome})
 
 
-def _send(actor: Actor, run: DunningRun, one: Answer, people: list[Contact], on: date) -> None:
+def _send(actor: Actor, run: DunningRun, one: DunningStep, people: list[Contact], on: date) -> None:
     cluster, case = get_cluster(), one.case
     language = find_language(case.language) or cluster.locale
     fee = None
@@ -228,7 +228,7 @@ def note_posted(actor: Actor, notice: DunningNotice, *, on: date) -> DunningLett
     return made
 
 
-def _values(one: Answer, on: date) -> dict[str, str]:
+def _values(one: DunningStep, on: date) -> dict[str, str]:
     cluster, case = get_cluster(), one.case
     currency = cluster.currency
     tariff = find_tariff(on.year)

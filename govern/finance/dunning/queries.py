@@ -28,10 +28,10 @@ from govern.finance.dunning.models import (
     DunningText,
 )
 from govern.finance.dunning.rules import (
-    Answer,
     Case,
+    DunningStep,
+    LateInstalment,
     Level,
-    Part,
     Terms,
     answer,
     default_text,
@@ -57,8 +57,8 @@ class Preview:
     on: date
     stopped: str
     bank_day: date | None
-    due: tuple[Answer, ...]
-    others: tuple[Answer, ...]
+    due: tuple[DunningStep, ...]
+    others: tuple[DunningStep, ...]
 
 
 def get_terms(on: date) -> Terms:
@@ -125,7 +125,7 @@ def list_cases(on: date) -> list[Case]:
         rows = [row for row in rows if row.to_pay_minor] or rows
         first = rows[0]
         parts = tuple(
-            Part(
+            LateInstalment(
                 row.instalment_id,
                 row.number,
                 row.text,

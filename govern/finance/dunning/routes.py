@@ -14,7 +14,7 @@ from govern.people.members.queries.register import Card, get_card
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import actor, allow
-from govern.web.forms import PlainForm, accepted, attempt, flash_message, run_and_flash, submitted, text_value
+from govern.web.forms import PlainForm, attempt, flash_message, run_and_flash, submitted, text_value
 from govern.web.pages import page
 
 bp = Blueprint("dunning", __name__, url_prefix="/reminders")
@@ -117,8 +117,7 @@ def terms() -> Response:
 @allow(rules.may_remind)
 def set_text() -> Response:
     form = TextForm()
-    if form.validate_on_submit() and accepted(form, lambda: _set_text(form)):
-        flash_message(_("Saved."))
+    if submitted(form, lambda: _set_text(form), _("Saved.")):
         return redirect(url_for("dunning.terms"), code=303)
     return _terms(_terms_in_force(), form, form)
 
@@ -164,8 +163,7 @@ def member(member: Card) -> Response:
 @allow(rules.may_remind, member=get_card)
 def set_override(member: Card) -> Response:
     form, key = OverrideForm().guard(_override_of(member.member.id)), member.member.id
-    if form.validate_on_submit() and accepted(form, lambda: _set_override(member, form)):
-        flash_message(_("Saved."))
+    if submitted(form, lambda: _set_override(member, form), _("Saved.")):
         return redirect(url_for("dunning.member", member_id=key), code=303)
     return _member(get_card(key), form, HoldForm(formdata=None), form)
 

@@ -67,7 +67,7 @@ class Terms:
 
 
 @dataclass(frozen=True, slots=True)
-class Part:
+class LateInstalment:
     """An open instalment past its day; ``sent``: the last level it was reminded at (0: none), and when."""
 
     instalment_id: int
@@ -86,7 +86,7 @@ class Case:
     member_id: int
     code: str
     name: str
-    parts: tuple[Part, ...]
+    parts: tuple[LateInstalment, ...]
     held: str = ""
     extra_days: int = 0
     no_fee: bool = False
@@ -99,13 +99,13 @@ class Case:
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class DunningStep:
     """What ``case`` gets: a notice of ``level`` for ``parts`` (with the level of each), or none and ``why_not``."""
 
     case: Case
     level: int = 0
     fee_minor: int = 0
-    parts: tuple[tuple[Part, int], ...] = ()
+    parts: tuple[tuple[LateInstalment, int], ...] = ()
     why_not: str = ""
     ended: bool = False
     """Every level was sent: from here on somebody has to decide."""
@@ -150,28 +150,28 @@ def stale(accounts: BankDays, waiting: int, terms: Terms, on: date) -> str:
     return ""
 
 
-def answer(case: Case, terms: Terms, on: date, currency: str) -> Answer:
+def answer(case: Case, terms: Terms, on: date, currency: str) -> DunningStep:
     """The notice ``case`` gets on ``on``, at the next level of each part and never one twice."""
     if case.held:
-        return Answer(case, why_not=case.held)
+        return DunningStep(case, why_not=case.held)
     if case.total <= terms.tolerance_minor:
         least = Money(terms.tolerance_minor, currency)
-        return Answer(case, why_not=_("No reminder for %(amount)s or less.", amount=least))
+        return DunningStep(case, why_not=_("No reminder for %(amount)s or less.", amount=least))
     due = tuple((part, part.sent + 1) for part in case.parts if _is_due(part, case, terms, on))
     last = max((part.sent_on for part in case.parts if part.sent_on is not None), default=None)
     free = last + timedelta(days=terms.gap_days) if last is not None else on
     if last is not None and all(part.sent >= len(terms.levels) for part in case.parts):
-        return Answer(case, why_not=_("The last reminder was sent on %(day)s.", day=last), ended=True)
+        return DunningStep(case, why_not=_("The last reminder was sent on %(day)s.", day=last), ended=True)
     if not due:
-        return Answer(case, why_not=_("Next reminder on %(day)s.", day=max(_next_day(case, terms), free)))
+        return DunningStep(case, why_not=_("Next reminder on %(day)s.", day=max(_next_day(case, terms), free)))
     if on < free:
-        return Answer(case, why_not=_("Reminded on %(last)s. Next reminder from %(day)s.", last=last, day=free))
+        return DunningStep(case, why_not=_("Reminded on %(last)s. Next reminder from %(day)s.", last=last, day=free))
     level = max(nth for _part, nth in due)
     fee = 0 if case.no_fee else terms.levels[level - 1].fee_minor
-    return Answer(case, level, fee, due)
+    return DunningStep(case, level, fee, due)
 
 
-def _is_due(part: Part, case: Case, terms: Terms, on: date) -> bool:
+def _is_due(part: LateInstalment, case: Case, terms: Terms, on: date) -> bool:
     if part.sent >= len(terms.levels):
         return False
     return (on - part.due_on).days >= terms.levels[part.sent].days + case.extra_days

@@ -22,7 +22,7 @@ from govern.finance.invoices.rules import (
 )
 from govern.kernel.errors import RuleBrokenError
 from govern.services.cluster.queries import get_cluster, translated_for
-from govern.services.files.actions import Maker, Part, Step
+from govern.services.files.actions import ExportFile, ExportProgress, Maker
 from govern.services.notifications.actions.sending import Enclosure
 from govern.web import formats, pdf
 from govern.web.pdf import render_document, render_print
@@ -149,11 +149,11 @@ def invoice_name(paper: InvoiceDocument) -> str:
     return f"{paper.invoice.kind.replace('_', '-') if paper.original else 'invoice'}-{paper.invoice.number}"
 
 
-def invoices_zip(step: Step) -> list[Part]:
+def invoices_zip(step: ExportProgress) -> list[ExportFile]:
     """The next invoices of a year as PDF, for an export of kind ``INVOICES_ZIP``."""
     papers = papers_of(list_issued(step.arguments["year"], after=step.done, limit=PAPERS_A_STEP))
     made = pdf.render_all(invoice_document(paper) for paper in papers)
-    return [Part(f"{invoice_name(paper)}.pdf", content) for paper, content in zip(papers, made, strict=True)]
+    return [ExportFile(f"{invoice_name(paper)}.pdf", content) for paper, content in zip(papers, made, strict=True)]
 
 
 def invoice_enclosure(invoice_id: int, _to: str) -> Enclosure:

@@ -166,7 +166,7 @@ def index() -> Response:
         fund=fund,
         funds=list_funds(),
         closed=closed_through(),
-        keeps=rules.may_manage_books(actor()),
+        manages=rules.may_manage_books(actor()),
     )
 
 
@@ -223,7 +223,7 @@ def account(account: Account) -> Response:
         funds=list_funds(),
         kinds=KINDS,
         currency=get_cluster().currency,
-        keeps=rules.may_manage_books(actor()),
+        manages=rules.may_manage_books(actor()),
     )
 
 
@@ -267,7 +267,7 @@ def show(entry: Entry) -> Response:
         reversed_by=find_reversal(entry),
         voucher=find_voucher(entry),
         proof=signals.entry_proof.get()(entry.id) or _behind(entry),
-        keeps=rules.may_manage_books(actor()),
+        manages=rules.may_manage_books(actor()),
         uses=links_of(entry) if is_cost else [],
         warnings=warnings_of(entry) if is_cost else [],
     )
@@ -388,7 +388,7 @@ def _chart(form: AccountForm) -> Response:
         accounts=list_accounts(),
         used=used_accounts(),
         kinds=KINDS,
-        keeps=rules.may_manage_books(actor()),
+        manages=rules.may_manage_books(actor()),
     )
 
 
@@ -438,7 +438,7 @@ def _funds(form: FundForm) -> Response:
         funds=list_funds(),
         departments={one.id: one.name for one in list_payers()},
         kinds=FUND_KINDS,
-        keeps=rules.may_manage_books(actor()),
+        manages=rules.may_manage_books(actor()),
     )
 
 
@@ -482,7 +482,7 @@ def _closings_page(form: CloseForm) -> Response:
         points=closing_points(last_on) if last_on else [],
         closings=closings,
         through=through,
-        keeps=rules.may_manage_books(actor()),
+        manages=rules.may_manage_books(actor()),
         me=actor().user_id,
     )
 
@@ -634,8 +634,8 @@ def reverse(entry: Entry) -> Response:
 
 
 def _promises_page(form: PromiseForm) -> Response:
-    keeps = rules.may_manage_books(actor())
-    if keeps:
+    manages = rules.may_manage_books(actor())
+    if manages:
         form.offer(list_payers(), list_funds(usable=True))
     return page(
         "ledger/promises.html",
@@ -643,7 +643,7 @@ def _promises_page(form: PromiseForm) -> Response:
         rows=list_promises(actor(), today_here()),
         today=today_here(),
         currency=get_cluster().currency,
-        keeps=keeps,
+        manages=manages,
         own=actor().department_id is not None,
     )
 

@@ -51,16 +51,16 @@ from govern.kernel.currency import major_text
 from govern.kernel.errors import NotFoundError
 from govern.overview.rules.costs import NAMES, Action
 from govern.people.members.queries.composition import list_asked
-from govern.services.attachments.queries import Line as Papers
+from govern.services.attachments.queries import PaperVersions as Papers
 from govern.services.attachments.queries import list_papers
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.files.actions import Part, zipped
+from govern.services.files.actions import ExportFile, zipped
 from govern.services.files.queries import content_of, get_file
 from govern.services.files.routes import send
 from govern.services.files.rules import ZIP
 from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
-from govern.web.forms import accepted, flash_message, text_value
+from govern.web.forms import flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.sheets import Cell, xlsx_file
 
@@ -70,7 +70,7 @@ PROOF = "indicator"
 """Papers that prove an indicator hang on this kind of place."""
 
 
-class Line(NamedTuple):
+class IndicatorRow(NamedTuple):
     """An indicator as the page shows it; ``papers``: what proves one that has no list.
 
     ``is_missing``: there is neither something that counts nor a file.
@@ -122,18 +122,18 @@ def count() -> Redirect:
     return redirect(url_for(".index"), code=303)
 
 
-def list_indicators(kept: Kept) -> list[Line]:
+def list_indicators(kept: Kept) -> list[IndicatorRow]:
     """The 31 of the label, each with its figure or its files."""
     papers = list_papers(PROOF, [key for key, one in INDICATORS.items() if not one.source])
     return [_line(one, kept, papers.get(key, ())) for key, one in INDICATORS.items()]
 
 
-def _line(one: Indicator, kept: Kept, papers: Sequence[Papers]) -> Line:
+def _line(one: Indicator, kept: Kept, papers: Sequence[Papers]) -> IndicatorRow:
     if not one.source:
-        return Line(one, not any(paper.shown for paper in papers), papers=papers)
+        return IndicatorRow(one, not any(paper.shown for paper in papers), papers=papers)
     source, found, least = SOURCES[one.source], kept.amounts.get(one.source, NOTHING), kept.thresholds.get(one.source)
     state = labels.state_of(source, found, least)
-    return Line(
+    return IndicatorRow(
         one,
         not found.part,
         said=labels.say(source.measure, found),
@@ -144,7 +144,7 @@ def _line(one: Indicator, kept: Kept, papers: Sequence[Papers]) -> Line:
     )
 
 
-def _area(name: str, lines: Sequence[Line]) -> tuple[str, Sequence[Line], str, bool]:
+def _area(name: str, lines: Sequence[IndicatorRow]) -> tuple[str, Sequence[IndicatorRow], str, bool]:
     """Name, lines, what is wrong in words, and whether a figure is below its threshold."""
     below, missing = sum(line.state == "bad" for line in lines), sum(line.is_missing for line in lines)
     said = [
@@ -204,10 +204,11 @@ def figure(figure: Named) -> Response:
 def ask(figure: Named) -> Response | Redirect:
     """Set the threshold; an empty one takes it away."""
     form = ThresholdForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.set_threshold(actor(), figure.name, _least(figure.source.measure, text_value(form.least)))
+    if submitted(
+        form,
+        lambda: actions.set_threshold(actor(), figure.name, _least(figure.source.measure, text_value(form.least))),
+        _("Saved."),
     ):
-        flash_message(_("Saved."))
         return redirect(url_for(".figure", figure_id=figure.name), code=303)
     return _page(figure, form)
 
@@ -295,23 +296,23 @@ def proofs() -> Response:
     )
 
 
-def _contents(folder: list[tuple[Line, list[Part]]]) -> Part:
+def _contents(folder: list[tuple[IndicatorRow, list[ExportFile]]]) -> ExportFile:
     head = (_("State"), _("Number"), _("Indicator"), _("Figure"), _("Period"), _("Threshold"), _("Files"))
     rows = [
         (_state(line), one.number, one.name, line.said, line.period, line.least, ", ".join(part.name for part in own))
         for line, own in sorted(folder, key=lambda pair: not pair[0].is_missing)
         for one in [line.indicator]
     ]
-    return Part(f"0 {_('Contents')}.xlsx", xlsx_file(_("Contents"), head, rows))
+    return ExportFile(f"0 {_('Contents')}.xlsx", xlsx_file(_("Contents"), head, rows))
 
 
-def _state(line: Line) -> str:
+def _state(line: IndicatorRow) -> str:
     if line.is_missing:
         return str(_("Missing"))
     return str(_("Below your threshold") if line.state == "bad" else _("Ready"))
 
 
-def _proofs(line: Line) -> Iterable[Part]:
+def _proofs(line: IndicatorRow) -> Iterable[ExportFile]:
     """The list as a table, or the newest version of each file."""
     one = line.indicator
     if one.source:
@@ -321,11 +322,13 @@ def _proofs(line: Line) -> Iterable[Part]:
             return Decimal(major_text(number, currency)) if source.measure.is_money else number
 
         rows = [(item.title, cell(item.part), cell(item.whole)) for item in source.items(today_here())]
-        yield Part(f"{one.number} {one.name}.xlsx", xlsx_file(one.number, (source.title, _("Counts"), _("of")), rows))
+        yield ExportFile(
+            f"{one.number} {one.name}.xlsx", xlsx_file(one.number, (source.title, _("Counts"), _("of")), rows)
+        )
         return
     for place, shown in enumerate((paper.paper for paper in line.papers if paper.shown), 1):
         if shown.file_id is not None:
-            yield Part(f"{one.number} {place} {shown.name}", content_of(get_file(shown.file_id)))
+            yield ExportFile(f"{one.number} {place} {shown.name}", content_of(get_file(shown.file_id)))
 
 
 # --- Members that take part less and less, for the secretariat.

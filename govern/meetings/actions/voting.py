@@ -43,7 +43,7 @@ from govern.voting.votes.rules.room import InMeeting, Numbers
 CHANGED = _("The votes of this item have changed. Reload the page to see them.")
 
 
-class Proposal(NamedTuple):
+class FloorMotion(NamedTuple):
     """Words that are first put in the meeting, and by which rule; ``confidential``: the item is closed with them."""
 
     title: str
@@ -73,7 +73,7 @@ def put_to_vote(  # noqa: PLR0913 - what is said when a vote opens
     actor: Actor,
     item: AgendaItem,
     room: Room,
-    question: Proposal | Vote,
+    question: FloorMotion | Vote,
     recusals: Mapping[str, str] | None = None,
     *,
     release: str = "",
@@ -87,7 +87,9 @@ def put_to_vote(  # noqa: PLR0913 - what is said when a vote opens
     """
     meeting = _lock(item)
     note_outcome(actor, item, None)  # it is reached now, whatever was noted before
-    vote = _draft(actor, item, question) if isinstance(question, Proposal) else _ready(actor, item, question, miscount)
+    vote = (
+        _draft(actor, item, question) if isinstance(question, FloorMotion) else _ready(actor, item, question, miscount)
+    )
     if release.strip():
         release_item(actor, item, reason=release)
     if vote is not question and room is Room.PHONES and get_key_ring(vote.id).unready:
@@ -161,7 +163,7 @@ def _check_none_open(meeting: Meeting) -> None:
         )
 
 
-def _draft(actor: Actor, item: AgendaItem, proposal: Proposal) -> Vote:
+def _draft(actor: Actor, item: AgendaItem, proposal: FloorMotion) -> Vote:
     if proposal.profile.body_id != item.body_id:
         raise RuleBrokenError(_("Choose a rule of the body that is meeting."))
     motion = draft_motion(actor, title=proposal.title, text=proposal.text, mover="", subjects=())

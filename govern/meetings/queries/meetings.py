@@ -21,7 +21,7 @@ from govern.kernel.errors import NotFoundError
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, ItemVote, Meeting, Objection
 from govern.meetings.rules.lifecycle import MinutesState, Presence
 from govern.people.accounts.queries.signed_in import has_left
-from govern.services.attachments.queries import Line as PaperLine
+from govern.services.attachments.queries import PaperVersions as PaperLine
 from govern.services.attachments.queries import lines_of, with_papers
 from govern.services.cluster.queries import get_cluster
 from govern.tasks.queries import STATES, came_from, tasks_of

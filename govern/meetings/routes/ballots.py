@@ -147,7 +147,7 @@ def _coming(vote: VoteDetail) -> str:
     return str(said.get(vote.state, _("The vote closed on %(at)s. The result is not declared yet.", at=closes)))
 
 
-class Step(NamedTuple):
+class NextStep(NamedTuple):
     """A vote with what is done next about it in the room.
 
     ``action``: the words of its button, "" for none; ``elsewhere``: why it opens on its own page; ``amendments``: those
@@ -161,16 +161,16 @@ class Step(NamedTuple):
     amend: tuple[str, ...] = ()
 
 
-def steps_of(meeting: Meeting, lines: Iterable[ItemLine], *, in_room: bool) -> dict[int, list[Step]]:
+def steps_of(meeting: Meeting, lines: Iterable[ItemLine], *, in_room: bool) -> dict[int, list[NextStep]]:
     """By item, for each vote that it holds. ``in_room``: on the secretary's page, which alone has buttons."""
     shown = [line for line in lines if not line.closed]
     running, amending = in_room and runs(meeting, clock.now()), signals.amendments.find()
     motions = [each.vote.motion_id for line in shown for each in line.held if not each.sheet.opened]
     waiting = amending.waiting(motions) if amending and running and motions else ()
-    found: dict[int, list[Step]] = {}
+    found: dict[int, list[NextStep]] = {}
     for line in shown:
         for each in line.held:
-            step = Step(ballot_of(each), _action(meeting, line, each, running=running) if in_room else "")
+            step = NextStep(ballot_of(each), _action(meeting, line, each, running=running) if in_room else "")
             if step.action and not each.in_room and (why := str(why_not_in_room(terms_of_vote(each.sheet)))):
                 step = step._replace(action="", elsewhere=why)
             if amending and running and each.sheet.state is VoteState.PREPARED and each.vote.kind is VoteKind.MOTION:

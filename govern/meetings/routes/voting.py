@@ -251,10 +251,10 @@ def _doubts_rule(item: AgendaItem, form: OpeningForm) -> bool:
 
 
 def _open(item: AgendaItem, chosen: VoteLine | None, form: OpeningForm) -> Vote:
-    question: voting.Proposal | Vote
+    question: voting.FloorMotion | Vote
     if isinstance(form, MotionForm):
         rule = get_profile(form.rule.data)
-        question = voting.Proposal(text_value(form.title), text_value(form.text), rule, form.confidential.data)
+        question = voting.FloorMotion(text_value(form.title), text_value(form.text), rule, form.confidential.data)
     elif chosen is not None:
         question = chosen.vote
     room = next((each for each in (Room.PHONES, Room.PAPER) if each == request.form.get("room")), Room.HANDS)

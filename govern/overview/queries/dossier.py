@@ -43,7 +43,7 @@ from govern.voting.votes.queries.ballots import (
 from govern.voting.votes.queries.counting import Corrected, corrected_of, count_bytes, count_file, with_corrections
 from govern.voting.votes.queries.decisions import ActLine, DossierContents, acts_of, read_dossier_contents, statuses_of
 from govern.voting.votes.queries.electors import Notes, list_notes
-from govern.voting.votes.queries.motions import Step, list_chain
+from govern.voting.votes.queries.motions import RelatedDecision, list_chain
 from govern.voting.votes.queries.votes import VoteDetail, find_certificate, get_vote_detail, select_details, subjects_of
 from govern.voting.votes.rules.access import may_see_roll
 from govern.voting.votes.rules.lifecycle import VoteKind
@@ -83,7 +83,7 @@ class Declared:
 
     sheet: VoteDetail
     notes: Notes
-    chain: Sequence[Step]
+    chain: Sequence[RelatedDecision]
     corrected: Corrected | None
 
 

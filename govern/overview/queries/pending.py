@@ -25,10 +25,10 @@ from sqlalchemy import (
 )
 
 from govern.extensions import db
-from govern.finance.banking.queries.lines import pending_items as bank_needs
+from govern.finance.banking.queries.lines import pending_items as bank_items
 from govern.finance.dues.models import Tariff
 from govern.finance.dues.queries.accounts import standing_of
-from govern.finance.dues.queries.pending import pending_items as dues_needs
+from govern.finance.dues.queries.pending import pending_items as dues_items
 from govern.finance.dues.queries.tariffs import weights
 from govern.finance.dues.queries.totals import YearTotals, find_year_totals
 from govern.finance.dues.rules import may_read_totals
@@ -37,67 +37,67 @@ from govern.finance.invoices.models import Billing
 from govern.kernel.actor import Actor, Capacity
 from govern.meetings.queries.lists import find_next_meeting
 from govern.meetings.queries.lists import held_by as meetings_held_by
-from govern.meetings.queries.lists import pending_items as meeting_needs
+from govern.meetings.queries.lists import pending_items as meeting_items
 from govern.overview import signals
 from govern.overview.queries.register import newest
 from govern.overview.rules import FOR_MINISTRIES, Counts, StepState, steps_of
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.people import pending_items as appointment_needs
+from govern.people.accounts.queries.people import pending_items as appointment_items
 from govern.people.accounts.queries.terms import people_of
 from govern.people.bodies.models import Body
 from govern.people.bodies.queries import held_by as seats_held_by
-from govern.people.bodies.queries import pending_items as body_needs
-from govern.people.installation.queries import pending_items as alarm_needs
-from govern.people.interests.queries import pending_items as interest_needs
+from govern.people.bodies.queries import pending_items as body_items
+from govern.people.installation.queries import pending_items as alarm_items
+from govern.people.interests.queries import pending_items as interest_items
 from govern.people.members.models import Category, College, Member
-from govern.people.members.queries.composition import pending_items as member_needs
+from govern.people.members.queries.composition import pending_items as member_items
 from govern.people.members.queries.register import get_card
-from govern.people.witnesses.queries import pending_items as witness_needs
-from govern.reviews.queries import pending_items as review_needs
+from govern.people.witnesses.queries import pending_items as witness_items
+from govern.reviews.queries import pending_items as review_items
 from govern.services.cluster.models import Cluster, Department, Holiday, SetupSkip
 from govern.services.cluster.queries import get_cluster, today_here, uses
 from govern.services.cluster.rules import Extra
-from govern.services.notifications.queries import pending_items as mail_needs
-from govern.services.notifications.queries import pending_pause as pause_needs
+from govern.services.notifications.queries import pending_items as mail_items
+from govern.services.notifications.queries import pending_pause as pause_items
 from govern.tasks.queries import held_by as tasks_held_by
 from govern.tasks.queries import list_kept, tasks_late
-from govern.tasks.queries import pending_goals as goal_needs
-from govern.tasks.queries import pending_items as task_needs
+from govern.tasks.queries import pending_goals as goal_items
+from govern.tasks.queries import pending_items as task_items
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries import pending_items as paper_vote_needs
+from govern.voting.bylaws.queries import pending_items as paper_vote_items
 from govern.voting.elections.queries import held_by as elections_held_by
-from govern.voting.elections.queries import pending_items as nomination_needs
-from govern.voting.elections.queries import pending_seats as seat_needs
-from govern.voting.secret_ballots.queries import pending_items as key_needs
-from govern.voting.votes.queries.counting import needs_of_recounts
+from govern.voting.elections.queries import pending_items as nomination_items
+from govern.voting.elections.queries import pending_seats as seat_items
+from govern.voting.secret_ballots.queries import pending_items as key_items
+from govern.voting.votes.queries.counting import pending_recounts
 from govern.voting.votes.queries.lists import held_by as votes_held_by
 from govern.voting.votes.queries.lists import list_open, turnout_lately
-from govern.voting.votes.queries.lists import pending_items as vote_needs
+from govern.voting.votes.queries.lists import pending_items as vote_items
 
 # --- Home's union.
 
 Source = Callable[[Actor], Select[Any] | None]
 SOURCES: tuple[Source, ...] = (
-    vote_needs,
-    key_needs,
-    paper_vote_needs,
-    nomination_needs,
-    seat_needs,
-    review_needs,
-    task_needs,
-    goal_needs,
-    meeting_needs,
-    dues_needs,
-    bank_needs,
-    member_needs,
-    body_needs,
-    interest_needs,
-    appointment_needs,
-    mail_needs,
-    pause_needs,
-    alarm_needs,
-    witness_needs,
-    needs_of_recounts,
+    vote_items,
+    key_items,
+    paper_vote_items,
+    nomination_items,
+    seat_items,
+    review_items,
+    task_items,
+    goal_items,
+    meeting_items,
+    dues_items,
+    bank_items,
+    member_items,
+    body_items,
+    interest_items,
+    appointment_items,
+    mail_items,
+    pause_items,
+    alarm_items,
+    witness_items,
+    pending_recounts,
 )
 KEYS = ("user_id", "member_id", "seat_id", "body_id", "department_id", "left_id")
 """What an actor is known by in the database."""
@@ -129,12 +129,12 @@ def list_pending(*roles: Actor) -> Sequence[PendingItem]:
     """What needs a person under these roles, the most urgent first. One statement, and some for tasks of bodies."""
     found: dict[PendingItem, PendingItem] = {}
     for row in _ask(roles):
-        need = PendingItem(row.kind, row.object_id, row.title, row.detail, row.due_at, row.due_on, row.role)
-        found.setdefault(replace(need, role=0) if need.kind in PERSONAL else need, need)
+        item = PendingItem(row.kind, row.object_id, row.title, row.detail, row.due_at, row.due_on, row.role)
+        found.setdefault(replace(item, role=0) if item.kind in PERSONAL else item, item)
     seat = next((role for role in roles if role.body_id is not None), None)
-    of_bodies = [need for need in found.values() if need.kind == "task" and roles[need.role].body_id is not None]
-    kept = list_kept(seat, [need.object_id for need in of_bodies]) if seat else set()
-    return [need for need in found.values() if not (need in of_bodies and need.object_id in kept)]
+    of_bodies = [item for item in found.values() if item.kind == "task" and roles[item.role].body_id is not None]
+    kept = list_kept(seat, [item.object_id for item in of_bodies]) if seat else set()
+    return [item for item in found.values() if not (item in of_bodies and item.object_id in kept)]
 
 
 def _ask(roles: Sequence[Actor]) -> Sequence[Any]:
@@ -162,7 +162,9 @@ def _pending_statement(sources: Sequence[Source], likes: Sequence[Actor], _day: 
         return None
     rows = (union_all(*parts) if len(parts) > 1 else parts[0]).subquery()
     if any(isinstance(getattr(part, "value", None), datetime) for part in _elements(rows)):
-        raise RuntimeError("a need asks for an instant that would stand still: take govern.database.at_this_instant")
+        raise RuntimeError(
+            "a pending item asks for an instant that would stand still: take govern.database.at_this_instant"
+        )
     due = nulls_last(func.coalesce(func.date(rows.c.due_at), rows.c.due_on))
     return select(rows).order_by(due, nulls_last(rows.c.due_at), rows.c.kind, rows.c.object_id, rows.c.role).limit(MOST)
 
@@ -249,18 +251,18 @@ BADGES = {
     "case": "cases",
     "case_unkept": "cases",
 }
-"""Which badge of the navigation counts a kind of need."""
+"""Which badge of the navigation counts a kind of pending item."""
 
 
 def badge_counts(actor: Actor) -> dict[str, int]:
     return badges_of(list_pending(actor))
 
 
-def badges_of(needs: Iterable[PendingItem]) -> dict[str, int]:
-    return dict(Counter(BADGES[need.kind] for need in needs))
+def badges_of(items: Iterable[PendingItem]) -> dict[str, int]:
+    return dict(Counter(BADGES[item.kind] for item in items))
 
 
-# --- What stands beside the list of needs on home.
+# --- What stands beside the pending items on home.
 
 SHOWN, OPEN_VOTES = 4, 5
 VOTES = 6
@@ -356,7 +358,7 @@ KINDS = ("vote", "proxy", "candidate", "seat", "task", "meeting", "agreement", "
 
 
 def list_held(member_id: int, day: date) -> dict[str, Sequence[Any]]:
-    """Kind to what the member holds on ``day``: rows as of a need (kind, object_id, title, detail, due_at, due_on).
+    """Kind to what the member holds on ``day``: as pending items (kind, object_id, title, detail, due_at, due_on).
 
     Every one of ``KINDS`` stands there.
     """

@@ -27,7 +27,7 @@ from govern.services.attachments.queries import list_papers
 from govern.services.attachments.rules import PACK, Holder
 from govern.services.attachments.rules.renderer import Joined
 from govern.services.cluster.queries import get_cluster, in_cluster_language, today_here
-from govern.services.files.actions import Maker, Part, Step, start_export
+from govern.services.files.actions import ExportFile, ExportProgress, Maker, start_export
 from govern.services.files.queries import find_export, get_file
 from govern.services.files.routes import send_file
 from govern.services.files.rules import ExportState
@@ -167,7 +167,7 @@ def pack_pdf(meeting: Meeting) -> Response:
     return send_file(get_file(export.file_id), inline=True)
 
 
-def make_document(step: Step) -> list[Part]:
+def make_document(step: ExportProgress) -> list[ExportFile]:
     """The PDF, for an export of kind ``PACK``: agenda and contents, then a page for each page of each paper."""
     meeting, chapters = read_pack(step.arguments)
     cluster = get_cluster()
@@ -187,7 +187,9 @@ def make_document(step: Step) -> list[Part]:
         if joined is not None:
             placed[number] = joined
         number += _length(joined)
-    return [Part(f"{in_cluster_language(_('Papers of %(title)s', title=meeting.title))}.pdf", join(frame, placed))]
+    return [
+        ExportFile(f"{in_cluster_language(_('Papers of %(title)s', title=meeting.title))}.pdf", join(frame, placed))
+    ]
 
 
 def _length(joined: Joined | None) -> int:

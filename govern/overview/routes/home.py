@@ -147,9 +147,9 @@ def _with_day(said: str) -> str:
 
 
 class Kind(NamedTuple):
-    """How a need of one kind is shown: its headline, where it leads, its icon, the action in words.
+    """How a pending item of one kind is shown: its headline, where it leads, its icon, the action in words.
 
-    ``headline``: the sentence that the title of the need stands in, or what writes one.
+    ``headline``: the sentence that the title of the item stands in, or what writes one.
     """
 
     headline: Any
@@ -378,8 +378,8 @@ KINDS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
-    """A need as the template shows it."""
+class TodoRow:
+    """A pending item as the template shows it."""
 
     headline: str
     href: str
@@ -395,13 +395,13 @@ def home() -> Response:
     """What needs this person, by when: under every role, each line naming for whom."""
     today, current = today_here(), actor()
     others = [capacity for capacity in current_user.capacities if not capacity.current]
-    cards, needs = home_cards(current, today), list_pending(current, *map(current_user.actor_as, others))
-    needs = sorted(needs, key=lambda need: need.kind not in {"alarm", "witness"})  # it has no deadline, and cannot wait
-    badges, figures = badges_of(need for need in needs if need.role == 0), find_figures(current, today)
-    to_cast = {need.object_id: need for need in needs if need.kind == "vote" and need.role == 0}
+    cards, items = home_cards(current, today), list_pending(current, *map(current_user.actor_as, others))
+    items = sorted(items, key=lambda item: item.kind not in {"alarm", "witness"})  # it has no deadline, and cannot wait
+    badges, figures = badges_of(item for item in items if item.role == 0), find_figures(current, today)
+    to_cast = {item.object_id: item for item in items if item.kind == "vote" and item.role == 0}
     votes = [_vote_line(vote, to_cast.get(vote.id), [current, *others]) for vote in cards.open_votes]
     told = [to_cast.get(vote.id) for vote in cards.open_votes]
-    needs = [need for need in needs if need not in told]
+    items = [item for item in items if item not in told]
     currency = current_user.cluster.currency
     return page(
         "overview/home.html",
@@ -410,8 +410,8 @@ def home() -> Response:
         votes=votes,
         prepared=count_prepared(current),
         has_to_vote=any(told),
-        needs=[_line(need, [current, *others]) for need in needs if not _is_old(need)],
-        old=[_line(need, [current, *others]) for need in needs if _is_old(need)],
+        pending=[_line(item, [current, *others]) for item in items if not _is_old(item)],
+        old=[_line(item, [current, *others]) for item in items if _is_old(item)],
         cards=cards,
         coming=list_held(current.user_id, today) if current.capacity is Capacity.NONE else [],
         deputy_of=current.member_id if current.has(Role.DELEGATE) else None,
@@ -424,14 +424,14 @@ def home() -> Response:
     )
 
 
-def _vote_line(vote: Any, need: PendingItem | None, roles: Sequence[Any]) -> Line:
+def _vote_line(vote: Any, item: PendingItem | None, roles: Sequence[Any]) -> TodoRow:
     """An open vote with its turnout; ``need``: the reader has yet to vote."""
     turnout = _("%(part)s of %(all)s have voted", part=vote.took_part, all=vote.could)
-    if need is not None:
-        line = _line(need, roles)
+    if item is not None:
+        line = _line(item, roles)
         return replace(line, sub=f"{line.sub} · {turnout}")
     until = _when(PendingItem("", vote.id, vote.title, "", vote.closes_at, None, 0))
-    return Line(vote.title, url_for("votes.show", vote_id=vote.id), f"{until} · {turnout}", "vote", "mute", "")
+    return TodoRow(vote.title, url_for("votes.show", vote_id=vote.id), f"{until} · {turnout}", "vote", "mute", "")
 
 
 def _greeting() -> str:
@@ -442,65 +442,65 @@ def _greeting() -> str:
     return str(_("Good afternoon, %(name)s", name=name) if hour < EVENING else _("Good evening, %(name)s", name=name))
 
 
-def _line(need: PendingItem, roles: Sequence[Any]) -> Line:
+def _line(item: PendingItem, roles: Sequence[Any]) -> TodoRow:
     """``roles``: the one current now, then the others of this person."""
-    kind, role = KINDS[need.kind], roles[need.role]
-    arguments: dict[str, Any] = {kind.argument: need.object_id} if kind.argument else {}
-    if need.role:
+    kind, role = KINDS[item.kind], roles[item.role]
+    arguments: dict[str, Any] = {kind.argument: item.object_id} if kind.argument else {}
+    if item.role:
         arguments[AS] = role.key
     whom = _("for %(name)s", name=role.label) if len(roles) > 1 else ""
-    detail = str(title_of(need.detail)) if need.kind == "invoice" else need.detail
+    detail = str(title_of(item.detail)) if item.kind == "invoice" else item.detail
     if whom and detail == role.label:
         detail = ""
-    return Line(
-        kind.told(need.title),
+    return TodoRow(
+        kind.told(item.title),
         url_for(kind.endpoint, **arguments),
-        " · ".join(part for part in (whom, _when(need), detail) if part),
+        " · ".join(part for part in (whom, _when(item), detail) if part),
         kind.icon,
-        _tone(need),
+        _tone(item),
         str(kind.go),
     )
 
 
-def _when(need: PendingItem) -> str:
+def _when(item: PendingItem) -> str:
     written, now = formats.current(), clock.now()
-    if need.kind == "vote" and need.due_at is not None and need.due_at <= now:
+    if item.kind == "vote" and item.due_at is not None and item.due_at <= now:
         return str(_("now, in the meeting"))
-    if need.due_at is not None:
-        distance = written.until(need.due_at, now)
-        if need.kind == "meeting":
-            return str(_("begins %(moment)s, %(distance)s", moment=written.moment_text(need.due_at), distance=distance))
-        return str(_("until %(moment)s, %(distance)s", moment=written.closing_text(need.due_at), distance=distance))
-    if need.due_on is not None and need.kind == "invoice":
-        distance = written.until(need.due_on, now)
-        return str(_("until %(moment)s, %(distance)s", moment=written.day(need.due_on), distance=distance))
-    if need.due_on is not None:
+    if item.due_at is not None:
+        distance = written.until(item.due_at, now)
+        if item.kind == "meeting":
+            return str(_("begins %(moment)s, %(distance)s", moment=written.moment_text(item.due_at), distance=distance))
+        return str(_("until %(moment)s, %(distance)s", moment=written.closing_text(item.due_at), distance=distance))
+    if item.due_on is not None and item.kind == "invoice":
+        distance = written.until(item.due_on, now)
+        return str(_("until %(moment)s, %(distance)s", moment=written.day(item.due_on), distance=distance))
+    if item.due_on is not None:
         return str(
-            _("due %(day)s, %(distance)s", day=written.day(need.due_on), distance=written.until(need.due_on, now))
+            _("due %(day)s, %(distance)s", day=written.day(item.due_on), distance=written.until(item.due_on, now))
         )
     return ""
 
 
-def _days_left(need: PendingItem) -> int | None:
-    last = need.due_at - timedelta(microseconds=1) if need.due_at else None  # midnight belongs to the day that ends
-    due = need.due_on or (clock.local_day(last, current_user.cluster.zone) if last else None)
+def _days_left(item: PendingItem) -> int | None:
+    last = item.due_at - timedelta(microseconds=1) if item.due_at else None  # midnight belongs to the day that ends
+    due = item.due_on or (clock.local_day(last, current_user.cluster.zone) if last else None)
     return None if due is None else (due - today_here()).days
 
 
-def _is_old(need: PendingItem) -> bool:
-    days = _days_left(need)
-    return days is not None and days < -rules.OLD_DAYS and need.kind != "invoice"  # a debt does not grow stale
+def _is_old(item: PendingItem) -> bool:
+    days = _days_left(item)
+    return days is not None and days < -rules.OLD_DAYS and item.kind != "invoice"  # a debt does not grow stale
 
 
-def _tone(need: PendingItem) -> str:
-    days = _days_left(need)
+def _tone(item: PendingItem) -> str:
+    days = _days_left(item)
     if days is None:
-        return "bad" if need.kind in {"alarm", "witness"} else ""
+        return "bad" if item.kind in {"alarm", "witness"} else ""
     return "bad" if days < 0 else "warn" if days <= rules.SOON_DAYS else ""
 
 
-def lines_of(needs: Sequence[PendingItem], role: Any) -> list[Line]:
-    return [_line(need, [role]) for need in needs]
+def lines_of(items: Sequence[PendingItem], role: Any) -> list[TodoRow]:
+    return [_line(item, [role]) for item in items]
 
 
 # --- What the next one in an office takes over: read from the record, nobody has to write it.
@@ -520,7 +520,7 @@ def hand_over(appointment: Appointment) -> Response:
         person=user,
         label=label,
         role=ROLE_NAMES[appointment.role],
-        needs=lines_of([need for need in list_pending(like) if need.kind != "case"], like),  # they are confidential
+        needs=lines_of([item for item in list_pending(like) if item.kind != "case"], like),  # they are confidential
         meetings=list_meetings(like, chosen=MeetingFilter(View.COMING)),
         terms=terms,
         links=may_read_person(actor()),

@@ -12,7 +12,7 @@ from werkzeug.wrappers import Response
 from govern.kernel.errors import NotFoundError
 from govern.overview.queries.pending import list_steps
 from govern.overview.routes import bp
-from govern.overview.rules import SKIPPABLE, Step, StepState
+from govern.overview.rules import SKIPPABLE, SetupStep, StepState
 from govern.services.cluster.actions import skip_step
 from govern.services.cluster.queries import today_here
 from govern.services.cluster.rules import may_administer
@@ -30,61 +30,61 @@ class Way(NamedTuple):
 
 
 WAYS = {
-    Step.PROFILE: Way(
+    SetupStep.PROFILE: Way(
         lambda: _("Complete the profile"),
         lambda: _("legal form and territory"),
         "cluster.edit",
         "building-2",
     ),
-    Step.HOLIDAYS: Way(
+    SetupStep.HOLIDAYS: Way(
         lambda: _("Add holidays"),
         lambda: _("deadlines in working days skip them"),
         "cluster.holidays",
         "calendar",
     ),
-    Step.CATEGORIES: Way(
+    SetupStep.CATEGORIES: Way(
         lambda: _("Set up categories"),
         lambda: _("a college is a group of members that votes apart; members without one have no vote"),
         "members.categories",
         "folder",
     ),
-    Step.MEMBERS: Way(
+    SetupStep.MEMBERS: Way(
         lambda: _("Add members"),
         lambda: _("from a CSV or XLSX file, or one by one"),
         "members.imports",
         "upload",
     ),
-    Step.PEOPLE: Way(
+    SetupStep.PEOPLE: Way(
         lambda: _("Invite delegates"),
         lambda: _("they vote for their members"),
         "members.invitations",
         "user-plus",
     ),
-    Step.TARIFF: Way(
+    SetupStep.TARIFF: Way(
         lambda: _("Choose dues"),
         lambda: _("what members pay"),
         "dues.new_draft",
         "coins",
     ),
-    Step.BILLING: Way(
+    SetupStep.BILLING: Way(
         lambda: _("Enter bank account and address"),
         lambda: _("every invoice shows where to pay"),
         "invoices.billing",
         "banknote",
     ),
-    Step.RULES: Way(
+    SetupStep.RULES: Way(
         lambda: _("Choose rules"),
         lambda: _("who votes, with which majority and quorum"),
         "bylaws.index",
         "scale",
     ),
-    Step.EXTRAS: Way(
+    SetupStep.EXTRAS: Way(
         lambda: _("Choose what else you use"),
         lambda: _("standards, budget, books, ministries and more"),
         "cluster.extras",
         "list-checks",
     ),
-    Step.DEPARTMENTS: Way(
+    SetupStep.DEPARTMENTS: Way(
         lambda: _("Add departments"),
         lambda: _("with the people who answer for them"),
         "cluster.departments",
@@ -94,7 +94,7 @@ WAYS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class SetupRow:
     """A step as the template shows it; ``skip``: where to say that it is not needed, or ""."""
 
     title: str
@@ -104,15 +104,15 @@ class Line:
     skip: str
 
 
-def setup_lines() -> list[Line]:
+def setup_lines() -> list[SetupRow]:
     """The steps that are left, for whoever keeps the settings."""
     return [_line(state) for state in list_steps(today_here())] if may_administer(actor()) else []
 
 
-def _line(state: StepState) -> Line:
+def _line(state: StepState) -> SetupRow:
     way = WAYS[state.step]
-    first_a_body = state.step is Step.RULES and state.left
-    return Line(
+    first_a_body = state.step is SetupStep.RULES and state.left
+    return SetupRow(
         _("Add the assembly") if first_a_body else way.title(),
         _left(state) or way.why(),
         url_for("bodies.index" if first_a_body else way.endpoint),
@@ -122,9 +122,9 @@ def _line(state: StepState) -> Line:
 
 
 def _left(state: StepState) -> str:
-    if state.left and state.step is Step.CATEGORIES:
+    if state.left and state.step is SetupStep.CATEGORIES:
         return str(ngettext("%(num)s category has no college", "%(num)s categories have no college", state.left))
-    if state.left and state.step is Step.PEOPLE:
+    if state.left and state.step is SetupStep.PEOPLE:
         return str(ngettext("%(num)s member has no delegate", "%(num)s members have no delegate", state.left))
     return ""
 

@@ -22,7 +22,7 @@ from govern.overview.routes import bp
 from govern.overview.rules import PartState, Topic, YearPart
 from govern.people.members.queries.register import Card, get_card
 from govern.services.cluster.queries import get_cluster, today_here
-from govern.services.files.actions import Maker, Part, Step, start_export
+from govern.services.files.actions import ExportFile, ExportProgress, Maker, start_export
 from govern.services.files.models import ExportJob
 from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.web.access import actor, allow
@@ -66,7 +66,7 @@ WAYS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class YearRow:
     """A part as the template shows it."""
 
     title: str
@@ -87,10 +87,10 @@ def year() -> Response:
     return page("overview/year.html", year=chosen, lines=lines)
 
 
-def _line(part: YearPart, chosen: int, reader: Actor) -> Line:
+def _line(part: YearPart, chosen: int, reader: Actor) -> YearRow:
     tone, word = STATES[part.state(today_here())]
     title, detail = _words(part, chosen)
-    return Line(title, _href(part, chosen, reader), detail, part.due_on, tone, str(word))
+    return YearRow(title, _href(part, chosen, reader), detail, part.due_on, tone, str(word))
 
 
 def _href(part: YearPart, chosen: int, reader: Actor) -> str:
@@ -205,11 +205,11 @@ def _start(year: int) -> ExportJob:
     return start_export(actor(), MAKING, title, arguments={"year": year}, total=1, back=back)
 
 
-def make_document(step: Step) -> list[Part]:
+def make_document(step: ExportProgress) -> list[ExportFile]:
     """The PDF, for an export of kind ``MAKING``."""
     year = step.arguments["year"]
     document = Document(render_document(ACCOUNTS_TEMPLATE, **_context(year)), seconds=MOST_SECONDS)
-    return [Part(f"accounts-{year}.pdf", render(document))]
+    return [ExportFile(f"accounts-{year}.pdf", render(document))]
 
 
 MAKERS = {MAKING: Maker(make=make_document, alone=True)}

@@ -112,7 +112,7 @@ def state_of(outcome: str, *, annulled: bool, act: ActKind | None, effect: Effec
 # --- What a new installation needs before it can work, in the order in which it is done.
 
 
-class Step(StrEnum):
+class SetupStep(StrEnum):
     """One step of the set-up list."""
 
     MEMBERS = "members"
@@ -127,9 +127,9 @@ class Step(StrEnum):
     HOLIDAYS = "holidays"
 
 
-SKIPPABLE = frozenset({Step.HOLIDAYS, Step.TARIFF, Step.DEPARTMENTS, Step.EXTRAS})
+SKIPPABLE = frozenset({SetupStep.HOLIDAYS, SetupStep.TARIFF, SetupStep.DEPARTMENTS, SetupStep.EXTRAS})
 """Steps a cluster may not need: no working-day deadlines, no dues, no public department, nothing more."""
-FOR_MINISTRIES = frozenset({Step.DEPARTMENTS, Step.HOLIDAYS})
+FOR_MINISTRIES = frozenset({SetupStep.DEPARTMENTS, SetupStep.HOLIDAYS})
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,27 +159,31 @@ class StepState:
     These are categories without a college, members without a delegate, or the body that a rule needs first.
     """
 
-    step: Step
+    step: SetupStep
     left: int = 0
 
 
 def steps_of(counts: Counts, skipped: frozenset[str]) -> list[StepState]:
     """The steps that are left, derived from what there is. Without dues no invoice needs a bank account."""
-    skipped |= {Step.BILLING} if Step.TARIFF in skipped else set()
+    skipped |= {SetupStep.BILLING} if SetupStep.TARIFF in skipped else set()
     done = {
-        Step.PROFILE: counts.described,
-        Step.HOLIDAYS: counts.holidays > 0,
-        Step.CATEGORIES: counts.loose == 0,
-        Step.EXTRAS: counts.extras,
-        Step.MEMBERS: counts.members > 0,
-        Step.PEOPLE: counts.members > 0 and counts.vacant == 0,
-        Step.TARIFF: counts.tariffs > 0,
-        Step.BILLING: counts.senders > 0,
-        Step.RULES: counts.bodies > 0 and counts.profiles > 0,
-        Step.DEPARTMENTS: counts.departments > 0,
+        SetupStep.PROFILE: counts.described,
+        SetupStep.HOLIDAYS: counts.holidays > 0,
+        SetupStep.CATEGORIES: counts.loose == 0,
+        SetupStep.EXTRAS: counts.extras,
+        SetupStep.MEMBERS: counts.members > 0,
+        SetupStep.PEOPLE: counts.members > 0 and counts.vacant == 0,
+        SetupStep.TARIFF: counts.tariffs > 0,
+        SetupStep.BILLING: counts.senders > 0,
+        SetupStep.RULES: counts.bodies > 0 and counts.profiles > 0,
+        SetupStep.DEPARTMENTS: counts.departments > 0,
     }
-    left = {Step.CATEGORIES: counts.loose, Step.PEOPLE: counts.vacant, Step.RULES: int(counts.bodies == 0)}
-    return [StepState(step, left.get(step, 0)) for step in Step if not (done[step] or step in skipped)]
+    left = {
+        SetupStep.CATEGORIES: counts.loose,
+        SetupStep.PEOPLE: counts.vacant,
+        SetupStep.RULES: int(counts.bodies == 0),
+    }
+    return [StepState(step, left.get(step, 0)) for step in SetupStep if not (done[step] or step in skipped)]
 
 
 # --- What a year of the cluster consists of, and how far each part is.

@@ -18,7 +18,7 @@ from govern.services.notifications.actions.sending import server_url
 from govern.services.notifications.queries import find_pause
 from govern.services.notifications.rules import Server
 from govern.web.access import actor, allow, public
-from govern.web.forms import PlainForm, accepted, editing, flash_message, text_value
+from govern.web.forms import PlainForm, accepted, editing, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import release
 
@@ -62,8 +62,7 @@ def _alarms(form: PlainForm) -> Response:
 @allow(rules.may_answer_alarms)
 def confirm_restore() -> Response | Redirect:
     form = PlainForm()
-    if form.validate_on_submit() and accepted(form, lambda: actions.confirm_restore(actor())):
-        flash_message(_("Confirmed. Mails go out again."))
+    if submitted(form, lambda: actions.confirm_restore(actor()), _("Confirmed. Mails go out again.")):
         return redirect(url_for("cluster.index"), code=303)
     return _alarms(form)
 

@@ -10,12 +10,12 @@ from govern.hooks import Signal, Slot
 from govern.kernel.actor import Actor
 
 if TYPE_CHECKING:
-    from govern.people.members.actions.applications import Proposal
+    from govern.people.members.actions.applications import AdmissionMotion
     from govern.people.members.actions.register import Alert
     from govern.people.members.handlers import DuesReader
     from govern.people.members.models import Restriction, StatusChange
 
-admission_proposer: Slot[Callable[[Actor, Proposal], int]] = Slot()
+admission_proposer: Slot[Callable[[Actor, AdmissionMotion], int]] = Slot()
 """Makes motion and vote out of a proposal, and returns the key of the vote."""
 shortfall: Signal[[Actor, Alert], object] = Signal()
 """The composition has fallen below a minimum."""

@@ -20,7 +20,7 @@ LARGEST_KEY = 2**31 - 1
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class PaperVersions:
     """A paper as it stands, with its earlier versions, newest first."""
 
     paper: Attachment
@@ -54,7 +54,7 @@ def get_paper(paper_id: int) -> Place:
     return replace(find_place(paper.on_kind, paper.on_id), paper=paper)
 
 
-def list_papers(kind: str, keys: Collection[int]) -> Mapping[int, list[Line]]:
+def list_papers(kind: str, keys: Collection[int]) -> Mapping[int, list[PaperVersions]]:
     """The papers of these places, in the order in which they were first added, also those taken away."""
     if not keys:
         return {}
@@ -82,7 +82,7 @@ def count_on(kind: str, key: Any) -> ScalarSelect[int]:
     return select(func.count(Attachment.id)).where(own).scalar_subquery()
 
 
-def lines_of(papers: Iterable[Attachment | None]) -> dict[int, list[Line]]:
+def lines_of(papers: Iterable[Attachment | None]) -> dict[int, list[PaperVersions]]:
     """Versions in the order of their keys, as papers with their earlier versions, by the key of their place."""
     chains: dict[int, list[Attachment]] = {}
     first_of: dict[int | None, int] = {}
@@ -90,9 +90,9 @@ def lines_of(papers: Iterable[Attachment | None]) -> dict[int, list[Line]]:
         # A paper keeps the place of its first version; the newest stands in front.
         first = first_of[paper.id] = first_of.get(paper.earlier_id, paper.id)
         chains.setdefault(first, []).insert(0, paper)
-    found: dict[int, list[Line]] = {}
+    found: dict[int, list[PaperVersions]] = {}
     for newest, *earlier in chains.values():
-        found.setdefault(newest.on_id, []).append(Line(newest, tuple(earlier)))
+        found.setdefault(newest.on_id, []).append(PaperVersions(newest, tuple(earlier)))
     return found
 
 

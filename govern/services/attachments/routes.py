@@ -12,12 +12,12 @@ from govern.database import start_writing
 from govern.kernel.writing import MEGABYTE
 from govern.services.attachments import actions, queries, rules
 from govern.services.attachments.forms import PapersForm, TakeAwayForm, VersionForm, uploads
-from govern.services.attachments.queries import Line
+from govern.services.attachments.queries import PaperVersions
 from govern.services.attachments.rules import Place
 from govern.services.files.queries import get_file
 from govern.services.files.routes import send_file
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, flash_message, prefilled, text_value
+from govern.web.forms import attempt, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first, take_files
 
@@ -86,10 +86,7 @@ def edit(paper: Place) -> Response:
 def take_away(paper: Place) -> Response:
     """Delete its files; the reason stays."""
     form = TakeAwayForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.take_away(actor(), paper, reason=text_value(form.reason))
-    ):
-        flash_message(_("Removed."))
+    if submitted(form, lambda: actions.take_away(actor(), paper, reason=text_value(form.reason)), _("Removed.")):
         return redirect(url_for(".index", place_id=paper.id), code=303)
     return _edit(paper, form)
 
@@ -126,7 +123,7 @@ def _limits() -> dict[str, Any]:
 
 
 @bp.app_template_global()
-def papers_on(kind: str, key: int) -> list[Line]:
+def papers_on(kind: str, key: int) -> list[PaperVersions]:
     return queries.list_papers(kind, [key]).get(key, [])
 
 

@@ -70,8 +70,7 @@ def index() -> Response:
 @allow(rules.may_administer)
 def edit() -> Response | Redirect:
     form = editing(ProfileForm, obj=queries.get_cluster()).offer(languages())
-    if form.validate_on_submit() and accepted(form, lambda: _change(form)):
-        flash_message(_("Saved."))
+    if submitted(form, lambda: _change(form), _("Saved.")):
         return _to("cluster.index")
     return page("cluster/edit.html", form=form, fixed=signals.has_amounts.get()(), cluster=queries.get_cluster())
 

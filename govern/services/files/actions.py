@@ -29,7 +29,7 @@ FIRST_TIME = (1980, 1, 1, 0, 0, 0)
 
 
 @dataclass(frozen=True, slots=True)
-class Part:
+class ExportFile:
     """One file of an export."""
 
     name: str
@@ -37,7 +37,7 @@ class Part:
 
 
 @dataclass(frozen=True, slots=True)
-class Step:
+class ExportProgress:
     """Where an export stands: its arguments, how much is done, and who asked."""
 
     arguments: Mapping[str, Any]
@@ -54,8 +54,8 @@ class Maker:
     inside it; returns how many units that were (0 ends the export). ``alone``: it makes one PDF, kept without a zip.
     """
 
-    make: Callable[[Step], Sequence[Part]] | None = None
-    write: Callable[[Step], int] | None = None
+    make: Callable[[ExportProgress], Sequence[ExportFile]] | None = None
+    write: Callable[[ExportProgress], int] | None = None
     alone: bool = False
 
 
@@ -169,9 +169,9 @@ def step(arguments: dict[str, Any]) -> Callable[[], None]:
     return lambda: _advance(key, parts)
 
 
-def _step_of(export: ExportJob) -> Step:
+def _step_of(export: ExportJob) -> ExportProgress:
     actor = Actor(user_id=export.user_id, name=export.name, capacity_key=export.hat_key, label=export.label)
-    return Step(json.loads(export.arguments), export.done, export.total, actor)
+    return ExportProgress(json.loads(export.arguments), export.done, export.total, actor)
 
 
 def _locked(export_id: int) -> ExportJob | None:
@@ -180,7 +180,7 @@ def _locked(export_id: int) -> ExportJob | None:
     return export if export is not None and export.ended_at is None else None
 
 
-def _advance(export_id: int, parts: Sequence[Part]) -> None:
+def _advance(export_id: int, parts: Sequence[ExportFile]) -> None:
     export = _locked(export_id)
     if export is None:
         return
@@ -214,14 +214,14 @@ def _end(export: ExportJob) -> None:
         name, media_type, content = found[0].name, PDF, found[0].content
         if not signals.makers.get(export.kind).alone:
             name, media_type = f"{export.title}.zip", ZIP
-            content = zipped([Part(one.name, one.content) for one in found])
+            content = zipped([ExportFile(one.name, one.content) for one in found])
         export.file_id = keep_made(name, media_type, content).id
     export.ended_at = clock.now()
     db.session.flush()
     db.session.execute(delete(ExportPart).where(ExportPart.making_id == export.id))
 
 
-def zipped(parts: Sequence[Part]) -> bytes:
+def zipped(parts: Sequence[ExportFile]) -> bytes:
     """One zip of ``parts``; equal parts give equal bytes."""
     out = BytesIO()
     with zipfile.ZipFile(out, "w") as archive:

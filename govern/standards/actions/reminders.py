@@ -22,7 +22,7 @@ from govern.services.notifications.actions.queue import day_text, link, queue_ma
 from govern.standards.actions.evidence import follow_agreements, recount
 from govern.standards.mails import Said, tell_member
 from govern.standards.models import Waiting
-from govern.standards.queries.commitments import Line, count_waiting, list_parties, list_waiting, open_book
+from govern.standards.queries.commitments import CommitmentLine, count_waiting, list_parties, list_waiting, open_book
 from govern.standards.rules.commitments import NAMED, WARNED, State
 from govern.tasks.mails import owners
 from govern.tasks.rules import Owner
@@ -77,7 +77,9 @@ def remind_members(arguments: Mapping[str, Any]) -> Finish:
     return write
 
 
-def _warnings(member_id: int, lines: Sequence[Line], today: date) -> dict[str, tuple[str, Callable[[], Said]]]:
+def _warnings(
+    member_id: int, lines: Sequence[CommitmentLine], today: date
+) -> dict[str, tuple[str, Callable[[], Said]]]:
     """Mails by key, a month before an exception ends or the last proof of a clause; of licences the register warns."""
     mails: dict[str, tuple[str, Callable[[], Said]]] = {}
     for line in lines:

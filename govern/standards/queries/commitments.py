@@ -37,7 +37,7 @@ Party = Row[*tuple[Any, ...]]
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class CommitmentLine:
     """One question for one member. ``objection``: its last answer, unless that is "we comply".
 
     ``changed``: it answered what was asked before. ``last_proof``: after it nothing proves the clause.
@@ -93,7 +93,7 @@ class Book(NamedTuple):
             asking.asked_of(member.category_code), *said, self.proofs.get(pair, ()), self.catalogue.day
         )
 
-    def lines_of(self, member: Party) -> list[Line]:
+    def lines_of(self, member: Party) -> list[CommitmentLine]:
         """The questions of all standards for the member, in their order."""
         found = []
         for asking in self.catalogue.current:
@@ -105,7 +105,7 @@ class Book(NamedTuple):
                 proofs = [proof for proof in self.proofs.get(pair, ()) if each.key in proof.serves[pair[1]]]
                 last = last_proof([one for one in proofs if one.partner or not each.clause.partner], self.catalogue.day)
                 changed = states[each.key] is State.OPEN and not answered.isdisjoint(each.earlier)
-                found.append(Line(each, states[each.key], objections.get(each.key), changed, proofs, last))
+                found.append(CommitmentLine(each, states[each.key], objections.get(each.key), changed, proofs, last))
         return found
 
     def with_us(self, member_id: int) -> list[Proof]:
@@ -154,7 +154,7 @@ Counts = dict[int, tuple[date, int]]
 """By standard: the first day on which an answer is due, and how many clauses wait."""
 
 
-def count_waiting(member: Party, lines: Sequence[Line]) -> Counts:
+def count_waiting(member: Party, lines: Sequence[CommitmentLine]) -> Counts:
     days: defaultdict[int, list[date]] = defaultdict(list)
     for line in lines:
         if line.waits:

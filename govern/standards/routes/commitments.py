@@ -14,7 +14,7 @@ from govern.services.cluster.queries import today_here
 from govern.standards.actions.evidence import answer_clauses, recount
 from govern.standards.forms import AnswerForm
 from govern.standards.queries.commitments import (
-    Line,
+    CommitmentLine,
     Party,
     find_party,
     get_matrix,
@@ -120,23 +120,23 @@ def answer(member: Party, standard_id: int, code: str) -> Response | Redirect:
     return redirect(url_for(".commitments", member_id=member.id, _anchor=anchor), code=303)
 
 
-def _lines(member: Party) -> list[Line]:
+def _lines(member: Party) -> list[CommitmentLine]:
     return open_book(today_here(), member.id).lines_of(member)
 
 
-def _find(lines: Sequence[Line], standard_id: int, code: str) -> Line:
+def _find(lines: Sequence[CommitmentLine], standard_id: int, code: str) -> CommitmentLine:
     found = next((line for line in lines if line.address == (standard_id, code)), None)
     if found is None:
         raise NotFoundError
     return found
 
 
-def _form(member: Party, line: Line) -> AnswerForm:
+def _form(member: Party, line: CommitmentLine) -> AnswerForm:
     answers = list_answers(member.id, line.question)
     return editing(AnswerForm, obj=next((each for each in answers if each.words_hash == line.question.key), None))
 
 
-def _fingerprint(lines: Sequence[Line]) -> str:
+def _fingerprint(lines: Sequence[CommitmentLine]) -> str:
     return sha256_hex(" ".join(line.question.key for line in lines).encode())
 
 
@@ -167,7 +167,7 @@ def _list(
     )
 
 
-def _one(member: Party, line: Line, form: AnswerForm) -> Response:
+def _one(member: Party, line: CommitmentLine, form: AnswerForm) -> Response:
     return page(
         "standards/commitments/show.html",
         form=form,

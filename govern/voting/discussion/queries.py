@@ -18,7 +18,7 @@ from govern.kernel.findings import Finding
 from govern.pending import select_item
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
-from govern.services.attachments.queries import Line, lines_of, with_papers
+from govern.services.attachments.queries import PaperVersions, lines_of, with_papers
 from govern.services.audit.queries import read_payloads
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster
@@ -114,7 +114,7 @@ def list_comments(motion_id: int, *, limit: int | None = MOST_SHOWN) -> Sequence
     return db.session.scalars(statement).all()
 
 
-def list_comments_with_papers(motion_id: int) -> tuple[list[Comment], Mapping[int, list[Line]]]:
+def list_comments_with_papers(motion_id: int) -> tuple[list[Comment], Mapping[int, list[PaperVersions]]]:
     """The same beside the papers of each, by its key."""
     comments = select(Comment).where(Comment.motion_id == motion_id).order_by(Comment.id).limit(MOST_SHOWN)
     rows = db.session.execute(with_papers(comments, "comment", Comment.id)).all()

@@ -12,7 +12,7 @@ from govern.voting.discussion.handlers import AMENDMENTS
 from govern.voting.discussion.queries import check_comments, check_discussed, export_discussion, pending_items
 from govern.voting.discussion.routes import bp
 from govern.voting.discussion.routes.comments import PAPERS, tell_discussion, tell_unanswered
-from govern.voting.votes.routes.ballots import Part
+from govern.voting.votes.routes.ballots import PagePart
 from govern.voting.votes.signals import (
     amendments,
     announced,
@@ -35,8 +35,8 @@ def register(app: Flask) -> None:
     amendments.fill(app, AMENDMENTS)
     declared.connect(app, settle_by_vote)
     annulled.connect(app, left_in_text)
-    title_links.fill(app, {"discussion": Part("discussion/link.html")})
-    opening_parts.fill(app, {"discussion": Part("discussion/unanswered.html", tell_unanswered)})
+    title_links.fill(app, {"discussion": PagePart("discussion/link.html")})
+    opening_parts.fill(app, {"discussion": PagePart("discussion/unanswered.html", tell_unanswered)})
     before_vote.fill(app, {"discussion": Before("discussion/summary.html", "discussion/paper.html", tell_discussion)})
     holders.fill(app, {"comment": PAPERS})
     pending.connect(app, pending_items)

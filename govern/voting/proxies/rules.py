@@ -76,7 +76,7 @@ class Member(Protocol):
         """Its code."""
 
 
-class Line(Member, Protocol):
+class MemberOnRoll(Member, Protocol):
     """The same in an open vote."""
 
     @property
@@ -153,7 +153,7 @@ def carried_beside(member_id: int, carried: Iterable[Member]) -> list[str]:
     return list(dict.fromkeys(each.code for each in carried if each.member_id != member_id))
 
 
-def carried_before(own: Line, lines: Sequence[Line]) -> list[str]:
+def carried_before(own: MemberOnRoll, lines: Sequence[MemberOnRoll]) -> list[str]:
     """Codes of the other members whose proxies were accepted before this one, or whose ballots stand already.
 
     ``lines``: all that its holder carries, in the order of acceptance, ``own`` among them.

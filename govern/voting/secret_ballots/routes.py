@@ -35,7 +35,7 @@ from govern.voting.votes.routes.ballots import (
     COUNTED,
     NOTHING,
     OWN,
-    Part,
+    PagePart,
     Secret,
     Sent,
     ask_again,
@@ -74,7 +74,7 @@ def show_secret(vote: VoteDetail, sent: Sent) -> Response:
 
 PAGES = Secret(
     show_secret,
-    Part("secret_ballots/opened.html", lambda vote: {"box": find_box(vote.vote.id)}),
+    PagePart("secret_ballots/opened.html", lambda vote: {"box": find_box(vote.vote.id)}),
     "secret_ballots/key_card.html",
 )
 

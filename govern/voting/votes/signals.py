@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from govern.voting.votes.queries.roll import Opening
     from govern.voting.votes.queries.room import Amendments, Carrier
     from govern.voting.votes.queries.votes import Kind, SubjectLine, VoteDetail
-    from govern.voting.votes.routes.ballots import Others, Pages, Part, Secret
+    from govern.voting.votes.routes.ballots import Others, PagePart, Pages, Secret
     from govern.voting.votes.routes.wording import Notation
 
 before_settling: Signal[[Motion, Sequence[SubjectDraft], Sequence[SubjectDraft]], None] = Signal()
@@ -66,9 +66,9 @@ kind_pages: KeyedSlot[VoteKind, Pages] = KeyedSlot()
 """The pages of every kind of vote but motions."""
 secret_pages: Slot[Secret] = Slot()
 """The pages of secret votes."""
-title_links: KeyedSlot[str, Part] = KeyedSlot()
+title_links: KeyedSlot[str, PagePart] = KeyedSlot()
 """What stands under the title of every vote, by the feature's name."""
-opening_parts: KeyedSlot[str, Part] = KeyedSlot()
+opening_parts: KeyedSlot[str, PagePart] = KeyedSlot()
 """What stands above the form that opens a vote, by the feature's name."""
 subject_notes: Signal[[VoteDetail, Sequence[SubjectLine]], str] = Signal()
 """Asks for a sentence on what a motion touches, shown under its text, "" for none."""

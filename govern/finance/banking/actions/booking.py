@@ -25,7 +25,7 @@ from govern.finance.banking.queries.lines import (
     returnable,
 )
 from govern.finance.banking.rules import BookingKind, check_parts
-from govern.finance.banking.rules.matching import Proposal
+from govern.finance.banking.rules.matching import ProposedBooking
 from govern.finance.dues.actions.accounts import book_alone
 from govern.finance.dues.actions.payments import (
     account_into,
@@ -222,7 +222,7 @@ def book_chosen(actor: Actor, shown: Mapping[int, str]) -> int:
 
 
 def _book_found(
-    actor: Actor, line_ids: Sequence[int], fits: Callable[[Proposal], bool], *, skip_refused: bool = False
+    actor: Actor, line_ids: Sequence[int], fits: Callable[[ProposedBooking], bool], *, skip_refused: bool = False
 ) -> int:
     book_alone()
     rows = open_among(line_ids)
@@ -258,7 +258,7 @@ def book_in_worker(arguments: dict[str, Any]) -> None:
         _go_on(arguments | {"after": rows[-1]})
 
 
-def book_proposal(actor: Actor, line: BankLine, proposal: Proposal) -> None:
+def book_proposal(actor: Actor, line: BankLine, proposal: ProposedBooking) -> None:
     reason = "; ".join(map(in_cluster_language, proposal.reasons))
     if proposal.debits:
         book_collection(actor, line, proposal.debits, reason=reason)

@@ -13,7 +13,15 @@ from govern.extensions import db
 from govern.finance.banking import signals
 from govern.finance.banking.models import AccountMemory, BankAccount, BankLine, BankMovement, LineBooking
 from govern.finance.banking.rules import BookingKind, may_manage_bank
-from govern.finance.banking.rules.matching import Known, OpenInvoice, Proposal, Received, Sender, propose, recognise
+from govern.finance.banking.rules.matching import (
+    Known,
+    OpenInvoice,
+    ProposedBooking,
+    Received,
+    Sender,
+    propose,
+    recognise,
+)
 from govern.finance.dues.models import AccountMovement, OpenItem, Payment
 from govern.finance.dues.queries.accounts import open_on
 from govern.finance.dues.queries.invoices import SAME_MONEY_DAYS, has_open, select_payments_near
@@ -45,7 +53,7 @@ class Collector:
     """
 
     accounts: Callable[[], Select[str, int]] = _no_accounts
-    propose: Callable[[Sequence[tuple[Received, date]], Mapping[int, Proposal]], dict[int, Proposal]] = (
+    propose: Callable[[Sequence[tuple[Received, date]], Mapping[int, ProposedBooking]], dict[int, ProposedBooking]] = (
         lambda _lines, _others: {}
     )
     named: Callable[[str], Select[Any] | None] = lambda _text: None
@@ -185,7 +193,7 @@ def received_of(row: LineRow) -> Received:
     return Received(line.id, line.amount_minor, text, line.counterparty, line.counter_account)
 
 
-def proposals(rows: Sequence[LineRow]) -> dict[int, Proposal]:
+def proposals(rows: Sequence[LineRow]) -> dict[int, ProposedBooking]:
     """Return whose money these lines are, by line."""
     if not any(row.line.amount_minor > 0 for row in rows):
         return {}
@@ -223,8 +231,8 @@ def _list_invoices(paid_by_hand: Collection[int]) -> list[OpenInvoice]:
 
 
 def _recognise(
-    lines: Sequence[tuple[Received, date]], found: dict[int, Proposal], recorded: Sequence[Payment]
-) -> dict[int, Proposal]:
+    lines: Sequence[tuple[Received, date]], found: dict[int, ProposedBooking], recorded: Sequence[Payment]
+) -> dict[int, ProposedBooking]:
     """Return the lines that are payments recorded by hand; each payment is proposed for one line that names it."""
     by_amount: dict[int, list[tuple[int, date]]] = defaultdict(list)
     for one in recorded:

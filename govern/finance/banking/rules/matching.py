@@ -161,7 +161,7 @@ class Received:
 
 
 @dataclass(frozen=True, slots=True)
-class Proposal:
+class ProposedBooking:
     """``parts``: (member id, minor units), together the line; ``invoices`` named; ``reasons`` in plain words.
 
     ``debits``: the direct debits of ours that the line is the money of, if it is that. ``known``: it is a
@@ -208,10 +208,10 @@ def propose(
     invoices: Sequence[OpenInvoice],
     members: Sequence[Known],
     senders: Sequence[Sender],
-) -> dict[int, Proposal]:
+) -> dict[int, ProposedBooking]:
     """The best proposal of each line that has one, by line."""
     index = _index(invoices, members, senders)
-    found: dict[int, Proposal] = {}
+    found: dict[int, ProposedBooking] = {}
     for line in lines:
         proposal = _propose(index, line) if line.amount_minor > 0 else None
         if proposal is not None:
@@ -219,7 +219,9 @@ def propose(
     return found
 
 
-def recognise(proposal: Proposal | None, line: Received, recorded: Sequence[tuple[int, date]]) -> Proposal | None:
+def recognise(
+    proposal: ProposedBooking | None, line: Received, recorded: Sequence[tuple[int, date]]
+) -> ProposedBooking | None:
     """Return that the line is one of the payments ``recorded`` by hand, (member, day) of its amount, if it can be.
 
     It is the one of the member that the line names; a line that names nobody is proposed for a look.
@@ -231,7 +233,7 @@ def recognise(proposal: Proposal | None, line: Received, recorded: Sequence[tupl
     member_id, day = fitting[0]
     reasons = (_("this is the payment recorded on %(day)s", day=day), *(proposal.reasons if proposal and named else ()))
     score = min(100, proposal.score + EQUAL_AMOUNT) if proposal and named else BY_AMOUNT
-    return Proposal(line.line_id, ((member_id, line.amount_minor),), (), score, reasons, known=True)
+    return ProposedBooking(line.line_id, ((member_id, line.amount_minor),), (), score, reasons, known=True)
 
 
 def _index(invoices: Sequence[OpenInvoice], members: Sequence[Known], senders: Sequence[Sender]) -> _Index:
@@ -249,11 +251,11 @@ def _index(invoices: Sequence[OpenInvoice], members: Sequence[Known], senders: S
     return index
 
 
-def _propose(index: _Index, line: Received) -> Proposal | None:
+def _propose(index: _Index, line: Received) -> ProposedBooking | None:
     named, checked = _named(index, line.text)
     if len({invoice.member_id for invoice in named}) > 1:
         return _several(line, named)
-    best: Proposal | None = None
+    best: ProposedBooking | None = None
     hints = _hints(index, line)
     for member_id in _candidates(index, line, named, hints):
         proposal = _score(index, line, member_id, named, hints, checked=checked)
@@ -262,7 +264,7 @@ def _propose(index: _Index, line: Received) -> Proposal | None:
         elif proposal.score == best.score:
             # Two members fit equally: neither is likely.
             reasons = (*best.reasons, _("another member fits as well"))
-            best = Proposal(best.line_id, best.parts, best.invoices, min(best.score, LIKELY - 1), reasons)
+            best = ProposedBooking(best.line_id, best.parts, best.invoices, min(best.score, LIKELY - 1), reasons)
     return best
 
 
@@ -288,7 +290,7 @@ def _reference(text: str) -> str:
     return next((number for end in range(len(plain), 9, -1) if (number := number_of(plain[:end]))), "")
 
 
-def _several(line: Received, named: list[OpenInvoice]) -> Proposal:
+def _several(line: Received, named: list[OpenInvoice]) -> ProposedBooking:
     """One transfer for the invoices of several members: certain when it is exactly their sum."""
     total = sum(invoice.open_minor for invoice in named)
     parts: dict[int, int] = defaultdict(int)
@@ -297,9 +299,9 @@ def _several(line: Received, named: list[OpenInvoice]) -> Proposal:
     numbers = tuple(invoice.number for invoice in named)
     if total == line.amount_minor:
         reason = _("exactly the sum of %(invoices)s, of %(num)s members", invoices=numbers, num=len(parts))
-        return Proposal(line.line_id, tuple(parts.items()), numbers, BY_NUMBER + EQUAL_AMOUNT, (reason,))
+        return ProposedBooking(line.line_id, tuple(parts.items()), numbers, BY_NUMBER + EQUAL_AMOUNT, (reason,))
     reason = _("names %(invoices)s, of %(num)s members, but the sum is different", invoices=numbers, num=len(parts))
-    return Proposal(line.line_id, ((named[0].member_id, line.amount_minor),), numbers, BY_NUMBER, (reason,))
+    return ProposedBooking(line.line_id, ((named[0].member_id, line.amount_minor),), numbers, BY_NUMBER, (reason,))
 
 
 def _hints(index: _Index, line: Received) -> dict[str, set[int]]:
@@ -334,7 +336,7 @@ def _score(  # noqa: PLR0913 - what a line and a member have in common
     hints: dict[str, set[int]],
     *,
     checked: bool,
-) -> Proposal:
+) -> ProposedBooking:
     mine = [invoice for invoice in named if invoice.member_id == member_id]
     numbers = tuple(invoice.number for invoice in mine)
     score, reasons = 0, []
@@ -355,7 +357,9 @@ def _score(  # noqa: PLR0913 - what a line and a member have in common
         score += EQUAL_AMOUNT if score else BY_AMOUNT
         reasons.append(_("the amount is what is open on %(invoices)s", invoices=equal))
     score = _two_facts(score, len(reasons))
-    return Proposal(line.line_id, ((member_id, line.amount_minor),), numbers or equal, min(score, 100), tuple(reasons))
+    return ProposedBooking(
+        line.line_id, ((member_id, line.amount_minor),), numbers or equal, min(score, 100), tuple(reasons)
+    )
 
 
 def _two_facts(score: int, facts: int) -> int:

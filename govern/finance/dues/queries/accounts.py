@@ -27,9 +27,9 @@ from govern.finance.dues.rules.account import (
     Claim,
     Facts,
     Item,
+    LiveInstalment,
     MovementKind,
     Offer,
-    Part,
     Span,
     claims_on,
     earned,
@@ -176,7 +176,7 @@ def _add_invoices(facts: dict[int, Facts]) -> None:
         until, own = min(row.cancelled_on or NEVER, row.replaced_on or NEVER), facts[row.member_id]
         if row.kind not in NOTES:
             span = Span(row.amount_minor, max(row.issued_on, row.agreed_on), until)
-            own.parts.append(Part(row.due_on, row.id, row.invoice_id, row.issued_on, span))
+            own.parts.append(LiveInstalment(row.due_on, row.id, row.invoice_id, row.issued_on, span))
         elif row.kind == CREDIT_NOTE and row.corrects_id:
             own.forgiven.setdefault(row.corrects_id, []).append(Span(-row.amount_minor, row.issued_on, until))
 

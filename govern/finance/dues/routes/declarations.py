@@ -44,7 +44,6 @@ from govern.web.access import actor, allow
 from govern.web.amounts import minor_typed
 from govern.web.forms import (
     PlainForm,
-    accepted,
     attempt,
     date_value,
     flash_message,
@@ -95,7 +94,7 @@ def _offered(form: UnitsForm) -> UnitsForm:
 
 def _units_page(form: UnitsForm, query: QueryForm) -> Response:
     who = actor()
-    keeps, declares = rules.may_manage_dues(who), may_declare_units(who)
+    manages, declares = rules.may_manage_dues(who), may_declare_units(who)
     year = asked_year()
     return page(
         "dues/units.html",
@@ -103,8 +102,8 @@ def _units_page(form: UnitsForm, query: QueryForm) -> Response:
         query=query,
         rows=queries.list_declarations(who, year),
         declares=declares,
-        keeps=keeps,
-        members=list_names() if keeps else [],
+        manages=manages,
+        members=list_names() if manages else [],
         year=year,
     )
 
@@ -155,10 +154,11 @@ def approve_units(declaration: UnitDeclaration) -> Response:
 @allow(rules.may_manage_dues, declaration=queries.get_declaration)
 def query_units(declaration: UnitDeclaration) -> Response:
     form = QueryForm()
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.query_units(actor(), declaration, remark=text_value(form.remark), on=today_here())
+    if submitted(
+        form,
+        lambda: actions.query_units(actor(), declaration, remark=text_value(form.remark), on=today_here()),
+        _("The question is sent to the member."),
     ):
-        flash_message(_("The question is sent to the member."))
         return redirect(url_for("dues.units"), code=303)
     return _units_page(_offered(RecordUnitsForm(formdata=None)), form)
 
@@ -190,7 +190,7 @@ def _reliefs_page(form: ReliefForm) -> Response:
         undone={one.relief_id for one in movements} - {one.relief_id for one in movements if not one.counter},
         today=today_here(),
         currency=cluster.currency,
-        keeps=rules.may_manage_dues(who),
+        manages=rules.may_manage_dues(who),
         approves=may_approve_relief(who),
         user_id=who.user_id,
     )

@@ -152,7 +152,7 @@ def draft(draft: TariffDraft) -> Response:
 
 
 def _draft_page(found: TariffDraft, form: DecisionForm) -> Response:
-    keeps = rules.may_manage_dues(actor()) and found.tariff_id is None and found.discarded_at is None
+    manages = rules.may_manage_dues(actor()) and found.tariff_id is None and found.discarded_at is None
     trial = try_draft(found)
     return page(
         "dues/draft.html",
@@ -160,7 +160,7 @@ def _draft_page(found: TariffDraft, form: DecisionForm) -> Response:
         form=form,
         trial=trial,
         terms=terms_of_draft(found),
-        keeps=keeps,
+        manages=manages,
         needs_vote=found.proposed_at is not None or queries.find_voted_tariff(found.from_year) is not None,
         currency=get_cluster().currency,
     )

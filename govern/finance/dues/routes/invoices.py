@@ -71,7 +71,7 @@ def _invoice_page(invoice: Invoice, form: PlainForm) -> Response:
         reference=reference_of((related[0] if invoice.kind in NOTES else invoice).number),
         cluster=get_cluster(),
         today=today,
-        keeps=rules.may_manage_dues(actor()),
+        manages=rules.may_manage_dues(actor()),
         reads_books=may_read_books(actor()),
     )
 

@@ -69,7 +69,7 @@ def index() -> Response:
         categories=list_categories(),
         more=[link for link in signals.dues_links.send() if link],
         currency=get_cluster().currency,
-        keeps=rules.may_manage_dues(actor()),
+        manages=rules.may_manage_dues(actor()),
     )
 
 

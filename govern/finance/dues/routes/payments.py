@@ -180,7 +180,7 @@ def statement(member: Card) -> Response:
         found=_statement(member),
         own=own,
         standing=standing_of(member.member.id, today_here()),
-        keeps=rules.may_manage_dues(actor()),
+        manages=rules.may_manage_dues(actor()),
         currency=get_cluster().currency,
     )
 

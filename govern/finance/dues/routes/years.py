@@ -80,7 +80,7 @@ def _year_page(found: FiscalYear, form: FlaskForm, figures: FlaskForm | None = N
         sender=sender_on(today_here()),
         unprintable=list_unprintable([get_cluster().name, *names]),
         currency=get_cluster().currency,
-        keeps=rules.may_manage_dues(actor()),
+        manages=rules.may_manage_dues(actor()),
     )
 
 
@@ -237,6 +237,6 @@ def tariffs() -> Response:
         tariffs=every,
         shown=shown,
         words=words_of(shown) if shown else None,
-        keeps=rules.may_manage_dues(actor()),
+        manages=rules.may_manage_dues(actor()),
         drafts=list_drafts() if rules.may_read_ledger(actor()) else [],
     )

@@ -46,7 +46,7 @@ class Span(NamedTuple):
     entry: int = 0
 
 
-class Part(NamedTuple):
+class LiveInstalment(NamedTuple):
     """An instalment, while its plan holds and its invoice is not cancelled; they sort as they are paid."""
 
     due_on: date
@@ -65,7 +65,7 @@ class Facts:
     itself, ``moved_by``: the entry that moved its balance on that day.
     """
 
-    parts: list[Part] = field(default_factory=list)
+    parts: list[LiveInstalment] = field(default_factory=list)
     forgiven: dict[int, list[Span]] = field(default_factory=dict)
     money: list[Span] = field(default_factory=list)
     deferrals: list[Span] = field(default_factory=list)
@@ -146,7 +146,7 @@ def history(facts: Facts) -> Iterator[tuple[date, Account]]:
         yield day, reckon(facts, day)
 
 
-def claims_on(facts: Facts, on: date) -> dict[Part, int]:
+def claims_on(facts: Facts, on: date) -> dict[LiveInstalment, int]:
     """Return what each instalment of the member itself asks for, after credit notes and write-offs."""
     forgiven = Counter({key: _sum(_on(spans, on)) for key, spans in facts.forgiven.items()})
     claims = {}
@@ -157,7 +157,7 @@ def claims_on(facts: Facts, on: date) -> dict[Part, int]:
     return claims
 
 
-def _pay(facts: Facts, on: date) -> tuple[dict[Part, int], int]:
+def _pay(facts: Facts, on: date) -> tuple[dict[LiveInstalment, int], int]:
     """Return what is unpaid of each instalment, and the money that is left."""
     unpaid, money = claims_on(facts, on), _on(facts.money, on)
     left = _sum(money)
@@ -172,7 +172,7 @@ def _pay(facts: Facts, on: date) -> tuple[dict[Part, int], int]:
     return unpaid, _take(unpaid, unpaid, left)
 
 
-def _take(amounts: dict[Part, int], order: Iterable[Part], minor: int) -> int:
+def _take(amounts: dict[LiveInstalment, int], order: Iterable[LiveInstalment], minor: int) -> int:
     """Take ``minor`` off these ``amounts`` in ``order``; return what is left of it."""
     for part in order:
         if minor <= 0:

@@ -89,7 +89,7 @@ def index() -> Response:
         role_names=ROLE_NAMES,
         awaited=AWAITED,
         may_end=may_end,
-        keeps=actor().is_staff,
+        manages=actor().is_staff,
         idle=list_idle() if actor().is_staff else (),
         unreachable={line.to for line in list_undelivered()} if actor().is_staff else set(),
     )
@@ -306,15 +306,15 @@ def terms_shown(found: Sequence[Term]) -> dict[str, Any]:
 @people_bp.get("/people/<int:user_id>")
 @allow(rules.may_read_person, user=get_user)
 def show(user: User) -> Response:
-    keeps, terms = actor().is_staff, list_terms(user_id=user.id)
-    roles = [actor()] if keeps else [current_user.actor_as(role) for role in current_user.capacities]
+    manages, terms = actor().is_staff, list_terms(user_id=user.id)
+    roles = [actor()] if manages else [current_user.actor_as(role) for role in current_user.capacities]
     opened = {
         term.post.id: under(url_for("overview.hand_over", appointment_id=term.post.id), role.capacity_key)
         for term in terms
         for role in roles
-        if keeps or rules.holds(role, term.post)
+        if manages or rules.holds(role, term.post)
     }
-    return page("accounts/show.html", person=user, keeps=keeps, opened=opened, **terms_shown(terms))
+    return page("accounts/show.html", person=user, manages=manages, opened=opened, **terms_shown(terms))
 
 
 # --- A person leaves, or has lost a device: what it holds, what becomes of each, and one button for all of it.

@@ -42,7 +42,7 @@ SERIES = "application"
 
 
 @dataclass(frozen=True, slots=True)
-class Proposal:
+class AdmissionMotion:
     """What the area of votes needs to put an application to a body. ``appeal``: to the assembly, after a refusal."""
 
     number: str
@@ -187,7 +187,7 @@ def propose(actor: Actor, application: Application, *, text: str = "", title: st
             answer_on=application.answer_on,
         )
     title = title or in_cluster_language(_("Admission of %(name)s", name=application.name))
-    proposal = Proposal(number, application.name, title, said, appeal=False)
+    proposal = AdmissionMotion(number, application.name, title, said, appeal=False)
     application.vote_id = signals.admission_proposer.get()(actor, proposal)
     application.proposed_on = today_here()
     db.session.flush()
@@ -294,7 +294,7 @@ def propose_appeal(actor: Actor, application: Application) -> int:
         )
     )
     title = in_cluster_language(_("Appeal of %(name)s", name=application.name))
-    proposal = Proposal(application.number, application.name, title, text, appeal=True)
+    proposal = AdmissionMotion(application.number, application.name, title, text, appeal=True)
     application.appeal_vote_id = signals.admission_proposer.get()(actor, proposal)
     db.session.flush()
     record(

@@ -148,10 +148,7 @@ def examine(application: Application) -> Response:
     answers = list_answers(application.id)
     form = examination(answers, blank=False)
     key = application.id
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.examine(actor(), load(key), form.findings(answers))
-    ):
-        flash_message(_("Saved."))
+    if submitted(form, lambda: actions.examine(actor(), load(key), form.findings(answers)), _("Saved.")):
         return _at(key)
     return _page(load(key), form)
 
@@ -319,9 +316,10 @@ def _status(token: str, form: AppealForm) -> Response:
 def appeal_by_link(token: str) -> Response:
     form, found = AppealForm(), application_behind(token)
     who = _applicant(found.contact)
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.appeal(who, found, grounds=text_value(form.grounds))
+    if submitted(
+        form,
+        lambda: actions.appeal(who, found, grounds=text_value(form.grounds)),
+        _("Your appeal is received. The assembly decides on it."),
     ):
-        flash_message(_("Your appeal is received. The assembly decides on it."))
         return redirect(url_for("members.application_status", token=token), code=303)
     return _status(token, form)

@@ -191,7 +191,7 @@ def index() -> Response:
         categories=[(each.code, each.name) for each in list_categories()],
         colleges=[(each.code, f"{each.code} {each.name}") for each in list_colleges()],
         status_names=STATUS_NAMES,
-        keeps=rules.may_manage_members(actor()),
+        manages=rules.may_manage_members(actor()),
         query={name: request.args.get(name, "") for name in FILTERS},
     )
 
@@ -247,7 +247,7 @@ def history(member: Card) -> Response:
         successions=membership.list_successions(key),
         status_names=STATUS_NAMES,
         sees_reasons=sees_reasons,
-        keeps=rules.may_manage_members(who),
+        manages=rules.may_manage_members(who),
         today=today_here(),
         **terms_shown(list_terms(member_id=key)) | {"role_names": ROLE_NAMES},
     )
@@ -276,7 +276,7 @@ def show(member: Card) -> Response:
         people=sorted(list_representatives(key, today, awaited=own or rules.may_manage_members(who)), key=_place),
         role_names=ROLE_NAMES,
         status_names=STATUS_NAMES,
-        keeps=rules.may_manage_members(who),
+        manages=rules.may_manage_members(who),
         awaited=AWAITED,
         names_deputy=may_name_deputy(who, member.member),
         no_vote=member.no_vote,

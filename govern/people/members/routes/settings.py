@@ -124,7 +124,7 @@ def composition() -> Response:
         share=share_inside(today),
         laws=get_by_laws(),
         today=today,
-        keeps=rules.may_manage_members(actor()),
+        manages=rules.may_manage_members(actor()),
     )
 
 

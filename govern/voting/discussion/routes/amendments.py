@@ -18,7 +18,7 @@ from govern.voting.votes.forms import PassageForm
 from govern.voting.votes.routes import wording
 from govern.voting.votes.rules import figures
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, editing, flash_message
+from govern.web.forms import attempt, editing, flash_message, submitted
 from govern.web.pages import page, wants_fragment
 
 
@@ -69,10 +69,9 @@ def amendment(vote: Forum, number: int) -> Response:
 def order_amendment(vote: Forum, number: int) -> Response | Redirect:
     found = read.get_amendment(vote.motion.id, number)
     form = editing(DistanceForm, distance=found.distance)
-    if form.validate_on_submit() and accepted(
-        form, lambda: actions.order_amendment(actor(), vote, found, distance=form.distance.data or 0)
+    if submitted(
+        form, lambda: actions.order_amendment(actor(), vote, found, distance=form.distance.data or 0), _("Saved.")
     ):
-        flash_message(_("Saved."))
         return _to(vote, found)
     return _page(vote, found, form)
 

@@ -52,7 +52,7 @@ class Remark:
 
 
 @dataclass(frozen=True, slots=True)
-class Proposal:
+class ComparedAmendment:
     """An amendment with its words compared; ``conflicts``: numbers of others that change the same words."""
 
     amendment: Amendment
@@ -69,7 +69,7 @@ class Passage:
     clause: Clause | None
     place: str
     remarks: list[Remark] = field(default_factory=list)
-    proposals: list[Proposal] = field(default_factory=list)
+    proposals: list[ComparedAmendment] = field(default_factory=list)
 
 
 def place_of(clause: Clause) -> str:
@@ -138,11 +138,11 @@ def remarks_of(actor: Actor, comments: Sequence[Comment]) -> list[Remark]:
     return list(threads.values())
 
 
-def proposals_of(clauses: Sequence[Clause], amendments: Sequence[Amendment]) -> list[Proposal]:
+def proposals_of(clauses: Sequence[Clause], amendments: Sequence[Amendment]) -> list[ComparedAmendment]:
     """Amendments in the order in which they are decided, those that are settled behind."""
     meeting = rules.conflicts(amendments)
     return [
-        Proposal(
+        ComparedAmendment(
             each,
             place_or_gone(clause_of(clauses, each)),
             wording.diff_words(each.old_text, each.new_text),

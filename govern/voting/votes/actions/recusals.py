@@ -82,7 +82,7 @@ def tell_proposed(vote: Vote) -> None:
         mails.tell_elector(vote, proposal.member_id, proposal.seat_id, key, partial(_proposed, vote, proposal))
 
 
-def _proposed(vote: Vote, proposal: recusals.Proposal) -> mails.Letter:
+def _proposed(vote: Vote, proposal: recusals.ProposedRecusal) -> mails.Letter:
     said = _(
         "%(name)s cannot vote on this: conflict of interest. The reason in the register of interests: "
         "%(ground)s.\n\nYou will not see the papers of the item, only its result.",

@@ -374,7 +374,7 @@ def with_corrections(statement: Select[*tuple[Any, ...]]) -> Select[*tuple[Any, 
     return joined.add_columns(Recount, waits.label("corrected"))
 
 
-def needs_of_recounts(actor: Actor) -> Select[*tuple[Any, ...]] | None:
+def pending_recounts(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "recount": a decision whose result today's count would change."""
     if not may_manage_register(actor):
         return None

@@ -19,7 +19,7 @@ from govern.people.bodies.models import Body
 from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Application
-from govern.services.attachments.queries import Line, list_papers
+from govern.services.attachments.queries import PaperVersions, list_papers
 from govern.services.cluster.queries import get_cluster, list_payers
 from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_draft, find_profile_for, find_profile_in_force, text_of_version
@@ -87,7 +87,7 @@ def list_statements(vote: Vote) -> list[Statement]:
 # --- Motions that take up earlier ones: what a decision follows, and what followed it.
 
 
-class Step(NamedTuple):
+class RelatedDecision(NamedTuple):
     """A decision before or behind another one."""
 
     later: bool
@@ -95,7 +95,7 @@ class Step(NamedTuple):
     title: str
 
 
-def list_chain(motion: Motion) -> list[Step]:
+def list_chain(motion: Motion) -> list[RelatedDecision]:
     """Return the decisions that the motion takes up again, and those that took it up, by number."""
     later = Motion.id != motion.follows_id if motion.follows_id else true()
     statement = (
@@ -105,7 +105,7 @@ def list_chain(motion: Motion) -> list[Step]:
         .join(Motion, Motion.id == Vote.motion_id)
         .where(Vote.annulled_at.is_(None), or_(Motion.id == motion.follows_id, Motion.follows_id == motion.id))
     )
-    return sorted(Step(*row) for row in db.session.execute(statement))
+    return sorted(RelatedDecision(*row) for row in db.session.execute(statement))
 
 
 def text_of(vote_id: Any) -> ScalarSelect[str]:
@@ -192,8 +192,8 @@ class MotionAnnexes(NamedTuple):
     """What stands beside the text of a motion."""
 
     subjects: list[SubjectLine]
-    attached: list[Line]
-    chain: list[Step]
+    attached: list[PaperVersions]
+    chain: list[RelatedDecision]
 
 
 def read_motion(motion_id: int) -> MotionAnnexes:

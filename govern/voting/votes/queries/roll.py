@@ -46,7 +46,7 @@ from govern.voting.votes.queries.votes import (
 )
 from govern.voting.votes.rules import recusals
 from govern.voting.votes.rules.lifecycle import Room, SubjectDraft, VoteKind, VoteState, check_opening, state_of
-from govern.voting.votes.rules.recusals import Holder, Proposal, Tie, by_code, settled
+from govern.voting.votes.rules.recusals import Holder, ProposedRecusal, Tie, by_code, settled
 from govern.voting.votes.rules.room import WAY_OUT, InMeeting, is_second_call, minutes_to_second_call
 
 # --- Recusals proposed from the register of interests, with what became of objections.
@@ -57,10 +57,10 @@ class Recusals:
     """A vote with who is proposed to be recused, or - once it has opened - who is."""
 
     sheet: VoteDetail
-    proposals: list[Proposal]
+    proposals: list[ProposedRecusal]
     contests: dict[str, RecusalContest]
 
-    def of(self, code: str) -> Proposal | None:
+    def of(self, code: str) -> ProposedRecusal | None:
         return next((each for each in self.proposals if each.code == code), None)
 
 
@@ -72,7 +72,7 @@ def list_contests(vote_id: int) -> dict[str, RecusalContest]:
 
 def list_proposals(
     vote: Vote, roll: Sequence[RollLine], day: date, contests: dict[str, RecusalContest] | None = None
-) -> list[Proposal]:
+) -> list[ProposedRecusal]:
     """Who on this roll is proposed to be recused from a prepared vote on ``day``."""
     return _propose(vote, roll, _grounds(vote, day), day, contests)
 
@@ -94,7 +94,7 @@ def _propose(
     grounds: dict[Holder, str],
     day: date,
     contests: dict[str, RecusalContest] | None = None,
-) -> list[Proposal]:
+) -> list[ProposedRecusal]:
     if not grounds:
         return []
     contests = list_contests(vote.id) if contests is None else contests
@@ -150,7 +150,7 @@ def _competing(subjects: Sequence[SubjectDraft], day: date) -> list[Tie]:
     return [Tie(("member", row.member_id), row.name, *what, applicants[row.number]) for row in rows]
 
 
-def _with(proposal: Proposal, contest: RecusalContest | None) -> Proposal:
+def _with(proposal: ProposedRecusal, contest: RecusalContest | None) -> ProposedRecusal:
     return replace(proposal, contested=True, lifted=contest.lifted) if contest else proposal
 
 
@@ -165,10 +165,10 @@ def get_recusals(vote_id: int) -> Recusals:
     return Recusals(sheet, _frozen(vote_id, contests), contests)
 
 
-def _frozen(vote_id: int, contests: dict[str, RecusalContest]) -> list[Proposal]:
+def _frozen(vote_id: int, contests: dict[str, RecusalContest]) -> list[ProposedRecusal]:
     statement = select(Elector).where(Elector.vote_id == vote_id, Elector.recused.is_(True)).order_by(Elector.code)
     return [
-        _with(Proposal(e.code, e.label, e.recusal_ground, e.member_id, e.seat_id), contests.get(e.code))
+        _with(ProposedRecusal(e.code, e.label, e.recusal_ground, e.member_id, e.seat_id), contests.get(e.code))
         for e in db.session.scalars(statement)
     ]
 

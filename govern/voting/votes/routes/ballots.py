@@ -185,7 +185,7 @@ def find_marked(vote_id: int, cast: str) -> VoteDetail | None:
 # --- What areas above add to the pages of votes.
 
 
-class Part(NamedTuple):
+class PagePart(NamedTuple):
     """A template, and what it shows of a vote."""
 
     template: str
@@ -216,7 +216,7 @@ class Secret(NamedTuple):
     """
 
     show: Callable[[VoteDetail, Sent], Response]
-    opened: Part
+    opened: PagePart
     key: str
 
 
@@ -224,7 +224,7 @@ def tell_subjects(vote: VoteDetail, subjects: Sequence[SubjectLine]) -> list[str
     return [said for said in signals.subject_notes.send(vote, subjects) if said]
 
 
-def shown_by(parts: Mapping[str, Part], vote: VoteDetail) -> dict[str, Any]:
+def shown_by(parts: Mapping[str, PagePart], vote: VoteDetail) -> dict[str, Any]:
     """What these templates need, and their names as ``parts``."""
     shown: dict[str, Any] = {"parts": [part.template for part in parts.values()]}
     for part in parts.values():

@@ -56,7 +56,7 @@ class Tie:
 
 
 @dataclass(frozen=True, slots=True)
-class Proposal:
+class ProposedRecusal:
     """An elector that is proposed to be recused, and what became of its objection; ``lifted``: None = not ruled on."""
 
     code: str
@@ -142,7 +142,7 @@ def off_the_roll(
 
 def propose(
     roll: Sequence[RollLine], grounds: Mapping[Holder, str], held_by: Mapping[int, Sequence[Holder]]
-) -> list[Proposal]:
+) -> list[ProposedRecusal]:
     """The electors that ``grounds`` name. Only those with a vote are proposed.
 
     ``held_by``: the people in each seat and the members they act for, whomever the seat belongs to.
@@ -151,7 +151,9 @@ def propose(
     for line in roll:
         told = [grounds[holder] for holder in holders_of(line, held_by) if holder in grounds]
         if told and line.entitled:
-            found.append(Proposal(line.code, line.label, "; ".join(dict.fromkeys(told)), line.member_id, line.seat_id))
+            found.append(
+                ProposedRecusal(line.code, line.label, "; ".join(dict.fromkeys(told)), line.member_id, line.seat_id)
+            )
     return found
 
 
@@ -184,7 +186,7 @@ def by_code(
     return found
 
 
-def settled(proposals: Sequence[Proposal], by_hand: Mapping[str, str]) -> dict[str, str]:
+def settled(proposals: Sequence[ProposedRecusal], by_hand: Mapping[str, str]) -> dict[str, str]:
     """Elector code to ground, as the vote opens: what was proposed and not lifted, and what is entered by hand.
 
     RuleBrokenError while an objection is not ruled on, or where a hand enters what the chair has lifted.
@@ -208,7 +210,7 @@ class Found(Protocol):
         """The vote."""
 
     @property
-    def proposals(self) -> Sequence[Proposal]:
+    def proposals(self) -> Sequence[ProposedRecusal]:
         """Who is proposed, or recused."""
 
 
@@ -223,13 +225,13 @@ def may_see_recusals(actor: Actor, found: Found) -> bool:
     return may_see_roll(actor, found.sheet)
 
 
-def may_contest(actor: Actor, head: VoteHead, proposal: Proposal) -> bool:
+def may_contest(actor: Actor, head: VoteHead, proposal: ProposedRecusal) -> bool:
     """Who votes for the elector, until the vote opens and once."""
     votes = actor.has(Role.DELEGATE, Role.ALTERNATE, Role.SEAT, Role.CHAIR)
     return votes and proposal.is_of(actor) and head.state is VoteState.PREPARED and not proposal.contested
 
 
-def may_rule(actor: Actor, head: VoteHead, proposal: Proposal) -> bool:
+def may_rule(actor: Actor, head: VoteHead, proposal: ProposedRecusal) -> bool:
     """The chair on objections of others, before opening; the secretariat writes down what the chair has ruled.
 
     An objection is the chair's own also where it acts for the elector in another capacity.
