@@ -38,16 +38,12 @@ PROOF_NAMES = {"invoice": _l("Invoice"), "payment": _l("Proof of payment"), "adv
 
 
 class OrderForm(FlaskForm):
-    """What is ordered, from whom, for how much."""
-
     what = StringField(_l("What"), [Required(), Length(max=LONG)])
     supplier = StringField(_l("Supplier"), [Required(), Length(max=LONG)])
     amount = StringField(_l("Amount"), [Required(), Length(max=40)])
 
 
 class CostForm(EditForm):
-    """What a cost was for."""
-
     use = SelectField(_l("Budget line"), [Required()], validate_choice=False)
     supplier = StringField(_l("Supplier"), [Length(max=LONG)])
     invoice = StringField(_l("Number of the invoice"), [Length(max=LONG)])
@@ -94,8 +90,6 @@ class LimitForm(FlaskForm):
 
 
 class PayerForm(FlaskForm):
-    """Somebody who pays shares and is no department."""
-
     name = StringField(_l("Name"), [Required(), Length(max=LONGEST)])
     public = BooleanField(_l("Its money is public money"))
 

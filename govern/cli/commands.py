@@ -32,8 +32,6 @@ COMMANDS = {
 
 
 class Commands(click.Group):
-    """A group that knows its commands by name."""
-
     def list_commands(self, _ctx: click.Context) -> list[str]:
         return sorted(COMMANDS)
 

@@ -91,26 +91,18 @@ class PublicComplaintForm(ComplaintForm):
 
 
 class NoteForm(StepForm):
-    """A step to which something can be said."""
-
     text = _text(_l("Note"), required=False)
 
 
 class ReasonForm(StepForm):
-    """A step that needs its reason."""
-
     text = _text(_l("Reason"))
 
 
 class StatementForm(StepForm):
-    """Words alone."""
-
     text = _text(_l("Text"))
 
 
 class PapersForm(StatementForm):
-    """Words with what supports them."""
-
     files = MultipleFileField(_l("Files"), description=_FILES)
 
 
@@ -121,14 +113,10 @@ class MessageForm(PapersForm):
 
 
 class LetterForm(PapersForm):
-    """An appeal that came on paper."""
-
     party = RadioField(_l("Who appeals?"), [_CHOSEN])
 
 
 class AdmitForm(StepForm):
-    """The clause, and whether it cannot wait."""
-
     clause = RadioField(
         _l("Which clause is it about?"), [InputRequired(_l("Choose the clause that the complaint is about."))]
     )
@@ -137,15 +125,11 @@ class AdmitForm(StepForm):
 
 
 class CorrectForm(StepForm):
-    """Whom and which day it is about."""
-
     member_id = SelectField(_l("Who is it about?"), [_CHOSEN], coerce=int)
     happened_on = DateField(_l("When did it happen?"), [_DAY])
 
 
 class ExtendForm(ReasonForm):
-    """A later last day."""
-
     day = DateField(_l("New last day"), [_DAY])
 
 
@@ -163,8 +147,6 @@ class StandInForm(StepForm):
 
 
 class ReplaceForm(ReasonForm):
-    """Who leaves the bench."""
-
     user_id = RadioField(_l("Who leaves the panel?"), [_CHOSEN], coerce=int)
 
 
@@ -175,8 +157,6 @@ class AboutDraftForm(StepForm):
 
 
 class ConfirmForm(AboutDraftForm):
-    """What a sitter says to the draft."""
-
     agrees = RadioField(
         _l("Your answer"),
         [_CHOSEN],
@@ -213,8 +193,6 @@ class RulingForm(VerdictForm):
 
 
 class ReportForm(StepForm):
-    """What the public shall read."""
-
     report = _text(_l("Report"))
 
 

@@ -22,8 +22,6 @@ REMINDED = timedelta(days=3)
 
 
 class State(StrEnum):
-    """Where a case stands."""
-
     RECEIVED = auto()
     TALKS = auto()
     ANSWER = auto()

@@ -11,14 +11,10 @@ from govern.overview.rules.costs import NAMES, Action
 
 
 class ThresholdForm(FlaskForm):
-    """What the cluster asks of a figure."""
-
     least = StringField(_l("At least"), [Length(max=40)])
 
 
 class ActionForm(FlaskForm):
-    """Which action a budget line serves."""
-
     action = SelectField(_l("Action"))
 
     def offer(self) -> "ActionForm":

@@ -45,8 +45,6 @@ LONGEST_NOTE = 2000
 
 
 class NameForm(EditForm):
-    """How a person on the attendance list is written."""
-
     name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST_TITLE)])
     organisation = StringField(_l("Organisation"), validators=[Length(max=LONGEST_TITLE)])
 
@@ -112,8 +110,6 @@ class CorrectionForm(FlaskForm):
 
 
 class AddendumForm(FlaskForm):
-    """What approved minutes lack."""
-
     text = TextAreaField(
         _l("What is to be added"),
         validators=[Required(), Length(max=LONGEST_NOTE)],
@@ -206,8 +202,6 @@ KINDS = {
 
 
 class BodyForm(FlaskForm):
-    """Something about one of the bodies."""
-
     body: SelectField
 
     def offer(self, bodies: Sequence[tuple[int, str]]) -> None:
@@ -229,8 +223,6 @@ class TimeForm(BodyForm):
 
 
 class MeetingForm(TimeForm, EditForm):
-    """A meeting to plan, with its agenda."""
-
     body = SelectField(_l("Who meets"), coerce=int)
     day = DayToCome(_l("Day"), validators=[Required()], may_pass=True)
     starts = TimeField(_l("Starts at"), validators=[Required()])
@@ -246,8 +238,6 @@ class MeetingForm(TimeForm, EditForm):
 
 
 class ItemForm(EditForm):
-    """An agenda item."""
-
     title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
     purpose = TextAreaField(_l("Purpose"), validators=[Length(max=LONGEST_NOTE)])
     kind = RadioField(
@@ -274,8 +264,6 @@ class ItemForm(EditForm):
 
 
 class RecordForm(TimeForm):
-    """A meeting that was held already."""
-
     body = SelectField(_l("Who met"), coerce=int)
     day = DateField(_l("Day"), validators=[Required()])
     starts = TimeField(_l("Began at"), validators=[Required()])
@@ -292,14 +280,10 @@ class RecordForm(TimeForm):
 
 
 class LateItemForm(ItemForm):
-    """An item that comes up in the meeting."""
-
     agreed_by = StringField(_l("Who agreed to add it"), validators=[Length(max=LONGEST_TITLE)])
 
 
 class ProposalForm(BodyForm):
-    """An item for the next meeting of a body."""
-
     body = SelectField(_l("For whom"), coerce=int)
     title = StringField(_l("Title"), validators=[Required(), Length(max=LONGEST_TITLE)])
     purpose = TextAreaField(_l("Purpose"), validators=[Required(), Length(max=LONGEST_NOTE)])
@@ -320,8 +304,6 @@ class ProxyForm(FlaskForm):
 
 
 class VoteForm(FlaskForm):
-    """A vote that is put under an item."""
-
     vote = SelectField(_l("Vote"), coerce=int, default=0)
 
     def offer(self, votes: Sequence[tuple[int, str]]) -> None:
@@ -339,8 +321,6 @@ class CallForm(FlaskForm):
 
 
 class ReasonForm(FlaskForm):
-    """Why a meeting is cancelled."""
-
     reason = TextAreaField(_l("Reason"), validators=[Length(max=LONGEST_NOTE)])
 
 
@@ -426,8 +406,6 @@ def _number(label: Any) -> IntegerField:
 
 
 class NumbersForm(FlaskForm):
-    """Hands counted without names."""
-
     yes = _number(_l("For"))
     no = _number(_l("Against"))
     abstain = _number(_l("Abstain"))

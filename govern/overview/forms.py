@@ -24,8 +24,6 @@ KINDS = [
 
 
 class ActForm(FlaskForm):
-    """What happened to a decision, from when, and why."""
-
     kind = RadioField(_l("What happened"), choices=KINDS, validators=[Required()])
     by = StringField(_l("Number of the later decision"), validators=[Optional(), Length(max=20)])
     effective_on = DateField(_l("From"), validators=[Required()])
@@ -34,8 +32,6 @@ class ActForm(FlaskForm):
 
 
 class ConfirmationForm(FlaskForm):
-    """Who confirmed a declared result that would be counted otherwise today."""
-
     reason = TextAreaField(
         _l("Who confirmed it, when and why"),
         validators=[InputRequired(_l("Enter who confirmed the result, when and why.")), Length(max=LONGEST_REASON)],
@@ -51,8 +47,6 @@ WAYS = [
 
 
 class LeavingForm(FlaskForm):
-    """How a member leaves, from which day on, and why."""
-
     how = RadioField(_l("How it leaves"), choices=WAYS, validators=[Required()])
     into = SelectField(_l("Successor"), default="")
     on = DateField(_l("First day without membership"), validators=[Required()])
@@ -79,7 +73,5 @@ class LeavingForm(FlaskForm):
 
 
 class EndForm(FlaskForm):
-    """From when an entry no longer holds, and why."""
-
     effective_on = DateField(_l("From"), validators=[Required()])
     reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=LONGEST_REASON)])

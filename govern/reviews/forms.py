@@ -62,8 +62,6 @@ class AnswerForm(EditForm):
 
 
 class ReplyForm(FlaskForm):
-    """The cluster's reply to a question."""
-
     reply = TextAreaField(_l("Reply"), validators=[Length(max=LONGEST)])
 
 

@@ -90,8 +90,6 @@ MOST_WAITING = 50
 
 
 class Show(StrEnum):
-    """What the register shows."""
-
     RUNNING = "running"
     OBJECTED = "objected"
     ENDED = "ended"

@@ -107,8 +107,6 @@ def _one_line(field: Field) -> str:
 
 
 class StandardForm(EditForm):
-    """A standard without its text."""
-
     title = StringField(_l("Name"), [Required(), Length(max=200)])
     body = SelectField(_l("Who can also draft it"), default="")
     reviewers = CheckboxList(_l("Departments that review every edition"))
@@ -132,15 +130,11 @@ class TextFields:
 
 
 class NewStandardForm(StandardForm, TextFields):
-    """A standard with its first draft."""
-
     title = StringField(_l("Name"), [Length(max=200)], description=_l("Empty: the title of the text."))
     code = StringField(_l("Code"), description=_l("For example CARE. It cannot be changed later."))
 
 
 class EditionForm(EditForm, TextFields):
-    """An edition, and a text that replaces the one it has."""
-
     label = StringField(_l("Edition"), [InputRequired(_l("Give the edition a number, such as 1.1."))])
     from_on = DateField(_l("In force from"), [Optional()], description=_l("Empty: as soon as it is adopted."))
     months = IntegerField(_l("Or months after adoption"), [Optional(), NumberRange(1, MOST_MONTHS)])
@@ -297,8 +291,6 @@ class EvidenceForm(FlaskForm):
 
 
 class LawForm(FlaskForm):
-    """A law that clauses can name."""
-
     code = StringField(_l("Code"), [Required(), Length(max=12)], description=_l("Such as FLR."))
     title = StringField(_l("Name"), [Required()])
     level = SelectField(_l("Where it applies"))
@@ -309,8 +301,6 @@ class LawForm(FlaskForm):
 
 
 class ChangeForm(FlaskForm):
-    """An article that will say something else."""
-
     instrument = SelectField(_l("Law"), [Required()])
     article = StringField(_l("Article"), [InputRequired(_l("Name the article, such as art. 22."))])
     from_on = DateField(_l("Changes on"), [Required()])

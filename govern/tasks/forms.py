@@ -66,15 +66,11 @@ def key_of(owner: Owner) -> str:
 
 
 class LongerForm(FlaskForm):
-    """A later day, and why."""
-
     until = DayToCome(_l("I need until"), validators=[Required()])
     note = TextAreaField(_l("Reason"), validators=[Length(max=LONGEST)])
 
 
 class ReassignForm(OwnerForm, EditForm):
-    """A new owner, with a word to them."""
-
     note = TextAreaField(_l("Note to the new owner"), validators=[Length(max=LONGEST)])
 
 

@@ -57,8 +57,6 @@ class TaskDraft(TypedDict):
 
 @certified()
 class TaskEvent(Model):
-    """One step in a task's history."""
-
     __tablename__ = "task_event"
 
     id: Mapped[int] = mapped_column(primary_key=True)

@@ -64,8 +64,6 @@ class Sources(NamedTuple):
 
 
 class Show(StrEnum):
-    """What a list of tasks shows."""
-
     TO_DO = "to_do"
     OVERDUE = "overdue"
     DONE = "done"

@@ -21,8 +21,6 @@ class TaskState(StrEnum):
 
 
 class TaskAction(StrEnum):
-    """What can be done to a task."""
-
     ACCEPT = "accept"
     DECLINE = "decline"
     COMPLETE = "complete"

@@ -42,8 +42,6 @@ class NavEntry:
 
 @dataclass(frozen=True, slots=True)
 class NavItem:
-    """A navigation entry as the layout shows it."""
-
     label: str
     icon: str
     href: str

@@ -133,8 +133,6 @@ def _who_pays(lines: Sequence[Costed], limits: Sequence[AgreedLimit]) -> dict[st
 
 
 class LineForm(PassageForm):
-    """A line in the grid of a draft, with a row for a new one."""
-
     template = "budgets/amendment.html"
     grid: Grid
     currency: str

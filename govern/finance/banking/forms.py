@@ -20,8 +20,6 @@ LONG = 300
 
 
 class StatementForm(FlaskForm):
-    """Bank files, with what they do not say themselves."""
-
     file = MultipleFileField(_l("Bank files"), [FileRequired(_l("Choose a file."))])
     account = SelectField(_l("Account"), coerce=int, default=0)
 
@@ -66,33 +64,23 @@ PAST_FIELDS = {
 
 
 class PastForm(FlaskForm):
-    """A table of past payments."""
-
     file = FileField(_l("File"), [FileRequired(_l("Choose a CSV or XLSX file."))])
 
 
 class ImportForm(FlaskForm):
-    """Whether movements that seem to be here are others after all."""
-
     with_alike = BooleanField(_l("These are other payments: add them too"))
 
 
 class RecordForm(FlaskForm):
-    """Whether to go on without refused rows."""
-
     skip_refused = BooleanField(_l("Go on without the refused rows"))
 
 
 class AccountForm(FlaskForm):
-    """One of the cluster's accounts."""
-
     name = StringField(_l("Name"), [InputRequired(_l("Type a name, such as Main account.")), Length(max=LONG)])
     number = StringField(_l("IBAN or number"), [Required(), Length(max=60)])
 
 
 class LineForm(FlaskForm):
-    """Whose money a line is."""
-
     member = StringField(_l("Member"), [Length(max=LONG)])
     kept = StringField(_l("Bank charges deducted"), [Length(max=40)])
     withheld = StringField(_l("Tax withheld by the payer"), [Length(max=40)])
@@ -114,14 +102,10 @@ class LineForm(FlaskForm):
 
 
 class AsideForm(FlaskForm):
-    """Why a line is not ours."""
-
     reason = StringField(_l("What it is"), [Length(max=LONG)])
 
 
 class OtherForm(FlaskForm):
-    """What money is that no member paid."""
-
     account = SelectField(_l("Account of the books"), [Required()], validate_choice=False)
     fund = SelectField(_l("Fund"), validate_choice=False)
     text = StringField(_l("What it is"), [Length(max=LONG)])
@@ -138,7 +122,5 @@ class OtherForm(FlaskForm):
 
 
 class ReturnForm(FlaskForm):
-    """Which payment came back, and why."""
-
     payment = IntegerField(_l("Payment"), [InputRequired(_l("Choose the payment that came back."))])
     reason = StringField(_l("Reason"), [Length(max=LONG)])

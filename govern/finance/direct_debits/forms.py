@@ -15,8 +15,6 @@ SCHEMES = [SelectChoice("CORE", _l("CORE")), SelectChoice("B2B", _l("B2B, betwee
 
 
 class MandateForm(FlaskForm):
-    """A signed direct debit mandate."""
-
     member = StringField(_l("Member"), [InputRequired(_l("Type the name or the code of the member."))])
     scheme = RadioField(_l("Scheme"), choices=SCHEMES, default="CORE", validators=[Required()])
     iban = StringField(_l("IBAN"), [InputRequired(_l("Type the account to collect from.")), Length(max=LONG)])
@@ -28,8 +26,6 @@ class MandateForm(FlaskForm):
 
 
 class BatchForm(FlaskForm):
-    """What is to be collected when."""
-
     scheme = RadioField(_l("Scheme"), choices=SCHEMES, default="CORE", validators=[Required()])
     collect_on = DayToCome(_l("Collect on"), [Required()])
     version = RadioField(
@@ -41,14 +37,10 @@ class BatchForm(FlaskForm):
 
 
 class DayForm(FlaskForm):
-    """The day on which something happened."""
-
     on = DateField(_l("Day"), [Required()])
 
 
 class ReturnForm(FlaskForm):
-    """A debit that the bank took back."""
-
     on = DateField(_l("Day"), [Required()])
     reason = StringField(_l("Reason"), [InputRequired(_l("Type the reason the bank gives.")), Length(max=LONG)])
     charges = StringField(_l("Bank charges"))

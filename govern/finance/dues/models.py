@@ -257,8 +257,6 @@ class TariffDocument(Model):
 
 @certified()
 class AssessmentVotes(Model):
-    """The votes an assessment gives, as computed with it."""
-
     __tablename__ = "assessment_votes"
     __table_args__ = (CheckConstraint("votes >= 0", name="not_negative"),)
 

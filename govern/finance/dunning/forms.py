@@ -19,8 +19,6 @@ LINE = re.compile(r"(\d{1,4})(?:\s+(\S+))?")
 
 
 class TermsForm(EditForm):
-    """When members are reminded, and what stops it."""
-
     levels = TextAreaField(_l("Levels"), [InputRequired(_l("Write each level on its own line."))])
     tolerance = StringField(_l("No reminder for this amount or less"))
     bank_days = IntegerField(_l("Newest bank statement at most this many days old"), [Optional(), NumberRange(0, 90)])
@@ -51,8 +49,6 @@ class TermsForm(EditForm):
 
 
 class TextForm(FlaskForm):
-    """The text of a level in a language."""
-
     level = IntegerField(_l("Level"), [InputRequired(_l("Type the level, such as 1.")), NumberRange(1, 5)])
     language = StringField(_l("Language"), [InputRequired(_l("Type its code, such as en.")), Length(min=2, max=8)])
     subject = StringField(_l("Subject"), [Required(), Length(max=200)])
@@ -60,15 +56,11 @@ class TextForm(FlaskForm):
 
 
 class OverrideForm(EditForm):
-    """What holds for one member instead."""
-
     extra_days = IntegerField(_l("Extra days"), [Optional(), NumberRange(0, 365)])
     language = StringField(_l("Language"), [Length(max=8)])
     no_fee = BooleanField(_l("No fee"))
 
 
 class HoldForm(FlaskForm):
-    """No reminders until a day."""
-
     until_on = DayToCome(_l("Until"), [Required()])
     reason = StringField(_l("Reason"), [Required(), Length(max=200)])

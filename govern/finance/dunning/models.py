@@ -27,8 +27,6 @@ class DunningTerms(Model):
 
 @certified()
 class DunningText(Model):
-    """The cluster's own text of a level in a language."""
-
     __tablename__ = "dunning_text"
     __table_args__ = (UniqueConstraint("level", "language"),)
 
@@ -41,8 +39,6 @@ class DunningText(Model):
 
 @certified()
 class DunningOverride(Model):
-    """What holds for one member instead."""
-
     __tablename__ = "dunning_override"
     __table_args__ = (CheckConstraint("extra_days >= 0", name="not_negative"),)
 

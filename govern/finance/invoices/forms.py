@@ -17,14 +17,10 @@ LONG = 300
 
 
 class OrderForm(EditForm):
-    """The payer's purchase order."""
-
     purchase_order = StringField(_l("Purchase order"), [Length(max=LONG)])
 
 
 class SenderForm(FlaskForm):
-    """What no invoice lacks: who bills, and the account to pay to."""
-
     seller = StringField(_l("Name"), [Required(), Length(max=LONG)])
     address = TextAreaField(_l("Address"), [InputRequired(_l("Type the address, a line each.")), Length(max=LONG)])
     country = SelectField(_l("Country"), [Required()], choices=countries)
@@ -64,8 +60,6 @@ class SenderForm(FlaskForm):
 
 
 class BillingForm(SenderForm, EditForm):
-    """All that invoices and files for banks say about the cluster."""
-
     bic = StringField(_l("BIC"), [Length(max=LONG)])
     creditor_id = StringField(_l("Creditor identifier"), [Length(max=LONG)])
     payment_link = StringField(_l("Payment link"), [Length(max=LONG)])

@@ -55,8 +55,6 @@ class OnceForm(FlaskForm):
 
 
 class LineForm(Form):
-    """One leg: an account, a fund, what it was for, and an amount on one side."""
-
     account = SelectField(_l("Account"), validate_choice=False)
     use = SelectField(_l("Budget line"), validate_choice=False)
     fund = SelectField(_l("Fund"), validate_choice=False)
@@ -119,21 +117,15 @@ class EntryForm(OnceForm):
 
 
 class ReasonForm(OnceForm):
-    """From which day, and why."""
-
     on = DateField(_l("Day"), [Required()])
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
 class AskForm(FlaskForm):
-    """Why a period has to be reopened."""
-
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
 class AccountForm(FlaskForm):
-    """An account of the cluster's own."""
-
     code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="6210"))])
     name = StringField(_l("Name"), [Required()])
     kind = SelectField(_l("Kind"))
@@ -145,14 +137,10 @@ class AccountForm(FlaskForm):
 
 
 class NameForm(EditForm):
-    """Another name."""
-
     name = StringField(_l("Name"), [Required()])
 
 
 class FundForm(FlaskForm):
-    """A fund."""
-
     code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="G-TOURISM"))])
     name = StringField(_l("Name"), [Required()])
     kind = SelectField(_l("Kind"))
@@ -166,8 +154,6 @@ class FundForm(FlaskForm):
 
 
 class PromiseForm(FlaskForm):
-    """What a department promised, one instalment a line."""
-
     department = SelectField(_l("Department"), [Required()], validate_choice=False)
     fund = SelectField(_l("Fund"), validate_choice=False)
     what = StringField(_l("What"), [Required(), Length(max=LONG)])

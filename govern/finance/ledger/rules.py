@@ -27,8 +27,6 @@ class AccountKind(StrEnum):
 
 
 class FundKind(StrEnum):
-    """Why money is kept apart."""
-
     GENERAL = "general"
     GRANT = "grant"
     JOINT = "joint"

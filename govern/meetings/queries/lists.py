@@ -43,8 +43,6 @@ PAGE_SIZE = 50
 
 
 class View(StrEnum):
-    """What the list of meetings shows."""
-
     COMING = "coming"
     PAST = "past"
     ALL = "all"

@@ -24,16 +24,12 @@ SOON_DAYS = 14
 
 
 class Mode(StrEnum):
-    """How people take part."""
-
     IN_PERSON = "in_person"
     ONLINE = "online"
     HYBRID = "hybrid"
 
 
 class ItemKind(StrEnum):
-    """What an agenda item is for."""
-
     DECISION = "decision"
     DISCUSSION = "discussion"
     INFORMATION = "information"

@@ -55,8 +55,6 @@ EFFECTS = {
 
 @dataclass(frozen=True, slots=True)
 class DecisionRow:
-    """A decision as lists show it."""
-
     number: str
     title: str
     href: str

@@ -24,8 +24,6 @@ def may_read_register(actor: Actor, *_objects: object) -> bool:
 
 
 class Decided(Protocol):
-    """A decision."""
-
     @property
     def sheet(self) -> VoteHead:
         """The vote that led to it."""
@@ -113,8 +111,6 @@ def state_of(outcome: str, *, annulled: bool, act: ActKind | None, effect: Effec
 
 
 class SetupStep(StrEnum):
-    """One step of the set-up list."""
-
     MEMBERS = "members"
     CATEGORIES = "categories"
     PEOPLE = "people"
@@ -207,8 +203,6 @@ class Topic(StrEnum):
 
 
 class PartState(StrEnum):
-    """How far a part is."""
-
     DONE = "done"
     LATE = "late"
     TO_DO = "to_do"

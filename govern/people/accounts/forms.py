@@ -39,8 +39,6 @@ def an_email(_form: FlaskForm, field: Field) -> None:
 
 
 class SignInForm(FlaskForm):
-    """Address and password."""
-
     email = StringField(_l("E-mail address"), [*filled(_l("Type an e-mail address.")), an_email])
     password = PasswordField(_l("Password"), [InputRequired(_l("Type your password, or ask for a link instead."))])
     next = HiddenField()
@@ -70,8 +68,6 @@ class ProofForm(OwnForm):
 
 
 class CodeForm(FlaskForm):
-    """A code of an authenticator, or a recovery code."""
-
     code = StringField(_l("Code"), [*filled(_l("Type the code.")), Length(max=LONGEST_CODE)])
 
 
@@ -82,8 +78,6 @@ class EndSessionForm(FlaskForm):
 
 
 class ProfileForm(EditForm):
-    """What a person says about itself."""
-
     name = StringField(_l("Your name"), [*filled(_l("Type your name.")), Length(max=LONGEST_NAME)])
     phone = StringField(_l("Phone"), [Length(max=LONGEST_CODE)])
     theme = SelectField(_l("Colours"))
@@ -97,21 +91,15 @@ class ProfileForm(EditForm):
 
 
 class PasswordForm(FlaskForm):
-    """A new password, and the present one where there is one."""
-
     current = PasswordField(_l("Current password"))
     password = PasswordField(_l("New password"), filled(_l("Type a new password.")))
 
 
 class AddressForm(FlaskForm):
-    """Where somebody wants to be reached from now on."""
-
     email = StringField(_l("New e-mail address"), [*filled(_l("Type your new address.")), an_email])
 
 
 class AcceptForm(FlaskForm):
-    """Accept an invitation, with a password or without."""
-
     name = StringField(_l("Your name"), [*filled(_l("Type your name.")), Length(max=LONGEST_NAME)])
     password = PasswordField(_l("Password"))
 
@@ -123,8 +111,6 @@ class WhoseForm(FlaskForm):
 
 
 class InvitationForm(WhoseForm):
-    """Whom to invite, as what, for whom."""
-
     email = StringField(_l("E-mail address"), [*filled(_l("Type an e-mail address.")), an_email])
     name = StringField(_l("Full name"), [*filled(_l("Type the person's name.")), Length(max=LONGEST_NAME)])
     role = SelectField(_l("Role"), filled(_l("Choose a role.")))
@@ -134,28 +120,20 @@ class InvitationForm(WhoseForm):
 
 
 class EndForm(FlaskForm):
-    """Why an appointment ends."""
-
     document = StringField(_l("Document"), [Length(max=300)])
 
 
 class RefusalForm(FlaskForm):
-    """Why the secretariat does not accept whom a member named."""
-
     reason = StringField(
         _l("Reason for the refusal"), [*filled(_l("Give a reason. The member reads it.")), Length(max=300)]
     )
 
 
 class ErasureForm(FlaskForm):
-    """Why somebody's data is erased."""
-
     reason = StringField(_l("Reason"), [InputRequired(_l("Give the reason and who asks for it.")), Length(max=300)])
 
 
 class RescueForm(FlaskForm):
-    """How the secretariat knows that somebody has lost phone and recovery codes."""
-
     reason = StringField(
         _l("How did you check this?"), [InputRequired(_l("Explain how you checked this.")), Length(max=300)]
     )

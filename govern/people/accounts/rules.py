@@ -380,8 +380,6 @@ LONGEST_ABSENCE = timedelta(days=92)
 
 
 class Post(Protocol):
-    """An appointment."""
-
     @property
     def role(self) -> Role:
         """As what."""

@@ -24,16 +24,12 @@ KINDS = {
 
 
 class BodyForm(FlaskForm):
-    """A new body."""
-
     code = StringField(_l("Code"), validators=[InputRequired(_l("Give a short code, such as BOARD.")), Length(max=20)])
     name = StringField(_l("Name"), validators=[Required(), Length(max=LONGEST)])
     kind = SelectField(_l("Kind"), choices=[SelectChoice(kind.value, text) for kind, text in KINDS.items()])
 
 
 class RulesForm(EditForm):
-    """How long a term of office lasts, and how many seats one organisation may have."""
-
     term_months = IntegerField(_l("Length of a term in months"), validators=[Optional(), NumberRange(0, LONGEST_TERM)])
     stays = BooleanField(_l("After the term the holder stays until somebody follows"))
     most = IntegerField(
@@ -43,8 +39,6 @@ class RulesForm(EditForm):
 
 
 class CallingForm(EditForm):
-    """How the meetings of a body are called."""
-
     notice_days = IntegerField(_l("Days of notice"), validators=[NumberRange(0, 366, _l("Enter 0 to 366 days."))])
     demand_percent = IntegerField(
         _l("Share of the members that can demand an assembly, in percent"),
@@ -53,14 +47,10 @@ class CallingForm(EditForm):
 
 
 class RenewalForm(FlaskForm):
-    """By which decision the same people have another term."""
-
     document = StringField(_l("Decision"), validators=[Length(max=LONGEST)])
 
 
 class SeatForm(EditForm):
-    """What can be changed of a seat."""
-
     label = StringField(_l("Name of the seat"), validators=[Required(), Length(max=LONGEST)])
     member = SelectField(_l("Belongs to"), coerce=int)
     college = SelectField(_l("College"), coerce=int, default=0)
@@ -73,8 +63,6 @@ class SeatForm(EditForm):
 
 
 class NewSeatForm(SeatForm):
-    """A new seat of a body."""
-
     position = IntegerField(_l("Number"), validators=[Required(), NumberRange(1, MOST_SEATS)])
     votes = BooleanField(_l("This seat has a vote"), default=True)
     is_chair = BooleanField(_l("This is the chair"))

@@ -19,8 +19,6 @@ IDENTIFIER = (InputRequired(COPY_ID), Regexp(r"^\s*[A-Za-z0-9.-]{1,300}\s*$", me
 
 
 class MailForm(EditForm):
-    """The server, the account there, and the address that mails come from."""
-
     host = StringField(
         _l("Mail server"),
         [

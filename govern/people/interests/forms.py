@@ -96,8 +96,6 @@ class DutyForm(EditForm):
 
 @dataclass(frozen=True, slots=True)
 class RegisterFilter:
-    """What the register is cut down to."""
-
     words: str = ""
     kind: str = ""
     past: bool = False

@@ -90,8 +90,6 @@ def only_emails(_form: FlaskForm, field: Field) -> None:
 
 
 class MemberForm(EditForm):
-    """The fields of a member organisation."""
-
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="M25")), Length(max=SHORT)])
     category = SelectField(_l("Category"), [Required()])
@@ -119,14 +117,10 @@ class MemberForm(EditForm):
 
 
 class NewMemberForm(MemberForm):
-    """A member with the status it begins with."""
-
     status = SelectField(_l("Status"))
 
 
 class StatusForm(FlaskForm):
-    """Where the member stands from a day on, and why."""
-
     status = SelectField(_l("New status"), [Required()])
     on = DateField(_l("From"), [Required()])
     reason = TextAreaField(_l("Reason"), [InputRequired(_l("Give a reason: the decision, the letter or the rule."))])
@@ -138,8 +132,6 @@ class StatusForm(FlaskForm):
 
 
 class RepresentativeForm(WhoseForm):
-    """Who acts for the member, as what, from when, by which document."""
-
     email = StringField(_l("E-mail address"), [Required(), an_email])
     name = StringField(_l("Full name"), [Length(max=LONG)])
     role = SelectField(_l("Role"), [Required()])
@@ -154,8 +146,6 @@ class RepresentativeForm(WhoseForm):
 
 
 class InvitationsForm(FlaskForm):
-    """By which document everybody is appointed whom a list names."""
-
     document = StringField(_l("Document"), [InputRequired(_l("Name the document that appoints these people."))])
 
 
@@ -194,22 +184,16 @@ class ReplaceForm(WhoseForm):
 
 
 class EndForm(FlaskForm):
-    """Why an appointment ends."""
-
     document = StringField(_l("Document"), [InputRequired(_l("Name the document that ends the appointment."))])
 
 
 class UnitsForm(FlaskForm):
-    """The declared figure of a year."""
-
     year = IntegerField(_l("Year"), [Required()])
     units = IntegerField(_l("Count"), [Required()])
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
 
 
 class LicenceForm(FlaskForm):
-    """A licence or accreditation."""
-
     number = StringField(_l("Number"), [Required(), Length(max=SHORT)])
     issuer = StringField(_l("Issued by"), [Length(max=LONG)])
     scope = StringField(_l("What it allows"), [Length(max=LONG)])
@@ -230,15 +214,11 @@ class LicenceForm(FlaskForm):
 
 
 class LicenceEndForm(EditForm):
-    """The last day of a licence."""
-
     valid_to = DateField(_l("Last day"), [Required()])
     not_renewed = StringField(_l("Not renewed, because"), [Length(max=LONG)])
 
 
 class SiteForm(FlaskForm):
-    """A place where the member works."""
-
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     address = StringField(_l("Address"), [Length(max=LONG)])
     jurisdiction = StringField(_l("Jurisdiction"), [Length(max=LONG)])
@@ -246,15 +226,11 @@ class SiteForm(FlaskForm):
 
 
 class CollegeForm(EditForm):
-    """A voting chamber."""
-
     code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="I")), Length(max=SHORT)])
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
 
 
 class CategoryForm(EditForm):
-    """A kind of member."""
-
     code = StringField(_l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="HOS")), Length(max=SHORT)])
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     unit = StringField(_l("Unit for dues"), [Length(max=SHORT)])
@@ -266,14 +242,10 @@ class CategoryForm(EditForm):
 
 
 class UploadForm(FlaskForm):
-    """A file of members."""
-
     file = FileField(_l("File"), [FileRequired(_l("Choose a CSV or XLSX file."))])
 
 
 class ApplyForm(FlaskForm):
-    """Whether to go on without refused rows."""
-
     skip_refused = BooleanField(_l("Go on without the refused rows"))
 
 
@@ -350,22 +322,16 @@ def examination(answers: Iterable[Any], *, blank: bool) -> ExamineForm:
 
 
 class AnswerForm(FlaskForm):
-    """The reasons the applicant gets."""
-
     reasons = TextAreaField(_l("Reasons"), [Length(max=MOST_TEXT)])
 
 
 class AppealForm(FlaskForm):
-    """What the assembly should look at again."""
-
     grounds = TextAreaField(
         _l("Grounds"), [InputRequired(_l("Explain what the assembly should look at again.")), Length(max=MOST_TEXT)]
     )
 
 
 class CriterionForm(FlaskForm):
-    """A published question."""
-
     question = StringField(_l("Question"), [Required(), Length(max=LONG)])
     evidence = StringField(_l("Evidence"), [Length(max=LONG)])
     category = SelectField(_l("Asked of"))
@@ -386,8 +352,6 @@ def _whole(label: str, least: int, most: int) -> IntegerField:
 
 
 class ClassForm(EditForm):
-    """A kind of membership with its rights."""
-
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     code = StringField(
         _l("Code"), [InputRequired(_l("Type a code, such as %(code)s.", code="GUEST")), Length(max=SHORT)]
@@ -405,8 +369,6 @@ class ClassForm(EditForm):
 
 
 class AssignForm(FlaskForm):
-    """Another class for a member."""
-
     chosen = SelectField(_l("Class"), [Required()])
     valid_from = DateField(_l("From"), [Required()])
     reason = StringField(_l("Reason"), [Required(), Length(max=LONG)], description=WHO_READS)
@@ -418,8 +380,6 @@ class AssignForm(FlaskForm):
 
 
 class RestrictForm(FlaskForm):
-    """The vote is taken for a while."""
-
     valid_from = DateField(_l("First day"), [Required()])
     valid_to = DateField(_l("Last day"), [Optional()])
     reason = StringField(_l("Reason"), [Required(), Length(max=LONG)], description=WHO_READS)
@@ -427,15 +387,11 @@ class RestrictForm(FlaskForm):
 
 
 class LiftForm(FlaskForm):
-    """The vote is given back early."""
-
     on = DateField(_l("From"), [Required()])
     reason = StringField(_l("Reason"), [Required(), Length(max=LONG)], description=WHO_READS)
 
 
 class MinimumForm(FlaskForm):
-    """At least so many members of a kind."""
-
     label = StringField(_l("Description"), [Required(), Length(max=LONG)])
     category = SelectField(_l("Category"), [Required()])
     scope = StringField(_l("With a licence for"), [Length(max=LONG)])
@@ -447,8 +403,6 @@ class MinimumForm(FlaskForm):
 
 
 class ByLawsForm(EditForm):
-    """The by-laws' figures about membership."""
-
     decision_months = _whole(_l("Months to answer an application"), 1, 60)
     appeal_days = _whole(_l("Days to appeal against a refusal"), 1, MOST_DAYS)
     notice_months = _whole(_l("Months of notice before a resignation takes effect"), 0, 60)

@@ -353,8 +353,6 @@ class Member(Model):
 
 @certified()
 class Site(Model):
-    """A place where a member works."""
-
     __tablename__ = "site"
 
     id: Mapped[int] = mapped_column(primary_key=True)

@@ -10,22 +10,16 @@ from govern.services.attachments.actions import Upload
 
 
 class PapersForm(FlaskForm):
-    """One or several files."""
-
     files = MultipleFileField(_l("Files"), [FileRequired(_l("Choose at least one file."))])
     title = StringField(_l("Title"))
 
 
 class VersionForm(FlaskForm):
-    """The newer file of a paper, or another title."""
-
     file = FileField(_l("New file"))
     title = StringField(_l("Title"))
 
 
 class TakeAwayForm(FlaskForm):
-    """Why a paper is taken away."""
-
     reason = TextAreaField(_l("Reason"))
 
 

@@ -21,8 +21,6 @@ LARGEST_KEY = 2**31 - 1
 
 @dataclass(frozen=True, slots=True)
 class PaperVersions:
-    """A paper as it stands, with its earlier versions, newest first."""
-
     paper: Attachment
     earlier: tuple[Attachment, ...]
 

@@ -93,8 +93,6 @@ EXTRAS = {
 
 
 class ExtrasForm(EditForm):
-    """Which extras are switched on."""
-
     extras = SelectMultipleField(_l("We also use"), widget=ListWidget(), option_widget=CheckboxInput())
 
     def offer(self, extras: Collection[Extra]) -> "ExtrasForm":
@@ -105,8 +103,6 @@ class ExtrasForm(EditForm):
 
 
 class ProfileForm(EditForm):
-    """Who the cluster is, where it is and how it counts."""
-
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     legal_form = StringField(_l("Legal form"), [Length(max=LONG)])
     territory = StringField(_l("Territory"), [Length(max=LONG)])
@@ -132,28 +128,20 @@ class ProfileForm(EditForm):
 
 
 class LogoForm(FlaskForm):
-    """A picture."""
-
     file = FileField(_l("PNG picture"))
 
 
 class HolidayForm(FlaskForm):
-    """One public holiday."""
-
     on = DateField(_l("Day"), [DataRequired(_l("Choose the day."))])
     name = StringField(_l("Name"), [Length(max=LONG)])
     yearly = BooleanField(_l("On this day every year"))
 
 
 class HolidayListForm(FlaskForm):
-    """A pasted list of holidays."""
-
     days = TextAreaField(_l("Days, one on each line"), [Required(), Length(max=LONGEST_LIST)])
 
 
 class DepartmentForm(FlaskForm):
-    """A new department."""
-
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
     code = StringField(
         _l("Code"),
@@ -166,20 +154,14 @@ class DepartmentForm(FlaskForm):
 
 
 class RenameForm(EditForm):
-    """Another name."""
-
     name = StringField(_l("Name"), [Required(), Length(max=LONG)])
 
 
 class EndForm(FlaskForm):
-    """Why a department no longer reviews."""
-
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
 class StageForm(FlaskForm):
-    """Another stage, and what it demands."""
-
     stage = RadioField(_l("Stage"), [DataRequired(_l("Choose the stage."))], choices=[], default=None)
     valid_from = DateField(_l("From"), [DataRequired(_l("Choose the first day."))])
     document = StringField(_l("Document"), [Length(max=LONG)])

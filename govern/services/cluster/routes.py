@@ -38,8 +38,6 @@ bp = Blueprint("cluster", __name__, url_prefix="/settings")
 
 @dataclass(frozen=True, slots=True)
 class DepartmentLine:
-    """A department with who answers for it now."""
-
     department: Department
     posts: list[Any]
 

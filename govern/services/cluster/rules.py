@@ -38,8 +38,6 @@ class Extra(StrEnum):
 
 
 class Stage(StrEnum):
-    """How far the cluster has come."""
-
     EXPLORING = "exploring"
     FORMING = "forming"
     OPERATING = "operating"

@@ -30,8 +30,6 @@ FIRST_TIME = (1980, 1, 1, 0, 0, 0)
 
 @dataclass(frozen=True, slots=True)
 class ExportFile:
-    """One file of an export."""
-
     name: str
     content: bytes
 

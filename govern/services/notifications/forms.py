@@ -20,8 +20,6 @@ MEANINGS = {
 
 
 class MailsForm(EditForm):
-    """The kinds that a person can do without."""
-
     kinds = CheckboxList(_l("You also get"), choices=[SelectChoice(*one) for one in NAMES.items()])
     weekly = BooleanField(
         _l("One summary on Mondays instead of single reminders"),

@@ -47,8 +47,6 @@ class Mail(Model):
 
 
 class MailOptOut(Model):
-    """A kind of mail that somebody does not want."""
-
     __tablename__ = "mail_opt_out"
 
     user_id: Mapped[int] = mapped_column(ForeignKey("user.id"), primary_key=True, autoincrement=False)

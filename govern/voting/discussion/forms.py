@@ -35,14 +35,10 @@ class CommentForm(FlaskForm):
 
 
 class EditCommentForm(EditForm):
-    """Other words for one's own comment."""
-
     text = TextAreaField(_l("Your comment"), validators=[Required(), Length(max=LONGEST_COMMENT)])
 
 
 class DispositionForm(EditForm):
-    """What became of a comment."""
-
     disposition = RadioField(
         _l("Answer"),
         choices=[SelectChoice(each.value, text) for each, text in DISPOSITIONS.items()],
@@ -62,8 +58,6 @@ class AmendmentForm(FlaskForm):
 
 
 class DistanceForm(EditForm):
-    """How far an amendment goes from the text."""
-
     distance = IntegerField(
         _l("Order"),
         validators=[InputRequired(_l("Enter a number.")), NumberRange(0, FARTHEST, _l("Enter 0 or a higher number."))],
@@ -71,8 +65,6 @@ class DistanceForm(EditForm):
 
 
 class WindowForm(EditForm):
-    """The last day for comments, in the cluster's zone."""
-
     last_day = DayToCome(_l("Last day for comments"), validators=[Optional()])
     grace_days = IntegerField(
         _l("More days for departments"),

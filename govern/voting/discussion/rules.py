@@ -32,8 +32,6 @@ GONE = _(
 
 
 class Disposition(StrEnum):
-    """What became of a comment."""
-
     ACCEPTED = "accepted"
     PARTLY = "partly"
     REJECTED = "rejected"

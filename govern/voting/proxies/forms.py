@@ -15,8 +15,6 @@ from govern.web.forms import Required
 
 
 class ProxyForm(FlaskForm):
-    """A proxy in writing."""
-
     member = SelectField(lazy("Member"), coerce=int)
     holder = SelectField(lazy("Who votes for it"), coerce=int)
     document = StringField(lazy("Document"), validators=[Required(), Length(max=500)])

@@ -11,8 +11,6 @@ from govern.web.forms import EditForm, Required
 
 
 class HoldersForm(EditForm):
-    """Up to five people, and how many of them open the ballots."""
-
     first = SelectField(_l("Key holder"))
     second = SelectField(_l("Second key holder"))
     third = SelectField(_l("Third key holder"))
@@ -33,13 +31,9 @@ class HoldersForm(EditForm):
 
 
 class PassphraseForm(FlaskForm):
-    """A new passphrase, typed twice."""
-
     passphrase = PasswordField(_l("Passphrase"), [Required()])
     again = PasswordField(_l("Repeat the passphrase"), [Required()])
 
 
 class CeremonyForm(FlaskForm):
-    """The passphrase that was set before the vote opened."""
-
     passphrase = PasswordField(_l("Your passphrase for this vote"), [Required()])

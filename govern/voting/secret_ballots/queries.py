@@ -35,8 +35,6 @@ from govern.voting.votes.rules.lifecycle import VoteState, check_closed, state_o
 
 @dataclass(frozen=True, slots=True)
 class HolderLine:
-    """A holder of the key with the name of the person."""
-
     holder: KeyHolder
     name: str
 

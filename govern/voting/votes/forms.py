@@ -71,8 +71,6 @@ class MarksForm(FlaskForm):
 
 
 class BallotForm(MarksForm):
-    """The one question of a motion."""
-
     choice = RadioField(_l("Your vote"), choices=[SelectChoice(c.value, text) for c, text in CHOICES.items()])
     reason = TextAreaField(_l("Reason"), validators=[Length(max=LONGEST_STATEMENT)])
 
@@ -193,8 +191,6 @@ def subject_data(drafts: Sequence[SubjectDraft], currency: str) -> list[dict[str
 
 
 class RecusingForm(FlaskForm):
-    """Who is recused by hand."""
-
     recusals = TextAreaField(_l("Conflict of interest"), validators=[Length(max=LONGEST_TEXT)])
 
     def recused(self) -> dict[str, str]:
@@ -209,8 +205,6 @@ class RecusingForm(FlaskForm):
 
 
 class ClosingForm(FlaskForm):
-    """When a vote closes, in the cluster's zone."""
-
     closes_on = DayToCome(_l("Last day of voting"), validators=[Required()])
     closes_at = TimeField(_l("Closing time"), validators=[Optional()])
 
@@ -227,8 +221,6 @@ class OpeningForm(ClosingForm, RecusingForm):
 
 
 class ReasonForm(FlaskForm):
-    """Why something is done."""
-
     reason = TextAreaField(_l("Reason"), validators=[Required(), Length(max=2000)])
 
 
@@ -236,8 +228,6 @@ class ReasonForm(FlaskForm):
 
 
 class NoticeForm(FlaskForm):
-    """Notice of a vote, and by when it must have opened."""
-
     expires_on = DayToCome(_l("Must have opened by"), validators=[Optional()])
 
     def expiry(self, zone: str) -> datetime | None:
@@ -245,8 +235,6 @@ class NoticeForm(FlaskForm):
 
 
 class ExtensionForm(ClosingForm, ReasonForm):
-    """A later closing, and why."""
-
     closes_on = DayToCome(_l("New last day"), validators=[Required()])
 
 
@@ -254,15 +242,11 @@ class ExtensionForm(ClosingForm, ReasonForm):
 
 
 class ContestForm(FlaskForm):
-    """An objection."""
-
     code = HiddenField()
     reason = TextAreaField(lazy("Why the reason is wrong"), validators=[Required()])
 
 
 class RulingForm(FlaskForm):
-    """What the chair has ruled."""
-
     code = HiddenField()
     lifted = RadioField(
         lazy("Ruling"),

@@ -72,16 +72,12 @@ MOST_RETURNS = 10
 
 
 class LineRow(NamedTuple):
-    """A line as lists show it."""
-
     line: BankLine
     movement: BankMovement
     account: BankAccount
 
 
 class Named(NamedTuple):
-    """A member in a list."""
-
     code: str
     name: str
 

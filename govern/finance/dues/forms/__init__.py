@@ -41,8 +41,6 @@ def until_today(_form: FlaskForm, field: Field) -> None:
 
 
 class PaymentForm(OnceForm):
-    """Money that came in."""
-
     member = StringField(_l("From"), [InputRequired(_l("Type the name or the code of the member."))])
     amount = StringField(_l("Amount"), [Required()])
     received_on = DateField(_l("Received on"), [Required(), until_today])
@@ -52,15 +50,11 @@ class PaymentForm(OnceForm):
 
 
 class UndoForm(OnceForm):
-    """From which day something is taken back, and why."""
-
     on = DateField(_l("Day"), [Required(), until_today])
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
 class ReversalForm(UndoForm):
-    """A payment that is taken back."""
-
     returned = BooleanField(_l("The bank sent the money back"))
 
 
@@ -71,21 +65,15 @@ class CreditNoteForm(UndoForm):
 
 
 class MovementForm(UndoForm):
-    """A refund, or tax that was withheld."""
-
     amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
 
 
 class WriteOffForm(FlaskForm):
-    """How much of a debt is given up, and why."""
-
     amount = StringField(_l("Amount"), [Required(), Length(max=LONG)])
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
 class PlanForm(FlaskForm):
-    """The parts of an invoice, one a line, and the document that agrees them."""
-
     parts = TextAreaField(_l("Instalments"), [InputRequired(_l("Write one instalment a line."))])
     document = StringField(_l("Document"), [InputRequired(_l("Name the document that contains the agreement."))])
 
@@ -107,8 +95,6 @@ class PlanForm(FlaskForm):
 
 
 class IssueForm(OnceForm):
-    """The day on which invoices are issued."""
-
     issued_on = DateField(_l("Day of issue"), [Required(), until_today])
 
 
@@ -135,8 +121,6 @@ class OpeningForm(FlaskForm):
 
 
 class UnitsForm(FlaskForm):
-    """A figure a member declares for a year."""
-
     year = IntegerField(_l("Year"), [Required(), NumberRange(1900, 2200)])
     unit = SelectField(_l("What"))
     value = StringField(_l("Figure"), [InputRequired(_l("Type the figure, such as 120.")), Length(max=LONG)])
@@ -150,14 +134,10 @@ class RecordUnitsForm(UnitsForm):
 
 
 class QueryForm(FlaskForm):
-    """What the secretariat asks about a declared figure."""
-
     remark = TextAreaField(_l("Question"), [Required(), Length(max=LONG)])
 
 
 class ReliefForm(FlaskForm):
-    """A relief for one member."""
-
     member = StringField(_l("Member"), [InputRequired(_l("Type the name or the code of the member."))])
     kind = SelectField(_l("Kind"))
     percent = IntegerField(_l("Percentage"), [Optional(), NumberRange(0, 100)])
@@ -168,15 +148,11 @@ class ReliefForm(FlaskForm):
 
 
 class DraftForm(EditForm):
-    """A tariff as a document."""
-
     from_year = IntegerField(_l("From year"), [Required(), NumberRange(1900, 2200)])
     document = TextAreaField(_l("Tariff"), [Required()])
 
 
 class DecisionForm(FlaskForm):
-    """The decision that puts a drafted tariff in force."""
-
     adopted_by = StringField(_l("Adopted by"), [InputRequired(_l("Name the decision.")), Length(max=LONG)])
 
 
@@ -186,8 +162,6 @@ RELIEF_LASTS = timedelta(days=182)
 
 
 class PlanRequestForm(FlaskForm):
-    """To pay what is late in monthly parts."""
-
     parts = RadioField(_l("How many parts"), coerce=int, default=3, validators=[Required()])
     first_on = DayToCome(_l("First part on"), [Required()])
     why = TextAreaField(_l("Why"), [InputRequired(_l("Say why; those who decide read it.")), Length(max=LONG)])
@@ -206,8 +180,6 @@ class PlanRequestForm(FlaskForm):
 
 
 class ReliefRequestForm(FlaskForm):
-    """To pay a share of what is owed later."""
-
     percent = RadioField(_l("How much"), coerce=int, validators=[Required()])
     valid_to = DayToCome(_l("Until"), [InputRequired(_l("Choose the last day; a relief ends by itself."))])
     reason = TextAreaField(_l("Reason"), [InputRequired(_l("Say why; those who decide read it.")), Length(max=LONG)])
@@ -228,6 +200,4 @@ class ReliefRequestForm(FlaskForm):
 
 
 class DeclineForm(FlaskForm):
-    """Why not."""
-
     remark = TextAreaField(_l("Why not"), [InputRequired(_l("Say why not; the member reads it.")), Length(max=LONG)])

@@ -221,8 +221,6 @@ def on_the_roll(day: date) -> ColumnElement[bool]:
 
 @dataclass(frozen=True, slots=True)
 class Card:
-    """A member with its category and college, as its page and its forms need them."""
-
     member: Member
     category: Category
     college: College | None

@@ -232,8 +232,6 @@ def decision_number(year: int, sequence: int) -> str:
 
 
 class VoteKind(StrEnum):
-    """What a vote asks."""
-
     MOTION = "motion"
     OPTIONS = "options"
 
