@@ -95,7 +95,7 @@ def test_the_pdf_is_tagged_archival_and_holds_the_e_invoice(keys, needs_pdf):
     assert xml == write_xml(paper(keys).e_invoice)
 
 
-SCHEMATRON = Path(__file__).parents[1] / "schematron.py"
+SCHEMATRON = Path(__file__).parents[1] / "support" / "schematron.py"
 
 
 def verdict(xml, tmp_path):

@@ -36,7 +36,7 @@ def test_from_a_sheet_to_an_open_vote_in_six_clicks(house, visitor):
     page.get_by_label("Um ficheiro CSV ou XLSX").set_input_files(
         {"name": "orçamento.csv", "mimeType": "text/csv", "buffer": SHEET.encode("cp1252")}
     )
-    assert len(TOTAL.findall(page.get_by_text("O seu total é").inner_text())) == 2
+    assert len(TOTAL.findall(page.get_by_text("A folha indica").inner_text())) == 2
     petra.check()
     petra.press("Pôr à votação")
     petra.press("Abrir a votação agora")

@@ -227,7 +227,7 @@ def approve(petra, irene, house, meeting, day):
     petra.goto(f"/meetings/{meeting}/minutes")
     petra.page.get_by_text("Add something").click()
     petra.page.get_by_label("What is to be added").fill(ADDENDUM)
-    petra.press("Add it")
+    petra.press("Add")
     shown = main(petra)
     assert CORRECTED in shown
     assert ADDENDUM in shown

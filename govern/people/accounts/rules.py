@@ -418,7 +418,7 @@ def check_absence(first: date, last: date, today: date) -> None:
     if last < first:
         raise RuleBrokenError(_("The last day lies before the first. Change one of them."))
     if last < today:
-        raise RuleBrokenError(_("This day has passed. Choose a later one."))
+        raise RuleBrokenError(_("The last day has passed. Choose a later one."))
     if not _is_short(first, last):
         raise RuleBrokenError(
             _(

@@ -177,7 +177,7 @@ def invite(  # noqa: PLR0913 - what an invitation says
     kind = rules.KIND_OF[role]
     _check_invitation(actor, role, kind, target, document)
     if last_day is not None and last_day < day:
-        raise RuleBrokenError(_("This day has passed. Choose a later one."))
+        raise RuleBrokenError(_("The last day has passed. Choose a later one."))
     user = find_person(email, name) or add_user(actor, email=email, name=name.strip())
     user.phone = user.phone or phone
     held = _held(user, kind, role, target, (day, last_day))

@@ -155,8 +155,8 @@ def _apply(run: ImportRun, form: ApplyForm) -> Plan:
     except InputError as refused:  # the page names every row below; above it the number is enough
         count = len(refused.faults)
         message = ngettext(
-            "%(num)s row has an error. Correct the table, or go on without this row.",
-            "%(num)s errors. Correct the table, or go on without these rows.",
+            "%(num)s row has an error. Correct the file, or continue without this row.",
+            "%(num)s rows have errors. Correct the file, or continue without these rows.",
             count,
         )
         raise InputError(message) from None

@@ -89,7 +89,7 @@ def check_act(  # noqa: PLR0913 - all that an act rests on
     if not reason.strip():
         raise InputError(_("Give the reason."))
     if effective_on < decided_on:
-        raise InputError(_("Choose the day of the entry or a later one."))
+        raise InputError(_("Choose the day of the decision or a later one."))
     if ends_on is not None and ends_on < effective_on:
         raise InputError(_("The last day lies before the first. Change one of them."))
 
