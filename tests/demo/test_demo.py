@@ -17,6 +17,7 @@ from govern.people.members.actions.mails import warn_of_licences
 from govern.services.audit.signals import checks
 from govern.services.notifications.models import Mail
 from govern.voting.votes.queries.decisions import list_decisions
+from tests.arch.conftest import appointment_of
 
 OUTCOMES = {
     "Two board seats of college II": "elected",
@@ -81,3 +82,11 @@ def test_whoever_gets_a_mail_can_open_what_it_leads_to(demo_app):
 
     assert len(links) > 10
     assert [(kind, path) for kind, (user, path) in links.items() if not may_open(user, path)] == []
+
+
+def test_a_delegate_finds_the_statutes_and_a_message_of_the_secretariat(demo_app):
+    post = appointment_of("delegate")
+    delegate = demo_app.test_client().as_user(post.user_id, f"member:{post.member_id}")
+    paper = re.search(r'href="(/papers/\d+[^"]*)"', delegate.get("/statutes").text)[1]
+    assert "Article 30." in delegate.get(paper, buffered=True).text
+    assert 'href="/messages/1"' in delegate.get("/messages/").text

@@ -4,7 +4,7 @@ import re
 from functools import lru_cache
 from pathlib import Path
 
-from flask import Response, current_app
+from flask import Response
 from flask_babel import gettext as _
 from markdown_it import MarkdownIt
 from markupsafe import Markup
@@ -34,10 +34,7 @@ TASKS = {
 @public(WHY)
 def help_page() -> Response:
     me = find_actor()
-    proxies = me and (me.member_id or me.is_staff) and "proxies.index" in current_app.view_functions  # can be left out
-    return page(
-        "overview/help.html", me=me, proxies=proxies, manual=[(name, _(_titles()[name])) for name in _names(me)]
-    )
+    return page("overview/help.html", me=me, manual=[(name, _(_titles()[name])) for name in _names(me)])
 
 
 @bp.get("/help/manual/<path:name>")
