@@ -3,7 +3,7 @@
 A row of a table names one as ``{"vote_id": "@prepared_vote"}``.
 """
 
-from datetime import date, timedelta
+from datetime import timedelta
 
 from sqlalchemy import select
 
@@ -31,6 +31,7 @@ from govern.reviews.queries import pauses_of
 from govern.reviews.rules import ReviewState, state_of
 from govern.services.attachments.models import Attachment
 from govern.services.audit.actions import seal
+from govern.services.cluster.queries import today_here
 from govern.services.files.rules import check_upload
 from govern.standards.actions.evidence import add_evidence, answer_clauses
 from govern.standards.models import Edition, Standard
@@ -93,7 +94,7 @@ def _deputy(delegate, day):
 
 def make_objects():
     """Name -> key of every object."""
-    staff, day = _staff(), date(2026, 11, 20)
+    staff, day = _staff(), today_here()
     spent = spending(staff)  # before the budget is stayed
     delegate = db.session.scalars(
         select(Appointment).where(Appointment.role == Role.DELEGATE).order_by(Appointment.id)
