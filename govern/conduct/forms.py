@@ -201,7 +201,7 @@ def _days(label: str, least: int = 1) -> Any:
 
 
 class ByLawsForm(EditForm):
-    """``rules.procedure.ByLaws``."""
+    """``rules.ByLaws``."""
 
     complain_months = _days(_l("Months to complain"))
     admit_days = _days(_l("Days to admit a complaint"))

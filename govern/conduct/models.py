@@ -1,7 +1,7 @@
 """Tables of cases.
 
 They are not ``@certified()``: whoever reads the log could find a party by trying its key against the hash of a column.
-The log has one hash of the whole case instead, with a salt that stays in the case (``queries.proof``).
+The log has one hash of the whole case instead, with a salt that stays in the case (``queries.check_cases``).
 """
 
 from datetime import date
@@ -159,7 +159,7 @@ class Sitter(Model):
 
 
 class Ruling(Model):
-    """``rules.rulings.Terms`` of a bench; a draft until ``told_on``. ``unanswered``: it rests on the papers alone."""
+    """``rules.Terms`` of a bench; a draft until ``told_on``. ``unanswered``: it rests on the papers alone."""
 
     __tablename__ = "conduct_ruling"
 

@@ -6,7 +6,7 @@ without a delegate. An item holds *votes* in order, the same as those held onlin
 Who is in the room stands in one *register*; ``queries.presence`` counts it with proxies and standing whenever it is
 asked. A meeting that lacks its quorum may be opened on *second call*, where its notice announced that.
 Words that speak of prices, market shares or customers of competitors *wait* until the secretariat or the auditor
-releases them. A *confidential* item (pages say "closed") stays with the body: ``queries.access`` says who reads which.
+releases them. A *confidential* item (pages say "closed") stays with the body: ``queries.meetings`` says who reads it.
 States of a meeting follow from its dates and acts: prepared > called > held, or cancelled. *Minutes*: draft >
 circulated (ten days for *corrections*; silence is consent) > approved, by silence or by a later meeting; then nothing
 changes them, and their hash proves it, also of an *extract* of some items. Who presided signs them; what turns up later

@@ -146,7 +146,7 @@ def test_the_result_of_every_method_is_shown(lite_app, house, method):
         page = client.get(f"/votes/{vote_id}").text
         assert "Elected: " in page or "Tied: " in page
         assert f"--method {method}" in page
-        assert "Ballots" in page
+        assert "All voters with their ballots" in page
         file = client.get(f"/votes/{vote_id}/count-file")
         assert file.json["format"] == "govern-ballots/1"
         assert client.post(f"/votes/{vote_id}/declare").status_code == 303

@@ -121,6 +121,10 @@ class ReasonForm(OnceForm):
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 
 
+class DeliveryForm(ReasonForm):
+    reason = TextAreaField(_l("Document"), [Required(), Length(max=LONG)])
+
+
 class AskForm(FlaskForm):
     reason = TextAreaField(_l("Reason"), [Required(), Length(max=LONG)])
 

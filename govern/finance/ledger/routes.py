@@ -19,6 +19,7 @@ from govern.finance.ledger.forms import (
     AccountForm,
     AskForm,
     CloseForm,
+    DeliveryForm,
     EntryForm,
     FundForm,
     NameForm,
@@ -678,7 +679,7 @@ def _record(form: PromiseForm) -> list[Promise]:
 @bp.route("/promises/<int:promise_id>/deliver", methods=["GET", "POST"])
 @allow(rules.may_manage_books, promise=get_promise)
 def deliver(promise: Promise) -> Response:
-    form = prefilled(ReasonForm, on=today_here())
+    form = prefilled(DeliveryForm, on=today_here())
     if submitted(
         form,
         lambda: note_delivery(

@@ -28,18 +28,13 @@ def secret(field: Field) -> str:
     return str(field.data or "")
 
 
-def filled(message: str) -> list[object]:
-    """The field must hold something; otherwise ``message`` says what to do."""
-    return [InputRequired(message)]
-
-
 def an_email(_form: FlaskForm, field: Field) -> None:
     if not rules.looks_like_email(field.data or ""):
         raise ValidationError(_l("Type an e-mail address like name@example.org."))
 
 
 class SignInForm(FlaskForm):
-    email = StringField(_l("E-mail address"), [*filled(_l("Type an e-mail address.")), an_email])
+    email = StringField(_l("E-mail address"), [Required(), an_email])
     password = PasswordField(_l("Password"), [InputRequired(_l("Type your password, or ask for a link instead."))])
     next = HiddenField()
 
@@ -47,7 +42,7 @@ class SignInForm(FlaskForm):
 class LinkForm(FlaskForm):
     """Where to send a link; the password field of the same page is not read."""
 
-    email = StringField(_l("E-mail address"), [*filled(_l("Type an e-mail address.")), an_email])
+    email = StringField(_l("E-mail address"), [Required(), an_email])
     next = HiddenField()
 
 
@@ -68,7 +63,7 @@ class ProofForm(OwnForm):
 
 
 class CodeForm(FlaskForm):
-    code = StringField(_l("Code"), [*filled(_l("Type the code.")), Length(max=LONGEST_CODE)])
+    code = StringField(_l("Code"), [Required(), Length(max=LONGEST_CODE)])
 
 
 class EndSessionForm(FlaskForm):
@@ -78,7 +73,7 @@ class EndSessionForm(FlaskForm):
 
 
 class ProfileForm(EditForm):
-    name = StringField(_l("Your name"), [*filled(_l("Type your name.")), Length(max=LONGEST_NAME)])
+    name = StringField(_l("Your name"), [Required(), Length(max=LONGEST_NAME)])
     phone = StringField(_l("Phone"), [Length(max=LONGEST_CODE)])
     theme = SelectField(_l("Colours"))
     locale = SelectField(_l("Language"))
@@ -92,15 +87,15 @@ class ProfileForm(EditForm):
 
 class PasswordForm(FlaskForm):
     current = PasswordField(_l("Current password"))
-    password = PasswordField(_l("New password"), filled(_l("Type a new password.")))
+    password = PasswordField(_l("New password"), [InputRequired(_l("Type a new password."))])
 
 
 class AddressForm(FlaskForm):
-    email = StringField(_l("New e-mail address"), [*filled(_l("Type your new address.")), an_email])
+    email = StringField(_l("New e-mail address"), [Required(), an_email])
 
 
 class AcceptForm(FlaskForm):
-    name = StringField(_l("Your name"), [*filled(_l("Type your name.")), Length(max=LONGEST_NAME)])
+    name = StringField(_l("Your name"), [Required(), Length(max=LONGEST_NAME)])
     password = PasswordField(_l("Password"))
 
 
@@ -111,9 +106,9 @@ class WhoseForm(FlaskForm):
 
 
 class InvitationForm(WhoseForm):
-    email = StringField(_l("E-mail address"), [*filled(_l("Type an e-mail address.")), an_email])
-    name = StringField(_l("Full name"), [*filled(_l("Type the person's name.")), Length(max=LONGEST_NAME)])
-    role = SelectField(_l("Role"), filled(_l("Choose a role.")))
+    email = StringField(_l("E-mail address"), [Required(), an_email])
+    name = StringField(_l("Full name"), [Required(), Length(max=LONGEST_NAME)])
+    role = SelectField(_l("Role"), [Required()])
     target = SelectField(_l("Acts for"))
     last_day = DayToCome(_l("Last day"), [Optional()])
     document = StringField(_l("Appointment document"), [Length(max=300)])
@@ -124,9 +119,7 @@ class EndForm(FlaskForm):
 
 
 class RefusalForm(FlaskForm):
-    reason = StringField(
-        _l("Reason for the refusal"), [*filled(_l("Give a reason. The member reads it.")), Length(max=300)]
-    )
+    reason = StringField(_l("Reason for the refusal"), [Required(), Length(max=300)])
 
 
 class ErasureForm(FlaskForm):

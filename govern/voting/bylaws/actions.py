@@ -127,7 +127,7 @@ def adopt_ordinary(actor: Actor, body: Body) -> RuleProfile:
         counting=BY_HEADS,
         opening_days=14,
         review_days=15,
-        source=in_cluster_language(_("Default rule. Check it against your statutes.")),
+        source=in_cluster_language(_("Default rule")),
         in_force_from=today_here(),
     )
     return store_version(actor, draft)

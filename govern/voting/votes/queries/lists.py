@@ -282,7 +282,8 @@ def count_prepared(actor: Actor) -> int:
     """Count the votes that are still to be opened, for those who open them."""
     if not may_manage(actor):
         return 0
-    return db.session.scalar(select(func.count(Vote.id)).where(in_state(VoteState.PREPARED))) or 0
+    votes = select(func.count(Vote.id)).join(Body, Body.id == Vote.body_id)
+    return db.session.scalar(votes.where(visible(actor), in_state(VoteState.PREPARED))) or 0
 
 
 def turnout_lately(votes: int) -> Select[int, int, int]:
