@@ -335,7 +335,7 @@ def test_the_secretariat_refuses_a_document_with_a_reason(app, house, clerk):
     invite(clerk, "bruno@example.org", "Bruno Dias", house["other"], role="delegate")
     appointment, petra = named(house), browse(app, house["petra"])
     without = petra.post(f"/appointments/{appointment}", data={"answer": "no"})
-    assert (without.status_code, "Give a reason" in without.text) == (422, True)
+    assert (without.status_code, 'href="#reason"' in without.text) == (422, True)
     refused = {"answer": "no", "reason": "The letter is not signed"}
     assert petra.post(f"/appointments/{appointment}", data=refused).status_code == 303
     assert db.session.get(Appointment, appointment).ended_at is not None
