@@ -20,6 +20,7 @@ from govern.web import assets, formats, markdown, pages, shell, styleguide
 from govern.web.formats import Formats
 from govern.web.shell import NavItem, Shell
 from tests.support.client import check_html
+from tests.support.pages import has
 
 GOVERN = Path(__file__).parents[2] / "govern"
 TEMPLATES = GOVERN / "templates"
@@ -213,7 +214,7 @@ def test_the_error_summary_stands_above_the_heading_and_the_title_says_error(ren
     frame = shell_with(errors=[("choice", "Choose For, Against or Abstain"), ("main", "The vote is closed")])
     html = render("errors/error.html", code=422, title="Your vote", message="", shell=frame)
     assert "<title>Error: Your vote" in html
-    assert html.index("There is a problem") < html.index("<h1>")
+    assert html.index('id="error-summary"') < html.index("<h1>")
     assert '<a href="#choice">' in html
     assert 'href="#main">The vote is closed' not in html
 
@@ -289,7 +290,7 @@ def test_the_style_guide_opens_for_anybody_and_refuses_an_empty_form(app):
     refused = client.post("/styleguide", data={"title": "Kept text"})
     assert refused.status_code == 422
     check_html(refused.text)
-    assert "There is a problem" in refused.text
+    assert has(refused, "error-summary")
     assert 'value="Kept text"' in refused.text
 
 

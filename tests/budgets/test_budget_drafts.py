@@ -32,6 +32,7 @@ from govern.voting.votes.queries.votes import subjects_of
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, line
+from tests.support.pages import figures, figures_in, has, notices, text_in
 from tests.support.reviews import decide
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -103,10 +104,10 @@ def test_a_draft_that_breaks_a_limit_is_kept_and_refused_with_its_figures_until_
     sent = client.post("/budgets/2027/draft", data=typed(house, SECOND | REST, profile=rule))
     assert sent.location.startswith("/votes/1/opening?closes_on=")
     page = client.get("/votes/1")
-    assert (
-        "Total: EUR 164,000.00 Own share : EUR 93,000.00 (56.71 %) Department of Health : EUR 28,000.00 (17.07 %) "
-        "Department of Tourism : EUR 43,000.00 (26.22 %) 43.29 % of it is public money. At most 50 % is allowed"
-    ) in seen(page)
+    assert "164,000.00 93,000.00 56.71 28,000.00 17.07 43,000.00 26.22 43.29 50" in " ".join(
+        figures_in(page, "proposal")
+    )
+    assert re.search(r"Health : EUR 28,000.00 .* Tourism : EUR 43,000.00", seen(page))
     assert (page.text.count("Line L2"), "Budget line L2," in page.text) == (1, False)
     first, second = list_versions_of(find_draft(2027))
     assert "own share EUR 15,000.00; tourism EUR 45,000.00; kind of cost promotion" in first.text
@@ -127,7 +128,7 @@ def test_what_somebody_else_saved_meanwhile_is_not_replaced_unseen(house):
     assert house.client.post("/budgets/2027/draft", data=typed(house, REST, seen=empty)).status_code == 303
     refused = house.client.post("/budgets/2027/draft", data=typed(house, SECOND, seen=empty))
     assert refused.status_code == 422
-    assert "Someone else changed this text" in refused.text
+    assert has(refused, "meanwhile")
     assert 'value="L2"' in refused.text
     assert len(subjects_of(find_draft(2027).id)) == len(REST)
     assert house.client.post("/budgets/2027/draft", data=typed(house, SECOND, seen=shown())).status_code == 303
@@ -209,9 +210,9 @@ def test_an_amount_typed_beside_those_of_the_page_may_have_other_signs(house):
 
 
 def test_cells_copied_from_a_spreadsheet_become_lines_without_its_sums(house):
-    said = seen(take(house, cells=GERMAN))
-    assert "The sheet says EUR 36,000.00. Its lines add up to EUR 36,000.00." in said
-    assert "“shows” is not in the list" in said
+    page = take(house, cells=GERMAN)
+    assert figures(notices(page, "ok", "sheet"))[:2] == ["36,000.00"] * 2, "its total, and the sum of its lines"
+    assert "“shows”" in text_in(page, "remarks")
     (found,) = subjects_of(find_draft(2027).id)
     assert (found.code, found.title, found.cost) == ("L2", "Kampagne", "shows")
     assert (found.own_minor, found.shares) == (18_000_00, {house.tourism: 18_000_00})
@@ -265,8 +266,8 @@ def test_an_exported_budget_reads_back(house, kind):
     adopt(house, "Budget 2026", *lines)
     db.session.commit()
     file = house.client.get(f"/budgets/2026/export?file={kind}").data
-    assert "The sheet says EUR 1,900.05. Its lines add up to EUR 1,900.05." in seen(
-        take(house, file=(io.BytesIO(file), f"budget.{kind}"))
+    assert (
+        figures(notices(take(house, file=(io.BytesIO(file), f"budget.{kind}")), "ok", "sheet"))[:2] == ["1,900.05"] * 2
     )
     assert subjects_of(find_draft(2027).id) == lines
 
@@ -290,7 +291,7 @@ def test_a_change_moves_only_what_changes_and_is_measured_on_the_whole_year(hous
     page = house.client.get("/votes/2")
     assert "L5 Line L5 : EUR 24,000.00 instead of EUR 22,000.00" in seen(page)
     assert "EUR 167,000.00 (before: EUR 164,000.00)" in seen(page)
-    assert "43.71 % of it is public money" in seen(page)
+    assert "43.71" in figures_in(page, "proposal")
     assert "<del>14,000.00</del> 15,000.00" in page.text
 
     without = {code: amounts for code, amounts in changed.items() if code != "L8"}
@@ -335,7 +336,7 @@ def test_sums_follow_what_is_typed_and_nothing_is_kept(house):
         "/budgets/2027/draft/sums", data=typed(house, FIRST), headers={"HX-Request": "true", "HX-Target": "sums"}
     )
     assert '<output id="sum-1" hx-swap-oob="true">60,000.00</output>' in page.text
-    assert "60,000.00. 75 % of it is public money." in seen(page)
+    assert figures_in(page, "all-lines") == ["60,000.00", "75"], "the sum, and the share of public money"
     assert "75 % of line L2" in page.text
     assert find_draft(2027) is None
 

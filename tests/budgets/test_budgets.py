@@ -24,6 +24,7 @@ from tests.support import budgets as shared
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, line
+from tests.support.pages import is_empty
 
 house = shared.house
 
@@ -100,7 +101,7 @@ def test_a_motion_that_is_voted_twice_counts_with_its_second_decision(app, house
 
 
 def test_without_a_budget_the_page_says_so(app, house):
-    assert "No budget is adopted for 2026." in read(app, house, "/budgets/")
+    assert is_empty(app.test_client().as_user(house.staff_user.id, "staff").get("/budgets/"))
 
 
 def test_the_money_of_two_departments_is_never_one_sum(app, house):

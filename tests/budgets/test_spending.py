@@ -14,6 +14,7 @@ from govern.reviews.models import Review
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.budgets import line
+from tests.support.pages import leads_to, refusal, tags, text_in
 from tests.support.reviews import on_day
 from tests.support.spending import FREE, HELD, booked
 
@@ -100,7 +101,7 @@ def test_no_order_on_a_line_under_review_until_the_day_it_names(app, house):
     refused = order(client)
     assert refused.status_code == 422
     assert "L2 is under review" in refused.text
-    assert "The review ends on Sat 7 Nov 2026" in refused.text
+    assert "Sat 7 Nov 2026" in refusal(refused)
     assert order(client, "2026-L1").status_code == 303  # no department shares it
     with on_day(FREE, hour=0):  # Sun 8 Nov, 00:00
         assert order(client).status_code == 303
@@ -111,7 +112,7 @@ def test_what_the_bank_paid_already_is_booked_marked_and_told_once(app, house):
     client = browse(app, house, "treasurer")
     assert booked(client, "700.00", "line:2026-L6").status_code == 303
     assert figures("L6")[2] == 700
-    assert "Paid during a review or objection" in client.get("/budgets/lines/2026-L6").text
+    assert "warn" in tags(client.get("/budgets/lines/2026-L6"), "costs")
     mails = db.session.scalars(db.select(Mail).where(Mail.key.startswith("held-cost"))).all()
     assert {mail.user_id for mail in mails} == {house[who][0] for who in ("treasurer", "tourism", "health")}
     for who in ("treasurer", "tourism", "health"):
@@ -119,9 +120,8 @@ def test_what_the_bank_paid_already_is_booked_marked_and_told_once(app, house):
         home = reader.get("/").text
         path = re.search(r'href="(/budgets/held/\d+)"', home)[1]
         page = reader.get(path).text
-        assert [each in page for each in ("I have seen this", "It was under review", 'href="/budgets/2026"')] == [
-            True
-        ] * 3
+        assert (leads_to(page, path), leads_to(page, "/budgets/2026")) == (True, True)
+        assert "review" in text_in(page, "payment")
         assert reader.post(path).status_code == 303
         assert "/budgets/held/" not in reader.get("/").text
     assert browse(app, house, "member").get(path).status_code == 403

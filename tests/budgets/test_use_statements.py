@@ -16,6 +16,7 @@ from govern.kernel.actor import SYSTEM
 from govern.services.notifications.models import Mail
 from tests.support import spending as story
 from tests.support.budgets import line
+from tests.support.pages import figures, notices
 from tests.support.reviews import on_day
 from tests.support.spending import FREE, booked
 
@@ -106,7 +107,7 @@ def test_what_is_owed_is_what_was_used_less_what_was_paid(app, house):
     booked(client, "30.00", **own, **{"lines-0-account": "1000", "lines-1-account": "4200"})
     booked(client, "7.00", **own)
     text = browse(app, house, "tourism").get(f"/budgets/departments/{tourism}").text
-    assert "7.00 were paid from its fund" in text
+    assert figures(notices(text, "warn")) == ["7.00"]
     assert re.findall(r"(Agreed|Promised|Used|Paid|Still owed)\W.*?([\d,]+\.\d\d)", text, re.S)[:5] == [
         ("Agreed", "26,000.00"),
         ("Used", "50.00"),

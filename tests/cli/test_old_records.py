@@ -29,6 +29,7 @@ from govern.voting.votes.actions.declaring import compare_counts
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.decisions import get_decision_by_number, list_decisions
 from tests.conftest import running_app
+from tests.support.pages import has, leads_to, notices
 
 SAMPLE = Path(__file__).parents[1] / "samples" / "15ee3b4"
 DECISIONS = 42
@@ -117,8 +118,8 @@ def test_every_result_of_then_is_shown_and_counts_the_same(old_app):
     votes = {row.Decision.number: row.Decision.vote_id for row in list_decisions()}
     client = staff_of(old_app)
     for number, vote_id in votes.items():
-        assert "How it was counted" in client.get(f"/decisions/{number}").text
-        assert "the ballots give the declared result" in client.get(f"/votes/{vote_id}/count").text
+        assert leads_to(client.get(f"/decisions/{number}"), f"/votes/{vote_id}/count")
+        assert notices(client.get(f"/votes/{vote_id}/count"), "ok")
 
 
 def noted_on(client, address):
@@ -146,7 +147,7 @@ def test_the_secretariat_sees_it_until_it_is_dealt_with(old_app):
     db.session.commit()
     assert noted("/decisions") == len(CORRECTED) - 2
     address = f"/recounts/{get_decision_by_number('2026-015').id}"
-    assert "There is nothing left to do" in client.get(address).text
+    assert (has(client.get(address), "now"), bool(notices(client.get(address), "ok"))) == (False, True)
     assert client.post(address, data=confirmed).status_code == 422
     assert sum(len(finding.notes) for finding in run_checks()) == len(CORRECTED) - 2
 

@@ -33,6 +33,7 @@ from tests.journeys.conftest import free_port, wait_until_up
 from tests.support import quick
 from tests.support import secrecy as secret
 from tests.support import votes as story
+from tests.support.pages import leads_to, to_do
 from tests.support.pgserver import find_binaries
 
 ROOT = Path(__file__).parents[2]
@@ -192,19 +193,19 @@ def test_a_failure_reaches_the_administrator_until_it_is_mended(live, machine):
         run(live, "backup", "--keep", 3, machine / "disk", status=2)
     mails, home, page, watched = told()
     assert mails == ["The last backup failed"]
-    assert "The last backup failed" in home
+    assert list(mails) == [to_do(home)["/settings/alarms"]]
     assert "disk is no folder" in page
     assert (watched.status_code, watched.text) == (503, "Not in order: backup\n")
 
     run(live, "backup", machine / "nightly.zip")
     _mails, home, _page, watched = told()
-    assert ("The last backup failed" in home, watched.status_code) == (False, 200)
+    assert ("/settings/alarms" in to_do(home), watched.status_code) == (False, 200)
 
     damage(machine / "govern.db", "UPDATE audit_entry SET actor_name = 'Nobody' WHERE id = 2")
     run(live, "check", status=1)
     mails, home, _page, watched = told()
     assert mails[1:] == ["The check found errors in the record"]
-    assert "The check found errors" in home
+    assert to_do(home)["/settings/alarms"] == mails[1]
     assert watched.text == "Not in order: check\n"
     run(live, "backup", machine / "nightly.zip", status=1)
     assert find_verdict(machine / "nightly.zip").flaws == []
@@ -259,8 +260,8 @@ def test_a_restored_copy_sends_nothing_until_it_is_confirmed(live, machine):
     assert not list(trial.glob("mail/*"))
     with opened(trial) as app:
         ada = as_administrator(app)
-        assert "This restored copy sends no mail" in ada.get("/").text
-        assert "This copy replaces the original" in ada.get("/settings/alarms").text
+        assert "/settings/alarms" in to_do(ada.get("/"))
+        assert leads_to(ada.get("/settings/alarms"), "/settings/alarms/restore")
         assert ada.post("/settings/alarms/restore").status_code == 303
     run(trial, "work", "--once", **demo)
     assert len(list(trial.glob("mail/*"))) == 1

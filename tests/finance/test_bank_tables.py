@@ -12,6 +12,7 @@ from govern.finance.banking.models import BankAccount, BankLine, BankMovement
 from govern.people.members.actions.importing import keep_mapping
 from tests.support import factories
 from tests.support.banking import billed, camt, transaction
+from tests.support.pages import figures_in, has
 
 
 @pytest.fixture
@@ -32,7 +33,7 @@ RAIFFEISEN = (
 def test_a_table_without_headings_is_told_by_choosing_and_the_next_one_is_read_at_once(client):
     at = send(client, RAIFFEISEN.format(text="Gutschrift Dues M001").encode()).location
     asked = client.get(at).text
-    assert "The table cannot be read yet" in asked
+    assert has(asked, "unclear")
     assert all(cell in asked for cell in ("Gutschrift Dues M001", "-800,00")), "the first rows are seen while choosing"
     fields = ["date", "reference", "value_date", "amount", "currency", ""]
     said = {"heading": [f"column {number}" for number in range(1, 7)], "field": fields, "name": "Raiffeisen"}
@@ -65,7 +66,7 @@ def test_several_files_are_one_preview_and_each_is_taken_or_refused_by_its_name(
     sent = {"file": [(io.BytesIO(content), name) for name, content in files.items()]}
     at = client.post("/bank/imports", data=sent, content_type="multipart/form-data").location
     text = client.get(at).text
-    assert "1 file has errors. Nothing from it is added." in text
+    assert figures_in(text, "refused")[0] == "1"
     assert "other.csv: line 2, column &#39;Amount&#39;: &#39;12..3&#39; is no amount" in text
     assert "Add 2 transactions" in text, "what stands in two of the files comes in once"
     client.post(f"{at}/confirm")
@@ -107,7 +108,7 @@ def test_a_map_that_was_typed_and_kept_before_serves_on(client, kept, table):
     db.session.commit()
     assert "Add 1 transaction" in client.get(send(client, table.encode()).location).text
     asked = client.get(send(client, b"When;How much\n31.01.2026;1,00\n").location).text
-    assert "The table cannot be read yet" in asked, "it says nothing of a table with other headings"
+    assert has(asked, "unclear"), "it says nothing of a table with other headings"
 
 
 def test_days_and_decimals_that_the_file_leaves_open_are_chosen(client):
@@ -115,7 +116,7 @@ def test_days_and_decimals_that_the_file_leaves_open_are_chosen(client):
     assert "whether day or month comes first" in client.get(at).text
     said = {"heading": ["Date", "Text", "Amount"], "field": ["date", "reference", "amount"], "date_order": "dmy"}
     client.post(f"{at}/columns", data=said)
-    assert "can be two amounts" in client.get(at).text
+    assert "1.250" in figures_in(client.get(at), "unclear")
     client.post(f"{at}/columns", data=said | {"decimal": ","})
     client.post(f"{at}/confirm")
     (line,) = db.session.scalars(select(BankLine))

@@ -12,6 +12,7 @@ from govern.finance.banking.queries.lines import count_open, list_open
 from govern.kernel.messages import Message, unpacked
 from tests.support import factories
 from tests.support.banking import IBAN, billed, bring_in, camt, transaction
+from tests.support.pages import figures, notices
 
 MOVEMENTS = (
     ("02", "1920.00", "QUOTA 2026", "CLINIC NORTH"),
@@ -95,7 +96,7 @@ def test_the_preview_says_how_many_seem_to_be_here(app, at_d):
     bring_in(csv())
     client = app.test_client().as_user(factories.staff().id, "staff")
     page = client.post("/bank/imports", data={"file": (io.BytesIO(mt940()), "feb.sta")}).location
-    assert "5 transactions were probably imported before" in client.get(page).text
+    assert figures(notices(client.get(page), "warn", "confirm")) == ["5"]
     client.post(f"{page}/confirm", data={"with_alike": "y"})
     assert db.session.scalars(db.select(BankImport.new_movements).order_by(BankImport.id.desc())).first() == 5
 

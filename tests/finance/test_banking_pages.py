@@ -24,6 +24,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.services.jobs.actions import run_chains
 from tests.support import factories
 from tests.support.banking import billed, bring_in, camt, transaction
+from tests.support.pages import figures, has, is_empty, leads_to, notices, refusal, tags, text_in, to_do
 
 
 @pytest.fixture
@@ -92,7 +93,7 @@ def test_a_file_whose_account_was_closed_meanwhile_can_still_be_cancelled(app, k
     at = send(client, camt(transaction())).location
     client.post(f"/bank/accounts/{keys['account']}/close")
     said = client.get(at).text
-    assert "Add that account first" in said
+    assert "DE89370400440532013000" in notices(said, "warn")
     assert "Cancel the import" in said
     assert client.post(f"{at}/discard").status_code == 303
 
@@ -124,21 +125,21 @@ def test_certain_lines_are_booked_together_and_others_one_by_one(app, keys):
     bring_in(camt(transaction(reference=keys["reference"]), transaction("1560.00", "M002"), transaction("3.00", "tea")))
     ids = db.session.scalars(select(BankLine.id).order_by(BankLine.id)).all()
     client = browse(app, keys)
-    assert "3 bank transactions to match" in client.get("/").text
+    assert figures(to_do(client.get("/"))["/bank/queue"]) == ["3"]
     first = next(one for one in re.findall(r'name="line" value="([^"]+)"', client.get("/bank/queue").text))
     assert client.post("/bank/queue", data={"line": first}).status_code == 303
     assert count_open() == 2
-    assert "2 bank transactions to match" in client.get("/").text
+    assert figures(to_do(client.get("/"))["/bank/queue"]) == ["2"]
     second = client.get(f"/bank/lines/{ids[1]}").text
     assert 'value="M002"' in second
     refused = client.post(f"/bank/lines/{ids[1]}/book", data={"member": "nobody"})
-    assert (refused.status_code, "No member has the name or code nobody" in refused.text) == (422, True)
+    assert "nobody" in refusal(refused)
     assert client.post(f"/bank/lines/{ids[1]}/book", data={"member": "M002"}).status_code == 303
     following = client.get(f"/bank/lines/next?after={ids[1]}")
     assert following.location == f"/bank/lines/{ids[2]}"
     assert client.post(f"/bank/lines/{ids[2]}/aside", data={"reason": "Tea"}).status_code == 303
     assert client.get("/bank/lines/next").location == "/bank/queue"
-    assert "Every transaction is booked." in client.get("/bank/queue").text
+    assert is_empty(client.get("/bank/queue"), "lines")
     assert "Tea" in client.get(f"/bank/lines/{ids[2]}").text
     assert client.post(f"/bank/lines/{ids[2]}/take-back").status_code == 303
     assert count_open() == 1
@@ -169,7 +170,7 @@ def test_several_members_share_a_line(app, keys):
     line = db.session.scalars(select(BankLine.id)).one()
     client = browse(app, keys)
     wrong = client.post(f"/bank/lines/{line}/book", data={"parts": "M001 x\nM002 5"})
-    assert (wrong.status_code, "Line 1 must be a member and an amount" in wrong.text) == (422, True)
+    assert figures(refusal(wrong))[0] == "1"
     assert client.post(f"/bank/lines/{line}/book", data={"parts": "M001 1560.00\nM002 1560.00"}).status_code == 303
     assert db.session.scalars(select(Payment.member_id).order_by(Payment.id)).all() == [keys["one"], keys["two"]]
 
@@ -208,7 +209,7 @@ def test_accounts(app, keys):
     client = browse(app, keys)
     assert client.get("/bank/accounts/new").status_code == 200
     wrong = client.post("/bank/accounts/new", data={"name": "x", "number": "DE89370400440532013001"})
-    assert (wrong.status_code, "is not a valid IBAN. Check it for a typing error." in wrong.text) == (422, True)
+    assert "DE89370400440532013001" in refusal(wrong)
     word = client.post("/bank/accounts/new", data={"name": "x", "number": "Bank"})
     assert (word.status_code, "Bank is not an account number" in word.text) == (422, True)
     assert client.post("/bank/accounts/new", data={"name": "Two", "number": "NL91ABNA0417164300"}).status_code == 303
@@ -234,20 +235,22 @@ def test_past_payments_are_uploaded_mapped_checked_recorded_and_undone(app, keys
         return client.post("/bank/past-payments", data={"file": file}, content_type="multipart/form-data").location
 
     at = upload("Tag,Wer,Wert,Note\n2026-03-01,M001,100.00,first\n2026-03-02,M404,1.00,\n")
-    assert "The table cannot be read yet" in client.get(at).text
+    assert has(client.get(at), "unclear")
     said = {"heading": ["Tag", "Wer", "Wert", "Note"], "field": ["date", "member", "amount", ""], "name": "Old books"}
     twice = client.post(f"{at}/columns", data=said | {"field": ["date", "date", "amount", ""]})
     assert (twice.status_code, "Two columns are said to hold the date" in twice.text) == (422, True)
     assert client.post(f"{at}/columns", data=said).status_code == 303
-    assert "no member has the code" in client.get(at).text
+    assert "M404" in text_in(client.get(at), "refused")
     refused = client.post(f"{at}/record")
-    assert (refused.status_code, "1 row has an error." in refused.text) == (422, True)
+    assert figures(refusal(refused)) == ["1"]
     assert client.post(f"{at}/record", data={"skip_refused": "y"}).status_code == 303
     assert [p.amount_minor for p in db.session.scalars(select(Payment))] == [100_00]
-    assert "no member has the code" in client.get(at).text, "what was left out can still be read"
+    assert "M404" in text_in(client.get(at), "refused"), "what was left out can still be read"
     assert client.post(f"{at}/record").status_code == 422
     second = upload("Tag,Wer,Wert\n2026-03-01,M001,100.00\n")
-    assert "Every payment of this table is recorded already" in client.get(second).text, "the saved map serves it"
+    assert has(client.get(second), "record"), "the saved map serves it"
+    assert not leads_to(client.get(second), f"{second}/record")
+    assert not has(client.get(second), "refused")
     assert client.post(f"{second}/discard").status_code == 303
     assert "paid.csv" in client.get("/bank/past-payments").text
     assert "1 payment is reversed" in client.get(f"{at}/undo").text
@@ -264,12 +267,12 @@ def test_a_grant_and_a_bill_go_into_the_books_from_their_lines(app, keys):
     booked = client.post(f"/bank/lines/{grant}/other", data={"account": "4200", "fund": "g-tourism", "text": ""})
     assert booked.status_code == 303
     wrong = client.post(f"/bank/lines/{bill}/other", data={"account": "1100", "fund": "dues"})
-    assert (wrong.status_code, "Invoices and payments are booked on account" in wrong.text) == (422, True)
+    assert figures(refusal(wrong)) == ["1100"]
     itself = client.post(f"/bank/lines/{bill}/other", data={"account": BANK, "fund": "dues"})
     assert (itself.status_code, "the account of the bank itself" in itself.text) == (422, True)
     assert client.post(f"/bank/lines/{bill}/other", data={"account": "6900", "fund": "dues"}).status_code == 303
     assert (balance_of("4200"), balance_of("6900"), count_open()) == (-16800_00, 30_00, 0)
-    assert "Booked on an account" in client.get(f"/bank/lines/{grant}").text
+    assert has(client.get(f"/bank/lines/{grant}"), "booked")
     assert client.post(f"/bank/lines/{grant}/take-back").status_code == 303
     assert (balance_of("4200"), count_open()) == (0, 1)
     assert not check_books().faults
@@ -295,17 +298,18 @@ def test_the_bank_page_says_whether_the_books_agree(app, keys):
     )
     bring_in(camt(ends, transaction("50.00", "sale"), transaction("3.00", "tea")))
     client = browse(app, keys)
-    assert "Books and bank agree" in client.get("/bank/").text
+    assert "ok" in tags(client.get("/bank/"), "accounts")
     first, second = db.session.scalars(select(BankLine.id).order_by(BankLine.id)).all()
     assert client.post(f"/bank/lines/{first}/other", data={"account": "4900", "fund": "dues"}).status_code == 303
-    assert "Books and bank agree" in client.get("/bank/").text
+    assert "ok" in tags(client.get("/bank/"), "accounts")
     assert client.post(f"/bank/lines/{second}/aside", data={"reason": "not ours"}).status_code == 303
-    assert "Books and bank agree" in client.get("/bank/").text
+    assert "ok" in tags(client.get("/bank/"), "accounts")
     said = [point.text for point in closing_points(date(2026, 3, 31)) if point.holds]
     assert "Books and bank agree, apart from EUR\N{NO-BREAK SPACE}3.00 that are marked as not ours." in said
     legs = [LegDraft("6900", 7_00), LegDraft(BANK, -7_00)]
     book_by_hand(SYSTEM, booked_on=date(2026, 3, 1), text="Stamps", document="Receipt 4", legs=legs)
     db.session.commit()
-    assert "Books and bank differ by EUR\u00a07.00" in client.get("/bank/").text
+    assert "ok" not in tags(client.get("/bank/"), "accounts")
+    assert figures(notices(client.get("/bank/"), "warn", "accounts"))[0] == "7.00"
     points = [point.text for point in closing_points(date(2026, 3, 31)) if not point.holds]
     assert "Books and bank differ by EUR\N{NO-BREAK SPACE}7.00 on Sun 1 Mar 2026." in points

@@ -16,6 +16,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.kernel.clock import at_local, frozen_at
 from govern.people.accounts.models import User
 from tests.support import factories
+from tests.support.pages import is_empty
 
 DAY = date(2025, 5, 2)
 HEAD = {"booked_on": "2026-11-19", "text": "Paper", "document": "Receipt 12"}
@@ -53,13 +54,13 @@ def line(number, account, *, debit="", credit="", fund="dues"):
 def test_the_reports_of_a_fund(app, keys):
     client = browse(app, keys["treasurer"])
     assert "90.00" in client.get("/ledger/?fund=g1").text
-    assert "Nothing was booked up to that day" in client.get("/ledger/?on=2024-01-01").text
+    assert is_empty(client.get("/ledger/?on=2024-01-01"), "trial")
     span = "first=2025-01-01&last=2025-12-31"
     for where in (f"journal?{span}", f"accounts/1000?{span}", f"income?{span}", "cash", f"income?{span}&fund=g1"):
         text = client.get(f"/ledger/{where}").text
         assert "90.00" in text, where
         assert "Tourism grant" in text, where
-    assert "Nothing was booked in this time" in client.get("/ledger/journal?fund=dues").text
+    assert is_empty(client.get("/ledger/journal?fund=dues"), "entries")
     fragment = client.get(f"/ledger/journal?{span}", headers={"HX-Request": "true"}).text
     assert fragment.strip().startswith('<div id="list">')
 
@@ -130,9 +131,9 @@ def test_an_account_on_a_day_of_last_year_is_shown_in_that_year(app, keys):
     client = browse(app, keys["treasurer"])
     for report in ("", "cash"):
         ways = re.findall(r'href="(/ledger/accounts/1000\?[^"]+)"', client.get(f"/ledger/{report}?on=2025-12-31").text)
-        assert "Entries on this account" in client.get(ways[0].replace("&amp;", "&")).text
+        assert not is_empty(client.get(ways[0].replace("&amp;", "&")), "entries")
     way = re.search(r'href="(/ledger/accounts/1000\?[^"]+)"', client.get(f"/ledger/entries/{keys['entry']}").text)[1]
-    assert "Entries on this account" in client.get(way).text
+    assert not is_empty(client.get(way), "entries")
 
 
 def test_what_is_kept_is_in_the_language_of_the_cluster_whoever_books_it(app, keys):

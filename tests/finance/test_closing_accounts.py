@@ -13,6 +13,7 @@ from govern.people.accounts.rules import Awaits
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.pages import text_in
 
 
 @pytest.fixture
@@ -37,7 +38,7 @@ def leave(client, person, **typed):
 def test_one_act_ends_all_that_a_person_holds(app, house):
     person, staff = house.person, app.test_client().as_user(house.keeper.user_id)
     own = app.test_client().as_user(person)
-    assert "Nobody can vote for it until there is a new delegate" in staff.get(f"/people/{person}/leaving").text
+    assert "new delegate" in text_in(staff.get(f"/people/{person}/leaving"), "ends")
     assert own.get("/account").status_code == 200
     assert leave(staff, person).status_code == 303
     assert list_held(person, today()) == []

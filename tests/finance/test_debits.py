@@ -47,6 +47,7 @@ from govern.services.files.queries import content_of, get_file
 from govern.services.notifications.actions.queue import day_text
 from govern.services.notifications.models import Mail
 from tests.support.dues import SENDER, TODAY, billed, browse
+from tests.support.pages import tags
 
 IBAN = "DE89 3704 0044 0532 0130 00"
 COLLECT = TODAY + timedelta(days=20)
@@ -134,7 +135,7 @@ def test_a_stored_reference_that_banks_refuse_stops_nobody_else_and_is_mended(ap
     batch = client.post("/dues/debits/new", data=day)
     assert "M001-1" in (sent := client.get(f"{batch.location}/file").text)
     assert "M_002" not in sent
-    assert "Banks refuse its reference" in client.get("/dues/mandates").text
+    assert "bad" in tags(client.get("/dues/mandates"), "mandates")
     assert client.post(f"/dues/mandates/{key}/reference").status_code == 303
     assert db.session.get(Mandate, key).reference == "M002-1"
     assert name_of("mandate.renamed") == "Reference of a direct debit mandate changed"

@@ -25,6 +25,7 @@ from govern.services.cluster.models import Cluster
 from govern.services.jobs.actions import run_chains
 from tests.support import factories
 from tests.support.dues import TODAY, billed, browse
+from tests.support.pages import figures_in, has, is_empty, wrong_fields
 
 
 @pytest.fixture
@@ -47,7 +48,7 @@ def test_the_ledger_shows_figures_ages_and_states(app, keys):
     assert "Clinic 002" in overdue
     assert "Clinic 001" not in overdue
     assert "No results" in browse(app, keys["staff"]).get("/dues/?q=nobody").text
-    assert "No invoice was issued for this year" in browse(app, keys["staff"]).get("/dues/?year=2020").text
+    assert is_empty(browse(app, keys["staff"]).get("/dues/?year=2020"), "invoices")
     assert browse(app, keys["staff"]).get("/dues/?before=nonsense&year=all").status_code == 200
 
 
@@ -69,9 +70,9 @@ def test_the_list_is_also_a_fragment_and_a_file(app, keys):
 def test_a_member_sees_what_it_owes_and_why_and_nobody_elses(app, keys):
     client = browse(app, keys["contact"], f"member:{keys['late']}")
     text = client.get("/dues/mine").text
-    assert "The vote is suspended" in text
+    assert has(text, "locked")
     assert "6 licensed rooms or chairs x 60.00 = 360.00" in text
-    assert "These dues give us 2 votes" in text
+    assert figures_in(text, "why")[-1] == "2", "its votes"
     assert "Clinic 001" not in text
     assert "6 licensed rooms or chairs" in client.get(f"/dues/invoices/{keys['invoice']}").text
     other = db.session.scalar(select(Invoice.id).where(Invoice.member_id == keys["good"]))
@@ -113,7 +114,7 @@ def test_one_button_assesses_issues_and_sends(app, keys, email, then):
     db.session.execute(db.text("UPDATE member SET email = :email"), {"email": email})
     client = browse(app, keys["staff"])
     early = client.post("/dues/years/2027/bill", data={"issued_on": "2027-01-02"})
-    assert "Choose today or an earlier day" in early.text, "they would be sent to nobody"
+    assert wrong_fields(early) == ["issued_on"], "they would be sent to nobody"
     assert '<details class="more" open>' in early.text, "its field is shown"
     started = client.post("/dues/years/2027/bill", data={"issued_on": "2026-11-20"})
     assert run_chains() == 1
@@ -122,14 +123,14 @@ def test_one_button_assesses_issues_and_sends(app, keys, email, then):
     assert db.session.scalar(select(func.count()).select_from(InvoiceSending)) == 2
     done = client.get(started.location, headers={"HX-Request": "true"})
     assert done.headers["HX-Redirect"] == then, "the year's page names those whose invoices are to be posted"
-    assert ("to print and post" in client.get("/dues/years/2027").text) is (not email)
+    assert has(client.get("/dues/years/2027"), "post") is (not email)
     assert client.post("/dues/years/2027/bill", data={"issued_on": "2026-11-20"}).status_code == 422, "nothing is left"
 
 
 def test_who_bills_is_asked_before_the_first_invoice(app, keys):
     db.session.execute(db.text("UPDATE billing SET address = '', iban = '', terms = '', bic = 'CGDIPTPL'"))
     client = browse(app, keys["staff"])
-    assert "Who bills, and where do members pay?" in client.get("/dues/years/2027").text
+    assert 'name="iban"' in client.get("/dues/years/2027").text
     day = {"issued_on": "2026-11-20"}
     who = {"seller": "Aurel Coast", "address": "Quay 1", "country": "PT", "registration": "AC-1", "exemption": "Dues"}
     for lacking in ({}, who, who | {"iban": "PT50 0002"}):
@@ -210,7 +211,7 @@ def test_a_payment_plan_is_typed_line_by_line(app, keys):
     assert client.post(address, data=typed | {"parts": "2026-12-31 780.00"}).status_code == 422
     assert client.post(address, data=typed).status_code == 303
     assert client.post(address, data=typed).status_code == 422, "it waits already"
-    assert "have to be approved" in client.get(f"/dues/invoices/{keys['invoice']}").text
+    assert has(client.get(f"/dues/invoices/{keys['invoice']}"), "plan-waits")
     relief = db.session.scalars(select(InvoicePlan.relief_id)).one()
     client.post(f"/dues/reliefs/{relief}/approve")
     assert not standing_of(keys["late"], TODAY).good, "one person alone restores no vote"

@@ -50,6 +50,7 @@ from govern.people.members.models import Category, Member
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.dues import SENDER
+from tests.support.pages import flashed, is_empty, leads_to, refusal, text_in
 
 TODAY = date(2026, 11, 20)
 BEFORE = date(2026, 3, 25)
@@ -133,10 +134,11 @@ def test_after_the_last_reminder_the_secretariat_reads_what_it_can_do(app, late)
     set_terms(SYSTEM, Terms((Level(15),)))
     staff = factories.staff().id
     key = late.id
-    assert "write off the debt" not in app.test_client().as_user(staff, "staff").get("/reminders/").text
+    assert not leads_to(app.test_client().as_user(staff, "staff").get("/reminders/"), "/dues/reliefs", "main")
     send()
     shown = app.test_client().as_user(staff, "staff").get("/reminders/").text
-    assert "The last reminder was sent on Fri 20 Nov 2026." in shown.replace("\xa0", " ")
+    assert "Fri 20 Nov 2026" in text_in(shown, "others")
+    assert leads_to(shown, "/dues/reliefs", "others")
     assert f'<a href="/members/{key}">agree on instalments</a>' in shown
 
 
@@ -144,7 +146,7 @@ def test_no_reminder_while_the_bank_is_not_in(late):
     later = TODAY + timedelta(days=10)
     stopped = preview(later, "EUR").stopped
     assert "end on Thu 19 Nov 2026" in stopped
-    assert "Import those up to Wed 25 Nov 2026" in stopped
+    assert "Wed 25 Nov 2026" in stopped
     with clock.frozen_at(clock.now() + timedelta(days=10)), pytest.raises(RuleBrokenError, match="Import those up to"):
         ask_sending(SYSTEM)
     run = ask_sending(SYSTEM)
@@ -289,7 +291,7 @@ def test_the_pages(app, late):
     data = {"levels": "15\n45 5.00", "gap_days": "14", "bank_days": "5", "tolerance": "1"}
     assert staff.post("/reminders/terms", data=data).status_code == 303
     words = {"level": "1", "language": "en", "subject": "Late", "body": "{gold}"}
-    assert "} is not a placeholder. Use" in staff.post("/reminders/texts", data=words).text
+    assert "{gold}" in refusal(staff.post("/reminders/texts", data=words))
     assert staff.post("/reminders/texts", data=words | {"body": "{member}"}).status_code == 303
     where = f"/reminders/members/{key}"
     assert staff.post(f"{where}/hold", data={"until_on": "2026-11-01", "reason": "x"}).status_code == 422
@@ -307,7 +309,7 @@ def test_the_pages(app, late):
     assert "Clinic 001" in staff.get(f"/reminders/notices/{notice}").text
     assert "Clinic 001" in staff.get("/reminders/sent").text
     answer = staff.post("/reminders/send", follow_redirects=True)
-    assert "Nobody gets a reminder today." in answer.text
+    assert is_empty(answer, "due")
     auditor = app.test_client().as_user(factories.officer(Role.AUDITOR), "office")
     assert auditor.get("/reminders/").status_code == 200
     assert auditor.post("/reminders/send").status_code == 403
@@ -334,4 +336,4 @@ def test_who_has_no_e_mail_address_is_written_a_letter_once(late, app):
     assert "Letters to post" not in staff.get("/reminders/sent").text
     assert "posted on" in staff.get(f"/reminders/notices/{notice}").text
     staff.post(f"/reminders/notices/{notice}/posted")
-    assert "This letter was already posted." in staff.get("/reminders/sent").text
+    assert flashed(staff.get("/reminders/sent"), "warn")

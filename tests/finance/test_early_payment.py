@@ -27,6 +27,7 @@ from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import Message
 from govern.services.audit.signals import checks
 from tests.support import factories
+from tests.support.pages import text_in
 
 STAFF = Actor(
     user_id=1, name="Petra Lund", capacity=Capacity.STAFF, capacity_key="staff", roles=frozenset({Role.SECRETARIAT})
@@ -106,5 +107,5 @@ def test_invoice_and_pages_say_both_amounts(billed):
     contact = factories.delegate(member, role=Role.DUES_CONTACT)
     db.session.commit()
     own = current_app.test_client().as_user(contact, f"member:{member.id}")
-    assert "Discount for paying early" in own.get(f"/dues/invoices/{invoice.id}").text
+    assert "Discount" in text_in(own.get(f"/dues/invoices/{invoice.id}"), "facts")
     assert own.get("/dues/mine").status_code == 200

@@ -14,6 +14,7 @@ from govern.voting.votes.actions.casting import cast_ballot
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import votes as story
 from tests.support.dues import standing_after
+from tests.support.pages import is_empty, leads_to
 from tests.support.proxies import given, opened
 
 THEN = "On Fri 20 Nov 2026, when this vote opened, dues were 284 days late"
@@ -39,7 +40,7 @@ def test_who_still_owes_is_shown_the_way_to_the_next_vote(app, late):
     address, (_able, owing, _staff) = f"/votes/{vote.id}", readers(app, house)
     page = owing.get(address).text
     assert f"{THEN}, so you have no vote in it." in page
-    assert "Get the vote back" in page
+    assert leads_to(page, "/dues/restore")
 
 
 def test_who_has_paid_since_is_not_asked_to_pay(app, late):
@@ -53,7 +54,7 @@ def test_who_has_paid_since_is_not_asked_to_pay(app, late):
             cast_ballot(house.delegate("M02"), vote, Choice.YES)
         page, roll = owing.get(address).text, staff.get(f"{address}/roll").text
     assert "It has been paid or settled since. You can vote from the next vote on." in page
-    assert "Get the vote back" not in page
+    assert not leads_to(page, "/dues/restore")
     for told in (page, roll, str(proxy.value), str(ballot.value)):
         assert THEN in told
         assert "or ask for instalments or relief" not in told
@@ -66,7 +67,7 @@ def test_the_proxy_is_offered_to_whoever_can_give_one(app, late):
     assert offers == [True, False, False]
     form = staff.get(f"{address}/proxies/new").text
     assert (">Member M01</option>" in form, ">Member M02</option>" in form) == (True, False)
-    assert "so it cannot give a proxy" in owing.get(f"{address}/proxies/new").text
+    assert is_empty(owing.get(f"{address}/proxies/new"))
 
 
 @pytest.mark.parametrize(("what", "paid", "days"), [("2026 dues", 0, 91), ("joining fee", 100, 92), ("charge", 1, 400)])

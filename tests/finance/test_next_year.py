@@ -26,6 +26,7 @@ from govern.people.members.rules import MemberStatus
 from govern.services.jobs.actions import run_chains
 from tests.support import factories
 from tests.support.dues import billed
+from tests.support.pages import figures, flashed, has, leads_to
 
 JANUARY = datetime(2027, 1, 5, 9, tzinfo=UTC)
 
@@ -181,12 +182,12 @@ def test_a_year_spent_outside_the_cluster_is_not_billed(keys):
 
 def test_a_year_is_not_billed_before_the_one_that_runs(app, keys):
     staff = app.test_client().as_user(keys["staff"], "staff")
-    assert "The invoices of 2026 are not sent yet" not in staff.get("/dues/years/2027").text
+    assert not has(staff.get("/dues/years/2027"), "skipped")
     with clock.frozen_at(JANUARY):
-        assert "The invoices of 2027 are not sent yet" in staff.get("/dues/years/2028").text
+        assert leads_to(staff.get("/dues/years/2028"), "/dues/years/2027", "skipped")
         open_year(SYSTEM, 2027)
         db.session.commit()
-        assert "The invoices of 2027 are not sent yet" in staff.get("/dues/years/2028").text, "only calculated"
+        assert leads_to(staff.get("/dues/years/2028"), "/dues/years/2027", "skipped"), "only calculated"
 
 
 def test_a_relief_that_comes_late_names_the_invoice_it_is_not_on(app, keys):
@@ -194,18 +195,18 @@ def test_a_relief_that_comes_late_names_the_invoice_it_is_not_on(app, keys):
     member = db.session.get(Member, keys["late"])
     days = {"valid_from": date(2026, 1, 1), "valid_to": date(2027, 12, 31)}
     made = propose_relief(SYSTEM, member, kind=ReliefKind.REDUCTION, percent=25, reason="Flood", **days).id
-    assert "1 relief for this year waits for approval" in staff.get("/dues/years/2027").text
+    assert leads_to(staff.get("/dues/years/2027"), "/dues/reliefs", "send")
     with clock.frozen_at(datetime(2026, 11, 21, 9, tzinfo=UTC)):
         other.post(f"/dues/reliefs/{made}/approve")
         told = other.get("/dues/reliefs").text
-    assert "Invoice 2026-0002 was issued without it" in told
-    assert "Cancel it and issue it again" in told
-    assert "An invoice was issued without it" in other.get("/dues/reliefs").text, "also later"
+    assert figures(flashed(told, "warn")) == ["2026-0002"]
+    assert leads_to(told, f"/dues/invoices/{keys['invoice']}/cancel")
+    assert leads_to(other.get("/dues/reliefs"), f"/dues/invoices/{keys['invoice']}", "reliefs"), "also later"
     with clock.frozen_at(datetime(2026, 11, 22, 9, tzinfo=UTC)):
         cancel_invoice(SYSTEM, get_invoice(keys["invoice"]), reason="Relief", on=date(2026, 11, 22))
         reissue_invoice(SYSTEM, get_invoice(keys["invoice"]), issued_on=date(2026, 11, 22))
         db.session.commit()
-    assert "An invoice was issued without it" not in other.get("/dues/reliefs").text
+    assert not leads_to(other.get("/dues/reliefs"), f"/dues/invoices/{keys['invoice']}", "reliefs")
 
 
 def test_a_year_without_dues_still_gives_votes(app, keys):

@@ -12,6 +12,7 @@ from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.motions import liaison, sign_in
+from tests.support.pages import figures, flashed, has, leads_to, refusal, text_in
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 QUORUM = [{"count": "heads", "share": "1/2"}]
@@ -34,10 +35,11 @@ def test_no_vote_opens_over_a_comment_without_an_answer(lite_app, house):
         refused = staff.post(f"/votes/{key}/{step}", data=CLOSES)
         assert refused.status_code == 422
         assert f'href="{answer}"' in refused.text
-        assert "1 comment has no answer yet" in refused.text
+        assert figures(refusal(refused)) == ["1"]
+        assert has(refused, "unanswered")
     staff.post(answer, data={"disposition": "noted", "reason": "The cluster."})
-    assert "waits for an answer" not in staff.get(f"/votes/{key}/opening").text
-    assert "Open the vote now" in staff.post(f"/votes/{key}/check", data=CLOSES).text
+    assert not has(staff.get(f"/votes/{key}/opening"), "unanswered")
+    assert leads_to(staff.post(f"/votes/{key}/check", data=CLOSES), f"/votes/{key}/open")
     assert staff.post(f"/votes/{key}/open", data=CLOSES).status_code == 303
 
 
@@ -57,10 +59,10 @@ def test_the_departments_that_will_review_are_named_before_the_vote_opens(lite_a
     staff = sign_in(lite_app, house, "staff")
     reviewed, alone, unruled = (staff.post(f"/votes/{key}/check", data=CLOSES).text for key in votes)
     assert names in reviewed
-    assert "to review what is adopted" in reviewed
+    assert "15 days" in text_in(reviewed, "more")
     for told in (alone, unruled):
-        assert "No department reviews this" in told
-        assert "to review what is adopted" not in told
+        assert names not in told
+        assert "15 days" not in text_in(told, "more")
 
 
 def test_the_check_tells_five_facts_and_who_has_nobody_to_vote(lite_app, house):
@@ -76,9 +78,9 @@ def test_the_check_tells_five_facts_and_who_has_nobody_to_vote(lite_app, house):
         "At least 2 of 3 members must vote.",
         "Not secret",
     ]
-    assert "Nobody can vote for Lone Lodge." in page.text_content()
+    assert "Lone Lodge" in page.find_class("note warn")[0].text_content(), "it has no delegate"
     answer = staff.post(f"/votes/{key}/open", data=CLOSES)
-    assert "The vote is open. 2 members are being told by e-mail." in staff.get(answer.location).text
+    assert figures(flashed(staff.get(answer.location))) == ["2"], "members who are told"
 
 
 def test_before_the_invitations_are_accepted_nobody_is_said_to_be_told(lite_app, house):

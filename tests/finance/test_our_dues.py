@@ -17,6 +17,7 @@ from govern.kernel.texts import in_fours
 from govern.people.members.models import Member
 from tests.support import factories
 from tests.support.dues import OTHER, STAFF
+from tests.support.pages import has
 
 SENDER = Sender(
     seller="Aurel Coast",
@@ -77,5 +78,5 @@ def test_a_relief_is_heeded_wherever_the_page_says_what_is_late(at_d, cluster):
     page = ours(held)
     assert "In good standing" in page
     assert "vote suspended" not in page
-    assert "the right to vote returns" not in page
+    assert (has(ours(cluster[0]["M01"]), "locked"), has(page, "locked")) == (True, False)
     assert 'id="pay"' not in ours(spared), "nothing is asked for while the relief lasts"

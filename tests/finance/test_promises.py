@@ -10,6 +10,7 @@ from govern.finance.ledger.rules import BANK, FundKind, LegDraft
 from govern.kernel.actor import SYSTEM
 from govern.kernel.errors import InputError, RuleBrokenError
 from tests.support import factories
+from tests.support.pages import figures, is_empty, refusal
 
 TODAY = date(2026, 11, 20)
 PARTS = [(date(2026, 9, 1), 16_800_00), (date(2027, 3, 1), 11_200_00)]
@@ -74,7 +75,7 @@ def test_board_and_liaison_see_it_and_another_department_does_not(app, house):
     staff = app.test_client().as_user(*house["staff"])
     form = {"department": str(house["department"]), "fund": "grant", "what": "Grant 2027", "document": "Letter H-12"}
     wrong = staff.post("/ledger/promises", data=form | {"parts": "soon 5"})
-    assert (wrong.status_code, "Line 1 must be a day" in wrong.text) == (422, True)
+    assert figures(refusal(wrong))[0] == "1"
     parts = "2026-09-01 16800.00\n2027-03-01 11200.00\n2026-09-01"
     assert staff.post("/ledger/promises", data=form | {"parts": parts}).status_code == 303
     assert staff.get("/ledger/promises/1/deliver").status_code == 200
@@ -87,7 +88,7 @@ def test_board_and_liaison_see_it_and_another_department_does_not(app, house):
         assert "in kind" in text
     other = app.test_client().as_user(*house["tourism"]).get("/ledger/promises").text
     assert "Grant 2027" not in other
-    assert "Your department has promised nothing yet" in other  # another one did
+    assert is_empty(other, "none")  # another one did
     assert "/ledger/promises" in app.test_client().as_user(*house["health"]).get("/").text
 
 

@@ -24,6 +24,7 @@ from govern.people.accounts.queries.people import get_user
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.dues import OTHER, STAFF
+from tests.support.pages import leads_to, text_in, wrong_fields
 
 ON = date(2026, 11, 20)
 
@@ -166,11 +167,10 @@ def test_one_button_leads_from_the_lock_to_the_answer(late):
     second = current_app.test_client().as_user(factories.staff(), "staff")
     for path in ("/", "/dues/mine"):
         assert contact.get(path).text.count('href="/dues/restore"') == 1, path
-    assert "when the vote is restored" in contact.get("/").text
-    assert "Choose one of three ways" in contact.get("/dues/restore").text
+    assert "None" in text_in(contact.get("/"), "standing"), "its votes"
+    assert leads_to(contact.get("/dues/restore"), "/dues/restore/plan")
     wrong = contact.post("/dues/restore/plan", data={"parts": "5", "first_on": "2026-12-01", "why": ""})
-    assert wrong.status_code == 422
-    assert "Say why; those who decide read it." in wrong.text
+    assert wrong_fields(wrong) == ["parts", "why"]
     plan = {"parts": "3", "first_on": "2026-12-01", "why": "Roof"}
     assert contact.post("/dues/restore/plan", data=plan).status_code == 303
     assert "Your request waits" in contact.get("/dues/restore").text
@@ -185,7 +185,7 @@ def test_one_button_leads_from_the_lock_to_the_answer(late):
     assert need in second.get("/").text
     assert second.post(f"/dues/reliefs/{relief}/approve").status_code == 303
     assert "Nothing is late." in contact.get("/dues/restore").text
-    assert "when the vote is restored" not in contact.get("/").text
+    assert "None" not in text_in(contact.get("/"), "standing")
     waiver = {"percent": "50", "valid_to": "2027-03-31", "reason": "x"}
     refused = contact.post("/dues/restore/relief", data=waiver)
     assert refused.status_code == 422

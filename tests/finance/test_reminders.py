@@ -25,6 +25,7 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import ReminderStage, due_stage
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.pages import leads_to
 from tests.support.votes import YES, simple
 
 ZONE = "Europe/Lisbon"
@@ -217,7 +218,7 @@ def test_the_private_calendar_holds_the_own_closings_until_its_address_is_stoppe
     person, page, end = user.id, f"/votes/{vote.id}", f"DTEND:{vote.closes_at:%Y%m%dT%H%M%SZ}"
     client = app.test_client().as_user(user, f"member:{house.members['M02'].id}")
     db.session.commit()
-    assert "Make a calendar address" in client.get("/reminders").get_data(as_text=True)
+    assert leads_to(client.get("/reminders"), "/reminders/calendar")
     client.post("/reminders/calendar", data={"feed": "new"})
     path = "/calendar/" + queue.feed_address(person).rpartition("/")[2]
     found = app.test_client().get(path)

@@ -12,6 +12,7 @@ from govern.people.members.models import Member
 from govern.services.audit.models import AuditEntry
 from tests.support import factories
 from tests.support.dues import STAFF
+from tests.support.pages import figures, notices
 
 
 def test_shocks_on_the_dues_show_what_is_missing(at_d, cluster):
@@ -37,9 +38,9 @@ def test_shocks_on_the_dues_show_what_is_missing(at_d, cluster):
     assert "24.6% more" in leaves
     # M02 pays 4,160, a quarter less.
     assert "-1,040.00" in shown(hard="M02", percent="25")
-    assert "No member and no category is called xyz" in shown(gone="XYZ")
+    assert "xyz" in notices(shown(gone="XYZ"), "warn")
     assert "Draft" not in shown(draft="999")
     assert "6,336.00" in shown(draft=draft)  # M01 under nine tenths of the tariff
     # Without hospitals and public bodies, clinics hold 10 of 33 votes: within a third; without all but two, not.
-    assert "no category may have more than 1/3" in shown(gone="HOS GOV KNO PRO REC")
+    assert figures(notices(shown(gone="HOS GOV KNO PRO REC"), "warn"))[:4] == ["10", "15", "1/3", "5"]
     assert db.session.scalar(select(func.count()).select_from(AuditEntry)) == before

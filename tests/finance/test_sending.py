@@ -25,6 +25,7 @@ from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.dues import billed
+from tests.support.pages import figures_in, has
 
 TODAY = date(2026, 11, 20)
 
@@ -80,12 +81,12 @@ def test_the_mail_carries_the_pdf(app, keys, tmp_path):
 
 def test_the_secretariat_sends_a_year_and_one_invoice(app, keys):
     staff = app.test_client().as_user(keys["staff"], "staff")
-    assert "2 open invoices were not sent yet" in staff.get("/dues/years/2026").text
+    assert figures_in(staff.get("/dues/years/2026"), "unsent") == ["2"]
     assert staff.post("/dues/years/2026/bill", data={"issued_on": "2026-11-20"}).status_code == 303
     run_chains()
     text = staff.get("/dues/years/2026").text
     assert "Send the invoices" not in text
-    assert "Invoices to print and post" in text
+    assert has(text, "post")
     url = f"/dues/invoices/{keys['invoice']}"
     assert staff.post(f"{url}/send").status_code == 303
     assert "Send again" in staff.get(url).text

@@ -29,6 +29,7 @@ from tests.support import factories
 from tests.support import votes as story
 from tests.support.budgets import adopt, line
 from tests.support.client import counted_statements
+from tests.support.pages import figures, to_do
 
 
 def text(node):
@@ -153,7 +154,7 @@ def test_only_the_member_itself_reads_its_points(demo_app):
 def test_a_member_that_falls_back_is_named_to_the_secretariat_until_somebody_talked_with_it(demo_app):
     """In the demo M19, which pays late and does not vote."""
     staff = client_of(demo_app, Role.SECRETARIAT)
-    assert "1 member takes part little, or less than before" in staff.get("/").text
+    assert figures(to_do(staff.get("/"))["/how-we-stand/members"]) == ["1"]
     assert "takes part less" not in client_of(demo_app, Role.CHAIR).get("/").text
     assert db.session.get(Member, 19).name in staff.get("/how-we-stand/members").text
     assert staff.post("/how-we-stand/members/15").status_code == 404  # nobody reads the points of others
@@ -161,7 +162,7 @@ def test_a_member_that_falls_back_is_named_to_the_secretariat_until_somebody_tal
     assert "takes part less" not in staff.get("/").text
     db.session.get(Engagement, 19).talked_on = clock.today("Europe/Lisbon") - timedelta(days=181)
     db.session.commit()
-    assert "1 member takes part little, or less than before" in staff.get("/").text
+    assert figures(to_do(staff.get("/"))["/how-we-stand/members"]) == ["1"]
 
 
 def test_a_threshold_is_set_and_stands_beside_its_figure(demo_app):

@@ -39,7 +39,7 @@ def cast(person, vote, choice):
     person.press(re.compile("^Cast|^Change"))
     shown = person.page.get_by_role("main").inner_text()
     assert "receipt" in shown.lower()
-    assert "How it was counted" not in shown
+    assert person.page.locator(f'a[href="/votes/{vote}/count"]').count() == 0
     assert f"/votes/{vote}" in person.page.url
 
 
@@ -49,7 +49,7 @@ def asked_again(person, vote):
     assert first.bounding_box()["y"] < person.page.viewport_size["height"]
     person.press(re.compile("^Cast"))
     person.page.wait_for_function("document.activeElement.name === 'choice'")
-    assert "Choose For, Against or Abstain." in person.page.get_by_role("group", name="Your vote").inner_text()
+    assert person.page.get_by_role("group", name="Your vote").locator("#choice-error").is_visible()
 
 
 def test_from_a_motion_to_a_ministrys_answer(house, visitor):
@@ -105,5 +105,5 @@ def test_a_vote_without_javascript(house, visitor):
     miguel = visitor(javascript=False, width=390).sign_in(MEMBER)
     miguel.goto(f"/votes/{vote}")
     miguel.press(re.compile("^Cast"))
-    assert "There is a problem" in miguel.page.get_by_role("main").inner_text()
+    assert miguel.page.locator("#error-summary").is_visible()
     cast(miguel, vote, "Abstain")

@@ -241,7 +241,7 @@ def approve(petra, irene, house, meeting, day):
 
 def extract(petra, meeting):
     """The election alone, for the registry."""
-    assert "The ballot was secret." in petra.goto(f"/meetings/{meeting}/minutes").get_by_role("main").inner_text()
+    assert "secret" in petra.goto(f"/meetings/{meeting}/minutes").locator(".doc").first.inner_text()
     petra.goto(f"/meetings/{meeting}/minutes/extract")
     petra.page.get_by_label("4. Election of the board").check()
     with petra.page.expect_download() as download:

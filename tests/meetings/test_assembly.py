@@ -339,7 +339,7 @@ def test_a_phone_shows_an_amendment_whole_and_asks_for_no_quorum_of_ballots(hall
     amendment = next(each.id for each in hall.votes(3) if each.id != vote)
     page = hall.get(f"/votes/{amendment}", hana).text
     assert ("at six" in page, 'id="whole-text"' in page) == (True, False)
-    assert ("must vote" in page, "needed for the quorum" in page) == (False, False)
+    assert ("must vote" in page, 'class="m-mark"' in page) == (False, False), "no quorum of its own"
     hall.press(counting, "Close and count", "Close and count")
     hall.press(hall.block(3), "Put to the vote", "On phones")
     assert 'id="whole-text"' in hall.get(f"/votes/{vote}", hana).text

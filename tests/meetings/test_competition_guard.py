@@ -23,6 +23,7 @@ from govern.voting.votes.actions.lifecycle import open_vote
 from govern.voting.votes.rules.lifecycle import Room
 from tests.support import factories as make
 from tests.support.meetings import START, found, hold, minute, plan, vote_on
+from tests.support.pages import has, to_do
 
 RUNNING = START + timedelta(minutes=5)
 FIXING = {
@@ -63,7 +64,7 @@ def test_nobody_is_invited_to_fix_prices(house, sign_in):
     release = f"/meetings/items/{item.id}/release"
 
     auditor = sign_in("aud")
-    assert f"Agenda item on hold: {FIXING['title']}" in auditor.get("/").text
+    assert any(FIXING["title"] in said for link, said in to_do(auditor.get("/")).items() if link.endswith("/release"))
     assert f'href="{release}' in auditor.get("/").text
     assert auditor.get(release).status_code == 200
     bare = auditor.post(release)
@@ -133,9 +134,9 @@ def test_the_statement_is_read_and_an_objection_stands_in_the_minutes(house, sig
         staff, hana = sign_in("petra"), sign_in("hana", f"seat:{house.seats['hana_seat']}")
         assert "Nobody speaks of prices." in hana.get(f"/meetings/{key}").text
         writing = f"/meetings/{key}/minutes/edit"
-        assert "Mark as read out" in staff.get(writing).text
+        assert has(staff.get(writing), "read-out")
         assert staff.post(f"/meetings/{key}/statement", data={"room": "yes"}).location.endswith(writing)
-        assert "Mark as read out" not in staff.get(writing).text
+        assert not has(staff.get(writing), "read-out")
         assert "Read out at 14:05." in hana.get(f"/meetings/{key}").text
         assert hana.get(f"/meetings/{key}").text.count("I object") == 2
         for _twice in range(2):

@@ -20,6 +20,7 @@ from govern.meetings.queries.meetings import (
 from govern.meetings.rules.lifecycle import Presence
 from govern.services.notifications.models import Mail
 from tests.support.meetings import START, circulated, found, hold
+from tests.support.pages import refusal
 
 AFTER = START + timedelta(hours=3)
 
@@ -88,7 +89,7 @@ def test_a_name_on_the_list_can_be_edited_while_the_minutes_are_written(house, p
     address, right = f"/meetings/attendance/{owen}/name", {"name": "Owain", "organisation": "Clinic M03"}
     taken = petra.post(address, data={"name": "Hana", "organisation": "Clinic M01"})
     assert taken.status_code == 422
-    assert "Hana is on the list already." in taken.text
+    assert "Hana" in refusal(taken)
     assert petra.post(address, data=right).status_code == 303
     line = db.session.get(Attendance, owen)
     assert (line.name, line.member_id, line.meeting_id) == ("Owain", house.members["M03"], meeting)

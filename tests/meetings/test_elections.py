@@ -162,7 +162,8 @@ def test_a_secret_election_on_paper_takes_no_phone_and_needs_two_tellers(hall, t
     numbers = {"marks1": 2, "against": 3, "blank": 1, "invalid": 1, "-teller": "Rui Paz"}
     counting = hall.press(counting, "Close with these numbers", **numbers, second_teller="ada")
     assert hall.votes(3)[0].declared_at is None
-    assert "Rui Paz; Eva Luz" in hall.press(counting, "Close with these numbers", **numbers, second_teller="Eva Luz")
+    counted = hall.press(counting, "Close with these numbers", **numbers, second_teller="Eva Luz")
+    assert "Rui Paz; Eva Luz" in counted
     assert results(hall, tmp_path) == [("vacant", [])]
 
 

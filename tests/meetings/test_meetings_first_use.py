@@ -20,6 +20,7 @@ from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions import adopt_ordinary
 from tests.support import factories as make
 from tests.support.meetings import START, circulated, found, hold, plan
+from tests.support.pages import has, leads_to
 from tests.support.room import Room
 
 
@@ -49,9 +50,10 @@ def test_what_hinders_a_call_is_said_before_the_press(house, staff):
     asked = staff.get(f"/meetings/{plan(house, agenda=agenda).id}/call").text
     assert "Item 1 needs a release." in asked
     assert "Item 2 needs" not in asked
-    assert "Nobody can be invited yet" not in asked
-    empty = plan(house, body=make.body("AFTER", "Aftercare", BodyKind.COMMITTEE))
-    assert "Nobody can be invited yet" in staff.get(f"/meetings/{empty.id}/call").text
+    assert "/bodies/" not in asked.partition('id="faults"')[2].partition("</section>")[0], "it has people to invite"
+    empty = make.body("AFTER", "Aftercare", BodyKind.COMMITTEE)
+    seats, call = f"/bodies/{empty.id}", f"/meetings/{plan(house, body=empty).id}/call"
+    assert leads_to(staff.get(call), seats, "faults")
 
 
 def test_only_one_of_two_buttons_says_cancel(house, staff):
@@ -99,7 +101,7 @@ def test_the_register_of_circulated_minutes_offers_no_press_that_is_refused(hous
         meeting = circulated(house).id
         db.session.commit()
         shown = staff.get(f"/meetings/{meeting}/minutes/edit").text
-        assert "ask for a correction" in shown
+        assert has(shown, "list-fixed")
         assert 'name="mark"' not in shown
         assert "Add somebody" not in shown
 
@@ -133,7 +135,7 @@ def test_minutes_are_approved_once_the_meeting_has_begun(house, staff):
     db.session.commit()
     for moment, offered in ((-timedelta(minutes=20), False), (timedelta(minutes=1), True)):
         with clock.frozen_at(START + moment):
-            assert ("This meeting approved them" in staff.get(f"/meetings/{meeting}/minutes/edit").text) is offered
+            assert has(staff.get(f"/meetings/{meeting}/minutes/edit"), "to-approve") is offered
 
 
 def test_who_presided_is_asked_to_sign_also_where_nobody_noted_it(app, house, staff):

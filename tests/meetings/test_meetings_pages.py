@@ -22,6 +22,7 @@ from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support.meetings import START, circulated, found, hold, plan, vote_on
+from tests.support.pages import figures, figures_in, has, is_empty, leads_to, refusal, text_in, wrong_fields
 
 AFTER = START + timedelta(hours=3)
 SWAP = {"HX-Request": "true"}
@@ -48,7 +49,7 @@ def seat(house, name):
 
 def test_planning_and_calling(house, sign_in):
     staff, body = sign_in("petra"), house.board.id
-    assert "No meeting is planned" in staff.get("/meetings/").text
+    assert is_empty(staff.get("/meetings/"), "meetings")
     assert staff.get("/meetings/new").status_code == 200
     form = {"body": body, "title": "Board in November", "day": "2026-11-30", "starts": "16:00", "mode": "hybrid"}
     refused = staff.post("/meetings/new", data=form | {"ends": "15:00"})
@@ -56,7 +57,7 @@ def test_planning_and_calling(house, sign_in):
     assert "must end after it starts" in refused.text
     assert 'value="Board in November"' in refused.text
     page = staff.post("/meetings/new", data=form | {"ends": "18:00", "place": "Rua do Cais 4"}).location
-    assert "The agenda is empty" in staff.get(page).text
+    assert is_empty(staff.get(page))
     assert "Nobody can" not in staff.get(f"{page}/call").text
     empty = staff.post(f"{page}/call")
     assert empty.status_code == 422
@@ -76,7 +77,7 @@ def test_planning_and_calling(house, sign_in):
     assert staff.get(f"{page}/edit").status_code == 200
     assert staff.post(f"{page}/edit", data=form | {"ends": "18:30", "title": "Board"}).status_code == 303
     asked = staff.get(f"{page}/call").text
-    assert "Send the notice to 3 people" in asked
+    assert "3 people" in text_in(asked, "confirm")
     assert staff.post(f"{page}/call").status_code == 303
     assert "until the meeting is called" in staff.post(f"{page}/items/new", data=item | {"title": "Late"}).text
     moving = staff.get(f"{page}/edit").text
@@ -85,7 +86,7 @@ def test_planning_and_calling(house, sign_in):
     later = form | {"ends": "19:00", "day": "2026-11-22"}
     short = staff.post(f"{page}/edit", data=later)
     assert short.status_code == 422
-    assert "Why the notice is shorter" in short.text
+    assert 'name="short_notice"' in short.text
     assert staff.post(f"{page}/edit", data=later | {"day": "2026-12-01"}).status_code == 303
     assert "Tue 1 Dec 2026, 16:00" in staff.get(page).text
     assert staff.get(f"{page}/cancel").status_code == 200
@@ -97,7 +98,7 @@ def test_planning_and_calling(house, sign_in):
 def test_a_short_notice_asks_for_its_reason(house, sign_in, at_d):
     meeting = plan(house, start=at_d + timedelta(days=2)).id
     staff = sign_in("petra")
-    assert "Why the notice is shorter" in staff.get(f"/meetings/{meeting}/call").text
+    assert 'name="short_notice"' in staff.get(f"/meetings/{meeting}/call").text
     refused = staff.post(f"/meetings/{meeting}/call")
     assert refused.status_code == 422
     assert "The by-laws ask for 7 days of notice. This leaves 2" in refused.text
@@ -135,7 +136,7 @@ def test_the_register_of_presence(house, sign_in):
         kept = [line.presence for line in list_attendance(meeting)]
         assert kept == [Presence.PRESENT, Presence.ABSENT, Presence.ABSENT]
         assert staff.post(address, data={"mark": f"{lines[0]} asleep"}).status_code == 422
-        assert "I write the minutes" in staff.get(screen).text
+        assert 'name="minutes"' in staff.get(screen).text
         guest = {"name": "Rui", "member": house.members["M03"], "presence": "online"}
         assert staff.get(f"{address}/people").status_code == 200
         assert staff.post(f"{address}/people", data=guest).status_code == 303
@@ -143,10 +144,10 @@ def test_the_register_of_presence(house, sign_in):
         added = db.session.scalars(select(Attendance).where(Attendance.name == "Rui")).one()
         assert (added.organisation, added.presence) == ("Clinic M03", Presence.ONLINE)
         rui = added.id
-        assert "Take off the list" in staff.get(f"/meetings/attendance/{rui}").text
+        assert leads_to(staff.get(f"/meetings/attendance/{rui}"), f"/meetings/attendance/{rui}/remove")
         assert staff.post(f"/meetings/attendance/{rui}/duty", data={"duty": "minutes"}).status_code == 303
         assert "Writes the minutes" in staff.get(screen).text
-        assert "I write the minutes" not in staff.get(screen).text
+        assert 'name="minutes"' not in staff.get(screen).text
         assert "Minutes: Rui." in staff.get(f"/meetings/{meeting}/minutes").text
         assert staff.post(f"/meetings/attendance/{rui}/remove").status_code == 303
         assert len(list_attendance(meeting)) == 3
@@ -190,7 +191,7 @@ def test_a_second_writer_sees_the_first_ones_text(house, sign_in):
         typed = {f"{name}-minute": "B answered.", f"{name}-seen": seen}
         both = ben.post(f"{address}/typed", data=typed, headers=SWAP)
         assert both.status_code == 200
-        assert "Somebody else has changed this text" in both.text
+        assert f'name="{name}-join"' in both.text
         assert "A spoke." in both.text
         joined = ben.post(f"{address}/minute", data=typed | {f"{name}-join": "1"}, headers=SWAP).text
         assert "A spoke.\n\nB answered." in joined.replace("\r", "")
@@ -201,7 +202,7 @@ def test_a_second_writer_sees_the_first_ones_text(house, sign_in):
         late = ana.post(
             f"{address}/typed", data={f"{name}-minute": "A spoke again.", f"{name}-seen": seen}, headers=SWAP
         )
-        assert "Your text is saved under" in late.text
+        assert has(late, f"kept-aside-{address.rsplit('/', maxsplit=1)[-1]}")
         kept = ana.get(f"{address}/versions").text
         assert all(text in kept for text in ("A spoke.", "B answered.", "A spoke again."))
         assert "Restore this text" not in kept
@@ -220,12 +221,13 @@ def test_minutes_on_one_screen(house, sign_in):
         address = f"/meetings/items/{second}/minute"
         swapped = staff.post(address, data={f"minute{second}-minute": "Dates noted."}, headers=SWAP)
         assert f'id="item-{second}"' in swapped.text
-        assert "The minutes of item 2 are saved." in swapped.text
+        assert 'data-saved="yes"' in swapped.text
+        assert "data-announce" in swapped.text
         assert "Offer A" not in swapped.text
         task = {f"task{second}-title": "", f"task{second}-owner": "0", f"task{second}-due_on": "2026-12-20"}
         refused = staff.post(f"/meetings/items/{second}/tasks", data=task)
         assert refused.status_code == 422
-        assert "What has to be done: fill this in." in refused.text
+        assert wrong_fields(refused) == [f"task{second}-title"]
         assert "Offer A was chosen." in refused.text
         assert staff.post(f"/meetings/items/{second}/tasks", data=task, headers=SWAP).status_code == 422
         good = task | {f"task{second}-title": "Send the dates", f"task{second}-owner": str(house.members["M03"])}
@@ -247,7 +249,7 @@ def test_minutes_on_one_screen(house, sign_in):
         assert screen.count(">Thank the host<") == screen.count(">Book the hall<") == 1
         refused = staff.post(f"/meetings/{meeting}/circulate")
         assert refused.status_code == 422
-        assert "3 of 3 people have no entry yet" in refused.text
+        assert figures(refusal(refused)) == ["3", "3"]
 
 
 def test_corrections_and_approval(house, sign_in):
@@ -255,8 +257,8 @@ def test_corrections_and_approval(house, sign_in):
         meeting = circulated(house).id
         holder, staff = sign_in("hana", seat(house, "hana_seat")), sign_in("petra")
         page = f"/meetings/{meeting}/minutes"
-        assert "Ask for a correction" in holder.get(page).text
-        assert "Ask for a correction" not in staff.get(page).text
+        assert has(holder.get(page), "ask")
+        assert not has(staff.get(page), "ask")
         item = db.session.scalars(select(AgendaItem.id).order_by(AgendaItem.position)).first()
         assert holder.post(f"/meetings/{meeting}/corrections", data={"item": item, "text": ""}).status_code == 422
         given = {"item": item, "text": "Offer B, not A."}
@@ -276,12 +278,12 @@ def test_corrections_and_approval(house, sign_in):
         shown = holder.get(page).text
         assert "Accepted" in shown
         assert "Offer B was chosen." in shown
-        assert "Corrections are still possible" in staff.get(f"/meetings/{meeting}/approve").text
+        assert has(staff.get(f"/meetings/{meeting}/approve"), "locked")
         assert staff.post(f"/meetings/{meeting}/approve").status_code == 422
     with clock.frozen_at(AFTER + timedelta(days=11)):
         chair = sign_in("irene", seat(house, "chair"))
-        assert "Ask for a correction" not in chair.get(page).text
-        assert "Approved minutes can no longer be changed" in chair.get(f"/meetings/{meeting}/approve").text
+        assert not has(chair.get(page), "ask")
+        assert has(chair.get(f"/meetings/{meeting}/approve"), "confirm")
         assert chair.post(f"/meetings/{meeting}/approve").status_code == 303
         approved = db.session.get(Meeting, meeting)
         assert approved.minutes_state is MinutesState.APPROVED
@@ -290,7 +292,7 @@ def test_corrections_and_approval(house, sign_in):
         late = {f"minute{item}-minute": "Offer C."}
         swapped = staff.post(f"/meetings/items/{item}/minute", data=late, headers=SWAP)
         assert swapped.status_code == 422
-        assert "can no longer be changed" in swapped.text
+        assert 'data-saved="no"' in swapped.text
 
 
 def test_the_embedded_vote_says_where_it_stands_and_never_more(house, sign_in):
@@ -306,26 +308,26 @@ def test_the_embedded_vote_says_where_it_stands_and_never_more(house, sign_in):
         cast_ballot(house["owen_seat"], get_vote(vote_id), Choice.NO)
         owen, hana = sign_in("owen", seat(house, "owen_seat")), sign_in("hana", seat(house, "hana_seat"))
         shown = owen.get(page).text
-        assert "You can vote until Mon 30 Nov 2026, 15:05" in shown
+        assert "Mon 30 Nov 2026, 15:05" in text_in(shown, f"vote-{item}")
         assert "X is admitted." in shown
         assert "50%" not in shown
         hidden = hana.get(page).text
-        assert "The papers of this item are not shown to you" in hidden
+        assert has(hidden, f"hidden-{item}")
         assert "X is admitted." not in hidden
         assert "Choose between two offers." not in hidden
     with clock.frozen_at(AFTER):
         shown = owen.get(page).text
-        assert "The result is not declared yet" in shown
+        assert not has(shown, f"bar-{item}")
         assert "against" not in shown.lower()
         declare(house["staff"], get_vote(vote_id))
         shown = owen.get(page).text
-        assert "50% of the votes cast, more than half needed" in shown
+        assert figures_in(shown, f"bar-{item}")[0] == "50"
         assert "Decision 2026-001" in shown
         staff.post(f"{page}/attendance", data={"rest": "present"})
         other = db.session.scalars(select(AgendaItem.id).where(AgendaItem.id != item)).one()
         for key, told in ((item, "The chair spoke of the papers."), (other, "Noted.")):
             staff.post(f"/meetings/items/{key}/minute", data={f"minute{key}-minute": told})
-        assert "until the end of Thu 10 Dec 2026" in staff.get(f"{page}/circulate").text
+        assert "Thu 10 Dec 2026" in text_in(staff.get(f"{page}/circulate"), "confirm")
         assert staff.post(f"{page}/circulate").status_code == 303
         minutes = owen.get(f"{page}/minutes").text
         assert "The chair spoke of the papers." in minutes

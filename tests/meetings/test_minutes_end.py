@@ -1,5 +1,6 @@
 """How minutes end: approved by the next meeting or by silence, signed by who presided, on paper, added to."""
 
+import re
 from datetime import timedelta
 from io import BytesIO
 
@@ -25,6 +26,7 @@ from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
 from tests.support import factories as make
 from tests.support.meetings import START, circulated, found, hold
+from tests.support.pages import text_in
 
 AFTER = START + timedelta(hours=3)
 NEXT = START + timedelta(days=5)
@@ -61,7 +63,7 @@ def test_the_next_meeting_approves_by_one_press_before_the_window_is_over(house,
         assert petra.post(f"/meetings/{first}/approve", data={"decided_in": later}).status_code == 303
         meeting = get_meeting(first)
         assert (meeting.minutes_state, meeting.approved_in_id) == (MinutesState.APPROVED, later)
-        assert "Approved by the meeting of Sat 5 Dec 2026" in petra.get(f"/meetings/{first}/minutes").text
+        assert "Sat 5 Dec 2026" in text_in(petra.get(f"/meetings/{first}/minutes"), "approval")
         assert list_items(later)[0].minute == "The minutes of Mon 30 Nov 2026 are approved."
         assert check_minutes().faults == ()
 
@@ -86,13 +88,13 @@ def test_who_presided_is_asked_to_sign_and_nobody_else_can(app, house, petra):
         assert asked.user_id == house.people["owen"]
         chair = app.test_client().as_user(house.people["irene"], seat(house, "chair"))
         assert chair.post(f"/meetings/{first}/signature").status_code == 403, "it was not there"
-        assert "Owen has not signed them yet" in chair.get(f"/meetings/{first}/minutes").text
+        assert "Owen" in text_in(chair.get(f"/meetings/{first}/minutes"), "unsigned")
         owen = app.test_client().as_user(house.people["owen"], seat(house, "owen_seat"))
         assert "Sign the minutes: Board meeting" in owen.get("/").text
         assert "Sign the minutes" in owen.get(f"/meetings/{first}/minutes").text
         assert owen.post(f"/meetings/{first}/signature").status_code == 303
-        assert (
-            "Signed on Fri 11 Dec 2026 by Owen, chair of the meeting." in petra.get(f"/meetings/{first}/minutes").text
+        assert re.search(
+            "Fri 11 Dec 2026 .* Owen, chair", text_in(petra.get(f"/meetings/{first}/minutes"), "signature")
         )
         assert owen.post(f"/meetings/{first}/signature").status_code == 409
         assert check_minutes().faults == (), "a signature is no part of what was sealed"
@@ -185,7 +187,7 @@ def test_the_minutes_are_a_tagged_pdf_at_every_stage(house, petra):
         approve(house["chair"], get_meeting(first))
         paper = petra.get(f"/meetings/{first}/minutes/print").text
         assert "Draft" not in paper
-        assert "Signed on Fri 11 Dec 2026 by Irene, chair of the meeting." in paper
+        assert re.search("Fri 11 Dec 2026 .* Irene, chair", text_in(paper, "signature"))
 
 
 def test_the_document_tells_who_left_and_came_back(house, petra):

@@ -32,6 +32,7 @@ from govern.services.notifications.models import Mail
 from govern.voting.votes.actions.declaring import declare
 from govern.voting.votes.actions.lifecycle import announce_vote, open_vote, withdraw_vote
 from tests.support.meetings import START, found, hold, minute, plan, pressed, vote_on
+from tests.support.pages import figures, flashed, has, leads_to, refusal, to_do
 
 AFTER = START + timedelta(hours=3)
 AGENDA = './/textarea[@name="agenda"]'
@@ -61,7 +62,7 @@ def test_the_next_meeting_is_called_in_five_presses_with_nothing_typed(house, si
         assert "is already planned" not in staff.get(f"/meetings/new?after={key}").text
         for button in ("Plan the next meeting", "Plan a meeting", "Call the meeting", "Send the notice"):
             page = pressed(staff, page, button)
-        assert "The meeting is called" in page
+        assert flashed(page)
         plan(house, body=get_body_by_id(board), start=START + timedelta(weeks=9))
         assert "is already planned" in staff.get(f"/meetings/new?after={key}").text
         new = get_meeting(key + 1)
@@ -97,12 +98,12 @@ def test_a_whole_agenda_is_typed_and_changed_on_one_page(house, sign_in):
     pasted = "Agenda\n1. Budget 2027 (20 min, decision)\n   Adopt the draft.\n2. AOB"
     refused = staff.post("/meetings/new", data=form | {"agenda": pasted.replace("AOB", "long " * 41)})
     assert refused.status_code == 422
-    assert "Line 4: a title can have at most" in refused.text
+    assert figures(refusal(refused)) == ["4", "200"], "the line, and how long a title may be"
     assert "Adopt the draft." in refused.text, "what was typed stays"
     page = staff.post(
         "/meetings/new", data=form | {"agenda": pasted.replace("AOB", "Prices - of our brochure")}
     ).location
-    assert "Left out, because it belongs to no item: Agenda" in staff.get(page).text
+    assert flashed(staff.get(page), "info").endswith(": Agenda"), "what was left out"
     key = int(page.rsplit("/", 1)[1])
     [budget, prices] = list_items(key)
     assert (budget.minutes_planned, budget.kind, budget.purpose) == (20, ItemKind.DECISION, "Adopt the draft.")
@@ -134,7 +135,7 @@ def test_a_late_item_says_who_agreed(house, sign_in):
     with clock.frozen_at(START + timedelta(minutes=20)):
         meeting_id, staff = hold(house).id, sign_in("petra")
         item = {"title": "Storm damage", "purpose": "Help the clinic.", "kind": "discussion", "minutes_planned": "10"}
-        assert "Add a late item" in staff.get(f"/meetings/{meeting_id}").text
+        assert leads_to(staff.get(f"/meetings/{meeting_id}"), f"/meetings/{meeting_id}/items/new")
         refused = staff.post(f"/meetings/{meeting_id}/items/new", data=item)
         assert refused.status_code == 422
         assert "Say who agreed" in refused.text
@@ -157,7 +158,7 @@ def test_the_secretariat_proposes_to_every_body(house, sign_in):
     there = staff.get("/meetings/proposals?title=Segmentation").text
     assert 'value="Segmentation"' in there
     asked = {"body": board, "title": "Segmentation", "purpose": "Choose two kinds of patients."}
-    assert "Add to the next agenda" in staff.post("/meetings/proposals", data=asked, follow_redirects=True).text
+    assert has(staff.post("/meetings/proposals", data=asked, follow_redirects=True), "take-1")
 
 
 def test_members_propose_and_the_secretariat_takes_over_by_one_press(house, sign_in):
@@ -168,9 +169,9 @@ def test_members_propose_and_the_secretariat_takes_over_by_one_press(house, sign
     asked = vague | {"title": "Shared ambulance"}
     assert hana.post("/meetings/proposals", data=asked).status_code == 303
     assert sign_in("grace").post("/meetings/proposals", data=asked).status_code == 422, "not of this body"
-    assert "Proposed for an agenda: Shared ambulance" in staff.get("/").text
+    assert "Shared ambulance" in to_do(staff.get("/"))["/meetings/proposals"]
     early = staff.post("/meetings/proposals/1/take", follow_redirects=True)
-    assert "Plan one here, then add the proposal." in early.text
+    assert (early.request.path, bool(flashed(early, "info"))) == ("/meetings/new", True)
     key = plan(house, body=get_body_by_id(board)).id
     assert "1 proposed item" in staff.get(f"/meetings/{key}").text
     pressed(staff, staff.get("/meetings/proposals").text, "Add to the next agenda")
@@ -336,8 +337,8 @@ def test_sealed_minutes_hold_when_a_later_meeting_decides_what_they_did_not_reac
         db.session.commit()
         assert check_minutes().faults == ()
         page = staff.get(f"/meetings/{meeting.id}/minutes").text
-    assert "Not reached. It is moved to the next agenda." in page
-    assert ("changed after its approval" in page, number in page) == (False, False)
+    assert 'id="not-reached-' in page
+    assert (has(page, "altered"), number in page) == (False, False)
 
 
 @pytest.mark.parametrize(

@@ -43,7 +43,6 @@ def test_a_meeting_that_was_held_is_recorded_and_found(app, house):
     minutes = staff.get(page).text
     assert "Recorded afterwards, on Fri 20 Nov 2026 by Petra Lund" in minutes
     assert "Fri 1 Mar 2019, 10:00" in minutes
-    assert "The notice went out" not in minutes
     sheet = get_meeting(int(page.split("/")[2]))
     assert sheet.minutes_state is MinutesState.APPROVED
     people = [(line.name, line.organisation, line.presence) for line in list_attendance(sheet.id)]

@@ -27,6 +27,7 @@ from govern.voting.votes.models import Proxy
 from tests.support import factories as make
 from tests.support import meetings as material
 from tests.support.meetings import START
+from tests.support.pages import has
 
 pytestmark = pytest.mark.usefixtures("app")
 
@@ -156,7 +157,7 @@ def test_the_end_is_noted_when_it_comes_and_can_be_taken_back(house, app):
         assert "to 15:40" in staff.get(read).text
         assert "Continue the meeting" in staff.get(page).text
         staff.post(end, data={"over": "no"})
-        assert "Put to the vote" in staff.get(page).text
+        assert "/ballot?vote=new" in staff.get(page).text
     with clock.frozen_at(START + timedelta(days=1)):
         assert "End the meeting" not in staff.get(page).text
         assert staff.post(end).status_code == 409
@@ -226,6 +227,6 @@ def test_a_text_that_is_refused_is_not_called_saved(house, app):
     with clock.frozen_at(START + timedelta(hours=1)):
         staff = app.test_client().as_user(house.people["petra"])
         shown = staff.post(f"/meetings/items/{item}/typed", data=typed, headers={"HX-Request": "true"}).text
-    assert "The text is not saved yet." in shown
+    assert has(shown, f"too-long-{item}")
     assert "Saved 15:00" not in shown
     assert 'data-saved="no"' in shown

@@ -31,6 +31,7 @@ from govern.voting.votes.queries.votes import find_certificate, get_vote, list_r
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import factories as make
 from tests.support.meetings import START, circulated, found, minute, plan, pressed
+from tests.support.pages import text_in
 from tests.support.room import Room, fields
 
 PURPOSE = "Choose between two offers."
@@ -67,7 +68,8 @@ def decide(room, **given):
 
 def test_an_item_that_is_closed_at_its_vote_leaves_a_number_and_no_result(app, house, reads):
     room = Room(app, house)
-    assert "After the vote, all members, departments and observers can read this" in room.get().text
+    readers = text_in(room.get(), f"b{room.item}-text-hint")
+    assert all(who in readers for who in ("members", "departments", "observers"))
     number = decide(room, **{"b1-confidential": "y"})
     with room.at():
         for address in (f"/decisions/{number}", "/decisions", "/", f"/search?q={number}"):

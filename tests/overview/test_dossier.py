@@ -83,7 +83,7 @@ def test_each_reader_sees_what_is_for_it(app, house, number, paper):
     assert all(words in seen for words in (*PAPERS, "Member M03"))
     assert "suspended" not in seen
     seen = read(*delegates["M02"])
-    assert "had a conflict of interest" in seen
+    assert "conflict of interest" in seen
     assert not any(words in seen for words in PAPERS)
     seen = read(*liaison)
     assert TEXT in seen

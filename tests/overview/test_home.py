@@ -1,5 +1,6 @@
 """Home of those who run the cluster, and of those who pay."""
 
+import re
 from datetime import date, timedelta
 
 import pytest
@@ -15,6 +16,7 @@ from govern.voting.votes.actions.lifecycle import open_vote
 from tests.support import factories as make
 from tests.support import votes as story
 from tests.support.dues import billed
+from tests.support.pages import figures
 
 OVERDUE = "/tasks/?owner=all&amp;show=overdue"
 
@@ -70,7 +72,7 @@ def test_what_is_due_now_comes_before_what_was_never_done(app, keys, at_d):
     shown, folded = page.partition('id="needs"')[2].split("<details", 1)
     assert shown.index("Late since yesterday") < shown.index("Due tomorrow")
     assert "Forgotten for years" not in shown
-    assert "1 item is more than two months late" in folded
+    assert figures(re.search("<summary>(.*?)</summary>", folded)[1]) == ["1"]
     assert "Forgotten for years" in folded
 
 

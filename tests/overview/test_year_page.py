@@ -35,7 +35,7 @@ def test_a_new_secretary_reads_what_is_due_and_where_it_is_done(app, keys):
         assert "All are declared" in row(page, "Figures for the dues of 2027")
         dues = row(page, "Dues 2027")
         assert 'href="/dues/years/2027"' in dues
-        assert "0 of 4 members have their invoice" in dues
+        assert "0 of 4" in dues
         assert "Overdue" in dues
         assert 'href="/ledger/closings"' in row(page, "Accounts of 2026")
         assert 'href="/meetings/new"' in row(page, "General assembly")
@@ -48,7 +48,7 @@ def test_who_has_no_figure_to_declare_is_not_missed(app, keys):
     with clock.frozen_at(JANUARY):
         page = app.test_client().as_user(keys["staff"], "staff").get("/year").text
         assert "All are declared" in row(page, "Figures for the dues of 2027")
-        assert "0 of 5 members have their invoice" in row(page, "Dues 2027")
+        assert "0 of 5" in row(page, "Dues 2027")
 
 
 def test_the_minutes_of_an_assembly_are_not_late_on_the_next_morning(app, keys):

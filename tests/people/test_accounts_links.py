@@ -18,6 +18,7 @@ from govern.people.accounts.models import Appointment, SignInLink, SignInSession
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.accounts import LINK, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
+from tests.support.pages import flashed, leads_to
 
 
 @pytest.fixture
@@ -211,7 +212,7 @@ def test_staff_must_set_one_up_where_the_installation_says_so(app, house):
     sign_in(client, staff.email)
     assert client.get("/people").location == "/account#ways-in"
     assert post(client, "/people/invite", {}, page="/account").location == "/account#ways-in"
-    assert "Your role needs one" in client.get("/account").text
+    assert flashed(client.get("/account"), "warn")
     post(client, "/account/second-step/start", page="/account")
     shown = client.get("/account/second-step/new").text
     secret = re.search(r"<code class=\"num\">([A-Z2-7]{32})</code>", shown)[1]
@@ -280,7 +281,7 @@ def test_somebody_known_accepts_one_more_capacity_and_gets_no_link(app, house):
     client, question = app.test_client(), mailed_path(app)
     sign_in(client, delegate.email)
     assert "auditor" not in client.get("/account").text
-    assert "Do you act for" in client.get(question).text
+    assert leads_to(client.get(question), question, "main")
     assert post(client, question, {"answer": "yes"}, page=question).status_code == 303
     assert "auditor" in client.get("/account").text
 

@@ -18,6 +18,7 @@ from govern.services.audit.models import AuditEntry
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.accounts import found_house, hash_cheaply, is_in, post, sign_in
+from tests.support.pages import flashed
 
 LINK = re.compile(r"http://127\.0\.0\.1:8000(/\S+)")
 
@@ -102,7 +103,7 @@ def test_whoever_stands_at_the_second_step_tells_the_secretariat(app, house):
     client = app.test_client()
     sign_in(client, delegate.email)
     said = post(client, "/sign-in/second-step/lost", page="/sign-in/second-step", follow_redirects=True)
-    assert "The secretariat is told" in said.text
+    assert flashed(said)
     assert client.get("/sign-in/second-step").location == "/sign-in", "to say it again, prove the first step again"
     told = newest_mail(db.session.get_one(User, first).email)
     assert f"/people/{delegate.id}/second-step" in told.text

@@ -30,6 +30,7 @@ from tests.support.accounts import (
     sign_in,
 )
 from tests.support.client import counted_statements
+from tests.support.pages import has, leads_to, wrong_fields
 
 
 @pytest.fixture
@@ -88,7 +89,7 @@ def test_a_new_password_ends_other_sessions_and_open_links(app, house):
     mail_sign_in_link({"email": delegate.email, "address": "http://x/", "next": ""})
     page = "/account/password"
     wrong = post(client, page, {"current": "wrong", "password": "nine other harbours"}, page=page)
-    assert (wrong.status_code, "not your current password" in wrong.text) == (422, True)
+    assert wrong_fields(wrong) == ["current"]
     weak = post(client, page, {"current": PASSWORD, "password": delegate.email}, page=page)
     assert weak.status_code == 422
     done = post(client, page, {"current": PASSWORD, "password": "nine other harbours"}, page=page)
@@ -146,7 +147,7 @@ def test_the_first_password_needs_a_recent_sign_in(app, house):
     client = app.test_client().as_user(person)
     page, data = "/account/password", {"password": "nine other harbours"}
     with clock.frozen_at(clock.now() + timedelta(hours=1)):
-        assert "Sign in again first" in client.get(page).text
+        assert has(client.get(page), "locked")
         assert post(client, page, data, page="/account").status_code == 403
     assert post(client, page, data, page=page).status_code == 303
 
@@ -189,7 +190,7 @@ def test_an_ended_appointment_takes_its_rights_at_once(app, house):
     secretariat = app.test_client()
     sign_in(secretariat, staff.email)
     page = f"/appointments/{held}/end"
-    assert "The person loses this role at once" in secretariat.get(page).text
+    assert leads_to(secretariat.get(page), page, "main")
     assert post(secretariat, page, {"document": "Letter of 20 November"}, page=page).status_code == 303
     assert "Sorriso Dental Centre" not in old.get("/account").text
     kept = db.session.get(Appointment, held)

@@ -11,6 +11,7 @@ from govern.voting.votes.models import Ballot, Elector
 from tests.conftest import D
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.pages import leads_to
 
 
 @pytest.fixture
@@ -115,4 +116,5 @@ def test_a_page_of_another_role_is_offered_in_that_role(lite_app, house):
     assert refused.status_code == 403
     (address,) = re.findall(r'href="(/bodies/new\?as=staff)"', refused.text)
     assert client.get(address).status_code == 200
-    assert "None of your roles allows this" in other.get("/bodies/new").text
+    assert other.get("/bodies/new").status_code == 403
+    assert not leads_to(other.get("/bodies/new"), "/bodies/new?as=staff")

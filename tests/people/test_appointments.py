@@ -14,6 +14,7 @@ from govern.people.members.actions.mails import tell_of_staff_votes
 from govern.people.members.models import Category, Member
 from govern.services.notifications.models import Mail
 from tests.support import factories
+from tests.support.pages import leads_to, tags
 
 TODAY = date(2026, 11, 20)
 LETTER = {"document": "Letter of 19 November"}
@@ -165,7 +166,7 @@ def shall_vote(app, house, **given):
 def test_a_colleague_votes_for_no_member_before_that_has_confirmed(app, house):
     told = shall_vote(app, house)
     assert "the member is asked to confirm" in told.text
-    assert "Waits for the member" in told.text
+    assert "warn" in tags(told, "people")
     question = f"/appointments/{held(house['samir'], Role.ALTERNATE, house['member'])}"
     samir = browse(app, house["samir"], f"member:{house['member']}")
     assert "St. Brannoc" not in samir.get("/account").text, "he does not act for it in any way"
@@ -239,8 +240,8 @@ def test_nobody_acts_before_accepting(app, house):
         to_owen = {"role": "dues_contact", "document": ""}
         assert invite(conor, address_of(house["owen"]), "Owen Castell", house["member"], **to_owen).status_code == 303
         question = f"/appointments/{held(house['owen'], Role.DUES_CONTACT, house['member'])}"
-        assert "St. Brannoc" not in owen.get("/account").text.split("Waits for your answer")[0]
-        assert question in owen.get("/account").text
+        assert "St. Brannoc" not in owen.get("/account").text.split('id="asked"')[0]
+        assert leads_to(owen.get("/account"), question, "asked")
         assert conor.get(question).status_code == 403, "nobody accepts for somebody else"
         assert owen.post(question, data={"answer": answer}).status_code == 303
         assert ('<b class="strong"><bdi>St. Brannoc</bdi></b>' in owen.get("/").text) is acts
@@ -317,7 +318,7 @@ def test_the_secretariat_sees_the_document_before_a_named_delegate_votes(app, ho
     assert question in texts[address_of(house["petra"])]
     petra = browse(app, house["petra"])
     assert question in petra.get("/").text
-    assert "The document is in order" in petra.get(question).text
+    assert leads_to(petra.get(question), question, "main")
     assert clerk.post(question, data={"answer": "yes"}).status_code == 403
     assert petra.post(question, data={"answer": "yes"}).status_code == 303
     assert question not in petra.get("/").text

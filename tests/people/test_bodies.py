@@ -14,6 +14,7 @@ from govern.people.bodies import actions, queries
 from govern.people.bodies.rules import BodyKind
 from govern.voting.bylaws.queries import find_profile_for, rule_data
 from tests.support import factories
+from tests.support.pages import is_empty
 
 
 @pytest.fixture
@@ -60,12 +61,12 @@ def test_what_cannot_be_added(staff):
 
 def test_pages(app, staff):
     client = app.test_client().as_user(staff.id, "staff")
-    assert "There is no body yet" in client.get("/bodies/").text
+    assert is_empty(client.get("/bodies/"), "bodies")
     assert client.get("/bodies/new").status_code == 200
     assert client.post("/bodies/new", data={"code": "", "name": "", "kind": "board"}).status_code == 422
     address = client.post("/bodies/new", data={"code": "BOARD", "name": "Board", "kind": "board"}).location
     assert client.post("/bodies/new", data={"code": "BOARD", "name": "Board", "kind": "board"}).status_code == 422
-    assert "has no seats yet" in client.get(address).text
+    assert is_empty(client.get(address), "seats")
     assert client.get(f"{address}/seats/new").status_code == 200
     seat = {"position": "1", "label": "Chair", "member": "0", "college": "0", "votes": "y", "is_chair": "y"}
     assert client.post(f"{address}/seats/new", data=seat).status_code == 303

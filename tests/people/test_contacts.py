@@ -1,6 +1,7 @@
 """People in member lists: read, shown, invited with one press, gone with the import that brought them."""
 
 import io
+import re
 from datetime import date
 
 import pytest
@@ -16,6 +17,7 @@ from govern.people.members.models import Contact, Member
 from govern.people.members.queries.imports import last_run
 from govern.services.notifications.models import Mail
 from tests.support import factories
+from tests.support.pages import flashed, has
 
 TODAY = date(2026, 11, 20)
 LIST = (
@@ -103,7 +105,7 @@ def test_a_list_imported_twice_invites_nobody_twice(client):
     press(client)
     before = posts()
     page = client.get(upload(client)).text
-    assert "Everything in this file is in the register already" in page
+    assert (has(page, "apply"), has(page, "refused"), '/apply"' in page) == (True, False, False)
     assert client.get("/members/invitations").status_code == 200, "Ines Brandt still has no address"
     press(client)
     assert posts() == before
@@ -175,7 +177,7 @@ def test_an_address_of_somebody_else_is_not_taken_for_the_same_person(client):
     db.session.commit()
     written(client)
     answer = press(client)
-    assert "info@lake.example is known as the address of Maria Lopes." in client.get(answer.location).text
+    assert re.search("info@lake.example .* Maria Lopes", flashed(client.get(answer.location), "warn"))
     assert ("Ana Reis", Role.DELEGATE) not in posts()
     assert ("Eva Lind", Role.DELEGATE) in posts(), "the others are invited all the same"
 

@@ -21,6 +21,7 @@ from govern.voting.votes.actions.motions import draft_motion
 from govern.voting.votes.models import Ballot
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.pages import has
 from tests.support.votes import simple
 
 ZONE = "Europe/Lisbon"
@@ -88,7 +89,7 @@ def test_the_delegate_finds_the_way_where_it_would_look(app, house):
         assert way in marta.get(page).text, page
     shown = marta.get(way).text
     assert "Ana Reis" in shown, "a colleague is chosen, not typed"
-    assert "If both of you vote, your ballot counts" in shown
+    assert has(shown, "new-deputy")
     ana = db.session.scalar(select(User.id).filter_by(name="Ana Reis"))
     assert browse(app, ana, house.member).get(way).status_code == 403
 

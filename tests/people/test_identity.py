@@ -8,6 +8,7 @@ from govern.extensions import db
 from govern.people.accounts.queries.people import get_user, list_people_at
 from govern.services.notifications.models import Mail
 from tests.support import votes as story
+from tests.support.pages import text_in
 
 
 @pytest.fixture
@@ -33,7 +34,7 @@ def test_the_name_of_somebody_else_waits_for_the_secretariat(app, house):
     save(own, "Dr. Irene Sol")
     assert name_of(house.person) == "Delegate M01"
     assert "New name for Delegate M01" in staff.get("/").text
-    assert "wants to be called Dr. Irene Sol" in staff.get(f"/people/{house.person}/privacy").text
+    assert "Dr. Irene Sol" in text_in(staff.get(f"/people/{house.person}/privacy"), "name")
     staff.post(f"/people/{house.person}/name/confirm")
     assert name_of(house.person) == "Dr. Irene Sol"
     assert "New name for" not in staff.get("/").text

@@ -23,6 +23,7 @@ from govern.people.members.queries.imports import last_run, plan_of
 from govern.people.members.queries.membership import list_payers
 from govern.services.cluster.queries import get_cluster
 from tests.support import factories
+from tests.support.pages import text_in
 
 TODAY = date(2026, 11, 20)
 SMALL = (
@@ -245,7 +246,7 @@ def test_the_pages_check_apply_and_undo(app, cluster):
     answer = client.post("/members/imports", data=file, content_type="multipart/form-data")
     assert answer.status_code == 303
     page = client.get(answer.location)
-    assert "Delta" not in page.text or "is not a day" in page.text
+    assert "sometime" in text_in(page, "refused")
     assert "Gold, Silver" in page.text
     refused = client.post(f"{answer.location}/apply", data={})
     assert refused.status_code == 422

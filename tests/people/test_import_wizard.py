@@ -13,6 +13,7 @@ from govern.people.members.models import ImportRun, Member, UnitReport
 from govern.people.members.queries.imports import plan_of
 from govern.services.jobs.actions import run_due
 from tests.support import factories
+from tests.support.pages import has, text_in
 
 TODAY = date(2026, 11, 20)
 HOSPITALS = "Establishment,Kind,Beds\nAlpha Hospital,General,120\nBeta Hospital,General,-999\nGamma Hospital,General,\n"
@@ -57,7 +58,7 @@ def test_a_negative_count_that_is_no_sign_for_unknown_is_refused(house):
 def test_columns_are_named_by_hand_and_the_map_serves_the_next_file(app, house):
     client = app.test_client().as_user(house, "staff")
     at = send(client, HOSPITALS).location
-    assert "The table cannot be read yet" in client.get(at).text
+    assert has(client.get(at), "unclear")
     said = {"heading": ["Establishment", "Kind", "Beds"], "field": ["name", "name", "units"]}
     refused = client.post(f"{at}/columns", data=said)
     assert refused.status_code == 422
@@ -66,7 +67,7 @@ def test_columns_are_named_by_hand_and_the_map_serves_the_next_file(app, house):
     assert client.post(f"{at}/columns", data=said | {"name": "Hospital list"}).status_code == 303
     text = client.get(at).text
     assert "Alpha Hospital" in text
-    assert "although something is missing" in text
+    assert has(text, "warned")
     assert client.post(f"{at}/apply").status_code == 303
     second = send(client, HOSPITALS.replace("Alpha", "Delta")).location
     assert "Delta Hospital" in client.get(second).text
@@ -76,7 +77,7 @@ def test_what_is_left_out_stays_out_and_days_and_figures_are_read_as_chosen(app,
     client = app.test_client().as_user(house, "staff")
     at = send(client, "Name,Type,Country,Joined,Beds\nAlpha,Clinic,Spain,01/07/2021,1.000\n").location
     told = client.get(at).text
-    assert ("can mean two days" in told, "Joined on" in told, "joined_on" in told) == (True, True, False)
+    assert ("01/07/2021" in text_in(told, "refused"), "Joined on" in told, "joined_on" in told) == (True, True, False)
     said = {
         "heading": ["Name", "Type", "Country", "Joined", "Beds"],
         "field": ["name", "category", "", "joined_on", "units"],
@@ -106,7 +107,7 @@ def test_a_long_file_is_the_workers_and_is_all_or_nothing(app, house):
     rows = "".join(f"Hospital {n},General\n" for n in range(2500))
     at = send(client, "name,category\n" + rows).location
     assert client.post(f"{at}/apply").status_code == 303
-    assert "The import is running" in client.get(at).text
+    assert has(client.get(at), "running")
     assert client.post(f"{at}/apply").status_code == 422
     assert run_due() == 1
     db.session.expire_all()

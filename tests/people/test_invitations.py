@@ -35,6 +35,7 @@ from govern.services.notifications.models import Mail
 from govern.voting.bylaws.actions import ProfileDraft, store_version
 from tests.support import factories as make
 from tests.support.meetings import START, found, mails, plan, vote_on
+from tests.support.pages import has
 
 
 @pytest.fixture
@@ -125,7 +126,7 @@ def test_one_press_answers_without_signing_in(app, house, called):
     assert (lines["Irene"].answer, lines["Irene"].presence) == (Answer.NO, Presence.EXCUSED)
     assert lines["Hana"].presence is Presence.INVITED, "whether somebody came is seen in the room"
     with clock.frozen_at(START + timedelta(minutes=1)):
-        assert "You can no longer answer" in nobody.get(address).text
+        assert has(nobody.get(address), "begun")
         assert nobody.post(address, data={"answer": "no"}).status_code == 422
 
 

@@ -34,6 +34,7 @@ from govern.voting.votes.queries.votes import get_vote
 from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.pages import text_in
 
 TODAY = date(2026, 11, 20)
 LAST = TODAY + timedelta(days=30)
@@ -307,7 +308,7 @@ def test_the_dues_page_names_the_last_day_until_the_member_is_back(app, house):
     move_member(SYSTEM, get_member(house.keys["M02"]), MemberStatus.ACTIVE, on=LAST, reason="Comes back")
     db.session.commit()
     text = app.test_client().as_user(house.people["M02"]).get("/dues/mine").text
-    assert "20 Nov" in re.search("left the cluster on.*", text).group()
+    assert "20 Nov" in text_in(text, "left")
     with at(LAST):
         apply_due_changes()
         assert get_member(house.keys["M02"]).left_on is None

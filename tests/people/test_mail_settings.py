@@ -21,6 +21,7 @@ from govern.services.audit.models import AuditEntry
 from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.models import Mail
 from tests.support import edits, factories
+from tests.support.pages import flashed
 
 PASSWORD = "a/long#secret?"
 
@@ -78,7 +79,7 @@ def save(administrator, data):
 
 def test_a_server_is_tried_with_a_mail_to_oneself_and_then_used_by_the_worker(administrator, inbox):
     assert save(administrator, typed(inbox)).status_code == 303
-    assert "took a test mail to ada@example.org" in administrator.get("/settings/mail").text
+    assert "ada@example.org" in flashed(administrator.get("/settings/mail"))
     queue_mail(key="one", to="rep@example.org", subject="Hello", text="Hello\n")
     db.session.commit()
     deliver(lambda: True)  # as the worker that runs already
@@ -135,7 +136,7 @@ def test_what_is_tried_is_what_the_worker_will_use(app, administrator, inbox):
 def test_a_variable_goes_before_the_page(app, administrator, inbox, monkeypatch):
     given = {"GOVERN_INSTANCE": str(app.config["GOVERN"].instance), "GOVERN_MAIL_URL": "smtp://127.0.0.1:9"}
     monkeypatch.setitem(app.config, "GOVERN", config.load(given, mode="test"))
-    assert "is set by GOVERN_MAIL_URL" in administrator.get("/settings/mail").text
+    assert "GOVERN_MAIL_URL" in administrator.get("/settings/mail").text
     assert save(administrator, typed(inbox)).status_code == 409
     with app.app_context():
         assert config.current().mail_url == "smtp://127.0.0.1:9"

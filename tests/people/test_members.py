@@ -19,6 +19,7 @@ from govern.people.members.models import Category, College, Licence, Member, Sit
 from govern.people.members.queries.register import list_roll
 from govern.people.members.rules import MemberStatus
 from tests.support import factories
+from tests.support.pages import text_in
 
 TODAY = date(2026, 11, 20)
 
@@ -202,7 +203,7 @@ def test_a_replaced_delegate_loses_its_rights_at_once(app, cluster):
         assert before.get("/dues/mine").status_code == 200
     client = browse(app, cluster["staff"])
     address = f"/members/{key}/representatives/{appointment}/replace"
-    assert "loses this role at once" in client.get(address).text
+    assert "Beatriz Amaral" in text_in(client.get(address), "main")
     typed = {"email": "rui@example.org", "name": "Rui Tavares", "valid_from": "2026-11-20", "document": "Letter"}
     assert client.post(address, data=typed | {"document": ""}).status_code == 422
     assert client.post(address, data=typed).status_code == 303

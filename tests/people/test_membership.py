@@ -1,5 +1,6 @@
 """From application to member; classes, restrictions, suspension; composition; who votes."""
 
+import re
 from datetime import date, timedelta
 
 import pytest
@@ -37,6 +38,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import factories
 from tests.support import membership as shared
 from tests.support.membership import TODAY, applied, brought_to_the_board, browse, decide, member, on_roll
+from tests.support.pages import text_in
 
 house = shared.house
 
@@ -225,7 +227,7 @@ def test_a_resignation_below_the_minimum_alerts_the_board_and_shows_the_liaison(
     assert "Villa Quieta" in item.purpose
     liaison = app.test_client().as_user(places["liaison"], "liaison:1")
     for page in ("/", "/members/composition"):
-        assert "Composition below minimum since Fri 20 Nov 2026" in liaison.get(page).text, page
+        assert re.search("minimum .* Fri 20 Nov 2026", text_in(liaison.get(page), "main")), page
 
 
 def test_is_told_once_and_ends_when_it_is_met_again(app, places):

@@ -19,6 +19,7 @@ from govern.people.members.queries.register import list_roll
 from govern.people.members.rules import MemberStatus
 from govern.services.notifications.models import Mail
 from tests.support import factories
+from tests.support.pages import leads_to
 
 TODAY = date(2026, 11, 20)
 
@@ -56,7 +57,7 @@ def test_a_merger_moves_sites_and_licences_with_its_day_and_links_the_dues(app, 
     db.session.commit()
     staff = app.test_client().as_user(house["staff"], "staff")
     text = staff.get(f"/members/{house['South']}/history").text
-    assert "What it still owes stays with this member" in text
+    assert leads_to(text, "/members/1#dues", "mergers")
     assert "notice of" not in staff.get(f"/members/{house['North']}/history").text
 
 

@@ -26,6 +26,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import contests as material
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.pages import wrong_fields
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 HOTEL, OPERATOR = "M13", "M17"  # categories REC and TOU
@@ -159,7 +160,7 @@ def test_the_secretariat_changes_whom_a_seat_belongs_to(lite_app, house):
     form = client.get(f"/bodies/seats/{seat_id}")
     assert f'value="Board: Member {OPERATOR}"' in form.text
     refused = client.post(f"/bodies/seats/{seat_id}", data={"label": "", "member": "0", "college": "0"})
-    assert (refused.status_code, "Name of the seat: fill this in." in refused.text) == (422, True)
+    assert wrong_fields(refused) == ["label"]
     changed = {"label": "College II, first seat", "member": "0", "college": "0"}
     assert client.post(f"/bodies/seats/{seat_id}", data=changed).status_code == 303
     assert f"College II, first seat (Member {HOTEL})" in client.get(f"/bodies/{board_id}").text

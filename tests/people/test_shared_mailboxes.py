@@ -20,6 +20,7 @@ from govern.people.accounts.routes.login import find_present
 from govern.services.notifications.models import Mail
 from tests.support import factories
 from tests.support.accounts import CHEAP, PASSWORD, found_house, hash_cheaply, is_in, post, sign_in
+from tests.support.pages import text_in, wrong_fields
 
 OFFICE = "office@lumen.example"
 HERS, HIS = "a lamp in the old harbour", "forty grey herons at noon"
@@ -79,7 +80,7 @@ def test_a_link_asks_who_it_is_and_for_a_proof(app, house):
     assert "Bruno Dias" in shown
     assert post(client, path, page=path).status_code == 422, "the link alone is not enough"
     wrong = post(client, path, {"person": house.ana, "proof": HIS}, page=path)
-    assert "This is not the password of this person" in wrong.text, "his password does not open her account"
+    assert wrong_fields(wrong) == ["proof"], "his password does not open her account"
     assert post(client, path, {"person": house.staff.id, "proof": PASSWORD}, page=path).status_code == 422, (
         "somebody with another mailbox does not come in here"
     )
@@ -107,7 +108,7 @@ def test_a_ballot_link_is_for_its_addressee(app, house):
     address = make_ballot_link(ana, delegate, next_url="/votes/1", expires_at=clock.now() + timedelta(days=1))
     db.session.commit()
     path, client = LINK.search(address)[1], app.test_client()
-    assert "You sign in as" in client.get(path).text
+    assert "Ana Costa" in text_in(client.get(path), "main")
     assert "not the password" in post(client, path, {"proof": HIS}, page=path).text
     with client:
         client.get(path)
@@ -123,7 +124,7 @@ def test_a_second_person_of_the_member_joins_the_mailbox(app, house):
     typed = {"email": OFFICE, "name": "Carla Reis", "role": "dues_contact", "target": f"member:{house.clinic}"}
     asked = post(client, "/people/invite", typed, page="/people/invite")
     assert asked.status_code == 422
-    assert "Somebody else has this address. Choose the person you mean." in asked.text
+    assert wrong_fields(asked) == ["whose"]
     assert post(client, "/people/invite", typed | {"whose": "new"}, page="/people/invite").status_code == 303
     assert db.session.scalars(select(User.name).filter_by(email=OFFICE).order_by(User.id)).all() == [
         "Ana Costa",
@@ -134,7 +135,7 @@ def test_a_second_person_of_the_member_joins_the_mailbox(app, house):
     assert run_round(app) == []
     path, carla = LINK.search(newest_mail().text)[1], app.test_client()
     without = post(carla, path, {"name": "Carla Reis"}, page=path)
-    assert "Choose a password: others use this mailbox too." in without.text
+    assert wrong_fields(without) == ["password"]
     assert post(carla, path, {"name": "Carla Reis", "password": PASSWORD}, page=path).status_code == 303
     assert name_in(carla) == "Carla Reis"
 

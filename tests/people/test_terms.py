@@ -18,6 +18,7 @@ from govern.people.members.queries.register import get_member
 from govern.people.members.rules import MemberStatus
 from govern.tasks.actions import assign_task
 from tests.support import factories
+from tests.support.pages import leads_to, text_in
 
 
 @contextmanager
@@ -142,9 +143,9 @@ def test_holder_and_secretariat_are_reminded_before_a_term_ends(app, two_years):
 def test_the_page_of_the_year_counts_terms_after_which_people_stay(app, two_years):
     with on(2028, 12, 1):
         staff = app.test_client().as_user(two_years["staff"], "staff")
-        assert "0 of 2 seats are filled again" in staff.get("/year?year=2029").text
+        assert "0 of 2 seats" in text_in(staff.get("/year?year=2029"), "parts")
         staff.post(f"/bodies/{two_years['body']}/terms", data={"document": "Decision 2028-011"})
-        assert "2 of 2 seats are filled again" in staff.get("/year?year=2029").text
+        assert "2 of 2 seats" in text_in(staff.get("/year?year=2029"), "parts")
 
 
 def test_who_stayed_after_the_term_leaves_when_somebody_follows(app, two_years):
@@ -162,9 +163,10 @@ def test_who_stayed_after_the_term_leaves_when_somebody_follows(app, two_years):
 def test_the_same_people_are_given_another_term(app, two_years):
     with on(2028, 12, 1):
         staff, page = app.test_client().as_user(two_years["staff"], "staff"), f"/bodies/{two_years['body']}"
+        assert leads_to(home_of(app, two_years["staff"], "staff"), page)
         assert "Name the decision" in staff.post(f"{page}/terms", data={"document": ""}).text
         assert staff.post(f"{page}/terms", data={"document": "Decision 2028-011"}).status_code == 303
-        assert "Term of office ends" not in home_of(app, two_years["staff"], "staff")
+        assert not leads_to(home_of(app, two_years["staff"], "staff"), page)
         assert "until Thu 9 Jan 2031" in staff.get(f"{page}?on=2029-01-10").text
         assert "No term of office ends soon" in staff.post(f"{page}/terms", data={"document": "Again"}).text
     with on(2029, 1, 10):

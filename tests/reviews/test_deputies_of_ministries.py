@@ -16,6 +16,7 @@ from govern.reviews.queries import pending_items
 from govern.reviews.rules import Answer
 from govern.services.notifications.models import Mail
 from tests.support import factories as make
+from tests.support.pages import has, text_in
 from tests.support.reviews import DAY_0, _world, budget, decide, on_day, review
 
 SINCE = DAY_0 - timedelta(days=300)
@@ -57,7 +58,7 @@ def test_the_deputy_answers_where_the_liaison_has_an_interest(world, app):
     db.session.commit()
     key = line.id
     page = app.test_client().as_user(world["helena"]).get(f"/reviews/{key}").text
-    assert "Marc Olin can answer for the Department of Tourism" in page
+    assert "Marc Olin" in text_in(page, "answer")
     assert 'name="answer"' not in page
     answer(marc, review(world, "tourism", "L4"), answer=Answer.NO_OBJECTION)
 
@@ -94,10 +95,7 @@ def test_the_secretariat_hears_where_nobody_can_answer(world, app):
         assert "Line L2" not in mail.text
         assert "/people" in mail.text
     key = review(world, "tourism", "L4").id
-    assert (
-        "Nobody can answer for the Department of Tourism"
-        in app.test_client().as_user(world["petra"]).get(f"/reviews/{key}").text
-    )
+    assert has(app.test_client().as_user(world["petra"]).get(f"/reviews/{key}"), "no-liaison")
 
 
 def test_a_question_has_a_day_and_nobody_consents_while_it_waits(world):

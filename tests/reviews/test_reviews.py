@@ -20,6 +20,7 @@ from govern.services.notifications.models import Mail
 from govern.tasks.queries import tasks_of
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import factories as make
+from tests.support.pages import figures_in, has, leads_to, text_in
 from tests.support.reviews import DAY_0, ZONE, _world, budget, decide, on_day, review, state
 
 AT_NOON = time(12)
@@ -182,7 +183,7 @@ def test_pages_of_the_liaison(world, app):
     l3, other = review(world, "tourism", "L3").id, review(world, "health", "L5").id
     client = app.test_client().as_user(world["helena"])
     register = client.get("/reviews/")
-    assert "Waiting for your department" in register.text
+    assert has(register, "waiting")
     assert "read only" not in register.text, "the earlier answers of the own department come first"
     assert "read only" in client.get("/reviews/?department=").text
     shown = client.get(f"/reviews/{l3}")
@@ -202,17 +203,18 @@ def test_pages_of_the_liaison(world, app):
     waiting = client.get(f"/reviews/{l3}").text
     assert "Paused on day 0 of 15" in waiting
     assert 'value="ask"' not in waiting
-    assert "counts as no objection" not in waiting
+    assert not leads_to(waiting, f"/reviews/{l3}/certificate")
     assert client.get(f"/reviews/{l3}/certificate").status_code == 404
     l4 = review(world, "tourism", "L4").id
     assert client.post(f"/reviews/{l4}/answer", data={"answer": "no_objection"}).status_code == 303
     corrected = client.get(f"/reviews/{l4}").text
-    assert "correct this answer until Fri 23 Oct 2026, 12:15" in corrected
+    assert "Fri 23 Oct 2026, 12:15" in text_in(corrected, "until-when")
     assert client.get(f"/reviews/{l4}/certificate").status_code == 404  # it may still become an objection
-    assert "counts as no objection" not in corrected
+    assert not leads_to(corrected, f"/reviews/{l4}/certificate")
     with clock.frozen_at(clock.now() + timedelta(minutes=15)):
         ended = client.get(f"/reviews/{l4}").text
-        assert "Your department has already answered" in ended
+        assert leads_to(ended, f"/reviews/{l4}/certificate")
+        assert figures_in(ended, "until-when") == []
         assert "deadline has passed" not in ended
         assert client.get(f"/reviews/{l4}/certificate").status_code == 200
 
@@ -221,7 +223,7 @@ def test_pages_of_the_secretariat_and_the_certificate(world, app):
     l2 = review(world, "tourism", "L2").id
     ask(world["tourism"], db.session.get(Review, l2), "Who bids?")
     client = app.test_client().as_user(world["petra"])
-    assert "Waiting for a reply" in client.get("/reviews/").text
+    assert leads_to(client.get("/reviews/"), f"/reviews/{l2}", "waiting")
     assert "Who bids?" in client.get(f"/reviews/{l2}").text
     assert client.post(f"/reviews/{l2}/reply", data={"reply": ""}).status_code == 422
     assert client.post(f"/reviews/{l2}/reply", data={"reply": "Everybody"}).status_code == 303
@@ -231,9 +233,9 @@ def test_pages_of_the_secretariat_and_the_certificate(world, app):
         client.as_user(world["petra"])
         deemed = client.get(f"/reviews/{l2}/certificate")
         assert "This counts as no objection" in deemed.text
-        assert "Answers received by then" in deemed.text
+        assert re.search(r"Answers received\D+none", text_in(deemed, "main"))
         liaison = app.test_client().as_user(world["helena"])
-        assert "late answer is recorded without effect" in liaison.get(f"/reviews/{l2}").text
+        assert "deadline has passed" in text_in(liaison.get(f"/reviews/{l2}"), "until-when")
         data = {"answer": "objected", "ground": "procedure", "remedy": "x", "remark": "We object"}
         assert liaison.post(f"/reviews/{l2}/answer", data=data).status_code == 303
         assert "They change nothing" in liaison.get(f"/reviews/{l2}").text

@@ -16,6 +16,7 @@ from govern.services.audit.models import AuditEntry
 from govern.services.audit.queries import Filters
 from govern.services.audit.rules.heads import parse_head
 from tests.support import factories
+from tests.support.pages import figures_in, has, is_empty, notices
 
 PETRA = Actor(7, "Petra Lund", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
 SAMIR = Actor(8, 'Samir "Sam" Okoye', Capacity.STAFF, "staff", "Finance", frozenset({Role.SECRETARIAT}))
@@ -136,7 +137,7 @@ def test_one_entry_shows_what_changed_and_its_proof(people):
     db.session.commit()
     client = people["auditor"]
     sealed = client.get("/audit/1").text
-    assert "Position in the log" in sealed
+    assert has(sealed, "proof")
     assert "<bdi>done</bdi>" in sealed
     waiting = client.get("/audit/2").text
     assert "Not sealed yet" in waiting
@@ -167,12 +168,12 @@ def test_verification_says_what_it_found(people):
     seal(3)
     db.session.commit()
     client = people["auditor"]
-    assert "The log is intact" in client.get("/audit/verification").text
+    assert notices(client.get("/audit/verification"), "ok")
     db.session.execute(db.text("DROP TRIGGER audit_entry_no_update"))
     db.session.execute(db.text("UPDATE audit_entry SET hat = 'seat:1' WHERE id = 2"))
     db.session.commit()
     text = client.get("/audit/verification").text
-    assert "The log was tampered with" in text
+    assert (bool(notices(text, "bad")), notices(text, "ok")) == (True, "")
     assert "Entry 2 was altered: not as recorded: hat." in text
 
 
@@ -190,8 +191,8 @@ def test_the_head_is_a_witness_file(people):
 
 def test_an_empty_log_has_a_page(people):
     assert db.session.query(AuditEntry).count() == 0
-    assert "Nothing has happened yet" in people["secretariat"].get("/audit/").text
-    assert "Nothing is sealed yet" in people["observer"].get("/audit/").text
+    assert is_empty(people["secretariat"].get("/audit/"), "entries")
+    assert figures_in(people["observer"].get("/audit/"), "head") == [], "nothing is sealed"
     assert people["auditor"].get("/audit/verification").status_code == 200
 
 

@@ -12,6 +12,7 @@ from govern.services.audit.actions import record, seal
 from govern.services.audit.models import AuditEntry
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.pages import has
 
 SECRETS = {
     "payment.recorded": ("payment", 1, {"amount": "777.00", "member": "M02"}),
@@ -99,4 +100,4 @@ def test_values_are_for_who_keeps_the_record(app, house):
     at = f"/audit/{entry('vote.opened', house.plain)}"
     assert "Recorded data" in clients["auditor"].get(at).text
     assert "Recorded data" not in clients["chair"].get(at).text
-    assert "see the values that changed" in clients["chair"].get(at).text
+    assert has(clients["chair"].get(at), "no-values")

@@ -20,6 +20,7 @@ from govern.services.cluster.queries import list_holidays
 from govern.services.cluster.rules import HolidayDraft, parse_holidays
 from govern.voting.bylaws.actions import ProfileDraft, store_version
 from tests.support import factories
+from tests.support.pages import refusal
 
 PROFILE = {
     "name": "Aurel Coast Health Cluster",
@@ -59,7 +60,7 @@ def test_the_profile_is_changed_and_recorded(petra):
 def test_a_wrong_profile_keeps_what_was_typed(petra, field, value):
     answer = petra.post("/settings/profile", data=PROFILE | {field: value})
     assert answer.status_code == 422
-    assert "There is a problem" in answer.text
+    assert refusal(answer)
     assert 'value="Association"' in answer.text
 
 
@@ -151,7 +152,7 @@ def test_departments_are_added_renamed_staffed_and_ended(petra):
     assert renamed.status_code == 303
     refused = petra.post(f"/settings/departments/{key}/end", data={"reason": "Merged"})
     assert refused.status_code == 422
-    assert "End the liaison posts of this department first: Helena Voss" in refused.text
+    assert "Helena Voss" in refusal(refused)
     appointment = db.session.scalar(select(Appointment.id).where(Appointment.department_id == key))
     assert petra.post(f"/appointments/{appointment}/end").status_code == 303
     assert petra.post(f"/settings/departments/{key}/end", data={"reason": "Merged"}).status_code == 303

@@ -27,6 +27,7 @@ from govern.services.notifications.actions.queue import queue_mail
 from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
 from tests.support import factories
+from tests.support.pages import figures, refusal, to_do
 
 OFFICE, PASSWORD, SECRET = "office@example.org", "coração§ [1]", "Xy8Q~se.cr+et&"
 APPLICATION = {"tenant": "our-tenant", "client": "govern-1", "secret": SECRET, "mailbox": OFFICE}
@@ -164,7 +165,7 @@ def test_microsoft_gets_a_token_that_is_kept_until_it_ends(administrator, provid
 
 def test_what_microsoft_refuses_is_explained_and_not_kept(administrator, provider):
     wrong = administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "other"})
-    assert ("Microsoft refuses this tenant" in wrong.text, "AADSTS7000222" in wrong.text) == (True, True)
+    assert "AADSTS7000222" in refusal(wrong)
     provider.takes_tokens = False
     assert "Check its permissions" in administrator.post("/settings/mail/microsoft", data=APPLICATION).text
     assert config.current().mail_url == ""
@@ -180,13 +181,13 @@ def test_an_expired_secret_pauses_the_queue_until_a_new_one_is_saved(app, provid
     assert send("a", "b", after=timedelta(hours=1)) == 0
     assert_paused(administrator, "The client secret has expired")
     administrator.post("/settings/mail/microsoft", data=APPLICATION | {"secret": "renewed"})
-    assert "No mail goes out" not in administrator.get("/").text
+    assert "/undelivered" not in to_do(administrator.get("/"))
     assert send() == 2
 
 
 @pytest.mark.parametrize("provider", [["LOGIN"], ["PLAIN"]], indirect=True)
 def test_a_password_may_have_any_letter(administrator, provider):
-    assert "refuses this user name or password" in save(administrator, provider, password="coração").text
+    assert "535" in figures(refusal(save(administrator, provider, password="coração")))
     assert save(administrator, provider).status_code == 303
     assert send("a") == 1
     tried, real = provider.got
@@ -206,7 +207,7 @@ def test_a_refused_password_is_not_tried_again_for_every_new_mail(administrator,
 
 
 def test_a_sender_that_cannot_work_is_refused_and_blames_nobody(lite_app, administrator, provider):
-    assert "without accents before the @" in save(administrator, provider, sender="secretaría@example.org").text
+    assert "secretaría@example.org" in refusal(save(administrator, provider, sender="secretaría@example.org"))
     assert save(administrator, provider, sender="office@müller.example").status_code == 303
     assert provider.got[0]["Message-ID"].endswith("@xn--mller-kva.example>")
     config.store(lite_app.config["GOVERN"].instance, {"GOVERN_MAIL_FROM": "secretaría@example.org"})
@@ -231,7 +232,7 @@ def test_a_refusal_of_the_account_pauses_the_queue_and_loses_no_mail(administrat
     assert_paused(administrator, told)
     provider.refusals = {}
     assert send(after=timedelta(hours=2)) == 3
-    assert "No mail goes out" not in administrator.get("/").text
+    assert "/undelivered" not in to_do(administrator.get("/"))
 
 
 def test_what_is_about_one_recipient_holds_up_nobody_else(administrator, provider):
@@ -239,5 +240,5 @@ def test_what_is_about_one_recipient_holds_up_nobody_else(administrator, provide
     save(administrator, provider)
     provider.refusals = {"full@example.org": "552 5.2.2 Quota exceeded", "odd@example.org": "550 Daily limit reached"}
     assert send("full", "a") == 1
-    assert "1 e-mail address does not work" in administrator.get("/").text
+    assert "1 e-mail address" in to_do(administrator.get("/"))["/undelivered"]
     assert (send("odd", "b", "c"), send(after=timedelta(hours=1))) == (0, 2)

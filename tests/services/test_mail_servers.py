@@ -26,6 +26,7 @@ from govern.services.notifications.actions.sending import send_due
 from govern.services.notifications.models import Mail
 from govern.services.notifications.rules import LEASE, LONGEST_ANSWER
 from tests.support import factories
+from tests.support.pages import is_empty, to_do
 
 SOON = timedelta(seconds=30)
 
@@ -204,7 +205,7 @@ def test_the_secretariat_sees_which_address_does_not_work_and_sends_again(app, i
     assert mail_signs(app) == []
     db.session.rollback()
     send_due(post)
-    assert "2 e-mail addresses do not work" in client.get("/").text
+    assert "2 e-mail addresses" in to_do(client.get("/"))["/undelivered"]
     page = client.get("/undelivered").text
     assert "550 no such user" in page
     assert "To old@example.org" in page
@@ -220,7 +221,7 @@ def test_the_secretariat_sees_which_address_does_not_work_and_sends_again(app, i
     client.post("/undelivered", data={"to": "gone@example.org", "deed": "send"})
     inbox.answers.clear()
     assert send_due(post) == 1
-    assert "All mails were delivered" in client.get("/undelivered").text
+    assert is_empty(client.get("/undelivered"))
     assert [to for to, _content in inbox.got] == ["rep@example.org", "gone@example.org"]
 
 
@@ -234,7 +235,7 @@ def test_a_mail_server_that_takes_nothing_for_hours_is_shown(app, post, inbox):
     assert mail_signs(app) == []
     db.session.rollback()
     with clock.frozen_at(start + timedelta(hours=5)):
-        assert "No mail goes out: 1 mail waits" in client.get("/").text
+        assert "1 mail waits" in to_do(client.get("/"))["/undelivered"]
         page = client.get("/undelivered").text
         assert ("does not answer" in page, "rep@example.org" in page) == (True, False)
         (sign,) = mail_signs(app)

@@ -39,6 +39,7 @@ from tests.support import meetings as material
 from tests.support import votes as story
 from tests.support.audit import seal_all
 from tests.support.meetings import vote_on
+from tests.support.pages import flashed, refusal
 
 PHOTO = b"\xff\xd8\xff\xe0\x00\x10JFIF"
 
@@ -140,9 +141,9 @@ def test_a_file_above_the_limit_is_refused_with_the_limit(staff, item):
 def test_a_replaced_paper_stays_readable_and_is_replaced_once(staff, reader, item):
     """Two people have the same page open; the second is told and loses nothing that was there."""
     send(staff, item, ("Offer.pdf", pdf(1)), title="Offer of Aurora")
-    assert "The new version is added" in replace(staff, 1, "Offer 2.pdf", pdf(2), "Offer of Aurora").text
+    assert flashed(replace(staff, 1, "Offer 2.pdf", pdf(2), "Offer of Aurora"))
     second = replace(staff, 1, "Offer 3.pdf", pdf(4), "Offer of Aurora")
-    assert (second.status_code, "has replaced this paper" in second.text) == (422, True)
+    assert "Petra Lund" in refusal(second), "who replaced it first"
     page = reader.get("/meetings/1").text
     assert (page.count("Offer of Aurora"), "version 2" in page) == (1, True)
     found = reader.get("/search?q=aurora").text

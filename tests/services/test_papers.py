@@ -29,6 +29,7 @@ from govern.voting.votes.queries.votes import find_call_after, get_vote, list_re
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.pages import has
 
 pytestmark = pytest.mark.usefixtures("at_d")
 L3 = SubjectDraft("budget_line", "L3", "Fairs", 12_000_00, {})
@@ -157,7 +158,7 @@ def test_once_opened_the_recusal_hides_them_from_delegates_and_seats_alike(app, 
             client = reader(kept)
             assert shown_to(client, key, meeting) == set()
             dossier = client.get(f"/decisions/{decided}").text
-            assert "The papers of this item are not shown to you" in dossier
+            assert has(dossier, "recused")
             assert "zeppelin" not in dossier
             assert "12,000" not in dossier
             assert "Fairs of the year" not in client.get("/decisions?q=zeppelin").text

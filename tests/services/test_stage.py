@@ -17,6 +17,7 @@ from govern.voting.bylaws.rules.terms import Terms
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.client import refused_by_database
+from tests.support.pages import has, text_in
 
 FORM = {"stage": "exploring", "valid_from": "2026-11-02", "reason": "a first round of talks"}
 STATUTES = "Statutes of the founding assembly"
@@ -67,13 +68,13 @@ def test_an_obstacle_has_an_owner_and_a_day(petra, stage):
 
 
 def test_a_stage_is_set_on_its_page_and_keeps_what_was_typed(petra):
-    assert "No stage is recorded" in petra.get("/settings/stage").text
+    assert has(petra.get("/settings/stage"), "no-stage")
     wrong = petra.post("/settings/stage", data=FORM | {"stage": "blocked", "obstacle": "No licence law"})
     assert wrong.status_code == 422
     assert "Say who is responsible" in wrong.text
     assert "No licence law" in wrong.text
     assert petra.post("/settings/stage", data=FORM | {"valid_from": today().isoformat()}).status_code == 303
-    assert "Only consultative votes are possible" in petra.get("/settings/stage").text
+    assert "consultative" in text_in(petra.get("/settings/stage"), "now")
     assert "Exploring since" in petra.get("/settings/").text
 
 

@@ -7,6 +7,7 @@ import pytest
 from govern.extensions import db
 from tests.support import factories as make
 from tests.support.commitments import TODAY, add, client_of, file, mails, say, staff_of, state
+from tests.support.pages import figures, to_do
 
 
 @pytest.fixture
@@ -50,7 +51,7 @@ def test_no_member_grants_itself_an_exception_or_that_a_clause_does_not_apply(wo
     assert [state(world, "lumen", code) for code in ("A-01", "C-05")] == ["exempt", "refused"]
     assert "Lumen" not in staff.get("/standards/network").text
     assert mails(world["people"]["lumen"]) == ["Your request on A-01 is granted", "Your request on C-05 is refused"]
-    assert "3 clauses of our standards to answer" in lumen.get("/").text
+    assert figures(to_do(lumen.get("/"))[f"/standards/commitments/{world['lumen']}"]) == ["3"]
     say(lumen, world, "lumen", "C-05")
     assert staff.post("/standards/requests/2", data={"verdict": "accepted"}).status_code == 403
 

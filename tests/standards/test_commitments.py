@@ -8,6 +8,7 @@ from govern.kernel import clock
 from govern.standards.models import Answer, Standard
 from tests.support import edits
 from tests.support.commitments import CARE, TODAY, adopt, client_of, say, state
+from tests.support.pages import figures_in
 
 
 def waiting(page):
@@ -61,7 +62,7 @@ def test_a_new_edition_asks_again_for_changed_words_only(world):
     adopt(db.session.get_one(Standard, world["care"]), "1.1", text, TODAY)
     page = client.get(f"/standards/commitments/{world['lumen']}").text
     assert waiting(page) == ["C-05"]
-    assert "1 of 4 clauses changed. 3 answers are still valid." in page
+    assert figures_in(page, "changed") == ["1", "4", "3"], "changed, in all, still valid"
 
 
 def test_all_clauses_that_the_page_showed_are_kept_by_one_press(world):

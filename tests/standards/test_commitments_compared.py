@@ -14,6 +14,7 @@ from govern.standards.models import Standard
 from govern.standards.queries.editions import history_of, list_courses
 from tests.support import factories as make
 from tests.support.commitments import CARE, TODAY, add, adopt, client_of, file, mails, say, staff_of, state
+from tests.support.pages import figures, to_do
 
 
 def row(client, key):
@@ -166,7 +167,7 @@ def test_a_changed_test_or_proof_asks_again_with_its_own_days_and_the_old_file_s
 def test_home_asks_for_answers_until_all_are_given(answered):
     follow(0)
     client = client_of(answered, "general")
-    assert "2 clauses of our standards to answer" in client.get("/").text
+    assert ["2"] in [figures(said) for link, said in to_do(client.get("/")).items() if "/commitments/" in link]
     for code in ("C-01", "C-09"):
         say(client, answered, "general", code)
-    assert "of our standards to answer" not in client.get("/").text
+    assert not any("/commitments/" in link for link in to_do(client.get("/")))

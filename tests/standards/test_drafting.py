@@ -15,6 +15,7 @@ from govern.standards.rules.clauses import read_clauses
 from govern.voting.discussion.models import Amendment
 from govern.voting.votes.models import Motion
 from tests.support.factories import actor_of
+from tests.support.pages import refusal, text_in
 
 NOTATION = re.compile(
     r"\d MUST|\d SHOULD|\[restates|\[fills a gap|\[exceeds|Codes of members|reviewed by health|&gt;&gt;"
@@ -67,7 +68,7 @@ def test_a_pasted_text_is_checked_paragraph_by_paragraph_and_amended_in_its_own_
     assert "Page 1" not in _newest(Motion.text)
     assert client.post(f"{vote}/notice", data={}).status_code == 303
     stray = _amend(client, vote, "3-adverts/p1", words="Each clinic must name a nurse.")
-    assert (stray.status_code, "“Each clinic must name a nurse.” sounds like a duty" in stray.text) == (422, True)
+    assert "Each clinic must name a nurse." in refusal(stray)
     changed = turned | {"level": "", "text": "b) pay any doctor."}
     unsourced = _amend(client, vote, "3.b", **changed)
     assert (unsourced.status_code, "3.b has no source" in unsourced.text) == (422, True)
@@ -125,7 +126,7 @@ def test_an_adopted_text_is_shown_without_its_notation_and_a_turned_ban_is_named
     found = check_editions()
     assert (found.faults, ["clause 3.a" in note for note in found.notes]) == ([], [True])
     for address in ("/standards/CARE", "/standards/CARE/3.a"):
-        assert "3.a may mean the opposite" in client.get(address).text
+        assert "3.a" in text_in(client.get(address), "turned")
 
 
 def test_a_standard_gets_other_reviewers_and_is_deleted_until_it_was_moved(demo_app):

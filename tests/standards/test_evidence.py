@@ -16,6 +16,7 @@ from govern.standards.actions.reminders import remind_members
 from govern.standards.models import Evidence
 from tests.support import factories as make
 from tests.support.commitments import TODAY, add, client_of, file, mails, say, staff_of, state
+from tests.support.pages import to_do
 
 
 def test_papers_count_for_the_time_they_cover_and_not_from_the_upload(world):
@@ -61,7 +62,7 @@ def test_the_other_member_says_yes_by_one_press_and_can_end_it(world):
     asked = add(lumen, world, "lumen", "A-01", source=f"member-{world['sorriso']}", title="Nights after surgery")
     address = asked.headers["Location"]
     assert state(world, "lumen", "A-01") == "no_partner"
-    assert "Confirm an agreement with Lumen Eye Clinic" in sorriso.get("/").text
+    assert "Lumen Eye Clinic" in to_do(sorriso.get("/"))["/standards/evidence/1"]
     assert client_of(world, "general").get(address).status_code == 403
     assert lumen.post(f"{address}/confirmation").status_code == 403
     assert sorriso.post(f"{address}/confirmation").status_code == 303

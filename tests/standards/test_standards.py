@@ -32,6 +32,7 @@ from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import factories as make
 from tests.support.budgets import adopt, house  # noqa: F401 - a fixture
 from tests.support.factories import actor_of
+from tests.support.pages import has, leads_to
 
 
 def _client(app, member):
@@ -108,7 +109,8 @@ def test_the_notice_waits_for_the_source_of_each_duty(demo_app):
 def test_whoever_sits_in_the_committee_drafts_the_next_edition(demo_app):
     page, committee = "/standards/CARE", _seat(demo_app, "STD")
     assert _seat(demo_app, "BOARD").post(f"{page}/drafts").status_code == 403
-    assert "Draft a new edition" not in _client(demo_app, "M05").get(page).text
+    assert leads_to(committee.get(page), f"{page}/drafts")
+    assert not leads_to(_client(demo_app, "M05").get(page), f"{page}/drafts")
     draft = committee.post(f"{page}/drafts").location
     assert committee.post(f"{page}/drafts").location == draft  # pressed twice, it is one draft
     assert "Sterilisation and infection are logged" in committee.get(draft).text  # it begins with the text in force
@@ -158,7 +160,7 @@ def test_whoever_acts_for_a_member_is_led_to_its_seat_in_the_committee(demo_app)
     member = re.search(r'value="(member:\d+)"', client.get("/account").text)[1]
     assert "What comes next" in client.get(f"/standards/?as={member}").text
     page = client.get(f"/standards/CARE?as={member}").text
-    assert "Draft a new edition" not in page
+    assert "/standards/CARE/drafts" not in page
     seat = re.search(r"/standards/CARE\?as=(seat:\d+)", page)[1]
     assert client.get(f"{draft}?as={seat}").status_code == 200
 
@@ -196,7 +198,8 @@ def test_a_clause_that_somebody_else_changed_is_not_overwritten_unseen(demo_app)
     given = {"seen": shown, "code": "C-05", "level": "MAY", "text": "Log it."}
     assert client.post(page, data=given).status_code == 303
     second = client.post(page, data=given | {"text": "Keep a log."})
-    assert (second.status_code, "Someone else changed this text" in second.text) == (422, True)
+    assert has(second, "meanwhile")
+    assert second.status_code == 422
     assert "Keep a log." in second.text
     again = re.search(r'name="seen"[^>]*value="(\w+)"', second.text)[1]
     assert client.post(page, data=given | {"text": "Keep a log.", "seen": again}).status_code == 303

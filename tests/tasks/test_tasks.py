@@ -20,6 +20,7 @@ from govern.tasks.rules import TaskAction, TaskState, allowed_actions
 from govern.tasks.signals import source_links
 from tests.support import edits
 from tests.support import factories as make
+from tests.support.pages import has
 from tests.support.tasks import TODAY, _world, assign
 
 
@@ -123,7 +124,7 @@ def test_pages(world, app):
     shown = client.get(f"/tasks/{task}")
     assert "Accept task" in shown.text
     assert "Reassign" not in shown.text
-    assert "Only the secretariat can change this task." in client.get(f"/tasks/{of_the_office}").text
+    assert has(client.get(f"/tasks/{of_the_office}"), "read-only")
     refused = client.post(f"/tasks/{task}/decline", data={"decline-note": " "})
     assert refused.status_code == 422
     assert "Give the reason" in refused.text

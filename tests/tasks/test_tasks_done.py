@@ -16,6 +16,7 @@ from govern.tasks.actions import ask_longer, cancel, complete, decline, remind_o
 from govern.tasks.models import Task
 from govern.tasks.rules import TaskState
 from tests.support import factories as make
+from tests.support.pages import text_in
 from tests.support.tasks import TODAY, _world, assign
 
 
@@ -82,7 +83,7 @@ def test_more_time_is_asked_for_and_given_by_one_press(world, app):
     assert "More time requested: Send the hygiene report" in petra.get("/").text
     assert "Give time until Sun 20 Dec 2026" in petra.get(f"/tasks/{task}").text
     assert petra.post(f"/tasks/{task}/longer/answer", data={"grant": "y"}).status_code == 303
-    assert "Until the end of Sun 20 Dec 2026" in hana.get(f"/tasks/{task}").text
+    assert "Sun 20 Dec 2026" in text_in(hana.get(f"/tasks/{task}"), "history")
     found = db.session.get(Task, task)
     assert (found.due_on.isoformat(), found.asked_until) == ("2026-12-20", None)
     assert petra.post(f"/tasks/{task}/longer/answer", data={"grant": "y"}).status_code == 422, "answered already"

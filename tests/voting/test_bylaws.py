@@ -1,5 +1,6 @@
 """The editor of by-laws through HTTP: sections, preview, refusals that keep what was typed, versions, drafts."""
 
+import re
 from datetime import date, timedelta
 from fractions import Fraction
 
@@ -23,6 +24,7 @@ from govern.voting.votes.queries.votes import get_vote
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.motions import attached, fields_of
+from tests.support.pages import refusal, text_in
 from tests.support.votes import YES
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
@@ -148,7 +150,7 @@ def test_the_preview_says_what_it_takes_and_writes_nothing(client, house):
     htmx = {"HX-Request": "true"}
     part = client.post("/votes/rules/preview", data=filled(house), headers=htmx)
     assert part.status_code == 200
-    assert "at least 18 of 23 members must vote for it" in part.text
+    assert "18 of 23 members" in text_in(part, "simulation")
     assert "Quorum: at least 16 of 23 members." in part.text
     whole = client.post("/votes/rules/preview", data=filled(house))
     assert "With today's voters" in whole.text
@@ -327,7 +329,7 @@ def test_a_rule_under_which_a_category_is_above_its_limit_is_refused(client, hou
     form = filled(house, counting="weight", category_cap="1/5") | {"criteria-0-count": "weight"}
     refused = client.post("/votes/rules/new", data=form)
     assert refused.status_code == 422
-    assert "Category HOS has 14 of the 58 votes, and the limit is 1/5 (11 3/5)" in refused.text
+    assert re.search(r"HOS \D+14 \D+58 \D+1/5 \(11 3/5\)", refusal(refused))
 
 
 def test_a_new_version_never_touches_an_open_vote(client, lite_app, house):
@@ -346,7 +348,7 @@ def test_a_new_version_never_touches_an_open_vote(client, lite_app, house):
     with story.after_closing(vote):
         result = page.get(f"/votes/{vote.id}").text
         house, vote = attached(house), db.session.merge(vote)
-        assert "68.7% of the votes cast, at least two thirds needed" in result  # 3/4 would have refused it
+        assert re.search(r"68\.7% .* two thirds", text_in(result, "main"))  # 3/4 would have refused it
         assert declare(house.staff, vote).outcome == "adopted"
 
 
@@ -365,7 +367,7 @@ def test_a_version_drafted_with_its_motion_waits_for_the_vote(client, house):
     assert client.post("/votes/rules/new", data=drafted).status_code == 303
     version = find_newest_profile("statutes")
     assert (version.version, version.status) == (2, ProfileStatus.DRAFT)
-    assert "drafted, not yet adopted" in client.get("/votes/rules").text
+    assert "drafted" in text_in(client.get("/votes/rules"), "rule-1")
     attached(house)
     vote = get_vote(1)
     story.open_now(house, vote, days=30)

@@ -12,6 +12,7 @@ from govern.kernel.actor import SYSTEM
 from govern.voting.votes.queries.votes import get_vote
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.pages import notices
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 FAR = "The vote would be open for "
@@ -85,4 +86,4 @@ def test_the_check_says_who_has_no_vote_for_arrears_and_how_far_the_bank_is_read
     shown.append(staff.post(f"/votes/{vote}/check", data={"closes_on": "2026-12-04"}).text)
     assert all("1 member cannot vote: dues are late" in text for text in shown)
     assert "No bank statement has been imported" in shown[0]
-    assert "You have bank statements up to Tue 3 Mar 2026" in shown[1]
+    assert "Tue 3 Mar 2026" in notices(shown[1], "warn")

@@ -20,6 +20,7 @@ from govern.voting.votes.queries.decisions import list_decisions
 from tests.support import contests as material
 from tests.support import votes as story
 from tests.support.contests import mark, rank
+from tests.support.pages import figures, flashed, has, leads_to, notices, refusal, tags
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
 
@@ -79,12 +80,12 @@ def test_the_form_prepares_an_election_and_the_candidates_answer(lite_app, house
     assert "Not answered" in shown.text
     assert client.get(f"/votes/{vote_id}/options").status_code == 200
     saved = client.post(f"/votes/{vote_id}/options", data=sent | {"seats": "3"}, follow_redirects=True)
-    assert (saved.status_code, "too few options for the seats. 1 seat stays vacant" in saved.text) == (200, True)
+    assert (saved.status_code, figures(flashed(saved, "warn"))) == (200, ["1"]), "one seat stays vacant"
     alike = {"options-0-label": "Zo\u00eb Lund", "options-0-person": "", "options-1-label": "Zoe\u0308 Lund "}
     refused = client.post(f"/votes/{vote_id}/options", data=sent | alike)
     assert (refused.status_code, "is entered twice" in refused.text) == (422, True)
     first, second = (option.id for option in list_options(vote_id))
-    assert "Do you accept the nomination?" in candidate.get(f"/votes/nominations/{first}").text
+    assert leads_to(candidate.get(f"/votes/nominations/{first}"), f"/votes/nominations/{first}", "answer")
     assert stranger.get(f"/votes/nominations/{first}").status_code == 403
     assert candidate.post(f"/votes/nominations/{first}", data={"standing": "accepted"}).status_code == 303
     assert client.post(f"/votes/nominations/{second}", data={"standing": "declined"}).status_code == 303
@@ -98,7 +99,7 @@ def test_a_ballot_is_looked_back_at_before_it_is_cast(lite_app, house):
     page = client.get(f"/votes/{vote_id}").text
     assert page.count("<select") >= 3
     slip = client.post(f"/votes/{vote_id}/marks/check", data={"rank-1": "1", "rank-2": "1"})
-    assert (slip.status_code, "have the same rank 1" in slip.text) == (422, True)
+    assert re.search("Elena Marsh .* Jonas Feld .* 1", refusal(slip))
     assert '<option value="1" selected>' in slip.text
     back = client.post(f"/votes/{vote_id}/marks/check", data={"rank-1": "2", "rank-2": "1", "rank-3": ""})
     said = re.findall(r"<li><bdi>([^<]+)</bdi></li>", back.text)
@@ -108,9 +109,9 @@ def test_a_ballot_is_looked_back_at_before_it_is_cast(lite_app, house):
     assert again.text.count("selected>") == 2
     answer = client.post(f"/votes/{vote_id}/marks", data={"rank-1": "2", "rank-2": "1"})
     assert answer.status_code == 303
-    assert "Your vote is recorded" in client.get(answer.location).text
+    assert notices(client.get(answer.location), "ok", "ballot")
     blank = client.post(f"/votes/{vote_id}/marks/check", data={})
-    assert "Your ballot is blank" in blank.text
+    assert has(blank, "blank")
 
 
 def test_an_open_vote_tells_nobody_how_it_stands(lite_app, house):
@@ -146,7 +147,7 @@ def test_the_result_of_every_method_is_shown(lite_app, house, method):
         page = client.get(f"/votes/{vote_id}").text
         assert "Elected: " in page or "Tied: " in page
         assert f"--method {method}" in page
-        assert "All voters with their ballots" in page
+        assert has(page, "ballots")
         file = client.get(f"/votes/{vote_id}/count-file")
         assert file.json["format"] == "govern-ballots/1"
         assert client.post(f"/votes/{vote_id}/declare").status_code == 303
@@ -173,17 +174,17 @@ def test_the_elected_are_seated_by_one_action(lite_app, house):
     db.session.commit()
     with story.after_closing(vote):
         client.post(f"/votes/{vote_id}/declare")
-        assert "Seats of those elected" in client.get(f"/votes/{vote_id}").text
+        assert leads_to(client.get(f"/votes/{vote_id}"), f"/votes/{vote_id}/seats")
         # No button before it can do what it says.
         waiting = client.get(f"/votes/{vote_id}/seats").text
-        assert "Some persons cannot take a seat yet" in waiting
+        assert has(waiting, "unseated")
         assert "Assign the seats" not in waiting
         seat = {"position": "30", "label": "Seat of college II", "member": "0", "college": "0", "votes": "y"}
         assert client.post(f"/bodies/{board_id}/seats/new", data=seat).status_code == 303
         assert "Assign the seats" in client.get(f"/votes/{vote_id}/seats").text
         answer = client.post(f"/votes/{vote_id}/seats")
         assert answer.status_code == 303
-        assert "Already has this seat" in client.get(answer.location).text
+        assert "ok" in tags(client.get(answer.location), "seats")
         assert "Delegate M13" in client.get(f"/bodies/{board_id}").text
 
 
@@ -211,7 +212,7 @@ def test_who_has_an_open_breach_is_told_how_to_cure_it_and_does_not_stand(lite_a
     said = {key: client.get(f"/votes/nominations/{key}").text for key, client in readers.items()}
     assert {key: "Open breach" in text for key, text in said.items()} == {vale: True, marsh: False}
     closing = {"closes_on": str(day + timedelta(days=9)), "closes_at": "", "recusals": ""}
-    assert "These candidates cannot be elected" in clerk.post(f"/votes/{vote_id}/check", data=closing).text
+    assert has(clerk.post(f"/votes/{vote_id}/check", data=closing), "barred")
     assert clerk.post(f"/votes/{vote_id}/open", data=closing).status_code == 303
     assert [option.label for option in list_options(vote_id) if option.number is None] == ["Ruta Vale"]
     told = db.session.scalars(db.select(Mail).where(Mail.subject.startswith("You are not a candidate"))).one()

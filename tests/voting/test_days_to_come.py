@@ -11,6 +11,7 @@ from govern.meetings.models import Meeting
 from govern.services.cluster.forms import in_year_to_come
 from govern.tasks.models import Task
 from tests.support.meetings import found
+from tests.support.pages import figures, refusal, wrong_fields
 
 TASK = {"title": "Order the badges", "owner": "0", "due_on": "2026-01-15"}
 
@@ -27,7 +28,7 @@ def answers(page):
 def test_the_next_15_january_is_one_press_away(petra):
     asked = petra.post("/tasks/new", data=TASK)
     assert asked.status_code == 422
-    assert "This day has passed. Did you mean 2027?" in asked.text
+    assert (wrong_fields(asked), figures(refusal(asked))) == (["due_on"], ["2027"])
     assert db.session.scalars(select(Task)).all() == [], "and nobody has had a mail"
     offered = answers(asked.text)
     assert list(offered.values()) == ["Yes, Fri 15 Jan 2027", "No, keep Thu 15 Jan 2026"]

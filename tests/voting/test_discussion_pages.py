@@ -18,6 +18,7 @@ from govern.voting.votes.queries import motions
 from tests.support import contests, edits
 from tests.support import votes as story
 from tests.support.motions import YEAR, announced, opened, propose, sign_in
+from tests.support.pages import has
 from tests.support.votes import NO, YES
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
@@ -171,7 +172,7 @@ def test_the_recused_see_neither_papers_nor_discussion(lite_app, house):
     assert f"/votes/{key}/discussion" not in recused.get(f"/votes/{key}").text
     assert other.get(f"/votes/{key}/discussion").status_code == 200
     assert other.post(f"/votes/{key}/comments/new", data={"text": "Later."}).status_code == 303
-    assert "For the next review" in other.get(f"/votes/{key}/discussion").text
+    assert has(other.get(f"/votes/{key}/discussion"), "late")
 
 
 def test_the_last_day_for_comments_is_set_on_its_page(lite_app, house):

@@ -11,6 +11,7 @@ from govern.voting.votes.models import Ballot, BallotReceipt, OptionBallot
 from tests.support import contests
 from tests.support import secrecy as secret
 from tests.support import votes as story
+from tests.support.pages import notices
 from tests.support.proxies import accepted, opened
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
@@ -70,7 +71,7 @@ def test_all_ballots_sent_together_are_shown_again(lite_app, house):
         late = client.post(f"/votes/{vote.id}/proxies/{proxy}/ballots", data=sent).text
     shown = " ".join(re.sub(r"<[^>]+>", " ", late).split())
     assert "Vote Against Reason Too small Member M16: Vote For" in shown
-    assert "If you had voted before, that vote still counts" in shown
+    assert "still counts" in notices(late, "warn"), "an earlier ballot"
 
 
 def test_a_ballot_for_a_withdrawn_vote_is_shown_again_too(lite_app, house):

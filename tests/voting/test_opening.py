@@ -16,6 +16,7 @@ from govern.finance.invoices.models import Invoice
 from govern.finance.ledger.models import Leg
 from govern.tables.sheet import read_sheet
 from tests.support import factories
+from tests.support.pages import text_in
 
 TODAY = date(2026, 11, 20)
 FILE = "member,due,amount,reference\nM01,2026-03-31,1250.00,R-17\nSouth,2026-12-31,80,\n"
@@ -77,9 +78,9 @@ def test_every_fault_is_named_and_nothing_is_booked(app, house):
     wrong = "member,due,amount\nM99,2026-03-31,10\nM01,03/04/2026,10\nM01,2026-03-31,1.250\n"
     client = browse(app, house)
     text = check(client, wrong).text
-    assert "is not in the register" in text
-    assert "can mean two days" in text
-    assert "is not an amount above 0" in text
+    assert "M99" in text_in(text, "faults")
+    assert "03/04/2026" in text_in(text, "faults")
+    assert "1.250" in text_in(text, "faults")
     assert client.post("/dues/opening", data={"step": "write", "on": "2026-11-20", "text": wrong}).status_code == 200
     assert db.session.scalar(select(func.count()).select_from(Invoice)) == 0
 

@@ -18,6 +18,7 @@ from govern.voting.votes.rules.ballots import PROXY
 from tests.support import contests
 from tests.support import secrecy as sealing
 from tests.support import votes as story
+from tests.support.pages import figures_in, leads_to, tags, to_do
 from tests.support.proxies import accepted, given, opened
 from tests.support.votes import ABSTAIN, YES
 
@@ -33,18 +34,18 @@ def test_the_pages_give_accept_and_vote_by_proxy(app):
         for code in ("M01", "M02", "M03")
     )
     address = f"/votes/{vote_id}"
-    assert "Let somebody else vote by proxy" in giver.get(address).text
+    assert leads_to(giver.get(address), f"{address}/proxies/new")
     assert "at most 1 proxy" in giver.get(f"{address}/proxies/new").text
     form = {"member": str(member), "holder": str(holder_id), "document": "Letter of 18 November"}
     assert giver.post(f"{address}/proxies/new", data=form | {"document": ""}).status_code == 422
     assert giver.post(f"{address}/proxies/new", data=form).status_code == 303
-    assert "Member M01 asks you to vote by proxy" in holder.get("/").text
-    assert "Waiting for an answer" in holder.get("/votes/proxies").text
+    assert "Member M01" in to_do(holder.get("/"))["/votes/proxies"]
+    assert tags(holder.get("/votes/proxies"), "carried") == ["warn"], "not answered yet"
     assert other.post("/votes/proxies/1/answer", data={"answer": "accept"}).status_code == 403
     assert holder.post("/votes/proxies/1/answer", data={"answer": "accept"}).status_code == 303
     assert "By proxy for Member M01" in holder.get(address).text
     empty = holder.post(f"{address}/proxies/1/ballots", data={})
-    assert (empty.status_code, "Choose For, Against or Abstain." in empty.text) == (422, True)
+    assert (empty.status_code, 'id="proxy-1-choice-error"' in empty.text) == (422, True)
     cast = holder.post(f"{address}/proxies/1/ballots", data={"choice": "no"})
     assert cast.location == address
     assert holder.post(f"{address}/ballots", data={"choice": "yes"}).status_code == 303
@@ -77,9 +78,9 @@ def test_a_proxy_for_a_vote_that_expired_asks_for_no_answer(app):
     announce_vote(house.staff, vote, expires_at=clock.now() + timedelta(days=5))
     db.session.commit()
     holder = app.test_client().as_user(house.delegates["M02"].id, f"member:{house.members['M02'].id}")
-    assert "asks you to vote by proxy" in holder.get("/").text
+    assert "/votes/proxies" in to_do(holder.get("/"))
     with clock.frozen_at(clock.now() + timedelta(days=6)):
-        assert "asks you to vote by proxy" not in holder.get("/").text
+        assert "/votes/proxies" not in to_do(holder.get("/"))
 
 
 def test_a_ballot_without_choice_or_resolution_is_asked_for_again_with_what_was_typed(app):
@@ -166,11 +167,11 @@ def test_marks_on_the_other_ballot_survive_and_it_is_told_that_it_is_not_cast(ap
         assert re.search(rf"(Cast 1 vote|Cast the secret vote) of {name}</button>", page)
     both = {"all": "1", "choice": "no", "reason": "Too dear.", f"proxy-{proxy}-choice": "yes"}
     after = holder.post(carried, data=both)
-    assert (after.status_code, "1 ballot is not cast yet" in after.text) == (200, True)
+    assert (after.status_code, figures_in(after, "uncast")) == (200, ["1"])
     assert marked(after.text)["choice"] == "no"
     assert secret or "Too dear." in after.text
     assert (f"proxy-{proxy}-choice" in marked(after.text)) is not secret
-    assert "1 ballot is not cast yet" in holder.get(address).text
+    assert figures_in(holder.get(address), "uncast") == ["1"]
     done = holder.post(own, data=both if not secret else {"all": "1", "choice": "no"})
     assert done.status_code == 303
     assert "not cast yet" not in holder.get(address).text

@@ -8,6 +8,7 @@ from govern.kernel.actor import SYSTEM, Role
 from govern.people.members.actions.status import assign_class, merge_member, move_member, restrict_vote, save_class
 from govern.people.members.rules import MemberStatus
 from tests.support import factories
+from tests.support.pages import has
 
 TODAY = date(2026, 11, 20)
 WHY = {
@@ -58,8 +59,8 @@ def test_why_a_membership_changed_is_for_the_member_the_secretariat_and_the_audi
         assert "Suspended" in pages["/history"]
         if name not in {"own", "staff"}:
             assert not any(why in pages[""] for why in WHY), name
-        assert "in good standing and may vote" not in pages[""]
-        assert ("Restrictions of the vote" in pages["/history"]) is (name not in {"liaison", "observer"}), name
+        assert not has(pages[""], "may-vote")
+        assert has(pages["/history"], "restrictions") is (name not in {"liaison", "observer"}), name
 
 
 def test_forms_say_who_reads_what_is_written(house):

@@ -22,6 +22,7 @@ from govern.voting.votes.queries.votes import get_motion
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import votes as story
 from tests.support.motions import tie
+from tests.support.pages import tags
 from tests.support.votes import NO, YES
 
 pytestmark = pytest.mark.usefixtures("at_d")
@@ -163,7 +164,7 @@ def test_the_page_shows_the_proposal_to_those_concerned_and_takes_objection_and_
     assert "Object for Member M22" in own.get(address).text
     assert own.post(f"{address}/contest", data={"code": "M22", "reason": ""}).status_code == 422
     assert own.post(f"{address}/contest", data={"code": "M22", "reason": "It ended"}).status_code == 303
-    assert "Waiting for the chair" in own.get(address).text
+    assert tags(own.get(address), "recusals") == ["warn"], "it waits for the chair"
     assert "Ruling on Member M22" in staff.get(address).text
     ruling = {"code": "M22", "lifted": "lifted", "reason": "It did end"}
     assert own.post(f"{address}/ruling", data=ruling).status_code == 403

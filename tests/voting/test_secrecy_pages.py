@@ -19,6 +19,7 @@ from tests.support import contests as contests_material
 from tests.support import factories
 from tests.support import secrecy as secret
 from tests.support import votes as story
+from tests.support.pages import has, leads_to, notices
 from tests.support.secrecy import PASSPHRASE, SECRET
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
@@ -74,7 +75,7 @@ def test_secret_motion_from_the_key_to_the_result_through_the_pages(lite_app, ho
     at(303, voter.post(f"{here}/sealed-ballots", data={"choice": "no"}))
     after_no = TOKEN.sub("", voter.get(here).text)
     at(303, voter.post(f"{here}/sealed-ballots", data={"choice": "yes"}))
-    assert "Your vote is recorded" in after_no
+    assert notices(after_no, "ok", "ballot")
     assert "checked" not in after_no
     assert TOKEN.sub("", voter.get(here).text) == after_no
     at(303, member(lite_app, doors, "M02").post(f"{here}/sealed-ballots", data={"choice": "yes"}))
@@ -85,7 +86,7 @@ def test_secret_motion_from_the_key_to_the_result_through_the_pages(lite_app, ho
         assert "Only 2 ballots were cast" in staff.get(f"{here}/ceremony").text
         assert "not the passphrase" in at(422, staff.post(f"{here}/ceremony", data={"passphrase": "wrong"})).text
         at(303, staff.post(f"{here}/ceremony", data={"passphrase": PASSPHRASE}))
-        assert "The ballots are open" in staff.get(f"{here}/ceremony").text
+        assert notices(staff.get(f"{here}/ceremony"), "ok")
         page = voter.get(here).text
         assert "2 of 2" in page or "2 for" in page.lower() or "100" in page
         assert "govern count" in voter.get(f"{here}/count").text
@@ -105,10 +106,10 @@ def test_a_lost_passphrase_and_a_number_that_is_too_long_say_what_to_do(lite_app
     refused = voter.post(f"{here}/sealed-ballots", data={"choice": "yes", "mandate": "2026/118 " * 40})
     assert "Field cannot be longer than" in at(422, refused).text
     with clock.frozen_at(closes_at):
-        assert "If too many passphrases are lost, withdraw the vote." in staff.get(here).text
+        assert has(staff.get(here), "passphrases-lost")
         at(303, staff.post(f"{here}/withdraw", data={"reason": "The passphrase is lost."}))
-        assert "Copy as a new vote" in staff.get(here).text
-        assert "This vote was withdrawn" in staff.get(f"{here}/ceremony").text
+        assert leads_to(staff.get(here), here.replace("/votes/", "/votes/new?follows="))
+        assert has(staff.get(f"{here}/ceremony"), "withdrawn")
 
 
 def test_a_receipt_proves_inclusion_and_nothing_else(lite_app, house, doors, staff):
@@ -116,7 +117,7 @@ def test_a_receipt_proves_inclusion_and_nothing_else(lite_app, house, doors, sta
     commitment = secret.cast(house, vote, "M01", "yes")
     here = f"/votes/{vote.id}"
     voter = member(lite_app, doors, "M01")
-    assert "The proof is not ready yet" in voter.get(f"{here}/receipt").text
+    assert has(voter.get(f"{here}/receipt"), "no-proof")
     seal()
     db.session.merge(house.delegates["M01"]).name = "Another name"
     db.session.commit()
@@ -131,7 +132,7 @@ def test_a_receipt_proves_inclusion_and_nothing_else(lite_app, house, doors, sta
     leaf = leaf_hash(payload.encode())
     assert includes(bytes.fromhex(head["root"]), leaf, told["entry"]["position"], head["size"], path)
     other = member(lite_app, doors, "M02")
-    assert "There is no receipt" in other.get(f"{here}/receipt").text
+    assert has(other.get(f"{here}/receipt"), "no-receipt")
     at(404, other.get(f"{here}/receipt-file"))
 
 
@@ -146,7 +147,7 @@ def test_an_election_is_marked_looked_back_at_and_sealed(lite_app, house, doors,
     assert "Elena Marsh" in voter.post(f"{here}/marks/check", data=marks).text
     at(303, voter.post(f"{here}/marks", data=marks))
     page = voter.get(here).text
-    assert "Your vote is recorded" in page
+    assert notices(page, "ok", "ballot")
     assert "checked" not in page
     vote = get_vote(vote_id)
     holder = db.session.merge(house.staff_user)
@@ -154,7 +155,7 @@ def test_an_election_is_marked_looked_back_at_and_sealed(lite_app, house, doors,
         secret.give(vote, factories.actor_of(holder, Capacity.STAFF, Role.SECRETARIAT))
         page = voter.get(here).text
         assert "Secret ballots" in page
-        assert "All voters with their ballots" not in page
+        assert not has(page, "ballots")
         assert find_box(vote_id).invalid == 0
 
 

@@ -30,6 +30,7 @@ from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.motions import tie
+from tests.support.pages import has
 from tests.support.votes import YES
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -166,8 +167,8 @@ def test_who_is_recused_by_hand_can_be_told_before_the_vote_opens(app, house):
     db.session.commit()
     client = app.test_client().as_user(staff, "staff")
     filled = {"closes_on": "2026-12-04", "closes_at": "", "recusals": "M02 sells the land"}
-    assert "do not know yet that they may not vote" in client.post(f"/votes/{vote}/check", data=filled).text
-    assert "They were told by e-mail" in client.post(f"/votes/{vote}/tell-recused", data=filled).text
+    assert '/tell-recused"' in client.post(f"/votes/{vote}/check", data=filled).text
+    assert has(client.post(f"/votes/{vote}/tell-recused", data=filled), "told")
     (mail,) = db.session.scalars(db.select(Mail).where(Mail.to == user))
     assert "before the vote opens: help@example.org" in mail.text
     assert ORIGIN not in mail.text, "before its notice nobody but the secretariat can see a vote"

@@ -16,6 +16,7 @@ from govern.voting.votes.rules.lifecycle import Choice
 from tests.support import contests
 from tests.support import secrecy as sealing
 from tests.support import votes as story
+from tests.support.pages import notices, text_in
 from tests.support.proxies import accepted
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
@@ -52,11 +53,8 @@ def test_who_writes_an_answer_down_is_not_asked_whether_it_stands(lite_app, hous
     vote = contests.prepare(house, contests.board_election(house), answered=False)
     option = next(option.id for option in list_options(vote.id) if option.label == "Elena Marsh")
     staff, candidate = (each.get(f"/votes/nominations/{option}").text for each in browsers(lite_app, house))
-    assert ("Do you accept the nomination?" in staff, "Does Elena Marsh accept the nomination?" in staff) == (
-        False,
-        True,
-    )
-    assert "Do you accept the nomination?" in candidate
+    assert "Elena Marsh" in text_in(staff, "answer-h"), "the secretariat answers for her"
+    assert "Elena Marsh" not in text_in(candidate, "answer-h")
 
 
 def test_a_secret_vote_of_very_few_warns_before_it_opens_and_on_the_ballot(lite_app, house, monkeypatch):
@@ -87,4 +85,8 @@ def test_a_final_ballot_offers_no_button_to_change_it_unless_a_proxy_cast_it(lit
     assert "Change my vote</button>" in member.get(address).text
     assert member.post(f"{address}/ballots", data={"choice": "yes"}).status_code == 303
     page = member.get(address).text
-    assert ("You cannot change it" in page, "Change my vote" in page, 'type="radio"' in page) == (True, False, False)
+    assert (bool(notices(page, "ok", "ballot")), "Change my vote" in page, 'type="radio"' in page) == (
+        True,
+        False,
+        False,
+    )

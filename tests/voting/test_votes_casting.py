@@ -26,6 +26,7 @@ from govern.voting.votes.rules.lifecycle import VoteState, commitment, state_of
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.client import counted_statements
+from tests.support.pages import wrong_fields
 from tests.support.votes import ABSTAIN, NO, YES
 
 TICK = timedelta(microseconds=1)
@@ -190,8 +191,7 @@ def test_without_a_choice_everything_stays_and_the_page_says_what_to_do(app):
     for form in ({}, {"choice": "maybe"}):
         answer = client.post(f"{address}/ballots", data=form)
         assert answer.status_code == 422
-        assert "There is a problem" in answer.text
-        assert "Choose For, Against or Abstain" in answer.text
+        assert wrong_fields(answer) == ["choice"]
     assert db.session.scalars(db.select(Ballot)).all() == []
 
 

@@ -34,6 +34,7 @@ from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.checks import check_present
 from govern.voting.votes.queries.electors import list_carriers
 from tests.support.meetings import START, found, hold, vote_on
+from tests.support.pages import figures, figures_in, notices, wrong_fields
 from tests.support.room import Room, hand
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
@@ -132,7 +133,7 @@ def test_one_elector_has_one_ballot_whether_by_phone_or_by_hand(room):
 
 def test_on_phones_silence_is_no_yes(room):
     page = room.opened("phones")
-    assert "On phones so far: 0" in page
+    assert figures_in(page, f"turnout-{room.item}")[:2] == ["2", "0"], "in the room, and voted"
     asked = room.post("/close", page)
     assert (asked.status_code, room.decision()) == (422, None), "ballots are missing: it asks first"
     room.post("/close", asked.text)
@@ -144,7 +145,7 @@ def test_numbers_alone_must_be_those_of_the_room(room):
     hands = room.opened()
     numbers = {f"b{room.item}-{name}": number for name, number in (("yes", "2"), ("no", "1"), ("abstain", "0"))}
     refused = room.post("/close", hands, "numbers", **numbers)
-    assert (refused.status_code, "You counted 3, but 2 in the room can raise a hand" in refused.text) == (422, True)
+    assert (refused.status_code, figures(notices(refused, "bad"))) == (422, ["3", "2"]), "counted, and in the room"
     room.post("/close", refused.text, "numbers", **numbers | {f"b{room.item}-yes": "1"})
     result = loads(room.decision().result)["criteria"][0]
     assert (result["yes"], result["no"]) == ("1", "1")
@@ -300,7 +301,7 @@ def test_a_vote_is_offered_to_one_meeting_alone_and_never_chosen_beforehand(app,
         assert '<option selected value="0">Choose a vote</option>' in offered
         assert f'<option value="{free}">' in offered
         nothing = staff.post(f"/meetings/items/{items[1]}/vote", data={"vote": 0})
-        assert (nothing.status_code, "Choose the vote on this item." in nothing.text) == (422, True)
+        assert wrong_fields(nothing) == ["vote"]
         assert staff.post(f"/meetings/items/{items[1]}/vote", data={"vote": taken}).status_code == 422
         with pytest.raises(RuleBrokenError, match="belongs to another agenda item"):
             attach_vote(house["staff"], db.session.get(AgendaItem, items[1]), taken)

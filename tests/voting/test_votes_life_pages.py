@@ -22,6 +22,7 @@ from tests.support import contests, factories
 from tests.support import secrecy as material
 from tests.support import votes as story
 from tests.support.motions import attached, opened, sign_in
+from tests.support.pages import text_in, to_do, wrong_fields
 from tests.support.votes import ABSTAIN, NO, YES
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
@@ -40,7 +41,7 @@ def test_the_ballot_page_asks_for_the_resolution(lite_app, house):
     assert 'name="mandate"' not in other.get(f"/votes/{key}").text
     refused = city.post(f"/votes/{key}/ballots", data={"choice": "yes"})
     assert refused.status_code == 422
-    assert "Enter the number of the member" in refused.text
+    assert wrong_fields(refused) == ["mandate"]
     assert "checked" in refused.text
     endless = city.post(f"/votes/{key}/ballots", data={"choice": "yes", "mandate": "7" * 101})
     assert endless.status_code == 422
@@ -114,7 +115,7 @@ def test_notice_opens_the_discussion_and_a_date_ends_it(lite_app, house):
     assert "In discussion" in client.get(f"/votes/{key}").text
     with clock.frozen_at(clock.now() + timedelta(days=30)):
         shown = client.get(f"/votes/{key}").text
-        assert "It was not opened by Mon 30 Nov 2026, 24:00" in shown
+        assert "Mon 30 Nov 2026, 24:00" in text_in(shown, "expired")
         assert "Expired <b><time" in shown
         lists = {view: client.get(f"/votes/?view={view}").text for view in ("prepared", "closed")}
         assert {view for view, page in lists.items() if f'href="/votes/{key}"' in page} == {"closed"}
@@ -222,7 +223,7 @@ def test_an_election_without_quorum_is_held_again_and_what_hinders_it_is_told(li
     with clock.frozen_at(opens_at):
         open_due_calls()
         assert "The options were changed" in staff.get(f"/votes/{further}").text
-        assert "This vote could not open: " in staff.get("/").text
+        assert f"/votes/{further}" in to_do(staff.get("/"))
         with pytest.raises(RuleBrokenError, match="needs notice"):
             story.open_now(attached(house), get_vote(further))
         revise_contest(office, get_vote(further), draft)

@@ -24,6 +24,7 @@ from govern.voting.votes.queries.votes import get_vote, subjects_of
 from govern.voting.votes.rules.lifecycle import Choice, SubjectDraft
 from tests.support import factories
 from tests.support import votes as story
+from tests.support.pages import has, leads_to, notices, refusal, text_in
 from tests.support.votes import ABSTAIN, BUDGET, NO, YES
 
 pytestmark = pytest.mark.usefixtures("lite_app", "at_d")
@@ -78,7 +79,7 @@ def test_pages_of_an_open_vote_do_not_depend_on_how_the_votes_fall(lite_app, hou
         assert {answer.status_code for answer in answers} == {200}
         seen.append([shown(answer) for answer in answers])
     assert seen[0] == seen[1] == seen[2]
-    assert "18 of 58 votes have been cast" in seen[0][0][0]
+    assert "18 of 58 votes" in seen[0][0][0]
     for who in readers.values():
         assert reader(lite_app, who).get(f"{address}/count-file").status_code == 403
 
@@ -103,14 +104,14 @@ def test_a_recused_member_sees_no_papers_before_or_after(lite_app, house):
     page = reader(lite_app, others).get(address).text
     assert all(word in page for word in paper)
     page = reader(lite_app, recused).get(address).text
-    assert "You may not vote on this: conflict of interest" in page
+    assert "conflict of interest" in text_in(page, "ballot-h")
     assert "supplier for line L3" in page
     assert not any(word in page for word in paper)
     assert "<fieldset" not in page
     assert reader(lite_app, recused).post(f"{address}/ballots", data={"choice": "yes"}).status_code == 403
     with clock.frozen_at(closes_at):
         page = reader(lite_app, recused).get(address).text
-        assert "How it was counted" in page
+        assert leads_to(page, f"{address}/count")
         assert not any(word in page for word in paper)
 
 
@@ -156,7 +157,7 @@ def test_after_closing_any_get_shows_the_result_whatever_a_job_did(lite_app, hou
     people |= {"M01": door(house, "M01")}
     with clock.frozen_at(closes_at):
         page = reader(lite_app, people["M01"]).get(f"/votes/{vote_id}").text
-        assert "Adopted: 92.3% of the votes cast, more than half needed" in page
+        assert re.search(r"Adopted: 92\.3% .* half", text_in(page, "main"))
         assert "You voted For" in page
         page = reader(lite_app, people["M01"]).get(f"/votes/{vote_id}/count").text
         assert "48 for out of" in page
@@ -196,9 +197,9 @@ def test_a_result_is_counted_again_in_the_page(lite_app, house):
         client = reader(lite_app, who)
         assert "You voted Against" in client.get(f"/decisions/{number}").text
         assert client.get("/decisions").status_code == 200
-        assert "the ballots give the declared result" in client.get(f"/votes/{vote_id}/count").text
+        assert notices(client.get(f"/votes/{vote_id}/count"), "ok")
         db.session.execute(db.update(Ballot).where(Ballot.vote_id == vote_id), {"choice": NO})
-        assert "the ballots do not give the declared result" in client.get(f"/votes/{vote_id}/count").text
+        assert notices(client.get(f"/votes/{vote_id}/count"), "bad")
 
 
 def test_where_silence_agrees_nobody_is_counted_twice(lite_app, house):
@@ -260,7 +261,7 @@ def test_from_draft_to_decision(lite_app, house):
     assert "Question: fill this in." in refused.text
     assert "We shall." in refused.text
     refused = client.post("/votes/new", data=form | {"subjects-0-own": "1.0055"})
-    assert "1.0055 is not an amount in EUR" in refused.text
+    assert "1.0055" in refusal(refused)
     assert refused.status_code == 422
     address = client.post("/votes/new", data=form).location
     (subject,) = subjects_of(db.session.scalars(db.select(Motion.id)).one())
@@ -272,7 +273,7 @@ def test_from_draft_to_decision(lite_app, house):
     opening = {"closes_on": "2026-12-04", "closes_at": "", "recusals": "M17 supplier for line L3\nM77"}
     refused = client.post(f"{address}/check", data=opening)
     assert refused.status_code == 422
-    assert "M77 is not among those who vote here" in refused.text
+    assert "M77" in refusal(refused)
     name = db.session.scalar(db.select(Member.name).where(Member.code == "M17"))
     opening["recusals"] = f"{name.upper()}: supplier for line L3"
     check = client.post(f"{address}/check", data=opening).text
@@ -332,7 +333,7 @@ def test_withdrawing_asks_for_a_reason(lite_app, house):
     assert client.get(f"{address}/withdraw").status_code == 200
     assert client.post(f"{address}/withdraw", data={"reason": ""}).status_code == 422
     assert client.post(f"{address}/withdraw", data={"reason": "Wrong year"}).status_code == 303
-    assert "This vote was withdrawn" in client.get(address).text
+    assert has(client.get(address), "withdrawn")
     assert client.get(f"{address}/withdraw").status_code == 403
 
 
