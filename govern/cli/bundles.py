@@ -7,9 +7,7 @@ import click
 
 from govern.cli import refuse
 from govern.cli.archives import write_private
-from govern.cli.checking import require_database
-from govern.cli.running import make_app, opened
-from govern.kernel.errors import InputError
+from govern.kernel.errors import InputError, NotFoundError
 
 MOST = 1_000_000
 """More decisions than any register holds."""
@@ -23,8 +21,9 @@ def export(number: str | None, out: Path, *, everything: bool) -> None:
     """Write the dossier of a decision (or all) as a bundle that `govern verify` recomputes."""
     if (number is None) is not everything:
         raise click.UsageError("Say either --decision NUMBER or --all.")
+    from govern.cli.checking import require_database
+    from govern.cli.running import make_app, opened
     from govern.extensions import db
-    from govern.kernel.errors import NotFoundError
     from govern.overview.queries.dossier import bundle
     from govern.overview.routes.dossiers import Press
     from govern.services.audit.actions import SEALED_AT_ONCE, seal

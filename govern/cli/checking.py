@@ -10,8 +10,10 @@ from tempfile import NamedTemporaryFile
 import click
 from flask import Flask
 
+from govern import database
 from govern.cli import refuse
 from govern.cli.running import make_app, opened, require_version, revisions
+from govern.extensions import db
 from govern.kernel.findings import Check, Finding
 from govern.people.installation.rules import Event
 from govern.services.audit.rules.heads import Head, head_document, head_text, parse_head
@@ -27,7 +29,6 @@ from govern.services.jobs.rules import told
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def check(witness: Path | None, *, as_json: bool) -> None:
     """Verify the books and the register: every invariant, with its count. For cron."""
-    from govern import database
     from govern.services.audit.queries import find_latest_head
 
     kept = parse_head(witness.read_bytes()) if witness and witness.exists() else None
@@ -81,8 +82,6 @@ def run_checks(witness: Head | None = None) -> list[Finding]:
 
     Before the cluster is founded there is nothing but the log to look at, and without its keys not even that.
     """
-    from govern import database
-    from govern.extensions import db
     from govern.services.audit.queries import find_last_entry, verification
     from govern.services.audit.queries.verification import find_wrong_keys
     from govern.services.audit.signals import checks
@@ -100,8 +99,6 @@ def run_checks(witness: Head | None = None) -> list[Finding]:
 
 def _run(one: Check) -> Finding:
     """A record so damaged that a check breaks off does not pass it, and the other checks still run."""
-    from govern.extensions import db
-
     try:
         return one()
     except Exception as error:
@@ -112,8 +109,6 @@ def _run(one: Check) -> Finding:
 
 def note_outcome(app: Flask, *, failed: Event | None = None, reason: str = "", mended: Sequence[Event] = ()) -> None:
     """Tell the administrator of a failure, or end its alarm; where the database takes neither, say so and go on."""
-    from govern import database
-    from govern.extensions import db
     from govern.people.installation.actions import end_alarms, raise_alarm
     from govern.people.installation.queries import list_alarms
 
@@ -135,8 +130,6 @@ def note_outcome(app: Flask, *, failed: Event | None = None, reason: str = "", m
 
 def require_database() -> None:
     """GovernError unless the database is there, is of this version, and knows the keys of this machine."""
-    from govern import database
-    from govern.extensions import db
     from govern.services.audit.queries.verification import check_keys
 
     require_version()
@@ -151,7 +144,6 @@ def require_database() -> None:
 @click.option("--json", "as_json", is_flag=True, help="One JSON object on standard output.")
 def doctor(*, as_json: bool) -> None:
     """Look at the installation: versions, settings, file rights, mail, backups, the worker, the clock."""
-    from govern import database
     from govern.cli.health import examine
     from govern.people.installation.rules import BAD
 

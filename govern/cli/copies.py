@@ -20,6 +20,8 @@ from govern.cli.archives import Manifest, Verdict, file_digest, find_verdict, re
 from govern.cli.checking import note_outcome, require_database, run_checks
 from govern.cli.locks import RUNNING, WORKING, nothing_running
 from govern.cli.running import COMMAND_LINE, make_app, migrate_database, mode_of, opened, require_version, revisions
+from govern.database import WRITE, set_mode
+from govern.extensions import db
 from govern.kernel.errors import InputError, RuleBrokenError, WrongKeyError
 from govern.people.installation.rules import Event
 from govern.services.audit.keys import VARIABLES
@@ -92,8 +94,6 @@ def write_copy(name: Callable[[Verdict | None], Path]) -> tuple[Path, Verdict | 
 
     A database of another version is copied without a verdict: the checks are written for this one.
     """
-    from govern import database as modes
-    from govern.extensions import db
     from govern.services.audit.queries.verification import find_wrong_keys
 
     there, needed = revisions()
@@ -117,7 +117,7 @@ def write_copy(name: Callable[[Verdict | None], Path]) -> tuple[Path, Verdict | 
     click.echo(f"{file}: {file.stat().st_size:,} bytes, SHA-256 {digest}")
     for variable in elsewhere:
         click.echo(f"{variable} comes from the environment and is not in the copy: keep it somewhere safe as well.")
-    modes.set_mode(modes.WRITE)
+    set_mode(WRITE)
     if not find_wrong_keys():  # an entry made with another key would spoil the log
         _record("backup.made", digest, {"bytes": file.stat().st_size})
     db.session.commit()
@@ -127,7 +127,6 @@ def write_copy(name: Callable[[Verdict | None], Path]) -> tuple[Path, Verdict | 
 def _judge(settings: config.Settings, view: databases.View) -> Verdict:
     """Check the copy, not the database that goes on changing beside it."""
     from govern.app import create_app
-    from govern.extensions import db
     from govern.voting.secret_ballots.queries import has_sealed_ballots
 
     with opened(create_app(replace(settings, database_url=view.url))):
@@ -238,8 +237,6 @@ def _shown(name: str, value: str) -> str:
 
 def _prove(app: Flask, digest: str, made_at: str, *, accept_flaws: bool) -> Sequence[str]:
     """Bring the restored installation to this version where it lies, and check it; returns the flaws accepted."""
-    from govern import database
-    from govern.extensions import db
     from govern.people.installation.actions import note_restored, raise_alarm
 
     has_keys = True
@@ -252,7 +249,7 @@ def _prove(app: Flask, digest: str, made_at: str, *, accept_flaws: bool) -> Sequ
         if flaws and not accept_flaws:
             told = "The copy does not pass the check, nothing was restored. To take it as it is, add --accept-flaws."
             raise InputError([told, *flaws])
-        database.set_mode(database.WRITE)
+        set_mode(WRITE)
         note_restored()
         if flaws:
             raise_alarm(Event.CHECK_FAILED)
@@ -280,13 +277,11 @@ def _write_services(plan: services.Plan) -> None:
 @click.command("confirm-restore")
 def confirm_restore() -> None:
     """Say that the restored copy replaces the original, which no longer runs: its mails go out from now on."""
-    from govern import database
-    from govern.extensions import db
     from govern.people.installation import actions
 
     with opened(make_app()):
         require_database()
-        database.set_mode(database.WRITE)
+        set_mode(WRITE)
         actions.confirm_restore(COMMAND_LINE)
         db.session.commit()
     click.echo("Confirmed. Mails go out again.")

@@ -6,14 +6,18 @@ from collections.abc import Callable
 import click
 from flask import Flask, url_for
 
+from govern import config, database
+from govern.cli.checking import require_database
 from govern.cli.running import COMMAND_LINE, make_app, opened
 from govern.cli.upgrading import upgrade_database
+from govern.extensions import db
+from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.catalogues import languages
 from govern.kernel.clock import is_zone
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.services.cluster.queries import in_cluster_language, today_here
+from govern.services.cluster.queries import find_cluster, in_cluster_language, today_here
 
 
 @click.command(hidden=True)  # the part of setup that came first; scripts still call it
@@ -23,30 +27,12 @@ from govern.services.cluster.queries import in_cluster_language, today_here
 @click.option("--admin-email", help="E-mail address of the first administrator.")
 @click.option("--admin-name", help="Full name of the first administrator.")
 @click.option("--locale", help="Language of the cluster.  [default: en]")
-def init(  # noqa: PLR0913 - one option per answer
-    *,
-    name: str | None,
-    zone: str | None,
-    currency: str | None,
-    admin_email: str | None,
-    admin_name: str | None,
-    locale: str | None,
-) -> None:
+def init(**answers: str | None) -> None:
     """Make the database, found the cluster and print a one-time link for its first administrator.
 
     What is not given as an option is asked for. Run it again with --admin-email for a new link.
     """
-    show_link(
-        found(
-            make_app(),
-            name=name,
-            zone=zone,
-            currency=currency,
-            admin_email=admin_email,
-            admin_name=admin_name,
-            locale=locale,
-        )
-    )
+    show_link(found(make_app(), **answers))
 
 
 def found(  # noqa: PLR0913 - one per answer
@@ -60,9 +46,6 @@ def found(  # noqa: PLR0913 - one per answer
     locale: str | None,
 ) -> str:
     """Found the cluster unless it is there; returns a sign-in link, "" when it is there and nobody asks for one."""
-    from govern import database
-    from govern.services.cluster.queries import find_cluster
-
     upgrade_database(app)
     with opened(app):
         database.set_mode(database.READ)
@@ -88,11 +71,7 @@ def found(  # noqa: PLR0913 - one per answer
 @click.argument("name")
 def department(code: str, name: str) -> None:
     """Add a department (ministry, public body) that reviews decisions, such as: health "Department of Health"."""
-    from govern import database
-    from govern.cli.checking import require_database
-    from govern.extensions import db
     from govern.services.cluster.actions import add_department
-    from govern.services.cluster.queries import find_cluster
 
     code, name = _text(code), _text(name)
     with opened(make_app()):
@@ -107,7 +86,6 @@ def department(code: str, name: str) -> None:
 
 def _again(app: Flask, cluster: str, email: str | None) -> str:
     """The cluster is there: nothing is founded twice, but an administrator who cannot get in gets a new link."""
-    from govern.extensions import db
     from govern.people.accounts.queries.people import list_holders
 
     click.echo(f"The database is up to date, and {cluster} is founded already.")
@@ -123,9 +101,6 @@ def _again(app: Flask, cluster: str, email: str | None) -> str:
 
 
 def _found(app: Flask, answers: dict[str, str], *, email: str, person: str) -> str:
-    from govern import database
-    from govern.extensions import db
-    from govern.kernel import clock
     from govern.people.accounts.actions.people import add_user, appoint
     from govern.people.bodies.actions import add_body
     from govern.people.bodies.rules import BodyKind
@@ -151,8 +126,6 @@ def _found(app: Flask, answers: dict[str, str], *, email: str, person: str) -> s
 
 
 def _link(app: Flask, user_id: int) -> str:
-    from govern import config, database
-    from govern.extensions import db
     from govern.people.accounts.actions.people import renew_invitation
     from govern.people.accounts.queries.people import get_user
     from govern.services.audit.actions import record

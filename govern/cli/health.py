@@ -14,10 +14,17 @@ from sqlalchemy import text
 from govern import config, database
 from govern.cli.running import revisions
 from govern.config import Settings, SettingsError
+from govern.extensions import db
 from govern.kernel import clock
 from govern.people.installation.queries import list_signs
 from govern.people.installation.rules import BAD, OK, WARN, Sign
 from govern.services.audit.keys import VARIABLES
+from govern.services.audit.queries import find_oldest_unsealed, newest_instant
+from govern.services.audit.queries.verification import find_wrong_keys
+from govern.services.cluster.queries import find_cluster
+from govern.services.jobs.queries import list_faults
+from govern.services.notifications.actions.sending import check_server
+from govern.voting.secret_ballots.queries import find_uncleaned, list_exposures
 
 # The last days of PostgreSQL's releases: https://www.postgresql.org/support/versioning/
 POSTGRESQL_ENDS = {
@@ -62,7 +69,6 @@ def examine(settings: Settings) -> list[Sign]:
 
 
 def _engine() -> Sign:
-    from govern.extensions import db
 
     if db.engine.dialect.name == "sqlite":
         return Sign(OK, "SQLite", sqlite3.sqlite_version)
@@ -73,8 +79,6 @@ def _engine() -> Sign:
 
 def _server_log() -> Iterator[Sign]:
     """PostgreSQL writes a row it refuses into its own log, unless it is told not to."""
-    from govern.extensions import db
-
     if db.engine.dialect.name == "sqlite":
         return
     with database.short_read() as connection:
@@ -94,7 +98,6 @@ def postgresql_sign(major: int, minor: int, today: date) -> Sign:
 
 
 def _keys() -> list[Sign]:
-    from govern.services.audit.queries.verification import find_wrong_keys
 
     wrong = [Sign(BAD, "keys", told) for told in find_wrong_keys().values()]
     return wrong or [Sign(OK, "keys", "both are those of the database")]
@@ -112,8 +115,6 @@ def _settings(settings: Settings) -> Iterator[Sign]:
 
 def _rights(settings: Settings) -> Sequence[Sign]:
     """Keys must be private; the database file and the folder should be."""
-    from govern.extensions import db
-
     paths = [settings.instance, *sorted(settings.instance.glob("*.key"))]
     file = Path(str(db.engine.url.database))
     if db.engine.dialect.name == "sqlite" and file.parent.stat().st_mode & OTHERS:  # else nobody gets to it
@@ -130,7 +131,6 @@ def _rights(settings: Settings) -> Sequence[Sign]:
 
 
 def _mail_server() -> Iterator[Sign]:
-    from govern.services.notifications.actions.sending import check_server
 
     settings = config.current()
     if not settings.mail_url:
@@ -145,7 +145,6 @@ def _mail_server() -> Iterator[Sign]:
 
 
 def _sealing() -> Iterator[Sign]:
-    from govern.services.audit.queries import find_oldest_unsealed
 
     waiting = find_oldest_unsealed()
     if waiting is not None and clock.now() - waiting > SEALING_DELAY:
@@ -153,7 +152,6 @@ def _sealing() -> Iterator[Sign]:
 
 
 def _stuck() -> Iterator[Sign]:
-    from govern.services.jobs.queries import list_faults
 
     for fault in list_faults():
         yield Sign(BAD, "worker", fault)
@@ -161,8 +159,6 @@ def _stuck() -> Iterator[Sign]:
 
 def secret_signs() -> Iterator[Sign]:
     """Where sealed ballots of secret votes, still tied to their electors, may have stayed behind."""
-    from govern.voting.secret_ballots.queries import find_uncleaned, list_exposures
-
     since = find_uncleaned(SEALING_DELAY)
     if since is not None:
         yield Sign(
@@ -183,9 +179,6 @@ def secret_signs() -> Iterator[Sign]:
 
 
 def _clocks() -> Iterator[Sign]:
-    from govern.extensions import db
-    from govern.services.audit.queries import newest_instant
-    from govern.services.cluster.queries import find_cluster
 
     now, newest, cluster = clock.now(), newest_instant(), find_cluster()
     if newest is not None and newest > now + CLOCK_SKEW:

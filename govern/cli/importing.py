@@ -1,13 +1,24 @@
 """``govern import``: members, past payments or a standard from a file; and taking an import back."""
 
 import json
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import click
 
+from govern.cli import refuse
+from govern.cli.checking import require_database
 from govern.cli.comparing import read_path
-from govern.kernel.errors import GovernError, InputError
+from govern.cli.running import make_app, opened
+from govern.database import READ_FIRST, in_mode
+from govern.extensions import db
+from govern.kernel import clock
+from govern.kernel.actor import SYSTEM
+from govern.kernel.errors import GovernError, InputError, NotFoundError
+
+if TYPE_CHECKING:
+    from govern.standards.rules.reading import Reading
 
 MOST_TOLD = 20
 
@@ -25,10 +36,6 @@ def import_group() -> None:
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def members(file: Path, map_file: Path | None, *, dry_run: bool, skip_refused: bool, as_json: bool) -> None:
     """Create and change members from FILE, all of it or nothing."""
-    from govern.cli.checking import require_database
-    from govern.cli.running import make_app, opened
-    from govern.database import READ_FIRST, in_mode
-
     content, given = _read(file), _read_map(map_file)
     with opened(make_app()), in_mode(READ_FIRST):
         require_database()
@@ -37,11 +44,13 @@ def members(file: Path, map_file: Path | None, *, dry_run: bool, skip_refused: b
         click.echo(json.dumps(report, ensure_ascii=False))
     else:
         _tell(report, dry_run=dry_run, written=not faults)
-    for fault in faults:
-        click.echo(f"{file}: row {fault['row']}, {fault['field']}: {fault['why']}", err=True)
+    _refuse_rows(file, faults)
+
+
+def _refuse_rows(file: Path, faults: list[dict[str, Any]]) -> None:
     if faults:
-        click.echo("Nothing was written. Correct these rows, or leave them out with --skip-refused.", err=True)
-        raise SystemExit(1)
+        rows = (f"{file}: row {fault['row']}, {fault['field']}: {fault['why']}" for fault in faults)
+        refuse(*rows, "Nothing was written. Correct these rows, or leave them out with --skip-refused.")
 
 
 def _read(path: Path) -> bytes:
@@ -67,9 +76,6 @@ def _import(
     name: str, content: bytes, given: dict[str, str], *, dry_run: bool, skip_refused: bool
 ) -> tuple[dict[str, Any], list[dict[str, Any]]]:
     """The report and the rows that stop the import; a dry run is rolled back whatever it finds."""
-    from govern.extensions import db
-    from govern.kernel import clock
-    from govern.kernel.actor import SYSTEM
     from govern.people.members.actions.importing import apply_import, upload_import
     from govern.people.members.queries.imports import plan_of
 
@@ -122,11 +128,6 @@ def _tell(report: dict[str, Any], *, dry_run: bool, written: bool) -> None:
 @click.argument("run", type=int, required=False)
 def undo(run: int | None) -> None:
     """Take import RUN back as a whole, or the last one."""
-    from govern.cli.checking import require_database
-    from govern.cli.running import make_app, opened
-    from govern.extensions import db
-    from govern.kernel.actor import SYSTEM
-    from govern.kernel.errors import NotFoundError
     from govern.people.members.actions.importing import undo_import
     from govern.people.members.queries.imports import get_run, last_run
 
@@ -150,10 +151,6 @@ def undo(run: int | None) -> None:
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def payments(file: Path, map_file: Path | None, *, dry_run: bool, skip_refused: bool, as_json: bool) -> None:
     """Record the past payments of FILE (member or invoice, date, amount), all of them or nothing."""
-    from govern.cli.checking import require_database
-    from govern.cli.running import make_app, opened
-    from govern.database import READ_FIRST, in_mode
-
     content, given = _read(file), _read_map(map_file)
     with opened(make_app()), in_mode(READ_FIRST):
         require_database()
@@ -162,22 +159,15 @@ def payments(file: Path, map_file: Path | None, *, dry_run: bool, skip_refused: 
         click.echo(json.dumps(report, ensure_ascii=False))
     else:
         _tell_payments(report, written=not dry_run and not faults)
-    for fault in faults:
-        click.echo(f"{file}: row {fault['row']}, {fault['field']}: {fault['why']}", err=True)
-    if faults:
-        click.echo("Nothing was written. Correct these rows, or leave them out with --skip-refused.", err=True)
-        raise SystemExit(1)
+    _refuse_rows(file, faults)
 
 
 def _record(
     name: str, content: bytes, given: dict[str, str], *, dry_run: bool, skip_refused: bool
 ) -> tuple[dict[str, Any], list[dict[str, Any]]]:
     """The report and the rows that stop the import; a dry run is rolled back whatever it finds."""
-    from govern.extensions import db
     from govern.finance.banking.actions.past import import_past
     from govern.finance.banking.queries.imports import plan_of
-    from govern.kernel import clock
-    from govern.kernel.actor import SYSTEM
 
     today = clock.today(zone_of_cluster())
     report: dict[str, Any] = plan_of(content, given, today=today).report()
@@ -208,13 +198,8 @@ def _tell_payments(report: dict[str, Any], *, written: bool) -> None:
 @click.argument("run", type=int, required=False)
 def undo_payments(run: int | None) -> None:
     """Take import RUN of past payments back as a whole, or the last one."""
-    from govern.cli.checking import require_database
-    from govern.cli.running import make_app, opened
-    from govern.extensions import db
     from govern.finance.banking.actions.past import undo_past
     from govern.finance.banking.queries.imports import get_past_import, last_past_import
-    from govern.kernel.actor import SYSTEM
-    from govern.kernel.errors import NotFoundError
 
     with opened(make_app()):
         require_database()
@@ -228,18 +213,12 @@ def undo_payments(run: int | None) -> None:
     click.echo(f"Import {number} is undone: {count} payment{'s' if count != 1 else ''} taken back.")
 
 
-if TYPE_CHECKING:
-    from govern.standards.rules.reading import Reading
-
-
 @import_group.command()
 @click.argument("file", type=click.Path(path_type=Path))
 @click.option("--dry-run", is_flag=True, help="Say what would be drafted and write nothing; needs no database.")
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
     """Draft an edition of a standard from FILE (Word, PDF, Markdown or plain text), all of it or nothing."""
-    from dataclasses import replace
-
     from govern.standards.rules.blocks import stray_duties
     from govern.standards.rules.reading import read_standard
 
@@ -267,10 +246,6 @@ def standard(file: Path, *, dry_run: bool, as_json: bool) -> None:
 
 
 def _draft(read: "Reading") -> str:
-    from govern.cli.checking import require_database
-    from govern.cli.running import make_app, opened
-    from govern.extensions import db
-    from govern.kernel.actor import SYSTEM
     from govern.standards.actions.editions import import_edition
 
     with opened(make_app()):

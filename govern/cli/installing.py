@@ -1,6 +1,7 @@
 """Make an installation that runs by itself: settings, cluster, services and an address with HTTPS."""
 
 import os
+from dataclasses import replace
 from pathlib import Path
 from secrets import token_hex
 from urllib.parse import urlsplit
@@ -92,8 +93,6 @@ def _origin(text: str) -> str:
 
 def _mail(given: str | None, sender: str | None, domain: str) -> dict[str, str]:
     """The settings of the mail server; none when it is to be set later."""
-    from dataclasses import replace
-
     from govern.services.notifications.actions.sending import guess_server, read_sender, read_server, server_url
 
     question = "Mail server, such as mail.example.org (empty: set it later in the browser)"

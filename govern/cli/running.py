@@ -7,8 +7,11 @@ from pathlib import Path
 
 import click
 from flask import Flask
+from sqlalchemy import inspect, text
+from sqlalchemy.exc import DatabaseError, OperationalError
 
-from govern import config
+from govern import config, database
+from govern.extensions import Model, db
 from govern.kernel.actor import Actor
 from govern.kernel.errors import GovernError, RuleBrokenError
 
@@ -38,10 +41,6 @@ def opened(app: Flask) -> Iterator[Flask]:
 
     GovernError in one sentence when the database cannot be reached.
     """
-    from sqlalchemy.exc import DatabaseError, OperationalError
-
-    from govern.extensions import db
-
     with app.app_context():
         try:
             yield app
@@ -65,11 +64,6 @@ def mode_of(env: Mapping[str, str], folder: Path | None = None) -> str:
 
 def revisions() -> tuple[str | None, str]:
     """(version of the database, version this program needs); the first None while there are no tables."""
-    from sqlalchemy import inspect, text
-
-    from govern import database
-    from govern.extensions import db
-
     # Every migration's file begins with its version. Alembic would cost each server that asks 12 MB.
     needed = max(file.stem.partition("_")[0] for file in (config.MIGRATIONS / "versions").glob("*.py"))
     if db.engine.dialect.name == "sqlite" and not Path(str(db.engine.url.database)).exists():
@@ -92,8 +86,6 @@ def require_version() -> None:
 
 def _make_private_file() -> None:
     """SQLite would make its file readable by everybody on the machine; what lies beside it takes the same rights."""
-    from govern.extensions import db
-
     if db.engine.dialect.name == "sqlite" and (name := db.engine.url.database):
         Path(name).touch(mode=0o600, exist_ok=True)
 
@@ -105,8 +97,6 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
     """
     from flask_migrate import upgrade as run_migrations
 
-    from govern import database
-    from govern.extensions import db
     from govern.finance.banking.queries.invariants import check_misread
     from govern.finance.dues.actions.accounts import carry_over
     from govern.services.audit.actions import note_keys, replace_keys
@@ -134,10 +124,6 @@ def migrate_database(app: Flask, lost: Collection[str] = ()) -> None:
 
 def _check_columns() -> None:
     """RuleBrokenError where the database is of this version by name, but was made by one that was never published."""
-    from sqlalchemy import inspect
-
-    from govern.extensions import Model, db
-
     there = inspect(db.engine).get_multi_columns()
     missing = [
         f"{table.name}.{column.name}"

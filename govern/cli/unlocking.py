@@ -2,7 +2,10 @@
 
 import click
 
+from govern import database
+from govern.cli.checking import require_database
 from govern.cli.running import COMMAND_LINE, make_app, opened
+from govern.extensions import db
 from govern.kernel.errors import RuleBrokenError
 
 
@@ -14,9 +17,6 @@ def unlock(email: str, name: str) -> None:
 
     For whoever runs the server. A secretariat of two or more people does it under People.
     """
-    from govern import database
-    from govern.cli.checking import require_database
-    from govern.extensions import db
     from govern.people.accounts.actions.auth_methods import stop_second_step
     from govern.people.accounts.queries.people import list_people_at
     from govern.people.accounts.rules import same_name

@@ -13,10 +13,12 @@ import click
 import structlog
 from flask import Flask
 
+from govern import database
 from govern.cli import refuse
 from govern.cli.locks import WORKING, running
 from govern.cli.running import make_app
 from govern.config import Settings
+from govern.extensions import db
 
 PAUSE_SECONDS = 3
 STOP_SECONDS = 30
@@ -87,8 +89,6 @@ def _ask_witnesses(app: Flask) -> list[str]:
 
 
 def _run_one(app: Flask, act: Callable[[], object]) -> str:
-    from govern import database
-    from govern.extensions import db
 
     name = getattr(getattr(act, "func", act), "__qualname__", repr(act))
     with app.app_context():

@@ -151,7 +151,7 @@ def test_columns_are_mapped_and_missing_ones_named(app, at_d):
 def test_the_command(lite_app, at_d, monkeypatch, tmp_path):
     billed(1)
     db.session.commit()
-    monkeypatch.setattr("govern.cli.running.make_app", lambda *_a, **_k: lite_app)
+    monkeypatch.setattr("govern.cli.importing.make_app", lambda *_a, **_k: lite_app)
     file = tmp_path / "old.csv"
     file.write_text(TABLE, encoding="utf-8")
 

@@ -281,7 +281,7 @@ def command(lite_app, at_d, monkeypatch, tmp_path):
     """Runs ``govern import`` on the test's own database."""
     factories.cluster()
     db.session.commit()
-    monkeypatch.setattr("govern.cli.running.make_app", lambda *_a, **_k: lite_app)
+    monkeypatch.setattr("govern.cli.importing.make_app", lambda *_a, **_k: lite_app)
 
     def run(*arguments):
         db.session.remove()  # a command is a process of its own: nothing of the test may be open beside it

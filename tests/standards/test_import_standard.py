@@ -124,7 +124,7 @@ def test_what_was_imported_is_read_again_unchanged(text):
 
 
 def test_each_line_that_is_unclear_is_named_and_nothing_is_written(lite_app, monkeypatch, tmp_path):
-    monkeypatch.setattr("govern.cli.running.make_app", lambda *_a, **_k: lite_app)
+    monkeypatch.setattr("govern.cli.importing.make_app", lambda *_a, **_k: lite_app)
     file = tmp_path / "keys.txt"
     file.write_text("# Keys\n\nK-1 MUST Lock. [restated: FLR art. 5]\n\nK-2 Open.\n\nK-1 MAY Lend.\n", encoding="utf-8")
     done = CliRunner().invoke(standard, [str(file), "--json"])
@@ -135,7 +135,7 @@ def test_each_line_that_is_unclear_is_named_and_nothing_is_written(lite_app, mon
 
 
 def test_the_command_drafts_an_edition_and_the_next_one(lite_app, at_d, monkeypatch, tmp_path):
-    monkeypatch.setattr("govern.cli.running.make_app", lambda *_a, **_k: lite_app)
+    monkeypatch.setattr("govern.cli.importing.make_app", lambda *_a, **_k: lite_app)
     file = tmp_path / "keys.txt"
 
     def run(text, *options):
