@@ -10,7 +10,7 @@ from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
-from govern.overview.queries.register import list_register, register, states_on
+from govern.overview.queries.register import register, states_on
 from govern.overview.queries.search import Search, search_everything
 from govern.overview.rules import DecisionState
 from govern.services.search.rules import excerpt, words_of
@@ -61,7 +61,7 @@ def today():
 
 def found_in(actor, day, text="", wanted=None, **chosen):
     statement = register(actor, RegisterFilter(**chosen), text=text, state=wanted, day=day)
-    return [row.Decision.number for row in list_register(statement)]
+    return [row.Decision.number for row in db.session.execute(statement)]
 
 
 def test_a_decision_is_superseded_by_a_later_one_from_its_day_on(house, rule):

@@ -15,12 +15,12 @@ from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.zips import pack
 from govern.meetings.queries.lists import items_of_vote
 from govern.overview import signals
-from govern.overview.queries.register import register_told
-from govern.overview.rules import DecisionState, state_of
+from govern.overview.queries.register import register_told, states_on
+from govern.overview.rules import DecisionState
 from govern.overview.rules.verification import FORMAT, REVIEWS
 from govern.overview.rules.vote_verification import ATTACHED, REGISTER, ROLL, SEALED
 from govern.reviews.queries import ReviewLine, lines_of, tell
-from govern.reviews.rules import Effect, SubjectEffect, effect_of, worst
+from govern.reviews.rules import Effect
 from govern.services.attachments.queries import tell_papers
 from govern.services.audit.keys import signing_key
 from govern.services.audit.queries import find_objects, list_entry_ids, list_head_sizes, load_tree, prove
@@ -41,7 +41,7 @@ from govern.voting.votes.queries.ballots import (
     list_salted_contents,
 )
 from govern.voting.votes.queries.counting import Corrected, corrected_of, count_bytes, count_file, with_corrections
-from govern.voting.votes.queries.decisions import ActLine, DossierContents, acts_of, read_dossier_contents, statuses_of
+from govern.voting.votes.queries.decisions import ActLine, DossierContents, acts_of, read_dossier_contents
 from govern.voting.votes.queries.electors import Notes, list_notes
 from govern.voting.votes.queries.motions import RelatedDecision, list_chain
 from govern.voting.votes.queries.votes import VoteDetail, find_certificate, get_vote_detail, select_details, subjects_of
@@ -120,7 +120,7 @@ def load_dossier(
     hidden = barred.hides(decision.vote_id)
     papers = read_dossier_contents(actor, sheet, decision, electors=electors if may_see_roll(actor, sheet) else 0)
     reviews, items = lines_of(decision.id), items_of_vote(decision.vote_id, None if official else actor, barred)
-    effect, acts = _effect(reviews, len(papers.subjects)), acts_of(decision.id)
+    state, effect = states_on([decision], today)[decision.id]
     found = Dossier(
         sheet=sheet,
         decision=decision,
@@ -130,13 +130,8 @@ def load_dossier(
         items=items,
         tasks=() if hidden else _readable(actor, tasks_behind(decision, reviews, items)),
         hidden=hidden,
-        state=state_of(
-            decision.outcome,
-            annulled=papers.annulment is not None,
-            act=statuses_of([decision.id], today)[decision.id].kind,
-            effect=effect.overall.state,
-        ),
-        acts=acts,
+        state=state,
+        acts=acts_of(decision.id),
     )
     return _without_papers(found) if hidden else found
 
@@ -159,14 +154,6 @@ def tasks_behind(decision: Decision, reviews: Sequence[ReviewLine], items: Seque
 
 def _readable(actor: Actor, tasks: Sequence[Any]) -> Sequence[Any]:
     return list_readable(actor, Task.id.in_([row.Task.id for row in tasks])) if tasks else ()
-
-
-def _effect(reviews: Sequence[ReviewLine], total: int) -> Effect:
-    """The same reading as reviews.queries.states_of, from what was read already."""
-    parts: dict[str, list[SubjectEffect]] = {}
-    for line in reviews:
-        parts.setdefault(line.review.subject_code, []).append(effect_of(line.review, line.state))
-    return Effect({code: worst(found) for code, found in parts.items()}, total)
 
 
 # --- Gather a decision with everything that proves it, as files.

@@ -18,7 +18,6 @@ from sqlalchemy import (
     func,
     literal,
     nulls_last,
-    or_,
     select,
     true,
     union_all,
@@ -43,6 +42,7 @@ from govern.overview.queries.register import newest
 from govern.overview.rules import FOR_MINISTRIES, Counts, StepState, steps_of
 from govern.people.accounts.models import Appointment
 from govern.people.accounts.queries.people import pending_items as appointment_items
+from govern.people.accounts.queries.signed_in import stands_on
 from govern.people.accounts.queries.terms import people_of
 from govern.people.bodies.models import Body
 from govern.people.bodies.queries import held_by as seats_held_by
@@ -335,8 +335,7 @@ def _setup_statement(day: date) -> Any:
         Appointment.member_id == Member.id,
         Appointment.role == "delegate",
         Appointment.valid_from <= day,
-        or_(Appointment.valid_to.is_(None), Appointment.valid_to >= day),
-        Appointment.ended_at.is_(None),
+        stands_on(day),
     )
     described = and_(Cluster.legal_form != "", Cluster.territory != "")
     return select(

@@ -85,10 +85,6 @@ def _in_state(state: DecisionState, day: date) -> ColumnElement[bool]:
     return untouched(day) & effect_is(effect, Decision.id)
 
 
-def list_register(statement: Select[Any]) -> Sequence[Row[Any]]:
-    return db.session.execute(statement).all()
-
-
 def states_on(decisions: Sequence[Decision], day: date) -> Mapping[int, tuple[DecisionState, Effect]]:
     """The state of each decision on ``day``, and what reviews leave of it."""
     keys = [decision.id for decision in decisions]

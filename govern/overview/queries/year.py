@@ -39,6 +39,7 @@ from govern.meetings.rules.lifecycle import MinutesState
 from govern.overview import signals
 from govern.overview.rules import Topic, YearPart
 from govern.people.accounts.models import Appointment
+from govern.people.accounts.queries.signed_in import agreed_on
 from govern.people.bodies.models import Body
 from govern.people.bodies.rules import BodyKind
 from govern.people.interests.models import InterestConfirmation, InterestDuty
@@ -77,12 +78,7 @@ def _counts(year: int, today: date) -> Any:
     reported = exists().where(UnitReport.member_id == Member.id, UnitReport.year == year).correlate(Member)
     has_figure = exists().where(Category.id == Member.category_id, Category.unit != "").correlate(Member)
     has_to = Appointment.role.in_([*VOTING_ROLES, *STAFF_ROLES, Role.LIAISON])
-    holds = and_(
-        Appointment.valid_from <= today,
-        or_(Appointment.valid_to.is_(None), Appointment.valid_to >= today),
-        Appointment.ended_at.is_(None),
-        Appointment.awaits.is_(None),
-    )
+    holds = agreed_on(today)
     confirmed = select(InterestConfirmation.user_id).where(InterestConfirmation.valid_until > clock.now())
     told = and_(AuditEntry.action == "interests.confirmed", in_year(AuditEntry.at, year, get_cluster().zone))
     return select(
@@ -258,7 +254,7 @@ def get_contribution(member: Member, year: int) -> Contribution:
     tasks = tasks_done(member.id, first, last).subquery("tasks")
     columns = (votes.c.done, votes.c.given, came.c.done, came.c.given, tasks.c.done, tasks.c.given, came.c.excused)
     together = votes.join(came, true()).join(tasks, true())  # one row each
-    row = tuple(db.session.execute(select(*columns).select_from(together)).one())
+    row = db.session.execute(select(*columns).select_from(together)).one()
     paid = sum(line.minor for line, _balance in statement.movements if line.is_money)
     return Contribution(
         year=year,

@@ -10,11 +10,12 @@ from flask_babel import lazy_gettext as lazy
 from werkzeug.wrappers import Response as File
 from werkzeug.wrappers import Response as Redirect
 
+from govern.extensions import db
 from govern.kernel.clock import local_day
 from govern.overview import rules
 from govern.overview.forms import ActForm, ConfirmationForm, EndForm
 from govern.overview.queries.dossier import decision_of, get_declared_sheet
-from govern.overview.queries.register import list_register, register, states_on
+from govern.overview.queries.register import register, states_on
 from govern.overview.routes import bp
 from govern.overview.rules import DecisionState
 from govern.people.bodies.queries import list_bodies
@@ -59,13 +60,13 @@ class DecisionRow:
     title: str
     href: str
     body: str
-    outcome: str
-    tone: str
-    word: str
-    effect_tone: str
-    effect: str
     decided_at: Any
     sub: str
+    outcome: str = ""
+    tone: str = ""
+    word: str = ""
+    effect_tone: str = ""
+    effect: str = ""
 
 
 def effect_tag(state: DecisionState, effect: Effect) -> tuple[str, str]:
@@ -92,11 +93,6 @@ def _closed_row(decision: Any, body: str) -> DecisionRow:
         title=_("Closed to others"),
         href=url_for("overview.decision", decision_id=decision.number),
         body=body,
-        outcome="",
-        tone="",
-        word="",
-        effect_tone="",
-        effect="",
         decided_at=decision.decided_at,
         sub=f"{formats.current().day(decision.decided_at)}, {body}",
     )
@@ -131,7 +127,7 @@ def decisions() -> Response:
     text, state, chosen, here = _asked()
     day = today_here()
     statement, backwards = keyset(register(actor(), chosen, text=text, state=state, day=day), DECISION_KEY)
-    shown = cut(list_register(statement), backwards=backwards, key="Decision.id")
+    shown = cut(db.session.execute(statement).all(), backwards=backwards, key="Decision.id")
     return page(
         "overview/decisions.html",
         fragment="list",
@@ -151,7 +147,8 @@ def decisions_file() -> File:
     """All pages of the register as it is filtered, for spreadsheets."""
     text, state, chosen, _here = _asked()
     day = today_here()
-    found = list_register(register(actor(), chosen, text=text, state=state, day=day).order_by(DECISION_KEY.desc()))
+    statement = register(actor(), chosen, text=text, state=state, day=day)
+    found = db.session.execute(statement.order_by(DECISION_KEY.desc())).all()
     zone = get_cluster().zone
     head = [_("Number"), _("Decision"), _("Decided by"), _("Decided"), _("Result"), _("State")]
     rows: list[list[Cell]] = [

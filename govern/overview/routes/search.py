@@ -78,18 +78,16 @@ def search() -> Response:
     return page("overview/search.html", fragment="results", asked=asked, groups=[each for each in groups if each.hits])
 
 
-def group_of(asked: Search, kind: str, name: str, hits: Sequence[Hit]) -> Group:
-    """Return as many of all ``hits`` as are shown."""
-    shown = hits[: MOST if asked.kind else EACH]
+def group_of(asked: Search, kind: str, name: str, hits: Sequence[Hit], total: int | None = None) -> Group:
+    """Return as many of ``hits`` as are shown; ``total``: how many there are, where these are not all."""
+    shown, total = hits[: MOST if asked.kind else EACH], total or len(hits)
     more = url_for("overview.search", q=asked.words, year=asked.year, kind=kind)
-    return Group(kind, name, shown, len(hits), more if len(shown) < min(len(hits), MOST) else "")
+    return Group(kind, name, shown, total, more if len(shown) < min(total, MOST) else "")
 
 
 def _group(asked: Search, kind: str, found: Sequence[Found]) -> Group:
-    total, place = found[0].total, PLACES[kind]
-    more = url_for(".search", q=asked.words, year=asked.year, kind=kind)
-    hits = [_hit(one, place, words_of(asked.words)) for one in found]
-    return Group(kind, str(place.name), hits, total, more if len(found) < min(total, MOST) else "")
+    hits = [_hit(one, PLACES[kind], words_of(asked.words)) for one in found]
+    return group_of(asked, kind, str(PLACES[kind].name), hits, found[0].total)
 
 
 def _hit(found: Found, place: Place, words: list[str]) -> Hit:

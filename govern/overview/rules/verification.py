@@ -25,6 +25,8 @@ from govern.overview.rules.vote_verification import (
     OPTIONS,
     ROLL,
     SEALED,
+    Files,
+    Logged,
     answer_faults,
     closing_of,
     faults_of,
@@ -58,15 +60,13 @@ Outcome = tuple[bool, str, str]
 """Whether it holds, what is said if it does ("" for nothing), and the fault if it does not."""
 
 
-def continues(files: Mapping[str, bytes], head: Head, size: int, root: bytes) -> bool:
+def continues(files: Files, head: Head, size: int, root: bytes) -> bool:
     """Whether the bundle proves that its head begins with the tree of this size and root."""
     paths = (proof["path"] for proof in json.loads(files["heads.json"])["proofs"] if proof["size"] == size)
     return any(extends(size, root, head.size, head.root, [bytes.fromhex(step) for step in path]) for path in paths)
 
 
-def check_checkpoints(
-    files: Mapping[str, bytes], head: Head, folders: list[str], named: list[Key]
-) -> Iterator[Outcome]:
+def check_checkpoints(files: Files, head: Head, folders: list[str], named: list[Key]) -> Iterator[Outcome]:
     """Bundles of earlier versions have none of these files. ``named``: witnesses that must have seen each decision."""
     if "checkpoint" in files:
         own = read(files["checkpoint"])
@@ -78,7 +78,7 @@ def check_checkpoints(
         yield from _check_proofs(files, head, folder, named)
 
 
-def _check_proofs(files: Mapping[str, bytes], head: Head, folder: str, named: list[Key]) -> Iterator[Outcome]:
+def _check_proofs(files: Files, head: Head, folder: str, named: list[Key]) -> Iterator[Outcome]:
     number, seen = json.loads(files[f"{folder}decision.json"])["number"], []
     for name in sorted(name for name in files if name.startswith(folder) and name.endswith(".tlog-proof")):
         position, path, note = parse_proof(files[name].decode())
@@ -110,20 +110,12 @@ UNVOUCHED = (
 # --- Check the certificate of an exported decision: its signature, its hash in the log, what it says.
 
 SAME = ("number", "title", "outcome", "body", "rule_hash", "text_hash", "result_hash", "declared_by")
-Signs = Callable[[bytes, bytes, bytes], bool]
 
 
 def check_certificate(
-    files: Mapping[str, bytes],
-    folder: str,
-    decision: Mapping[str, Any],
-    logged: Sequence[Mapping[str, Any]],
-    signs: Signs,
+    files: Files, folder: str, decision: Mapping[str, Any], logged: Logged
 ) -> tuple[list[str], list[str]]:
-    """(what was checked, what does not hold); a decision whose log names no certificate needs none.
-
-    ``logged``: the entries of the audit log; ``signs(public_key, signature, data)``.
-    """
+    """(what was checked, what does not hold); a decision whose log names no certificate needs none."""
     name, told = f"{folder}certificate.json", _hash_in_log(logged, decision)
     if told is None and name not in files:
         return [], []
@@ -154,7 +146,7 @@ def _steps(document: Mapping[str, Any], decision: Mapping[str, Any]) -> object:
     return [] if "criteria" not in result and "contest" not in document else list(steps_of(result))
 
 
-def _says_contest(files: Mapping[str, bytes], folder: str, document: Mapping[str, Any], decision: Any) -> bool:
+def _says_contest(files: Files, folder: str, document: Mapping[str, Any], decision: Any) -> bool:
     """Winners, vacant seats, figures and lot are those of the frozen question, the result and the published lot."""
     if "contest" not in document:
         return True
@@ -162,7 +154,7 @@ def _says_contest(files: Mapping[str, bytes], folder: str, document: Mapping[str
     return canonical_text(contest_to_dict(frozen, decision["result"], lot)) == canonical_text(document["contest"])
 
 
-def _hash_in_log(logged: Sequence[Mapping[str, Any]], decision: Mapping[str, Any]) -> str | None:
+def _hash_in_log(logged: Logged, decision: Mapping[str, Any]) -> str | None:
     for entry in logged:
         if entry["action"] == "decision.certified" and entry["object"][1] == str(decision["id"]):
             return str(entry["with"]["after"]["certificate_hash"])
@@ -174,9 +166,7 @@ def _hash_in_log(logged: Sequence[Mapping[str, Any]], decision: Mapping[str, Any
 REVIEWS = "review.json"
 
 
-def review_faults(
-    files: Mapping[str, bytes], folder: str, decision: Mapping[str, Any], logged: Sequence[Mapping[str, Any]]
-) -> Iterator[str]:
+def review_faults(files: Files, folder: str, decision: Mapping[str, Any], logged: Logged) -> Iterator[str]:
     """What does not hold, naming the file. ``logged``: the entries of the audit log, oldest first."""
     told = json.loads(files[folder + REVIEWS])["reviews"]
     entries: defaultdict[int, list[Mapping[str, Any]]] = defaultdict(list)
@@ -211,9 +201,7 @@ CASTING = frozenset(
 )
 
 
-def proxy_faults(
-    files: Mapping[str, bytes], folder: str, vote_id: object, logged: Sequence[Mapping[str, Any]]
-) -> Iterator[str]:
+def proxy_faults(files: Files, folder: str, vote_id: object, logged: Logged) -> Iterator[str]:
     """What does not hold between ``proxies.json`` and the last entry of each elector; older bundles have none."""
     if folder + PROXIES not in files:
         return
@@ -296,7 +284,7 @@ def verify(data: bytes, *, key: str | None = None, witness: Kept = None, cosigne
     return report
 
 
-def _check_extract(report: Report, files: Mapping[str, bytes], *, key: str | None, witness: Kept) -> None:
+def _check_extract(report: Report, files: Files, *, key: str | None, witness: Kept) -> None:
     """An extract of minutes: its parts belong to their fingerprint, and the cluster's key has signed it."""
     extract, told = _load(files, EXTRACT_FILE), _load(files, "signature.json")
     if extract["format"] != EXTRACT:
@@ -330,7 +318,7 @@ def _shape_of(name: str) -> Iterator[None]:
         raise InputError(f"{name}: it does not have the form of an export ({type(error).__name__}: {error}).") from None
 
 
-def _head(files: Mapping[str, bytes]) -> Head:
+def _head(files: Files) -> Head:
     _load(files, "head.json")
     try:
         return parse_head(files["head.json"])
@@ -338,7 +326,7 @@ def _head(files: Mapping[str, bytes]) -> Head:
         raise InputError("head.json: it is no signed head, or was changed after it was signed.") from None
 
 
-def _load(files: Mapping[str, bytes], name: str) -> Any:
+def _load(files: Files, name: str) -> Any:
     if name not in files:
         raise InputError(f"{name}: missing from the bundle.")
     try:
@@ -347,7 +335,7 @@ def _load(files: Mapping[str, bytes], name: str) -> Any:
         raise InputError(f"{name}: it is not JSON.") from None
 
 
-def _check_files(report: Report, files: Mapping[str, bytes], manifest: Mapping[str, Any]) -> None:
+def _check_files(report: Report, files: Files, manifest: Mapping[str, Any]) -> None:
     listed = dict(manifest.get("files", {}))
     with report.part(f"{len(listed)} files have the hashes of the manifest."):
         for name in sorted(set(listed) - set(files)):
@@ -358,7 +346,7 @@ def _check_files(report: Report, files: Mapping[str, bytes], manifest: Mapping[s
             report.need(sha256_hex(files[name]) == listed[name], f"{name}: its hash is not the one in manifest.json.")
 
 
-def _check_signature(report: Report, files: Mapping[str, bytes]) -> bytes:
+def _check_signature(report: Report, files: Files) -> bytes:
     told = _load(files, "signature.json")
     public_key, signature = bytes.fromhex(told["public_key"]), bytes.fromhex(told["signature"])
     with report.part(f"The manifest is signed by the key {fingerprint(public_key)}."):
@@ -367,7 +355,7 @@ def _check_signature(report: Report, files: Mapping[str, bytes]) -> bytes:
     return public_key
 
 
-def _check_log(report: Report, files: Mapping[str, bytes], head: Head, signer: bytes) -> None:
+def _check_log(report: Report, files: Files, head: Head, signer: bytes) -> None:
     entries = _load(files, "audit.json")["entries"]
     with report.part(f"{len(entries)} entries of the audit log stand under the signed head of {head.size}."):
         report.need(head.public_key == signer, "head.json: it is signed by another key than the manifest.")
@@ -378,22 +366,22 @@ def _check_log(report: Report, files: Mapping[str, bytes], head: Head, signer: b
             report.need(proved, f"audit.json: entry {entry['id']} does not stand under the signed head.")
 
 
-def _logged(files: Mapping[str, bytes]) -> list[dict[str, Any]]:
+def _logged(files: Files) -> list[dict[str, Any]]:
     entries = _load(files, "audit.json")["entries"]
     return [json.loads(b64decode(entry["payload"])) for entry in entries]
 
 
-def _check_decision(report: Report, files: Mapping[str, bytes], folder: str) -> None:
-    decision = _load(files, f"{folder}decision.json")
-    checked, faults = check_certificate(files, folder, decision, _logged(files), signs)
+def _check_decision(report: Report, files: Files, folder: str) -> None:
+    decision, logged = _load(files, f"{folder}decision.json"), _logged(files)
+    checked, faults = check_certificate(files, folder, decision, logged)
     report.faults.extend(faults)
     report.checked.extend(checked)
     number = f"Decision {decision['number']}"
     told = f"{number}: the roll, the discussion, the versions of the text and the register were compared with the log."
     with report.part(*((told,) if folder + ROLL in files else ())):
-        report.faults.extend(paper_faults(files, folder, decision, _logged(files)))
+        report.faults.extend(paper_faults(files, folder, decision, logged))
     with report.part(f"{number}: the answers of the departments were compared with the log."):
-        report.faults.extend(review_faults(files, folder, decision, _logged(files)))
+        report.faults.extend(review_faults(files, folder, decision, logged))
     recounted = f"{number} recounted: {decision['outcome']}."
     result = canonical_text(decision["result"])
     report.need(
@@ -403,20 +391,20 @@ def _check_decision(report: Report, files: Mapping[str, bytes], folder: str) -> 
     by_options = folder + OPTIONS in files
     lot = f"{number}: the lot follows from the frozen vote and its public input."
     with report.part(recounted, *((lot,) if by_options else ())):
-        report.faults.extend(proxy_faults(files, folder, decision["vote"], _logged(files)))
-        _check_entries(report, files, folder, decision)
-        (_check_contest if by_options else _check_motion)(report, files, folder, decision)
+        report.faults.extend(proxy_faults(files, folder, decision["vote"], logged))
+        _check_entries(report, files, folder, decision, logged)
+        (_check_contest if by_options else _check_motion)(report, files, folder, decision, logged)
         if folder + SEALED in files:
-            report.faults.extend(secret_faults(files, folder, decision["vote"], _logged(files)))
+            report.faults.extend(secret_faults(files, folder, decision["vote"], logged))
 
 
-def _check_motion(report: Report, files: Mapping[str, bytes], folder: str, decision: Mapping[str, Any]) -> None:
+def _check_motion(report: Report, files: Files, folder: str, decision: Mapping[str, Any], logged: Logged) -> None:
     """A decision on a motion: its rule, its text, its ballots and its count."""
     vote = parse_motion(_load(files, f"{folder}vote.json"), f"{folder}vote.json")
     _compare(report, folder, decision, lambda count: count_motion(vote.rule, vote.electors, count).to_dict())
     rule = parse_rule(json.loads(files[f"{folder}rule.json"]))
     report.need(rule == vote.rule, f"{folder}vote.json: its rule is not that of rule.json.")
-    _check_ballots(report, files, folder, decision)
+    _check_ballots(report, files, folder, decision, logged)
 
 
 def _compare(report: Report, folder: str, decision: Mapping[str, Any], recount: Recount) -> None:
@@ -429,9 +417,9 @@ def _compare(report: Report, folder: str, decision: Mapping[str, Any], recount: 
         report.notes.append(f"Decision {decision['number']}: {corrected}")
 
 
-def _check_contest(report: Report, files: Mapping[str, bytes], folder: str, decision: Mapping[str, Any]) -> None:
+def _check_contest(report: Report, files: Files, folder: str, decision: Mapping[str, Any], logged: Logged) -> None:
     """A decision between options: its question, its lot, its ballots and its count."""
-    logged, last = list(_logged(files)), dict[str, str]()
+    last: dict[str, str] = {}
     for entry in logged:
         after = entry["with"]["after"] or {}
         if entry["object"] != ["vote", str(decision["vote"])]:
@@ -447,14 +435,14 @@ def _check_contest(report: Report, files: Mapping[str, bytes], folder: str, deci
     report.need(opened == last, f"{folder}ballots.json: it does not open the commitments in the log.")
 
 
-def _check_entries(report: Report, files: Mapping[str, bytes], folder: str, decision: Mapping[str, Any]) -> None:
+def _check_entries(report: Report, files: Files, folder: str, decision: Mapping[str, Any], logged: Logged) -> None:
     """The log itself names the number, the outcome and the hashes; nobody can change the files to fit it.
 
     Text and rule are the files that the hashes stand for.
     """
     told = {
         (entry["action"], entry["object"][1]): entry["with"]["after"] or {}
-        for entry in _logged(files)
+        for entry in logged
         if entry["action"] in {"decision.declared", "vote.opened"}
     }
     declared = told.get(("decision.declared", str(decision["id"])), {})
@@ -472,16 +460,16 @@ def _check_entries(report: Report, files: Mapping[str, bytes], folder: str, deci
         report.need(opened.get(name) == decision[name], f"{folder}decision.json: its {name} is not the one in the log.")
 
 
-def _check_ballots(report: Report, files: Mapping[str, bytes], folder: str, decision: Mapping[str, Any]) -> None:
+def _check_ballots(report: Report, files: Files, folder: str, decision: Mapping[str, Any], logged: Logged) -> None:
     """Each ballot opens the last commitment its elector left in the log; each commitment has its ballot."""
     last: dict[str, str] = {}
-    for entry in _logged(files):
+    for entry in logged:
         if entry["action"] in {"ballot.cast", "ballot.replaced"} and entry["object"][1] == str(decision["vote"]):
             last[entry["with"]["after"]["elector"]] = entry["with"]["after"]["commitment"]
     if folder + SEALED in files:
         report.faults.extend(answer_faults(files, folder, _load(files, f"{folder}vote.json")["electors"]))
         return
-    ballots, logged = _load(files, f"{folder}ballots.json")["ballots"], _logged(files)
+    ballots = _load(files, f"{folder}ballots.json")["ballots"]
     electors = _load(files, f"{folder}vote.json")["electors"]
     report.faults.extend(folder + fault for fault in room_faults(electors, ballots, logged, decision["vote"]))
     votes = {e["id"]: e.get("vote") for e in electors if e.get("vote")}
@@ -496,7 +484,7 @@ def _check_ballots(report: Report, files: Mapping[str, bytes], folder: str, deci
     )
 
 
-def _check_trust(report: Report, files: Mapping[str, bytes], head: Head, *, key: str | None, witness: Kept) -> None:
+def _check_trust(report: Report, files: Files, head: Head, *, key: str | None, witness: Kept) -> None:
     if key is not None:
         with report.part("The signing key is the one you named."):
             pinned = _is_key(key, head.public_key)
@@ -510,7 +498,7 @@ def _key_of(witness: Head | Checkpoint, own: bytes) -> bytes:
     return witness.public_key if isinstance(witness, Head) else witness.signer([own])
 
 
-def _check_witness(report: Report, files: Mapping[str, bytes], head: Head, witness: Head | Checkpoint) -> None:
+def _check_witness(report: Report, files: Files, head: Head, witness: Head | Checkpoint) -> None:
     if _key_of(witness, head.public_key) != head.public_key:
         report.faults.append(
             "witness: it was signed by another key: it is of another cluster, or the key was replaced."
