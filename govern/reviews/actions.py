@@ -1,9 +1,8 @@
 """Start, answer, remind of and withdraw reviews."""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import timedelta
-from typing import Protocol
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -29,48 +28,18 @@ from govern.reviews.rules import (
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import find_cluster, get_cluster, list_departments, today_here
 from govern.services.jobs.actions import do_each
+from govern.voting.bylaws.models import RuleProfile
+from govern.voting.votes.models import Decision
+from govern.voting.votes.rules.lifecycle import SubjectDraft
 
 # --- What the clock brings: reviews start with a declared decision and end by themselves.
 
 ADOPTED = "adopted"
 
 
-class Decided(Protocol):
-    """What is needed of a decision."""
-
-    id: int
-    number: str
-    title: str
-    outcome: str
-
-
-class Reviewing(Protocol):
-    """What is needed of a rule profile."""
-
-    review_days: int
-
-
-class Touched(Protocol):
-    """What is needed of a subject: each department's share in minor units by its id, 0 for a standard."""
-
-    @property
-    def kind(self) -> str:
-        """Budget line, standard, ..."""
-
-    @property
-    def code(self) -> str:
-        """Short name within the decision."""
-
-    @property
-    def title(self) -> str:
-        """What it is."""
-
-    @property
-    def shares(self) -> Mapping[int, int]:
-        """Minor units by department id."""
-
-
-def start_reviews(decision: Decided, _vote: object, profile: Reviewing, subjects: Sequence[Touched]) -> list[Review]:
+def start_reviews(
+    decision: Decision, _vote: object, profile: RuleProfile, subjects: Sequence[SubjectDraft]
+) -> list[Review]:
     """Start one clock per department share of an adopted decision, at this instant; the liaisons are told by mail.
 
     Runs in the declaring transaction. A standard counts with a share of 0; no share, or a rule without review days, no
@@ -107,7 +76,7 @@ def start_reviews(decision: Decided, _vote: object, profile: Reviewing, subjects
     return reviews
 
 
-def _begun(decision: Decided, review: Review) -> dict[str, object]:
+def _begun(decision: Decision, review: Review) -> dict[str, object]:
     return {
         "decision": decision.number,
         "department": review.department_id,
@@ -320,14 +289,7 @@ def _remind_to_reply(key: int, zone: str) -> None:
 # --- What an annulled decision leaves of its clocks: nothing to answer any more.
 
 
-class Annulled(Protocol):
-    """What is needed of a decision."""
-
-    id: int
-    number: str
-
-
-def withdraw_reviews(actor: Actor, decision: Annulled, reason: str) -> list[str]:
+def withdraw_reviews(actor: Actor, decision: Decision, reason: str) -> list[str]:
     """End every clock of the decision that still runs or stands still; the liaisons are told. Answers given stay."""
     said: list[str] = []
     for key in queries.list_open(decision.id):

@@ -2,13 +2,13 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial
-from typing import Protocol
 
 from flask_babel import gettext as _
 
 from govern.kernel import clock
 from govern.kernel.actor import Capacity, Role
 from govern.kernel.clock import local_day
+from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_holders
 from govern.people.accounts.rules import capacity_key
 from govern.reviews.models import ReviewPause
@@ -27,11 +27,11 @@ def call_to_answer(lines: Sequence[ReviewLine], *, again: bool = False) -> None:
     Whoever has an interest of its own in a subject is not asked about it: another liaison is, and reads why. The
     secretariat gets what nobody can answer.
     """
-    asked: dict[str, dict[int, tuple[_Reader, list[tuple[ReviewLine, str]]]]] = {}
+    asked: dict[str, dict[int, tuple[User, list[tuple[ReviewLine, str]]]]] = {}
     for line in lines:
         liaisons = list_liaisons(line.review)
         away = ", ".join(each.user.name for each in liaisons if each.tied)
-        free: list[_Reader] = [each.user for each in liaisons if not each.tied]
+        free = [each.user for each in liaisons if not each.tied]
         role = capacity_key(Capacity.LIAISON, line.review.department_id) if free else Capacity.STAFF.value
         for reader in free or [user for user, _role in secretariat()]:
             asked.setdefault(role, {}).setdefault(reader.id, (reader, []))[1].append((line, away))
@@ -94,7 +94,7 @@ def asked(line: ReviewLine, pause: ReviewPause, *, again: bool = False) -> None:
                 question=pause.question,
                 day=day_text(pause.due_on) if pause.due_on else "",
             ),
-            button=(_("Reply"), _link(line.review.id, role)),
+            button=(_("Reply"), _link(line.id, role)),
             small=_("The deadline is paused until then."),
         ),
     )
@@ -114,7 +114,7 @@ def replied(line: ReviewLine, pause: ReviewPause) -> None:
                 reply=pause.reply,
                 day=day_text(local_day(line.last_moment, get_cluster().zone)),
             ),
-            button=(_("Answer"), _link(line.review.id, role)),
+            button=(_("Answer"), _link(line.id, role)),
         ),
     )
 
@@ -122,7 +122,7 @@ def replied(line: ReviewLine, pause: ReviewPause) -> None:
 def objected(line: ReviewLine) -> None:
     """To the secretariat: what is frozen, and what would remove the objection."""
     send(
-        f"review-objected:{line.review.id}:{clock.now():%Y%m%d%H%M%S}",
+        f"review-objected:{line.id}:{clock.now():%Y%m%d%H%M%S}",
         secretariat(),
         lambda role: Words(
             subject=_(
@@ -136,7 +136,7 @@ def objected(line: ReviewLine) -> None:
                 number=line.number,
                 remedy=line.review.remedy,
             ),
-            button=(_("See the objection"), _link(line.review.id, role)),
+            button=(_("See the objection"), _link(line.id, role)),
         ),
     )
 
@@ -144,7 +144,7 @@ def objected(line: ReviewLine) -> None:
 def taken_back(line: ReviewLine) -> None:
     """To the secretariat: the objection told a moment ago was a mistake."""
     send(
-        f"review-taken-back:{line.review.id}:{clock.now():%Y%m%d%H%M%S}",
+        f"review-taken-back:{line.id}:{clock.now():%Y%m%d%H%M%S}",
         secretariat(),
         lambda role: Words(
             subject=_("Objection to %(code)s withdrawn", code=line.review.subject_code),
@@ -155,7 +155,7 @@ def taken_back(line: ReviewLine) -> None:
                 subject=line.review.subject_title,
                 number=line.number,
             ),
-            button=(_("See the answer"), _link(line.review.id, role)),
+            button=(_("See the answer"), _link(line.id, role)),
         ),
     )
 
@@ -164,7 +164,7 @@ def deemed(line: ReviewLine) -> None:
     """To the department and the secretariat: the clock ran out, the certificate is there."""
     readers = {user.id: (user, role) for user, role in (*liaisons_of(line.review.department_id), *secretariat())}
     send(
-        f"review-deemed:{line.review.id}",
+        f"review-deemed:{line.id}",
         readers.values(),
         lambda role: Words(
             subject=_(
@@ -177,7 +177,7 @@ def deemed(line: ReviewLine) -> None:
                 department=line.department,
                 subject=line.review.subject_title,
             ),
-            button=(_("See the certificate"), link(f"/reviews/{line.review.id}/certificate", role)),
+            button=(_("See the certificate"), link(f"/reviews/{line.id}/certificate", role)),
         ),
     )
 
@@ -185,7 +185,7 @@ def deemed(line: ReviewLine) -> None:
 def withdrawn(line: ReviewLine) -> None:
     """To the department's liaisons: the decision is annulled, and their clock has ended with it."""
     send(
-        f"review-withdrawn:{line.review.id}",
+        f"review-withdrawn:{line.id}",
         liaisons_of(line.review.department_id),
         lambda role: Words(
             subject=_("No answer needed: decision %(number)s was annulled", number=line.number),
@@ -197,31 +197,25 @@ def withdrawn(line: ReviewLine) -> None:
                 subject=line.review.subject_title,
                 reason=line.review.withdrawn_why,
             ),
-            button=(_("See the decision"), _link(line.review.id, role)),
+            button=(_("See the decision"), _link(line.id, role)),
         ),
     )
 
 
-class _Reader(Protocol):
-    id: int
-    email: str
-    locale: str
-
-
-def send(key: str, readers: Iterable[tuple[_Reader, str]], letter: Letter) -> None:
+def send(key: str, readers: Iterable[tuple[User, str]], letter: Letter) -> None:
     """A mail to each in its language; ``readers``: each with the role in which the mail concerns it."""
     for reader, role in readers:
         with translated_for(reader):
             queue_mail(key=f"{key}:{reader.id}", to=reader.email, user_id=reader.id, **letter(role))
 
 
-def liaisons_of(department_id: int) -> Sequence[tuple[_Reader, str]]:
+def liaisons_of(department_id: int) -> Sequence[tuple[User, str]]:
     """The department's liaisons, as ``send`` takes them."""
     found = list_holders({Role.LIAISON}, today_here(), department_id=department_id)
     return [(user, capacity_key(Capacity.LIAISON, department_id)) for user in found]
 
 
-def secretariat() -> Sequence[tuple[_Reader, str]]:
+def secretariat() -> Sequence[tuple[User, str]]:
     """The people of the secretariat, as ``send`` takes them."""
     return [(user, Capacity.STAFF) for user in list_holders({Role.SECRETARIAT}, today_here())]
 

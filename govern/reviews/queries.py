@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime
 from enum import StrEnum
 from json import loads
-from typing import Any, NamedTuple, Protocol
+from typing import Any, NamedTuple
 
 from sqlalchemy import (
     ColumnElement,
@@ -21,7 +21,7 @@ from sqlalchemy import (
     select,
     union_all,
 )
-from sqlalchemy.orm import InstrumentedAttribute, selectinload
+from sqlalchemy.orm import selectinload
 
 from govern.database import at_this_instant, fetch, holds_text
 from govern.extensions import db
@@ -84,8 +84,6 @@ def nobody_answers() -> ColumnElement[bool]:
     return ~free.correlate(Review).exists()
 
 
-REVIEW_KEY: InstrumentedAttribute[int] = Review.id
-"""What pages of the register are cut by."""
 MOST_WAITING = 50
 
 
@@ -292,13 +290,6 @@ def read_lines(statement: Select[*tuple[Any, ...]]) -> list[ReviewLine]:
     return [ReviewLine(*row) for row in db.session.execute(statement)]
 
 
-def list_reviews(actor: Actor, chosen: ReviewFilter = EVERY_REVIEW, *, limit: int = 50) -> list[ReviewLine]:
-    """The newest reviews; everybody who may read one may read all, others get none."""
-    if not rules.may_read(actor):
-        return []
-    return read_lines(reviews_statement(actor, chosen).limit(limit))
-
-
 def list_open(decision_id: int) -> Sequence[int]:
     """Keys of the decision's reviews that no department has answered and that were not withdrawn."""
     return db.session.scalars(
@@ -345,17 +336,8 @@ def check_ends() -> Finding:
 
 def lines_statement() -> Select[*tuple[Any, ...]]:
     """Selects the columns of ReviewLine, for ``read_lines``."""
-    columns: list[Any] = [
-        Review,
-        Decision.number,
-        Decision.title,
-        Decision.vote_id,
-        Department.name,
-        IS_PAUSED,
-        _reply_by,
-    ]
     return (
-        select(*columns)
+        select(Review, Decision.number, Decision.title, Decision.vote_id, Department.name, IS_PAUSED, _reply_by)
         .join(Decision, Decision.id == Review.decision_id)
         .join(Department, Department.id == Review.department_id)
     )
@@ -417,19 +399,7 @@ def _need(kind: str, due_at: Any = None, due_on: Any = None) -> Select[*tuple[An
 BUDGET_LINE = "budget_line"
 
 
-class Subject(Protocol):
-    """A line, or a standard, whose code may change with its edition."""
-
-    @property
-    def kind(self) -> str:
-        """Budget line, standard, ..."""
-
-    @property
-    def code(self) -> str:
-        """Short name within the decision."""
-
-
-def list_taken_up(motion_id: int, subjects: Sequence[Subject]) -> list[ReviewLine]:
+def list_taken_up(motion_id: int, subjects: Sequence[SubjectDraft]) -> list[ReviewLine]:
     """Objections to these subjects in decisions that the motion takes up again, the newest first."""
     return read_lines(_taken_up(lines_statement(), motion_id, subjects)) if subjects else []
 
@@ -444,7 +414,7 @@ def find_earlier(motion_id: int, line: ReviewLine) -> tuple[ReviewLine, str] | N
 
 
 def _taken_up(
-    statement: Select[*tuple[Any, ...]], motion_id: int, subjects: Sequence[Subject]
+    statement: Select[*tuple[Any, ...]], motion_id: int, subjects: Sequence[SubjectDraft]
 ) -> Select[*tuple[Any, ...]]:
     whole = {each.kind for each in subjects if each.kind != BUDGET_LINE}
     codes = {each.code for each in subjects if each.kind == BUDGET_LINE}

@@ -4,17 +4,16 @@ from fractions import Fraction
 from json import loads
 from typing import Any
 
-from flask import Blueprint, Response, redirect, request, url_for
+from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
 from flask_wtf import FlaskForm
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel import clock
 from govern.kernel.errors import NotAllowedError, NotFoundError
 from govern.people.interests.queries import is_due
 from govern.reviews import actions, queries, rules, signals
-from govern.reviews.actions import ask
 from govern.reviews.forms import ASK, GROUNDS, AnswerForm, ReplyForm, review_filter
 from govern.reviews.models import Review
 from govern.reviews.queries import ReviewLine, find_earlier, list_liaisons
@@ -37,7 +36,7 @@ bp = Blueprint("reviews", __name__, url_prefix="/reviews")
 def index() -> Response:
     """The register: what waits for this capacity first, then every review."""
     chosen = review_filter(request.args, actor())
-    statement, backwards = keyset(queries.reviews_statement(actor(), chosen), queries.REVIEW_KEY)
+    statement, backwards = keyset(queries.reviews_statement(actor(), chosen), Review.id)
     return page(
         "reviews/index.html",
         fragment="list",
@@ -59,7 +58,7 @@ def show(review: ReviewLine) -> Response:
 
 @bp.post("/<int:review_id>/answer")
 @allow(rules.may_answer, review=queries.get_review)
-def answer(review: Review) -> Response | Redirect:
+def answer(review: Review) -> Response:
     """Record the department's answer or question, then open the next clock that waits."""
     form = AnswerForm().guard(_given(queries.get_line(review.id)))
     if form.validate_on_submit():
@@ -71,7 +70,7 @@ def answer(review: Review) -> Response | Redirect:
 
 @bp.post("/<int:review_id>/reply")
 @allow(rules.may_reply, review=queries.get_review)
-def reply(review: Review) -> Response | Redirect:
+def reply(review: Review) -> Response:
     form, pauses = ReplyForm(), queries.pauses_of(review.id)
     if not pauses:
         raise NotFoundError
@@ -103,7 +102,7 @@ def _check_papers(vote: Vote) -> None:
 def _record(review: Review, form: AnswerForm) -> None:
     remark = form.remark.data or ""
     if form.answer.data == ASK:
-        ask(actor(), review, remark)
+        actions.ask(actor(), review, remark)
         flash_message(_("The question is sent. The deadline is paused until the reply."))
         return
     late = actions.answer(

@@ -68,47 +68,24 @@ PROPOSAL_DAYS = 14
 """Calendar days within which somebody must propose how to meet an objection."""
 REPLY_DAYS = 21
 """Calendar days within which the secretariat answers a question. No rule ends the wait: it is reminded."""
-READING_CAPACITIES = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF, Capacity.OFFICE, Capacity.LIAISON})
 
 
 class Pause(Protocol):
     """A question and its reply; ``answered_at`` is None while it waits."""
 
-    @property
-    def asked_at(self) -> datetime:
-        """When it was asked."""
-
-    @property
-    def answered_at(self) -> datetime | None:
-        """When it was answered."""
+    asked_at: datetime
+    answered_at: datetime | None
 
 
 class Clocked(Protocol):
-    """What is stored of a review's clock."""
+    """What is stored of a review's clock, as ``models.Review`` tells; ``ends_at`` is the first instant too late."""
 
-    @property
-    def days(self) -> int:
-        """Length of the clock."""
-
-    @property
-    def notified_at(self) -> datetime:
-        """When the department was told."""
-
-    @property
-    def ends_at(self) -> datetime:
-        """The first instant that is too late."""
-
-    @property
-    def answer(self) -> Answer | None:
-        """What the department said in time."""
-
-    @property
-    def answered_at(self) -> datetime | None:
-        """When it said so."""
-
-    @property
-    def withdrawn_at(self) -> datetime | None:
-        """When there was nothing to review any more."""
+    days: int
+    notified_at: datetime
+    ends_at: datetime
+    answer: Answer | None
+    answered_at: datetime | None
+    withdrawn_at: datetime | None
 
 
 class Owned(Protocol):
@@ -295,7 +272,7 @@ def check_reply(*, waiting: bool, reply: str) -> None:
 
 def may_read(actor: Actor, *_: object) -> bool:
     """Everybody but observers may read reviews and their certificates."""
-    return actor.capacity in READING_CAPACITIES and not actor.has(Role.OBSERVER)
+    return actor.capacity is not Capacity.NONE and not actor.has(Role.OBSERVER)
 
 
 def acts_as_liaison(actor: Actor) -> bool:
@@ -438,11 +415,9 @@ def is_reply_due(due_on: date, told_at: datetime, now: datetime, zone: str) -> b
 
 
 class Reminded(Clocked, Protocol):
-    """A running clock with what was told of it."""
+    """A running clock; ``reminded_at``: when the department last read its end in a mail, after the first one."""
 
-    @property
-    def reminded_at(self) -> datetime | None:
-        """When the department last read the end of the clock in a mail, after the first one."""
+    reminded_at: datetime | None
 
 
 def is_due(review: Reminded, now: datetime, zone: str) -> bool:

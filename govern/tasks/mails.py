@@ -17,10 +17,9 @@ from govern.services.notifications.actions.queue import day_text, link, queue_ma
 from govern.services.notifications.rules import MailKind
 from govern.tasks.models import Goal, Task, TaskEvent
 from govern.tasks.queries import list_kept
-from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, TO_DO, Owned, Owner, TaskAction, judge_of, owner_of
+from govern.tasks.rules import ANSWERING_ROLES, SECRETARIAT, TO_DO, Owner, TaskAction, judge_of, owner_of
 from govern.voting.votes.queries.access import seat_holder
 
-CANCELLED = _l("Task cancelled: %(title)s")
 CORRECTED = _l("Task corrected: %(title)s")
 ASKED_LONGER = _l("More time requested: %(title)s")
 LONGER = _l("You have more time: %(title)s")
@@ -30,13 +29,12 @@ QUESTIONED = _l("Is this task still needed? %(title)s")
 MET = _l("Goal reached: %(title)s")
 MISSED = _l("Goal missed: %(title)s")
 CLOSED = _l("Goal closed: %(title)s")
-TO_JUDGE = _l("Is this goal reached? %(title)s")
 TAKEN_AWAY = _l("Task given to somebody else: %(title)s")
 OF_ACTIONS: Mapping[TaskAction, LazyString] = {
     TaskAction.DECLINE: _l("Task declined: %(title)s"),
     TaskAction.COMPLETE: _l("Task done: %(title)s"),
     TaskAction.REOPEN: _l("Task open again: %(title)s"),
-    TaskAction.CANCEL: CANCELLED,
+    TaskAction.CANCEL: _l("Task cancelled: %(title)s"),
 }
 """What people hear of; that a task was accepted stands on its page."""
 Readers = dict[int, tuple[User, str]]
@@ -59,7 +57,7 @@ def assigned(actor: Actor, task: Task, event: TaskEvent) -> None:
                 subject=subject,
                 text=text,
                 more="\n\n".join(filter(None, [_("Given by %(name)s.", name=event.by), why, task.detail])),
-                button=(_("Accept or decline the task"), link(f"/tasks/{task.id}", role)),
+                button=(_("Accept or decline the task"), _page(task, role)),
                 user_id=reader.id,
             )
 
@@ -86,13 +84,12 @@ def tell_judged(actor: Actor, task: Task, event: TaskEvent, subject: LazyString)
 
 def ask_judge(task: Task, goal: Goal) -> None:
     """To the people of the judge, once for each day on which the goal is due."""
-    for reader, role in _people(judge_of(goal)).values():
+    for reader, role in owners(judge_of(goal)).values():
         with translated_for(reader):
-            subject = str(TO_JUDGE) % {"title": task.title}
             queue_mail(
                 key=f"goal-to-judge:{task.id}:{task.due_on.isoformat()}:{reader.id}",
                 to=reader.email,
-                subject=subject,
+                subject=_("Is this goal reached? %(title)s", title=task.title),
                 text=_("Measured by: %(measure)s", measure=goal.measure),
                 button=(_("Say whether it is reached"), _page(task, role)),
                 user_id=reader.id,
@@ -168,21 +165,17 @@ def _secretariat() -> Readers:
 
 def readers_of(task: Task) -> Readers:
     """Those of ``owners`` who may open it: not the people of a body whom a conflict of interest keeps from it."""
-    found = owners(task)
+    found = owners(owner_of(task))
     if task.body_id is None or not task.source_kind or not _own(owner_of(task)):
         return found
     return {key: found[key] for key in found if not list_kept(seat_holder(key, task.body_id), [task.id])}
 
 
-def owners(task: Owned) -> Readers:
-    """Who answers for the task: people of the member, holders of the body's seats, liaisons of the department.
+def owners(owner: Owner) -> Readers:
+    """Who answers for an owner: people of the member, holders of the body's seats, liaisons of the department.
 
     Where nobody does, as for a member that has left, the secretariat.
     """
-    return _people(owner_of(task))
-
-
-def _people(owner: Owner) -> Readers:
     return _own(owner) or _secretariat()
 
 

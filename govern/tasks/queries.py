@@ -23,7 +23,7 @@ from sqlalchemy import (
 
 from govern.database import fetch, holds_text, in_year
 from govern.extensions import db
-from govern.kernel.actor import Actor, Capacity
+from govern.kernel.actor import Actor
 from govern.kernel.errors import NotFoundError
 from govern.kernel.texts import fold
 from govern.pending import select_item
@@ -46,6 +46,7 @@ from govern.tasks.rules import (
     may_read,
     reads_everything,
     reads_of_others,
+    stands_for,
 )
 
 MOST_GOALS = 200
@@ -104,15 +105,13 @@ def get_task_with_owner(task_id: int) -> Row[*tuple[Any, ...]]:
 
 
 def list_tasks(
-    actor: Actor, wanted: TaskFilter, *, today: date, size: int | None = None, sources: Sources | None = None
+    actor: Actor, wanted: TaskFilter, *, today: date, size: int | None = None
 ) -> Sequence[Row[*tuple[Any, ...]]]:
     """Rows ``(Task, owner)`` by due day, those that are over the newest first.
 
     At most ``size`` + 1: one more tells that there is another page; None: all of them.
-
-    ``sources``: what ``name_open_sources`` would be asked, where it is known already.
     """
-    statement = _with_owner().where(_readable(actor, sources), *_shown(wanted.show, today))
+    statement = _with_owner().where(_readable(actor), *_shown(wanted.show, today))
     if wanted.mine:
         statement = statement.where(own(actor))
     if wanted.q:
@@ -151,7 +150,7 @@ def tasks_late(actor: Actor, today: date) -> Select[int, int]:
     return select(late, func.count().label("to_do")).where(_readable(actor), *_shown(Show.TO_DO, today))
 
 
-def tasks_from(sources: Mapping[str, Collection[int]]) -> Sequence[Row[Any]]:
+def tasks_from(sources: Mapping[str, Collection[int]]) -> Sequence[Row[*tuple[Any, ...]]]:
     """Rows ``(Task, owner)`` that came from objects of several kinds (kind -> keys), by due day."""
     came = [and_(Task.source_kind == kind, Task.source_id.in_(keys)) for kind, keys in sources.items() if keys]
     if not came:
@@ -161,8 +160,7 @@ def tasks_from(sources: Mapping[str, Collection[int]]) -> Sequence[Row[Any]]:
 
 def tasks_of(source_kind: str, *source_ids: int) -> Sequence[Row[*tuple[Any, ...]]]:
     """Rows ``(Task, owner)`` that came from these objects of one kind, by due day."""
-    statement = _with_owner().where(Task.source_kind == source_kind, Task.source_id.in_(source_ids))
-    return db.session.execute(statement.order_by(Task.due_on, Task.id)).all()
+    return tasks_from({source_kind: source_ids})
 
 
 def list_owed(owners: Collection[Owner]) -> Sequence[Task]:
@@ -223,8 +221,7 @@ def own(actor: Actor) -> ColumnElement[bool]:
     columns = (Task.member_id, Task.body_id, Task.department_id)
     if actor.is_staff:
         return or_(and_(*(column.is_(None) for column in columns)), has_left(Task.member_id, today_here()))
-    keys = Owner(member_id=actor.member_id) if actor.capacity is Capacity.MEMBER else answers_for(actor)
-    named = [column == key for column, key in zip(columns, keys, strict=True) if key is not None]
+    named = [column == key for column, key in zip(columns, stands_for(actor), strict=True) if key is not None]
     return and_(*named) if named else literal(value=False)
 
 

@@ -6,12 +6,12 @@ from datetime import date
 from functools import partial
 from typing import Any, TypeVar
 
-from flask import Blueprint, Response, redirect, request, url_for
+from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as _l
 from flask_wtf import FlaskForm
 from sqlalchemy import Row
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.kernel.errors import NotAllowedError
 from govern.services.cluster.queries import today_here
@@ -33,7 +33,7 @@ from govern.tasks.forms import (
 from govern.tasks.models import Goal, Task
 from govern.tasks.rules import TaskAction, TaskState
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, date_value, flash_message, prefilled, text_value
+from govern.web.forms import attempt, date_value, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.paging import PAGE_SIZE, cut
 from govern.web.sheets import Cell
@@ -75,7 +75,7 @@ def index() -> Response:
 
 @bp.get("/export")
 @allow(rules.may_read)
-def export() -> Response | Redirect:
+def export() -> Response:
     today, wanted = today_here(), replace(task_filter(request.args, actor()), after=None)
     head = [_("Task"), _("From"), _("Owner"), _("Due"), _("State")]
     rows: list[list[Cell]] = [
@@ -91,7 +91,7 @@ def _state(task: Task, today: date) -> str:
 
 @bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_assign)
-def new() -> Response | Redirect:
+def new() -> Response:
     """Assign a task that comes from no meeting; an address may name its ``title``."""
     form = _with_owners(prefilled(TaskForm, title=request.args.get("title")))
     if form.validate_on_submit() and (task := attempt(form, lambda: assign_task(actor(), **form.draft))):
@@ -113,7 +113,7 @@ def goals() -> Response:
 
 @bp.route("/goals/new", methods=["GET", "POST"])
 @allow(rules.may_assign)
-def new_goal() -> Response | Redirect:
+def new_goal() -> Response:
     form = _with_owners(GoalForm())
 
     def act() -> Task:
@@ -128,7 +128,7 @@ def new_goal() -> Response | Redirect:
 
 @bp.post("/goals/<int:goal_id>/finding")
 @allow(rules.may_judge, goal=queries.get_goal)
-def judge(goal: Goal) -> Response | Redirect:
+def judge(goal: Goal) -> Response:
     task, met = queries.get_task(goal.task_id), "met" in request.form
     said = _("Goal reached") if met else _("The goal was missed. It will be on the agenda of the next assembly.")
     return _do(task, "finding", lambda note: judge_goal(actor(), task, met=met, finding=note), said)
@@ -136,7 +136,7 @@ def judge(goal: Goal) -> Response | Redirect:
 
 @bp.post("/goals/<int:goal_id>/closure")
 @allow(rules.may_assign, goal=queries.get_goal)
-def close_goal(goal: Goal) -> Response | Redirect:
+def close_goal(goal: Goal) -> Response:
     task, said = queries.get_task(goal.task_id), _("Goal closed")
     return _do(task, "closure", lambda note: actions.close_goal(actor(), task, reason=note), said)
 
@@ -152,33 +152,33 @@ def show(task: Row[*tuple[Any, ...]]) -> Response:
 
 @bp.post("/<int:task_id>/accept")
 @allow(rules.may_answer, task=queries.get_task)
-def accept(task: Task) -> Response | Redirect:
+def accept(task: Task) -> Response:
     return _do(task, TaskAction.ACCEPT, lambda _note: actions.accept(actor(), task), _("Task accepted"))
 
 
 @bp.post("/<int:task_id>/decline")
 @allow(rules.may_answer, task=queries.get_task)
-def decline(task: Task) -> Response | Redirect:
+def decline(task: Task) -> Response:
     said = _("You declined the task. The secretariat will reassign or cancel it.")
     return _do(task, TaskAction.DECLINE, lambda note: actions.decline(actor(), task, reason=note), said)
 
 
 @bp.post("/<int:task_id>/complete")
 @allow(rules.may_report, task=queries.get_task)
-def complete(task: Task) -> Response | Redirect:
+def complete(task: Task) -> Response:
     return _do(task, TaskAction.COMPLETE, lambda note: actions.complete(actor(), task, note=note), _("Task done"))
 
 
 @bp.post("/<int:task_id>/reopen")
 @allow(rules.may_report, task=queries.get_task)
-def reopen(task: Task) -> Response | Redirect:
+def reopen(task: Task) -> Response:
     said = _("Task opened again")
     return _do(task, TaskAction.REOPEN, lambda note: actions.reopen(actor(), task, reason=note), said)
 
 
 @bp.post("/<int:task_id>/cancel")
 @allow(rules.may_assign, task=queries.get_task)
-def cancel(task: Task) -> Response | Redirect:
+def cancel(task: Task) -> Response:
     form, said = CancelForm(prefix=TaskAction.CANCEL), _("Task cancelled")
     end = partial(actions.cancel, actor(), task, by_mistake=bool(form.mistake.data))
     return _do(task, TaskAction.CANCEL, lambda note: end(reason=note), said, form)
@@ -186,7 +186,7 @@ def cancel(task: Task) -> Response | Redirect:
 
 @bp.post("/<int:task_id>/reassign")
 @allow(rules.may_assign, task=queries.get_task)
-def reassign(task: Task) -> Response | Redirect:
+def reassign(task: Task) -> Response:
     form, said = _reassign_form(task), _("The task has a new owner.")
     give = partial(actions.reassign, actor(), task, due_on=date_value(form.due_on))
     return _do(task, TaskAction.REASSIGN, lambda note: give(**form.chosen._asdict(), note=note), said, form)
@@ -194,7 +194,7 @@ def reassign(task: Task) -> Response | Redirect:
 
 @bp.post("/<int:task_id>/longer")
 @allow(rules.may_answer, task=queries.get_task)
-def ask_longer(task: Task) -> Response | Redirect:
+def ask_longer(task: Task) -> Response:
     form = LongerForm(prefix="longer")
     said = _("Your request is with the secretariat. You get the answer by e-mail.")
     ask = partial(actions.ask_longer, actor(), task, until=date_value(form.until))
@@ -203,7 +203,7 @@ def ask_longer(task: Task) -> Response | Redirect:
 
 @bp.post("/<int:task_id>/longer/answer")
 @allow(rules.may_assign, task=queries.get_task)
-def answer_longer(task: Task) -> Response | Redirect:
+def answer_longer(task: Task) -> Response:
     """Agree to the later day by one press, or keep the day and say why."""
     answer = partial(actions.answer_longer, actor(), task, granted="grant" in request.form)
     return _do(task, "answer", lambda note: answer(reason=note), _("The owner gets an e-mail."))
@@ -211,7 +211,7 @@ def answer_longer(task: Task) -> Response | Redirect:
 
 @bp.post("/<int:task_id>/comments")
 @allow(rules.may_report, task=queries.get_task)
-def comment(task: Task) -> Response | Redirect:
+def comment(task: Task) -> Response:
     said = _("Your comment is saved and sent by e-mail.")
     return _do(task, "comment", lambda note: actions.comment(actor(), task, note), said)
 
@@ -222,13 +222,12 @@ def _do(
     act: Callable[[str], object],
     said: str,
     sent: NoteForm | LongerForm | ReassignForm | None = None,
-) -> Response | Redirect:
+) -> Response:
     """Run ``act`` with the note of the form that has this name on the task's page."""
     if task.body_id is not None and queries.list_kept(actor(), [task.id]):
         raise NotAllowedError(_("You cannot open this task: it comes from something you cannot read."))
     form = sent or NoteForm(prefix=name)
-    if form.validate_on_submit() and accepted(form, lambda: act(form.note.data or "")):
-        flash_message(said)
+    if submitted(form, lambda: act(form.note.data or ""), said):
         anchor = "history" if name == "comment" else None
         return redirect(url_for(".show", task_id=task.id, _anchor=anchor), code=303)
     return _show(queries.get_task_with_owner(task.id), form, name)
@@ -278,7 +277,6 @@ def _goal(task: Task) -> dict[str, Any] | None:
         return None
     state = rules.goal_state(task.state, task.due_on, found, today_here())
     return {
-        "measure": found.measure,
         "judge": queries.name_of(rules.judge_of(found)),
         "found": found,
         "state": state,

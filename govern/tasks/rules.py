@@ -49,7 +49,6 @@ NEEDS_REASON = frozenset({TaskAction.DECLINE, TaskAction.CANCEL, TaskAction.REOP
 OWNER_ACTIONS = frozenset({TaskAction.ACCEPT, TaskAction.DECLINE, TaskAction.COMPLETE, TaskAction.REOPEN})
 STAFF_ACTIONS = frozenset({TaskAction.COMPLETE, TaskAction.REOPEN, TaskAction.CANCEL, TaskAction.REASSIGN})
 ANSWERING_ROLES = (Role.DELEGATE, Role.ALTERNATE, Role.MEMBER_ADMIN)
-READING_CAPACITIES = frozenset({Capacity.MEMBER, Capacity.SEAT, Capacity.STAFF, Capacity.OFFICE, Capacity.LIAISON})
 SOON = timedelta(days=3)
 """So long before its day the owner of a task is reminded."""
 AGAIN = timedelta(days=7)
@@ -59,17 +58,9 @@ AGAIN = timedelta(days=7)
 class Owned(Protocol):
     """Anything with an owner: one of these, or the secretariat."""
 
-    @property
-    def member_id(self) -> int | None:
-        """A member."""
-
-    @property
-    def body_id(self) -> int | None:
-        """A body."""
-
-    @property
-    def department_id(self) -> int | None:
-        """A department."""
+    member_id: int | None
+    body_id: int | None
+    department_id: int | None
 
 
 class Owner(NamedTuple):
@@ -145,7 +136,7 @@ def check_title(title: str) -> None:
 
 def may_read(actor: Actor, *_: object) -> bool:
     """Everybody but observers may read tasks (liaisons those of their department)."""
-    return actor.capacity in READING_CAPACITIES and not actor.has(Role.OBSERVER)
+    return actor.capacity is not Capacity.NONE and not actor.has(Role.OBSERVER)
 
 
 def reads_everything(actor: Actor) -> bool:
@@ -166,12 +157,12 @@ def readable_notes(actor: Actor, task: Owned, happened: Sequence[str]) -> list[b
     if reads_everything(actor):
         return [True] * len(happened)
     given = max((at for at, what in enumerate(happened) if what in GIVEN), default=0)
-    is_owner = owner_of(task) == _stands_for(actor) != SECRETARIAT
+    is_owner = owner_of(task) == stands_for(actor) != SECRETARIAT
     return [what in RESULTS or (is_owner and at >= given) for at, what in enumerate(happened)]
 
 
-def _stands_for(actor: Actor) -> Owner:
-    """Whose notes it reads: everybody of a member may, whether or not it answers for its tasks."""
+def stands_for(actor: Actor) -> Owner:
+    """Whose tasks and notes it reads: everybody of a member may, whether or not it answers for its tasks."""
     return Owner(member_id=actor.member_id) if actor.capacity is Capacity.MEMBER else answers_for(actor)
 
 
@@ -238,31 +229,13 @@ class GoalState(StrEnum):
 
 
 class Judged(Protocol):
-    """What is stored of a goal's end."""
+    """What is stored of a goal's judge and end, as ``models.Goal`` tells; with none named the secretariat judges."""
 
-    @property
-    def met(self) -> bool | None:
-        """What the judge found."""
-
-    @property
-    def closed_at(self) -> datetime | None:
-        """When a goal that was missed was closed."""
-
-
-class Bench(Protocol):
-    """Where the judge of a goal stands."""
-
-    @property
-    def judge_member_id(self) -> int | None:
-        """A member."""
-
-    @property
-    def judge_body_id(self) -> int | None:
-        """A body."""
-
-    @property
-    def judge_department_id(self) -> int | None:
-        """A department; without any of them the secretariat judges."""
+    judge_member_id: int | None
+    judge_body_id: int | None
+    judge_department_id: int | None
+    met: bool | None
+    closed_at: datetime | None
 
 
 def goal_state(task: TaskState, due_on: date, goal: Judged, today: date) -> GoalState:
@@ -278,7 +251,7 @@ def goal_state(task: TaskState, due_on: date, goal: Judged, today: date) -> Goal
     return GoalState.RUNNING if task is TaskState.ACCEPTED else GoalState.ASKED
 
 
-def judge_of(goal: Bench) -> Owner:
+def judge_of(goal: Judged) -> Owner:
     return Owner(goal.judge_member_id, goal.judge_body_id, goal.judge_department_id)
 
 
@@ -296,7 +269,7 @@ def judges(actor: Actor, judge: Owner) -> bool:
     return actor.is_staff if judge == SECRETARIAT else answers_for(actor) == judge
 
 
-def may_judge(actor: Actor, goal: Bench) -> bool:
+def may_judge(actor: Actor, goal: Judged) -> bool:
     """Whoever answers for the judge of a goal may say whether it is reached."""
     return judges(actor, judge_of(goal))
 

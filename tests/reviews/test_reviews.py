@@ -15,13 +15,13 @@ from govern.reviews import queries
 from govern.reviews.actions import answer, ask, record_deemings, reply, start_reviews
 from govern.reviews.models import Review
 from govern.reviews.queries import ReviewFilter, Show, pending_items
-from govern.reviews.rules import Answer, EffectState, Ground, ReviewState, clock_of
+from govern.reviews.rules import Answer, EffectState, Ground, ReviewState, clock_of, may_read
 from govern.services.notifications.models import Mail
 from govern.tasks.queries import tasks_of
 from govern.voting.votes.rules.lifecycle import SubjectDraft
 from tests.support import factories as make
 from tests.support.pages import figures_in, has, leads_to, text_in
-from tests.support.reviews import DAY_0, ZONE, _world, budget, decide, on_day, review, state
+from tests.support.reviews import DAY_0, ZONE, _world, budget, decide, list_reviews, on_day, review, state
 
 AT_NOON = time(12)
 
@@ -169,14 +169,14 @@ def test_needs_you_and_lists(world):
     assert pending_items(make.actor_of(make.user(), Capacity.MEMBER, Role.DELEGATE, member_id=1)) is None
     assert [line.review.subject_code for line in queries.list_waiting(world["staff"])] == ["L2"]
     assert len(queries.list_waiting(world["tourism"])) == 4
-    assert len(queries.list_reviews(world["staff"], ReviewFilter(show=Show.RUNNING))) == 7
-    assert len(queries.list_reviews(world["staff"], ReviewFilter(q="line l6"))) == 2
-    assert len(queries.list_reviews(world["staff"], ReviewFilter(q="line l6", year=2026))) == 2
-    assert queries.list_reviews(world["staff"], ReviewFilter(year=2027)) == []
-    assert queries.list_reviews(make.actor_of(make.user(), Capacity.OFFICE, Role.OBSERVER)) == []
+    assert len(list_reviews(world["staff"], ReviewFilter(show=Show.RUNNING))) == 7
+    assert len(list_reviews(world["staff"], ReviewFilter(q="line l6"))) == 2
+    assert len(list_reviews(world["staff"], ReviewFilter(q="line l6", year=2026))) == 2
+    assert list_reviews(world["staff"], ReviewFilter(year=2027)) == []
+    assert not may_read(make.actor_of(make.user(), Capacity.OFFICE, Role.OBSERVER))
     with on_day(16):
-        assert len(queries.list_reviews(world["staff"], ReviewFilter(show=Show.ENDED))) == 6
-        assert len(queries.list_reviews(world["staff"], ReviewFilter(show=Show.RUNNING))) == 1
+        assert len(list_reviews(world["staff"], ReviewFilter(show=Show.ENDED))) == 6
+        assert len(list_reviews(world["staff"], ReviewFilter(show=Show.RUNNING))) == 1
 
 
 def test_pages_of_the_liaison(world, app):

@@ -109,6 +109,10 @@ def review(world, department, code):
     return next(each for each in found if (each.department_id, each.subject_code) == wanted)
 
 
+def list_reviews(actor, chosen):
+    return queries.read_lines(queries.reviews_statement(actor, chosen))
+
+
 def state(world, department, code):
     line = queries.get_line(review(world, department, code).id)
     return line.state

@@ -17,7 +17,7 @@ from govern.overview.rules.verification import verify
 from govern.people.accounts.queries.people import list_seat_holders
 from govern.reviews import queries as reviews
 from govern.reviews.actions import answer, ask, record_deemings, reply
-from govern.reviews.queries import ReviewFilter, Show, list_reviews
+from govern.reviews.queries import ReviewFilter, Show
 from govern.reviews.rules import Answer, EffectState, Ground, ReviewState
 from govern.services.audit.actions import seal
 from govern.services.cluster.models import Cluster
@@ -34,6 +34,7 @@ from tests.support import contests as contests_material
 from tests.support import factories
 from tests.support import votes as story
 from tests.support.motions import CHAIR, decide
+from tests.support.reviews import list_reviews
 
 pytestmark = pytest.mark.usefixtures("app", "at_d")
 REASON = "The roll left out a member."
