@@ -18,14 +18,13 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.services.files import actions, signals
 from govern.services.files.models import ExportJob, ExportPart, FileContent, StoredFile
-from govern.services.files.queries import check_contents, content_of, get_export, list_exports
+from govern.services.files.queries import check_contents, content_of, get_export
 from govern.services.files.rules import PDF, PNG, TEXT, XLSX, ZIP, ExportState, check_upload, clean_name, type_of
 from govern.services.jobs.actions import run_chains, run_due
 from govern.services.jobs.models import Job
 from tests.support import factories
 
 CLERK = Actor(7, "Clerk", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
-OTHER = Actor(8, "Other", Capacity.MEMBER, "member:1", "Clinic", frozenset({Role.DELEGATE}), member_id=1)
 PNG_BYTES = b"\x89PNG\r\n\x1a\n" + b"0" * 20
 
 
@@ -210,8 +209,6 @@ def test_progress_is_seen_by_who_asked_for_it(lite_app, at_d, makers):
     petra, other = factories.staff(), factories.staff("Other")
     clerk = Actor(petra.id, "Petra", Capacity.STAFF, "staff", "Secretariat", frozenset({Role.SECRETARIAT}))
     export = actions.start_export(clerk, "files", "Letters", arguments={}, total=7, back="/dues/").id
-    assert [one.id for one in list_exports(clerk, "files")] == [export]
-    assert not list_exports(OTHER, "files")
     mine = lite_app.test_client().as_user(petra.id, "staff")
     strange = lite_app.test_client().as_user(other.id, "staff")
     page, path = mine.get(f"/makings/{export}"), f"/makings/{export}"

@@ -7,7 +7,7 @@ from govern.extensions import db
 from govern.kernel.actor import Capacity, Role
 from govern.people.accounts.models import Appointment, User
 from govern.services.audit.signals import checks
-from govern.services.cluster.queries import get_department, today_here
+from govern.services.cluster.queries import list_departments, today_here
 from govern.standards.actions.editions import draft_edition
 from govern.standards.models import Edition, Standard
 from govern.standards.queries.editions import check_editions, get_by_code, in_force, list_reviewer_ids
@@ -132,7 +132,7 @@ def test_an_adopted_text_is_shown_without_its_notation_and_a_turned_ban_is_named
 def test_a_standard_gets_other_reviewers_and_is_deleted_until_it_was_moved(demo_app):
     _staff, client = _office(demo_app)
     client.post("/standards/new", data={"text": ADVERTS})
-    tourism = get_department("tourism").id
+    tourism = next(each.id for each in list_departments() if each.code == "tourism")
     assert client.post("/standards/AC/edit", data={"title": "Adverts", "reviewers": [tourism]}).status_code == 303
     assert list_reviewer_ids(get_by_code("AC")) == [tourism]
     for code in ("AC", "CARE"):

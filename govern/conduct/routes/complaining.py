@@ -68,9 +68,7 @@ def _receive(form: ComplaintForm) -> Case:
 
 
 def _offered(form: ComplaintForm) -> ComplaintForm:
-    offer(
-        form.member_id, {"": _("Choose the organisation."), **{str(key): name for key, name in members_today().items()}}
-    )
+    offer(form.member_id, {"": _("Choose the organisation.")} | members_today())
     if not form.is_submitted():
         form.member_id.data = request.args.get("member", "")
     return form

@@ -108,8 +108,7 @@ def take_away(actor: Actor, place: Place, *, reason: str) -> None:
     paper: Attachment = place.paper
     if not reason.strip():
         raise InputError(_("Say why you remove the paper. Its readers will see the reason."))
-    lines = queries.list_papers(place.kind, [place.key]).get(place.key, ())
-    line = next((each for each in lines if each.paper.id == paper.id), None)
+    line = next((each for each in queries.papers_on(place.kind, place.key) if each.paper.id == paper.id), None)
     if line is None:
         raise RuleBrokenError(_("This paper has been replaced. Remove the newest version."))
     if paper.file_id is None:

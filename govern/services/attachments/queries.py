@@ -60,6 +60,11 @@ def list_papers(kind: str, keys: Collection[int]) -> Mapping[int, list[PaperVers
     return lines_of(db.session.scalars(statement))
 
 
+def papers_on(kind: str, key: int) -> list[PaperVersions]:
+    """The same of one place."""
+    return list_papers(kind, [key]).get(key, [])
+
+
 def with_papers(statement: Select[*tuple[Any, ...]], kind: str, key: Any) -> Select[*tuple[Any, ...]]:
     """``statement`` with a row for each version of each paper, which stands behind its columns and may be None.
 
@@ -131,10 +136,6 @@ def check_papers() -> Finding:
         elif file is not None and file.sha256 != paper.sha256:
             faults.append(f"Paper {paper.id}: another file stands in its place.")
     return Finding("papers: titles and files as in the audit log", len(papers), tuple(faults))
-
-
-CHECKS = (check_papers,)
-"""What ``govern check`` verifies of papers."""
 
 
 def find_later(paper: Attachment) -> Attachment | None:

@@ -12,7 +12,6 @@ from govern.database import start_writing
 from govern.kernel.writing import MEGABYTE
 from govern.services.attachments import actions, queries, rules
 from govern.services.attachments.forms import PapersForm, TakeAwayForm, VersionForm, uploads
-from govern.services.attachments.queries import PaperVersions
 from govern.services.attachments.rules import Place
 from govern.services.files.queries import get_file
 from govern.services.files.routes import send_file
@@ -92,13 +91,12 @@ def take_away(paper: Place) -> Response:
 
 
 def _list(place: Place, form: PapersForm) -> Response:
-    lines = queries.list_papers(place.kind, [place.key]).get(place.key, [])
     adds, fixed = place.holder.adds(actor(), place.thing), place.fixed
     return page(
         "attachments/index.html",
         form=form,
         place=place,
-        lines=lines,
+        lines=queries.papers_on(place.kind, place.key),
         may_add=adds and not fixed,
         fixed=fixed,
         **_limits(),
@@ -120,11 +118,6 @@ def _limits() -> dict[str, Any]:
         all=rules.MOST_AT_ONCE // MEGABYTE,
     )
     return {"limits": told, "largest": rules.LARGEST}
-
-
-@bp.app_template_global()
-def papers_on(kind: str, key: int) -> list[PaperVersions]:
-    return queries.list_papers(kind, [key]).get(key, [])
 
 
 @bp.app_template_global()

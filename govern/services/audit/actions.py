@@ -1,6 +1,7 @@
 """Append to the log, and seal what was appended. Nothing else in Govern writes it, and the database refuses changes."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import asdict
 from itertools import islice
 from secrets import token_hex
 from typing import Any
@@ -126,17 +127,7 @@ def _seal(last: AuditHead | None, limit: int, unproven: Collection[int] = ()) ->
         [{"position": start + n, "entry_id": entry, "leaf_hash": leaf} for n, (entry, leaf) in enumerate(found)],
     )
     head = sign_head(signing_key(), frontier.size, frontier.root(), clock.now())
-    db.session.execute(
-        insert(AuditHead).values(
-            size=head.size,
-            root=head.root,
-            signed_at=head.signed_at,
-            key_id=head.key_id,
-            public_key=head.public_key,
-            peaks=b"".join(frontier.peaks),
-            signature=head.signature,
-        )
-    )
+    db.session.execute(insert(AuditHead).values(**asdict(head), peaks=b"".join(frontier.peaks)))
     return len(found)
 
 

@@ -10,7 +10,7 @@ from sqlalchemy import Row
 from govern.kernel.errors import NotFoundError
 from govern.services.audit import queries, rules, signals
 from govern.services.audit.forms import offered_actions, read_filters
-from govern.services.audit.models import AuditEntry
+from govern.services.audit.models import AuditEntry, AuditSeal
 from govern.services.audit.queries import is_open, list_for
 from govern.services.audit.queries.verification import fault_texts, verify_log
 from govern.services.audit.rules import details_of, field_name
@@ -42,7 +42,7 @@ def index() -> Response:
         return _hashes()
     year = asked_year()
     filters = read_filters(request.args, year, current_user.cluster.zone)
-    statement, backwards = keyset(list_for(actor(), filters), queries.ENTRY_KEY)
+    statement, backwards = keyset(list_for(actor(), filters), AuditEntry.id)
     found = cut(queries.run(statement), backwards=backwards)
     return page(
         "audit/index.html",
@@ -60,7 +60,7 @@ def index() -> Response:
 
 
 def _hashes() -> Response:
-    statement, backwards = keyset(queries.list_hashes(), queries.HASH_KEY)
+    statement, backwards = keyset(queries.list_hashes(), AuditSeal.position)
     found = cut(queries.run(statement), backwards=backwards)
     return page("audit/hashes.html", fragment="list", found=found, head=queries.find_latest_head())
 

@@ -1,6 +1,7 @@
 """Changes of the cluster's profile, and the drawing of gapless numbers."""
 
 from collections.abc import Iterable
+from dataclasses import asdict
 from datetime import date
 from itertools import count
 from typing import Any
@@ -33,7 +34,7 @@ def found_cluster(  # noqa: PLR0913 - one keyword per field of the profile
     founded_on: date | None = None,
     locale: str = "en",
     help_email: str = "",
-) -> Cluster:
+) -> None:
     """Write the one profile row; IntegrityError when the cluster exists already."""
     enter_as_found()
     cluster = Cluster(
@@ -50,7 +51,6 @@ def found_cluster(  # noqa: PLR0913 - one keyword per field of the profile
     db.session.add(cluster)
     db.session.flush()
     record(actor, "cluster.founded", "cluster", 1, after={"name": name, "zone": zone, "currency": currency})
-    return cluster
 
 
 def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
@@ -66,11 +66,8 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
     locale: str,
     help_email: str,
     competition_statement: str = "",
-) -> bool:
-    """Change the profile; False when nothing differs.
-
-    RuleBrokenError for another currency once a tariff or the books hold amounts in the present one.
-    """
+) -> None:
+    """RuleBrokenError for another currency once a tariff or the books hold amounts in the present one."""
     after = {
         "name": rules.clean(name),
         "legal_form": rules.clean(legal_form),
@@ -94,7 +91,6 @@ def change_profile(  # noqa: PLR0913 - one keyword per field of the profile
     if changed:
         told = ({field: values[field] for field in changed} for values in (before, after))
         record(actor, "cluster.changed", "cluster", cluster.id, before=next(told), after=next(told))
-    return bool(changed)
 
 
 def choose_extras(actor: Actor, extras: Iterable[rules.Extra]) -> None:
@@ -120,12 +116,12 @@ def set_logo(actor: Actor, png: bytes | None) -> None:
     record(actor, "cluster.logo_set", "cluster", 1, after={"sha256": sha256_hex(png) if png else ""})
 
 
-def add_holiday(actor: Actor, *, month: int, day: int, year: int | None = None, name: str = "") -> Holiday:
+def add_holiday(actor: Actor, *, month: int, day: int, year: int | None = None, name: str = "") -> None:
     """A public holiday of the territory, yearly unless ``year`` is given; InputError when it is listed already."""
     draft = rules.HolidayDraft(month, day, year, rules.clean(name))
     if draft.key in queries.holiday_keys():
         raise InputError(_("This day is in the list already."))
-    return _add_holiday(actor, draft)
+    _add_holiday(actor, draft)
 
 
 def import_holidays(actor: Actor, text: str) -> tuple[int, int]:
@@ -138,18 +134,17 @@ def import_holidays(actor: Actor, text: str) -> tuple[int, int]:
     return len(fresh), len(drafts) - len(fresh)
 
 
-def _add_holiday(actor: Actor, draft: rules.HolidayDraft) -> Holiday:
-    holiday = Holiday(month=draft.month, day=draft.day, year=draft.year, name=draft.name)
+def _add_holiday(actor: Actor, draft: rules.HolidayDraft) -> None:
+    holiday = Holiday(**asdict(draft))
     db.session.add(holiday)
     db.session.flush()
-    record(actor, "holiday.added", "holiday", holiday.id, after=draft.told)
-    return holiday
+    record(actor, "holiday.added", "holiday", holiday.id, after=asdict(draft))
 
 
 def remove_holiday(actor: Actor, holiday: Holiday) -> None:
     """Take a day off the list; deadlines already set stay as they are."""
     draft = rules.HolidayDraft(holiday.month, holiday.day, holiday.year, holiday.name)
-    record(actor, "holiday.removed", "holiday", holiday.id, before=draft.told)
+    record(actor, "holiday.removed", "holiday", holiday.id, before=asdict(draft))
     db.session.delete(holiday)
     db.session.flush()
 

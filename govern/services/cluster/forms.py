@@ -15,18 +15,15 @@ from wtforms import (
     Field,
     RadioField,
     SelectField,
-    SelectMultipleField,
     StringField,
     TextAreaField,
 )
-from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import DataRequired, Length, Optional, Regexp, StopValidation, ValidationError
-from wtforms.widgets import CheckboxInput, ListWidget
 
 from govern.kernel.clock import is_zone
 from govern.services.cluster.queries import today_here
 from govern.services.cluster.rules import Extra
-from govern.web.forms import EditForm, Required, text_value
+from govern.web.forms import CheckboxList, EditForm, Required, text_value
 
 LONG, SHORT = 300, 20
 LONGEST_LIST = 20_000
@@ -93,12 +90,10 @@ EXTRAS = {
 
 
 class ExtrasForm(EditForm):
-    extras = SelectMultipleField(_l("We also use"), widget=ListWidget(), option_widget=CheckboxInput())
+    extras = CheckboxList(_l("We also use"))
 
     def offer(self, extras: Collection[Extra]) -> "ExtrasForm":
-        self.extras.choices = [
-            SelectChoice(extra.value, name) for extra, (name, _use) in EXTRAS.items() if extra in extras
-        ]
+        self.extras.offer({extra.value: name for extra, (name, _use) in EXTRAS.items() if extra in extras})
         return self
 
 

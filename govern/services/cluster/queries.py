@@ -1,7 +1,7 @@
 """Reads of the cluster's profile."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import date
 from typing import Any, NamedTuple, Protocol
 
@@ -14,7 +14,7 @@ from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.countries import country_of_zone
-from govern.kernel.errors import GovernError, NotFoundError
+from govern.kernel.errors import GovernError
 from govern.kernel.messages import Message
 from govern.services.cluster import signals
 from govern.services.cluster.models import Cluster, Department, Holiday, Logo, StageChange
@@ -132,10 +132,8 @@ def list_holidays(first_year: int, last_year: int) -> frozenset[date]:
     years = range(first_year, last_year + 1)
     for holiday in db.session.scalars(select(Holiday).order_by(Holiday.id)):
         for year in years if holiday.year is None else {holiday.year}.intersection(years):
-            try:
+            with suppress(ValueError):
                 days.add(date(year, holiday.month, holiday.day))
-            except ValueError:
-                continue
     return frozenset(days)
 
 
@@ -181,11 +179,3 @@ def list_stages() -> Sequence[StageChange]:
 def get_department_by_id(department_id: int) -> Department:
     """The department, ended or not, or NotFoundError."""
     return fetch(Department, department_id)
-
-
-def get_department(code: str) -> Department:
-    """The department with this code, or NotFoundError."""
-    found = db.session.scalar(select(Department).where(Department.code == code))
-    if found is None:
-        raise NotFoundError
-    return found

@@ -1,16 +1,12 @@
 """Settings: the cluster's profile, its stage, its public holidays, the departments that review its decisions."""
 
 from base64 import b64encode
-from dataclasses import dataclass
-from typing import Any
 
 from flask import Blueprint, Response, current_app, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_babel import ngettext
-from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
-from govern.kernel import clock
 from govern.kernel.actor import Role
 from govern.kernel.catalogues import languages
 from govern.kernel.errors import NotFoundError
@@ -29,17 +25,11 @@ from govern.services.cluster.forms import (
 )
 from govern.services.cluster.models import Department, Holiday
 from govern.web.access import actor, allow, public
-from govern.web.forms import accepted, attempt, date_value, editing, flash_message, prefilled, submitted, text_value
+from govern.web.forms import attempt, date_value, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import reads_first
 
 bp = Blueprint("cluster", __name__, url_prefix="/settings")
-
-
-@dataclass(frozen=True, slots=True)
-class DepartmentLine:
-    department: Department
-    posts: list[Any]
 
 
 def _to(endpoint: str) -> Redirect:
@@ -54,7 +44,7 @@ def index() -> Response:
         cluster=queries.get_cluster(),
         holidays=len(queries.list_holiday_rows()),
         departments=queries.list_departments(),
-        stage=queries.find_stage(clock.today(current_user.cluster.zone)),
+        stage=queries.find_stage(queries.today_here()),
         words=words(),
         signs=signals.server_signs.get()(current_app.config["GOVERN"]),
         sets_mail=actor().has(Role.ADMIN),
@@ -120,8 +110,7 @@ def extras() -> Response | Redirect:
 def logo() -> Response | Redirect:
     form, removed = LogoForm(), "remove" in request.form
     chosen = None if removed else form.file.data.read() if form.file.data else b""
-    if form.validate_on_submit() and accepted(form, lambda: actions.set_logo(actor(), chosen)):
-        flash_message(_("Removed.") if removed else _("Saved."))
+    if submitted(form, lambda: actions.set_logo(actor(), chosen), _("Removed.") if removed else _("Saved.")):
         return _to("cluster.logo")
     return page("cluster/logo.html", form=form, cluster=queries.get_cluster(), shown=queries.find_logo() is not None)
 
@@ -164,7 +153,7 @@ def stage() -> Response | Redirect:
     """Show how far the cluster has come, and record the stage that follows."""
     listed = queries.list_stages()
     following = rules.NEXT_STAGES[listed[0].stage] if listed else frozenset(rules.Stage)
-    form = prefilled(StageForm, valid_from=clock.today(current_user.cluster.zone))
+    form = prefilled(StageForm, valid_from=queries.today_here())
     form.offer({name: word for name, word in words().items() if name in following})
     if submitted(form, lambda: actions.record_stage(actor(), _draft(form)), _("Saved.")):
         return _to("cluster.stage")
@@ -203,7 +192,7 @@ def holidays() -> Response | Redirect:
 
 def _holidays(one: HolidayForm, many: HolidayListForm) -> Response:
     tried = next((form for form in (one, many) if form.errors), None)
-    year = clock.today(current_user.cluster.zone).year
+    year = queries.today_here().year
     listed = queries.list_holiday_rows()
     return page("cluster/holidays.html", form=tried, one=one, many=many, holidays=listed, year=year)
 
@@ -240,15 +229,12 @@ def remove_holiday(holiday: Holiday) -> Redirect:
 @allow(rules.may_administer)
 def departments() -> Response:
     """Which public bodies review decisions, and who answers for them."""
-    posts = signals.liaison_posts.get()(clock.today(current_user.cluster.zone))
-    lines = [
-        DepartmentLine(department, [post for post in posts if post.department_id == department.id])
-        for department in queries.list_departments(ended=True)
-    ]
+    listed = queries.list_departments(ended=True)
     return page(
         "cluster/departments.html",
-        lines=[line for line in lines if line.department.ended_on is None],
-        ended=[line.department for line in lines if line.department.ended_on is not None],
+        departments=[each for each in listed if each.ended_on is None],
+        ended=[each for each in listed if each.ended_on is not None],
+        posts=signals.liaison_posts.get()(queries.today_here()),
     )
 
 
@@ -279,7 +265,7 @@ def edit_department(department: Department) -> Response | Redirect:
 @bp.route("/departments/<int:department_id>/end", methods=["GET", "POST"])
 @allow(rules.may_administer, department=queries.get_department_by_id)
 def end_department(department: Department) -> Response | Redirect:
-    form, today = EndForm(), clock.today(current_user.cluster.zone)
+    form, today = EndForm(), queries.today_here()
     if submitted(
         form,
         lambda: actions.end_department(actor(), department, on=today, reason=text_value(form.reason)),

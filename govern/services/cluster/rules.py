@@ -127,10 +127,6 @@ class HolidayDraft:
         """What makes it the same day as another one."""
         return (self.year, self.month, self.day)
 
-    @property
-    def told(self) -> dict[str, int | str | None]:
-        return {"month": self.month, "day": self.day, "year": self.year, "name": self.name}
-
 
 def may_administer(actor: Actor, *_: object) -> bool:
     """The secretariat may change the settings of the cluster, such as its name, holidays and departments."""

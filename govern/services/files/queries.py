@@ -1,7 +1,7 @@
 """Reads of files and of what is being made, and what ``govern check`` verifies of them."""
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from datetime import timedelta
 from typing import Any
 
@@ -10,14 +10,12 @@ from sqlalchemy import and_, or_, select
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel import clock
-from govern.kernel.actor import Actor
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.findings import Finding
 from govern.kernel.messages import gettext as _
 from govern.services.files.models import ExportJob, FileContent, StoredFile
 
-SHOWN = 20
 LONGEST = timedelta(days=1)
 """What has not ended by then never will: a worker tries a job for some hours."""
 
@@ -53,14 +51,6 @@ def find_export(kind: str, arguments: Mapping[str, Any]) -> ExportJob | None:
     return db.session.scalar(select(ExportJob).where(*asked, kept).order_by(ExportJob.id.desc()).limit(1))
 
 
-def list_exports(actor: Actor, kind: str) -> Sequence[ExportJob]:
-    """What ``actor`` asked for of this kind, and what concerns the secretariat, newest first."""
-    mine = (ExportJob.user_id == actor.user_id) & (ExportJob.hat_key == actor.capacity_key)
-    visible = mine | ExportJob.for_staff.is_(True) if actor.is_staff else mine
-    statement = select(ExportJob).where(ExportJob.kind == kind, visible).order_by(ExportJob.id.desc()).limit(SHOWN)
-    return db.session.scalars(statement).all()
-
-
 def check_contents() -> Finding:
     """The bytes of every file are those its hash was made of."""
     keys = db.session.scalars(select(FileContent.sha256).order_by(FileContent.sha256)).all()
@@ -71,7 +61,3 @@ def check_contents() -> Finding:
             names = ", ".join(db.session.scalars(select(StoredFile.name).where(StoredFile.sha256 == key).distinct()))
             faults.append(f"The content of file {key} was altered: its SHA-256 is {sha256_hex(content)}. Name: {names}")
     return Finding("files: contents as their hashes say", len(keys), tuple(faults))
-
-
-CHECKS = (check_contents,)
-"""What ``govern check`` verifies of files."""

@@ -4,7 +4,7 @@ from flask import Flask
 
 from govern.services.audit.signals import checks
 from govern.services.files.actions import STEP_JOB, forget_made, step
-from govern.services.files.queries import CHECKS
+from govern.services.files.queries import check_contents
 from govern.services.files.routes import bp
 from govern.services.jobs.signals import daily_jobs, slow_jobs
 
@@ -13,4 +13,4 @@ def register(app: Flask) -> None:
     app.register_blueprint(bp)
     slow_jobs.fill(app, {STEP_JOB: step})
     daily_jobs.fill(app, {"files.forget_made": forget_made})
-    checks.connect(app, *CHECKS)
+    checks.connect(app, check_contents)

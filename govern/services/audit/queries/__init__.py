@@ -1,4 +1,4 @@
-"""Reads of the log: lists, heads, proofs. ``verification`` recomputes all of it, ``invariants`` are its self-checks."""
+"""Reads of the log: lists, heads, proofs. ``verification`` recomputes all of it."""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -22,8 +22,6 @@ from govern.services.audit.rules.names import ROUTINE
 
 T = TypeVar("T")
 LONGEST_TRANSACTION = timedelta(hours=1)
-ENTRY_KEY = AuditEntry.id
-HASH_KEY = AuditSeal.position
 _AT_ONCE = 500
 
 
@@ -53,10 +51,7 @@ class Inclusion:
 
 
 def list_entries(filters: Filters) -> Select[*tuple[Any, ...]]:
-    """Entries as ``id, at, actor_name, action, object_kind, object_id, payload, position`` (None while waiting).
-
-    To be paged by ``ENTRY_KEY``.
-    """
+    """Entries as ``id, at, actor_name, action, object_kind, object_id, payload, position`` (None while waiting)."""
     statement = select(
         AuditEntry.id,
         AuditEntry.at,
@@ -83,7 +78,7 @@ def list_entries(filters: Filters) -> Select[*tuple[Any, ...]]:
 
 
 def list_hashes() -> Select[*tuple[Any, ...]]:
-    """Sealed entries as ``id`` (the position) and ``leaf_hash``, nothing else; to be paged by ``HASH_KEY``."""
+    """Sealed entries as ``id`` (the position) and ``leaf_hash``, nothing else."""
     return select(AuditSeal.position.label("id"), AuditSeal.leaf_hash).order_by(AuditSeal.position.desc())
 
 

@@ -99,15 +99,6 @@ def list_altered(connection: Connection, entry_ids: Sequence[int]) -> Iterator[F
 
 
 # --- Recompute the whole log: every entry, its seal, every signed head, and a witness where somebody brings one.
-#
-# What is found, and how the row is named:
-#
-# - an entry's payload does not give the leaf hash of its seal: its code (HMAC) says which of the two changed;
-# - a repeated column does not say what the payload says;
-# - a seal without its entry names the entry that is gone, a gap in the positions the seal that is gone;
-# - an entry with a wrong code, a copy of another entry, or one without a seal before sealed ones was slipped in;
-# - a head that does not fit the tree tells where to look: the codes of all entries since the last head that fits;
-# - a witness larger than the log shows that the end was cut off, one that does not fit that history was rewritten.
 
 MOST_FAULTS = 100
 ROWS_AT_ONCE = 5_000
