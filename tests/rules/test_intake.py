@@ -19,7 +19,7 @@ def register(**names):
 
 
 def plan(text, members=(), given=None):
-    return plan_import(read_sheet(text.encode(), understood), given or {}, members=members, categories=[], today=TODAY)
+    return plan_import(read_sheet(text.encode(), understood), given or {}, members=members, categories={}, today=TODAY)
 
 
 def refused(found):

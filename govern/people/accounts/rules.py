@@ -380,17 +380,11 @@ LONGEST_ABSENCE = timedelta(days=92)
 
 
 class Post(Protocol):
-    @property
-    def role(self) -> Role:
-        """As what."""
+    """An appointment; ``valid_to`` is its last day."""
 
-    @property
-    def valid_from(self) -> date:
-        """The first day."""
-
-    @property
-    def valid_to(self) -> date | None:
-        """The last day."""
+    role: Role
+    valid_from: date
+    valid_to: date | None
 
 
 def is_deputy(post: Post) -> bool:

@@ -12,7 +12,9 @@ from govern.people.accounts.queries.people import get_user, list_seat_holders
 from govern.people.accounts.queries.terms import list_members_of
 from govern.people.bodies import queries, rules, signals
 from govern.people.bodies.models import Body, Seat
-from govern.people.bodies.rules import BodyKind, Stored
+from govern.people.bodies.rules import BodyKind
+from govern.people.members.models import College, Member
+from govern.people.members.queries.register import get_member
 from govern.people.members.rules import last_day
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import today_here
@@ -79,19 +81,17 @@ def check_sitter(user_id: int, seat_id: int, day: date) -> Days:
     seat = queries.get_seat(seat_id)
     theirs = {member_id for _user, member_id in list_members_of([user_id], day)} or {seat.member_id}
     for member_id in theirs:
-        _check_share(seat.body_id, member_id, day, seat_id, get_user(user_id).name)
-    body = queries.get_body_by_id(seat.body_id)
-    last = last_day(day, body.term_months)
-    return (None, last) if body.stays else (last, None)
+        _check_share(seat.body, member_id, day, seat_id, get_user(user_id).name)
+    last = last_day(day, seat.body.term_months)
+    return (None, last) if seat.body.stays else (last, None)
 
 
-def _check_share(body_id: int, member_id: int | None, day: date, besides: int | None = None, who: str = "") -> None:
-    body = queries.get_body_by_id(body_id)
+def _check_share(body: Body, member_id: int | None, day: date, besides: int | None = None, who: str = "") -> None:
     if not body.most_seats or member_id is None:
         return
     db.session.refresh(body, with_for_update=True)
-    held = queries.list_seats_of(member_id, body_id, day, besides=besides)
-    rules.check_share(body.most_seats, queries.name_of_member(member_id), held, who)
+    held = queries.list_seats_of(member_id, body.id, day, besides=besides)
+    rules.check_share(body.most_seats, get_member(member_id).name, held, who)
 
 
 def add_seat(  # noqa: PLR0913 - the fields of a seat
@@ -100,8 +100,8 @@ def add_seat(  # noqa: PLR0913 - the fields of a seat
     *,
     position: int,
     label: str,
-    member: Stored | None = None,
-    college: Stored | None = None,
+    member: Member | None = None,
+    college: College | None = None,
     votes: bool = True,
     is_chair: bool = False,
 ) -> Seat:
@@ -118,7 +118,7 @@ def add_seat(  # noqa: PLR0913 - the fields of a seat
                 number=rules.free_number(taken),
             )
         )
-    _check_share(body.id, member.id if member else None, today_here())
+    _check_share(body, member.id if member else None, today_here())
     seat = Seat(
         body_id=body.id,
         position=position,
@@ -135,10 +135,10 @@ def add_seat(  # noqa: PLR0913 - the fields of a seat
     return seat
 
 
-def change_seat(actor: Actor, seat: Seat, *, label: str, member: Stored | None, college: Stored | None) -> None:
+def change_seat(actor: Actor, seat: Seat, *, label: str, member: Member | None, college: College | None) -> None:
     """Its name, and whom it belongs to from now on. Rolls that were frozen keep what they say."""
     if member is not None and member.id != seat.member_id:
-        _check_share(seat.body_id, member.id, today_here(), seat.id)
+        _check_share(seat.body, member.id, today_here(), seat.id)
     before = {"label": seat.label, "member": seat.member_id, "college": seat.college_id}
     seat.label = label.strip()
     seat.member_id = member.id if member else None

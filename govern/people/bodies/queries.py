@@ -101,10 +101,6 @@ def list_seats_of(member_id: int, body_id: int, day: date, *, besides: int | Non
     return db.session.scalars(statement.order_by(Seat.position)).all()
 
 
-def name_of_member(member_id: int) -> str:
-    return str(db.session.scalars(select(Member.name).where(Member.id == member_id)).one())
-
-
 _ORGANISATIONS = aliased(Member, name="theirs"), aliased(Member, name="own")
 
 

@@ -2,9 +2,9 @@
 
 from typing import Any
 
-from flask import Blueprint, Response, redirect, url_for
+from flask import Blueprint, redirect, url_for
 from flask_babel import gettext as _
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.people.accounts.queries.terms import list_terms
 from govern.people.accounts.routes.people import day_asked
@@ -32,7 +32,7 @@ def index() -> Response:
 
 @bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_change)
-def new() -> Response | Redirect:
+def new() -> Response:
     form = BodyForm()
 
     def act() -> Body:
@@ -54,7 +54,7 @@ def show(body: Body) -> Response:
 
 @bp.post("/<int:body_id>/limit")
 @allow(rules.may_change, body=queries.get_body_by_id)
-def limit(body: Body) -> Response | Redirect:
+def limit(body: Body) -> Response:
     """Change how long a term lasts and how many seats one organisation may have."""
     form = RulesForm().guard(_limits(body))
     if not form.validate_on_submit():
@@ -67,7 +67,7 @@ def limit(body: Body) -> Response | Redirect:
 
 @bp.route("/<int:body_id>/notice", methods=["GET", "POST"])
 @allow(rules.may_change, body=queries.get_body_by_id)
-def notice(body: Body) -> Response | Redirect:
+def notice(body: Body) -> Response:
     """Change the days of notice, and for the assembly how many members can demand one."""
     form = editing(CallingForm, obj=body)
 
@@ -82,15 +82,15 @@ def notice(body: Body) -> Response | Redirect:
 
 @bp.post("/<int:body_id>/terms")
 @allow(rules.may_change, body=queries.get_body_by_id)
-def renew(body: Body) -> Response | Redirect:
-    form, key = RenewalForm(), body.id
+def renew(body: Body) -> Response:
+    form = RenewalForm()
     renewed = form.validate_on_submit() and attempt(
         form, lambda: actions.renew_terms(actor(), body, document=form.document.data or "")
     )
     if not renewed:
-        return _show(queries.get_body_by_id(key), form)
+        return _show(body, form)
     flash_message(_("Another term for %(names)s. They get an e-mail.", names=", ".join(renewed)))
-    return redirect(url_for(".show", body_id=key), code=303)
+    return redirect(url_for(".show", body_id=body.id), code=303)
 
 
 def _limits(body: Body) -> RulesForm:
@@ -124,7 +124,7 @@ def _show(body: Body, form: RulesForm | RenewalForm) -> Response:
 
 @bp.route("/<int:body_id>/seats/new", methods=["GET", "POST"])
 @allow(rules.may_change, body=queries.get_body_by_id)
-def new_seat(body: Body) -> Response | Redirect:
+def new_seat(body: Body) -> Response:
     taken = {seat.position for seat in queries.list_seats(body.id)}
     form = prefilled(NewSeatForm, position=rules.free_number(taken), votes=True)
     _offered(form)
@@ -147,7 +147,7 @@ def new_seat(body: Body) -> Response | Redirect:
 
 @bp.route("/seats/<int:seat_id>", methods=["GET", "POST"])
 @allow(rules.may_change, seat=queries.get_seat)
-def edit_seat(seat: Seat) -> Response | Redirect:
+def edit_seat(seat: Seat) -> Response:
     form = _offered(editing(SeatForm, label=seat.label, member=seat.member_id or 0, college=seat.college_id or 0), seat)
     if submitted(
         form,
@@ -155,7 +155,7 @@ def edit_seat(seat: Seat) -> Response | Redirect:
         _("The seat is changed. Votes that are already open do not change."),
     ):
         return redirect(url_for(".show", body_id=seat.body_id), code=303)
-    return page("bodies/edit_seat.html", form=form, seat=seat, body=queries.get_body_by_id(seat.body_id))
+    return page("bodies/edit_seat.html", form=form, seat=seat, body=seat.body)
 
 
 def _owners(form: SeatForm) -> dict[str, Any]:

@@ -4,20 +4,11 @@ from collections.abc import Collection, Sequence
 from datetime import timedelta
 from enum import StrEnum
 from itertools import count
-from typing import Protocol
 
 from govern.kernel.actor import Actor, Capacity
 from govern.kernel.errors import RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-
-
-class Stored(Protocol):
-    """Anything with a database key: a member, a college."""
-
-    @property
-    def id(self) -> int:
-        """The key."""
 
 
 class BodyKind(StrEnum):

@@ -94,14 +94,9 @@ def ask_yearly(actor: Actor, since: date | None) -> None:
         raise NotAllowedError(_("The secretariat says from when confirmations are asked for."))
     duty = db.session.get(InterestDuty, 1)
     before = {"asked_at": duty.asked_at if duty else None}
-    if since is None:
-        if duty is not None:
-            db.session.delete(duty)
-    else:
-        asked_at = clock.start_of_day(since, get_cluster().zone)
-        if duty is None:
-            db.session.add(InterestDuty(id=1, asked_at=asked_at))
-        else:
-            duty.asked_at = asked_at
+    if since is not None:
+        db.session.merge(InterestDuty(id=1, asked_at=clock.start_of_day(since, get_cluster().zone)))
+    elif duty is not None:
+        db.session.delete(duty)
     db.session.flush()
     record(actor, "interests.asked", "cluster", 1, before=before, after={"since": since})

@@ -53,6 +53,11 @@ class Interest(Model):
         holder = self.member or self.user
         return holder.name if holder else ""
 
+    @property
+    def with_whom(self) -> str:
+        """The counterparty as people read it: its name, of a subject with the code before it."""
+        return f"{self.code.upper()} {self.name}".strip() if self.counterparty is Counterparty.SUBJECT else self.name
+
 
 @certified()
 class InterestConfirmation(Model):

@@ -23,7 +23,7 @@ from govern.pending import select_item
 from govern.people.accounts.models import User
 from govern.people.interests import rules
 from govern.people.interests.models import Interest, InterestConfirmation, InterestDuty
-from govern.people.interests.rules import Counterparty, InterestKind
+from govern.people.interests.rules import InterestKind
 from govern.people.members.models import Member
 from govern.services.cluster.queries import today_here
 
@@ -148,10 +148,3 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
             or_(InterestConfirmation.valid_until.is_(None), InterestConfirmation.valid_until <= soon),
         )
     )
-
-
-def counterparty_words(kind: Counterparty, name: str, code: str) -> str:
-    """The counterparty as people read it: ``line L3``, or its name."""
-    if kind is Counterparty.SUBJECT:
-        return f"{code.upper()} {name}".strip()
-    return name

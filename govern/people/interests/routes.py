@@ -2,16 +2,16 @@
 
 from typing import Any
 
-from flask import Blueprint, Response, redirect, request, url_for
+from flask import Blueprint, redirect, request, url_for
 from flask_babel import gettext as _
 from flask_login import current_user
-from werkzeug.wrappers import Response as Redirect
+from werkzeug.wrappers import Response
 
 from govern.extensions import db
 from govern.kernel import clock
 from govern.people.accounts.rules import local_path
 from govern.people.interests import actions, queries, rules
-from govern.people.interests.forms import COUNTERPARTIES, KINDS, ConfirmForm, DutyForm, InterestForm, register_filter
+from govern.people.interests.forms import KINDS, ConfirmForm, DutyForm, InterestForm, register_filter
 from govern.people.interests.models import Interest
 from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import list_departments, today_here
@@ -39,24 +39,24 @@ def index() -> Response:
         may_manage=rules.may_manage(actor()),
         reads_all=rules.reads_register(actor()),
         actor=actor(),
+        kinds=KINDS,
         **_standing(),
-        **_words(),
     )
 
 
 @bp.route("/confirmation", methods=["GET", "POST"])
 @allow(rules.may_open)
-def confirmation() -> Response | Redirect:
+def confirmation() -> Response:
     """Confirm the own declarations as they stand, for a year, and go back to where that was asked for."""
     form = prefilled(ConfirmForm, next=local_path(request.args.get("next")))
     if submitted(form, lambda: actions.confirm(actor()), _("Your interests are confirmed for a year.")):
         return redirect(local_path(form.next.data) or url_for(".index"), code=303)
-    return page("interests/confirmation.html", form=form, lines=queries.list_own(actor()), **_standing(), **_words())
+    return page("interests/confirmation.html", form=form, lines=queries.list_own(actor()), kinds=KINDS, **_standing())
 
 
 @bp.route("/new", methods=["GET", "POST"])
 @allow(rules.may_open)
-def new() -> Response | Redirect:
+def new() -> Response:
     form = _offered(prefilled(InterestForm, since=today_here()))
 
     def act() -> None:
@@ -70,7 +70,7 @@ def new() -> Response | Redirect:
 
 @bp.post("/<int:interest_id>/end")
 @allow(rules.may_end, interest=queries.get_interest)
-def end(interest: Interest) -> Redirect:
+def end(interest: Interest) -> Response:
     actions.end(actor(), interest)
     flash_message(_("Interest ended"))
     return redirect(url_for(".index"), code=303)
@@ -78,7 +78,7 @@ def end(interest: Interest) -> Redirect:
 
 @bp.route("/yearly", methods=["GET", "POST"])
 @allow(rules.may_manage)
-def yearly() -> Response | Redirect:
+def yearly() -> Response:
     asked_at, _confirmed, _until = queries.find_confirmation(actor().user_id)
     form = editing(DutyForm, since=clock.local_day(asked_at, current_user.cluster.zone) if asked_at else None)
     on, off = _("Everybody confirms their interests once a year."), _("Yearly confirmation is turned off.")
@@ -97,10 +97,6 @@ def _standing() -> dict[str, Any]:
     asked_at, confirmed_at, valid_until = queries.find_confirmation(actor().user_id)
     due = rules.has_to_confirm(actor()) and rules.is_due(asked_at, valid_until, clock.now())
     return {"due": due, "asked_at": asked_at, "confirmed_at": confirmed_at, "valid_until": valid_until}
-
-
-def _words() -> dict[str, Any]:
-    return {"kinds": KINDS, "counterparties": COUNTERPARTIES, "with_whom": queries.counterparty_words}
 
 
 def _offered(form: InterestForm) -> InterestForm:

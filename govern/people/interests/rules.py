@@ -58,19 +58,11 @@ class InterestDraft:
 
 
 class Declared(Protocol):
-    """Whose declaration it is, and whether it still holds."""
+    """Whose declaration it is, a member's or a person's, and when it was taken out of the register."""
 
-    @property
-    def member_id(self) -> int | None:
-        """The organisation that declared it."""
-
-    @property
-    def user_id(self) -> int | None:
-        """The person that declared it."""
-
-    @property
-    def ended_at(self) -> datetime | None:
-        """When it was taken out of the register."""
+    member_id: int | None
+    user_id: int | None
+    ended_at: datetime | None
 
 
 def check_draft(draft: InterestDraft) -> None:

@@ -1,6 +1,7 @@
 """Shapes of what is typed on the pages of members. By-laws are in rules, never here."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import fields
 from typing import Any
 
 from flask_babel import gettext as _
@@ -14,20 +15,19 @@ from wtforms import (
     IntegerField,
     RadioField,
     SelectField,
-    SelectMultipleField,
     StringField,
     TextAreaField,
 )
+from wtforms.fields.choices import SelectChoice  # type: ignore[attr-defined]  # stubs lag behind WTForms 3.3
 from wtforms.validators import InputRequired, Length, NumberRange, Optional, ValidationError
-from wtforms.widgets import CheckboxInput, ListWidget
 
 from govern.kernel.actor import Role
 from govern.people.accounts.forms import WhoseForm
-from govern.people.accounts.rules import MEMBER_ROLES, looks_like_email
+from govern.people.accounts.rules import looks_like_email
 from govern.people.members.rules import ByLaws, MemberStatus
 from govern.people.members.rules.admission import ApplicationState, Finding
 from govern.people.members.rules.persons import mailboxes
-from govern.web.forms import EditForm, Required, countries, text_value
+from govern.web.forms import CheckboxList, EditForm, Required, countries, text_value
 
 SHORT, LONG = 40, 300
 STATUS_NAMES = {
@@ -126,23 +126,19 @@ class StatusForm(FlaskForm):
     reason = TextAreaField(_l("Reason"), [InputRequired(_l("Give a reason: the decision, the letter or the rule."))])
     document = StringField(_l("Document"), [Length(max=LONG)])
     notice_on = DateField(_l("Day of the notice"), [Optional()])
-    again = SelectMultipleField(
-        _l("Invite again"), coerce=int, choices=[], widget=ListWidget(), option_widget=CheckboxInput()
-    )
+    again = CheckboxList(_l("Invite again"), coerce=int, choices=[])
 
 
 class RepresentativeForm(WhoseForm):
     email = StringField(_l("E-mail address"), [Required(), an_email])
     name = StringField(_l("Full name"), [Length(max=LONG)])
-    role = SelectField(_l("Role"), [Required()])
+    role = SelectField(
+        _l("Role"), [Required()], choices=[SelectChoice(role.value, name) for role, name in ROLE_NAMES.items()]
+    )
     rank = IntegerField(_l("Order among the deputies"), [Optional(), NumberRange(1, 99)])
     valid_from = DateField(_l("First day"), [Required()])
     valid_to = DateField(_l("Last day"), [Optional()])
     document = StringField(_l("Document"), [InputRequired(_l("Name the document that appoints this person."))])
-
-    def offer(self) -> "RepresentativeForm":
-        self.role.choices = {role.value: str(ROLE_NAMES[role]) for role in MEMBER_ROLES}
-        return self
 
 
 class InvitationsForm(FlaskForm):
@@ -178,9 +174,7 @@ class ReplaceForm(WhoseForm):
     name = StringField(_l("Full name"), [Length(max=LONG)])
     valid_from = DateField(_l("First day"), [Required()])
     document = StringField(_l("Document"), [InputRequired(_l("Name the document that appoints this person."))])
-    ends = SelectMultipleField(
-        _l("Ends too"), coerce=int, choices=[], widget=ListWidget(), option_widget=CheckboxInput()
-    )
+    ends = CheckboxList(_l("Ends too"), coerce=int, choices=[])
 
 
 class EndForm(FlaskForm):
@@ -197,14 +191,10 @@ class LicenceForm(FlaskForm):
     number = StringField(_l("Number"), [Required(), Length(max=SHORT)])
     issuer = StringField(_l("Issued by"), [Length(max=LONG)])
     scope = StringField(_l("What it allows"), [Length(max=LONG)])
-    kind = SelectField(_l("Kind"), default="licence")
+    kind = SelectField(_l("Kind"), choices=[SelectChoice(*one) for one in LICENCE_KINDS.items()], default="licence")
     document = StringField(_l("Document"), [Length(max=LONG)])
     valid_from = DateField(_l("First day"), [Optional()])
     valid_to = DateField(_l("Last day"), [Optional()])
-
-    def offer(self) -> "LicenceForm":
-        self.kind.choices = {kind: str(name) for kind, name in LICENCE_KINDS.items()}
-        return self
 
     def values(self) -> dict[str, Any]:
         """What ``add_licence`` takes."""
@@ -291,8 +281,8 @@ class ApplicationForm(FlaskForm):
 
 def ask(criteria: Iterable[Any]) -> ApplicationForm:
     needed = InputRequired(_l("Answer this question."))
-    fields = {f"answer_{c.id}": TextAreaField(c.question, [needed, Length(max=MOST_TEXT)]) for c in criteria}
-    made: type[ApplicationForm] = type("AskedForm", (ApplicationForm,), fields)
+    asked = {f"answer_{c.id}": TextAreaField(c.question, [needed, Length(max=MOST_TEXT)]) for c in criteria}
+    made: type[ApplicationForm] = type("AskedForm", (ApplicationForm,), asked)
     return made()
 
 
@@ -310,14 +300,12 @@ class ExamineForm(EditForm):
 def examination(answers: Iterable[Any], *, blank: bool) -> ExamineForm:
     """A choice and a reason for each criterion, as it stands now."""
     choices = {finding.value: str(FINDING_NAMES[finding]) for finding in Finding}
-    fields: dict[str, Any] = {}
+    asked: dict[str, Any] = {}
     for answer in answers:
         criterion = answer.criterion
-        fields[f"finding_{criterion.id}"] = RadioField(
-            criterion.question, choices=choices, default=answer.finding.value
-        )
-        fields[f"reason_{criterion.id}"] = StringField(_("Reason"), [Length(max=LONG)], default=answer.reason)
-    made: type[ExamineForm] = type("ExaminationForm", (ExamineForm,), fields)
+        asked[f"finding_{criterion.id}"] = RadioField(criterion.question, choices=choices, default=answer.finding.value)
+        asked[f"reason_{criterion.id}"] = StringField(_("Reason"), [Length(max=LONG)], default=answer.reason)
+    made: type[ExamineForm] = type("ExaminationForm", (ExamineForm,), asked)
     return (made(formdata=None) if blank else made()).guard(made(formdata=None))
 
 
@@ -412,12 +400,4 @@ class ByLawsForm(EditForm):
     open_to_public = BooleanField(_l("Anybody can apply on the public page"))
 
     def figures(self) -> ByLaws:
-        return ByLaws(
-            decision_months=int(self.decision_months.data or 0),
-            appeal_days=int(self.appeal_days.data or 0),
-            notice_months=int(self.notice_months.data or 0),
-            change_days=int(self.change_days.data or 0),
-            contact_months=int(self.contact_months.data or 0),
-            inside_percent=int(self.inside_percent.data or 0),
-            open_to_public=bool(self.open_to_public.data),
-        )
+        return ByLaws(**{each.name: self[each.name].data for each in fields(ByLaws)})

@@ -272,6 +272,9 @@ class Succession(Model):
     reason: Mapped[str]
     document: Mapped[str]
 
+    absorbed: Mapped["Member"] = relationship(foreign_keys=from_id, viewonly=True)
+    successor: Mapped["Member"] = relationship(foreign_keys=to_id, viewonly=True)
+
 
 @certified()
 class MembershipRules(Model):

@@ -3,11 +3,12 @@
 from collections.abc import Sequence
 from typing import Any
 
-from sqlalchemy import Date, Row, Select, String, cast, func, literal, null, select
+from sqlalchemy import Row, Select, func, select
 
-from govern.database import Instant, fetch
+from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
+from govern.pending import select_item
 from govern.people.witnesses.models import Witness
 from govern.people.witnesses.rules import TOLD, Fault
 from govern.services.audit.models import Cosignature
@@ -26,12 +27,5 @@ def list_witnesses() -> Sequence[Row[Witness, Cosignature]]:
 
 def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     """Kind "witness" for each that refuses."""
-    statement = select(
-        cast(literal("witness"), String).label("kind"),
-        Witness.id.label("object_id"),
-        Witness.name.label("title"),
-        cast(literal(""), String).label("detail"),
-        cast(null(), Instant).label("due_at"),
-        cast(null(), Date).label("due_on"),
-    )
+    statement = select_item("witness", Witness.id, Witness.name)
     return statement.where(Witness.fault != Fault.AWAY) if actor.has(*TOLD) else None

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, time, timedelta
 from itertools import groupby
+from operator import attrgetter
 from typing import Any
 
 from flask_babel import gettext as _
@@ -22,7 +23,6 @@ from govern.people.accounts.queries.people import (
     acts_for,
     get_appointment,
     get_appointment_label,
-    get_user,
     list_confirmers,
     list_holders,
     list_representatives,
@@ -69,7 +69,7 @@ def awaited_then(actor: Actor, user: User, member_id: int) -> Awaits | None:
 
 
 def ask_secretariat(actor: Actor, appointment: Appointment) -> None:
-    person, label = get_user(appointment.user_id), get_appointment_label(appointment)
+    person, label = appointment.user, get_appointment_label(appointment)
     for reader in list_holders({Role.SECRETARIAT}, today_here()):
         with written_for(reader):
             queue_mail(
@@ -91,7 +91,7 @@ def ask_secretariat(actor: Actor, appointment: Appointment) -> None:
 
 
 def tell_refused(appointment: Appointment, reason: str) -> None:
-    person, label = get_user(appointment.user_id), get_appointment_label(appointment)
+    person, label = appointment.user, get_appointment_label(appointment)
     for reader in list_confirmers(appointment.member_id or 0):
         with written_for(reader):
             queue_mail(
@@ -112,7 +112,7 @@ def tell_refused(appointment: Appointment, reason: str) -> None:
 
 def ask_member(actor: Actor, appointment: Appointment) -> None:
     """Ask those who speak for the member whether the person shall vote for it."""
-    person, label = get_user(appointment.user_id), get_appointment_label(appointment)
+    person, label = appointment.user, get_appointment_label(appointment)
     for reader in list_confirmers(appointment.member_id or 0):
         with written_for(reader):
             queue_mail(
@@ -150,7 +150,7 @@ def told_after(appointment: Appointment, done: str) -> str:
 
 def tell_ended(actor: Actor, ended: Sequence[Appointment], *, successor: str = "") -> None:
     """Tell one person what it no longer acts as, in one mail; ``successor`` took over the first of them."""
-    user = get_user(ended[0].user_id)
+    user = ended[0].user
     if user.id == actor.user_id:
         return
     with written_for(user):
@@ -220,7 +220,9 @@ def _readers(posts: Sequence[Appointment]) -> list[tuple[User, list[Appointment]
 
 def _tell(actor: Actor, reader: User, began: Sequence[Appointment], ended: Sequence[Appointment]) -> None:
     with written_for(reader):
-        lines = [_("%(name)s no longer acts for %(label)s.", name=_name(post), label=post_text(post)) for post in ended]
+        lines = [
+            _("%(name)s no longer acts for %(label)s.", name=post.user.name, label=post_text(post)) for post in ended
+        ]
         lines += [_began(post) for post in began]
         first = [*began, *ended][0]
         queue_mail(
@@ -243,12 +245,8 @@ def _tell(actor: Actor, reader: User, began: Sequence[Appointment], ended: Seque
 def _began(post: Appointment) -> str:
     whom, by = ", ".join(filter(None, [post_text(post), span(post)])), post.document or _("none")
     return str(
-        _("%(name)s is appointed for %(label)s. Document: %(document)s", name=_name(post), label=whom, document=by)
+        _("%(name)s is appointed for %(label)s. Document: %(document)s", name=post.user.name, label=whom, document=by)
     )
-
-
-def _name(post: Appointment) -> str:
-    return get_user(post.user_id).name
 
 
 def _key(posts: Sequence[Appointment]) -> str:
@@ -288,7 +286,7 @@ def tell_first_day(arguments: Mapping[str, Any]) -> None:
     post = get_appointment(arguments["appointment"])
     if post.ended_at is not None:
         return
-    user, label = get_user(post.user_id), get_appointment_label(post)
+    user, label = post.user, get_appointment_label(post)
     if post.awaits is None:
         with written_for(user):
             subject = _("From today on you act for %(label)s", label=post_text(post))
@@ -313,7 +311,7 @@ def tell_after_deputy(arguments: Mapping[str, Any]) -> None:
             if ballots:
                 label = get_appointment_label(post)
                 subject = _("You alone vote for %(label)s again", label=label)
-                said = _("%(name)s no longer stands in for you.", name=get_user(post.user_id).name)
+                said = _("%(name)s no longer stands in for you.", name=post.user.name)
                 _write(f"back:{post.id}", delegate, subject, said, ballots)
 
 
@@ -349,7 +347,7 @@ def relieve(actor: Actor, successor: Appointment) -> None:
             db.session.flush()
             record(actor, "appointment.ended", "appointment", held.id, after={"last_day": held.valid_to})
             if not again:
-                tell_ended(actor, [held], successor=get_user(successor.user_id).name)
+                tell_ended(actor, [held], successor=successor.user.name)
 
 
 # --- What people hold of a member that leaves the cluster, and of one that comes back.
@@ -398,14 +396,9 @@ def tell_staying(actor: Actor, change_id: int, name: str, kept: Sequence[Appoint
 
 def _concerned(actor: Actor, posts: Sequence[Appointment]) -> Iterator[tuple[User, list[Appointment]]]:
     """Each person but ``actor`` with what it holds of these."""
-    for user_id, theirs in groupby(sorted(posts, key=_holder), _holder):
-        user = get_user(user_id)
-        if user.active and user_id != actor.user_id:
+    for user, theirs in groupby(sorted(posts, key=attrgetter("user_id")), attrgetter("user")):
+        if user.active and user.id != actor.user_id:
             yield user, list(theirs)
-
-
-def _holder(post: Appointment) -> int:
-    return post.user_id
 
 
 def end_before_return(actor: Actor, lost: Sequence[Appointment], on: date) -> None:

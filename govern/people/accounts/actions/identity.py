@@ -20,18 +20,16 @@ DAYS = 7
 """How long the links to a new address work."""
 
 
-def rename(user: User, name: str, *, confirmed: bool = False) -> bool:
+def rename(user: User, name: str, *, confirmed: bool = False) -> None:
     """Call the person ``name``, at once where only accents or capitals differ; else that waits for the secretariat.
 
-    Returns whether it is called so now. Anybody could take the name of the chair otherwise, word by word.
+    Anybody could take the name of the chair otherwise, word by word.
     """
     name = name.strip()
     if name != user.name and not confirmed and plain_words(user.name) != plain_words(name):
         user.asked_name = name
-        return False
-    if name != user.name or confirmed:
+    elif name != user.name or confirmed:
         user.name, user.asked_name = name, ""
-    return True
 
 
 def answer_name(actor: Actor, user: User, *, accept: bool) -> None:

@@ -18,6 +18,7 @@ from govern.people.accounts import keys, rules
 from govern.people.accounts.actions import mails
 from govern.people.accounts.models import Appointment, RateWindow, RecoveryCode, SignInLink, SignInSession, User
 from govern.people.accounts.queries.people import list_people_at
+from govern.people.accounts.queries.signed_in import capacity_of
 from govern.people.accounts.rules import Limit
 from govern.services.audit.actions import record
 from govern.services.jobs.actions import enqueue
@@ -161,13 +162,12 @@ def make_ballot_link(user: User, post: Appointment, *, next_url: str, expires_at
     It holds until ``expires_at`` or for a week, whichever ends first.
     """
     token, now = keys.new_token(), clock.now()
-    target = post.member_id or post.seat_id or post.department_id
     link = SignInLink(
         token_hash=keys.token_hash(token),
         user_id=user.id,
         purpose=BALLOT,
         next_url=rules.local_path(next_url),
-        hat_key=rules.capacity_key(post.kind, target),
+        hat_key=capacity_of(post),
         created_at=now,
         expires_at=min(expires_at, now + rules.BALLOT_LINK_LIFETIME),
     )
@@ -272,10 +272,9 @@ def _key(limit: Limit, key: str) -> str:
 
 def _hit(connection: Connection, limit: Limit, key: str, now: datetime) -> datetime:
     """Count one; returns until when to wait (``now`` when the limit is not used up)."""
-    make = database.upsert_into
     over = RateWindow.started_at <= now - limit.window
     statement = (
-        make(RateWindow)
+        database.upsert_into(RateWindow)
         .values(key=_key(limit, key), started_at=now, hits=1)
         .on_conflict_do_update(
             index_elements=["key"],

@@ -32,7 +32,6 @@ from govern.people.accounts.queries.people import (
     find_person,
     get_appointment,
     get_appointment_label,
-    get_user,
     list_holders,
     list_mandates,
 )
@@ -283,7 +282,7 @@ def check_mandate(user: User, role: Role, member_id: int, days: tuple[date, date
     rules.check_mandate(
         role,
         votes_for={name for one, name in held if one.user_id == user.id and one.member_id != member_id},
-        delegate=get_user(delegate.user_id).name if delegate else "",
+        delegate=delegate.user.name if delegate else "",
     )
 
 
@@ -316,7 +315,7 @@ def agree(actor: Actor, appointment: Appointment) -> None:
     ended before.
     """
     _check_asked(appointment)
-    was, user = appointment.awaits, get_user(appointment.user_id)
+    was, user = appointment.awaits, appointment.user
     seen = was is Awaits.SECRETARIAT
     appointment.awaits = awaited_then(actor, user, appointment.member_id or 0) if seen else None
     db.session.flush()

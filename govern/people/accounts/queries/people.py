@@ -216,20 +216,17 @@ def list_demo_people(day: date) -> list[DemoPerson]:
         .group_by(Appointment.role)
     )
     place = case({role: number for number, role in enumerate(DEMO_ROLES)}, value=Appointment.role)
-    statement = _with_targets(
-        select(Appointment.id, User.name, Appointment.role, _label()).select_from(Appointment).join(Appointment.user)
-    )
-    rows = db.session.execute(statement.where(Appointment.id.in_(first)).order_by(place))
-    return [DemoPerson(*row) for row in rows]
+    return _read_demo_people(Appointment.id.in_(first), place)
 
 
 def list_demo_appointments(day: date) -> list[DemoPerson]:
     """Everybody of the demonstration in office on ``day``, by name."""
-    statement = _with_targets(
-        select(Appointment.id, User.name, Appointment.role, _label()).select_from(Appointment).join(Appointment.user)
-    )
-    rows = db.session.execute(statement.where(valid_on(day)).order_by(User.name, Appointment.id))
-    return [DemoPerson(*row) for row in rows]
+    return _read_demo_people(valid_on(day), User.name, Appointment.id)
+
+
+def _read_demo_people(which: ColumnElement[bool], *order: Any) -> list[DemoPerson]:
+    people = select(Appointment.id, User.name, Appointment.role, _label()).join_from(Appointment, User)
+    return [DemoPerson(*row) for row in db.session.execute(_with_targets(people).where(which).order_by(*order))]
 
 
 # --- Several people may share a mailbox: an address says where somebody is reached, and its name who of them it is.
@@ -355,16 +352,12 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]]:
     if actor.is_staff:
         asked.append(and_(Appointment.awaits == Awaits.SECRETARIAT, Appointment.user_id != actor.user_id))
     stands = stands_on(today_here())
-    posts = _need("appointment", Appointment.id).join(Appointment, User.id == Appointment.user_id)
+    posts = select_item("appointment", Appointment.id, User.name).join_from(User, Appointment)
     waiting = posts.where(stands, or_(*asked))
     if not actor.is_staff:
         return waiting
-    names = _need("name", User.id).where(User.asked_name != "", User.active.is_(True))
+    names = select_item("name", User.id, User.name).where(User.asked_name != "", User.active.is_(True))
     return select(union_all(select(waiting.subquery()), select(names.subquery())).subquery())
-
-
-def _need(kind: str, key: Any) -> Select[*tuple[Any, ...]]:
-    return select_item(kind, key, User.name).select_from(User)
 
 
 def list_asked(user_id: int) -> list[tuple[Appointment, str]]:

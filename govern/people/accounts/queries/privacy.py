@@ -9,7 +9,6 @@ from sqlalchemy import (
     ColumnElement,
     Integer,
     LargeBinary,
-    Row,
     Table,
     and_,
     exists,
@@ -21,7 +20,6 @@ from sqlalchemy import (
 
 from govern.database import fetch
 from govern.extensions import Model, db
-from govern.kernel.errors import NotFoundError
 from govern.people.accounts import signals
 from govern.people.accounts.models import Appointment, Erasure, User
 from govern.people.accounts.queries.signed_in import agreed_on
@@ -48,23 +46,19 @@ def collect(user_id: int, *, for_others: bool = False) -> dict[str, list[dict[st
     Every table is asked, so that a new area is part of the answer without anybody remembering it. ``for_others``:
     somebody else fetches it and finds no ballot of a vote that has not closed or was withdrawn.
     """
-    user = db.session.get(User, user_id)
-    if user is None:
-        raise NotFoundError
+    user = fetch(User, user_id)
     found: dict[str, list[dict[str, Any]]] = {}
     for table in Model.metadata.sorted_tables:
         places = _places(table, user)
         if places:
-            told = and_(or_(*places), _closed(table)) if for_others and CAST in table.c else or_(*places)
+            told = or_(*places)
+            if for_others and CAST in table.c:
+                told = and_(told, table.c.vote_id.in_(signals.readable_votes.get()()))
             rows = db.session.execute(select(*_open(table)).where(told)).mappings()
             kept = [{name: _plain(value) for name, value in _without_links(dict(row)).items()} for row in rows]
             if kept:
                 found[table.name] = kept
     return found
-
-
-def _closed(table: Table) -> ColumnElement[bool]:
-    return table.c.vote_id.in_(signals.readable_votes.get()())
 
 
 def _without_links(row: dict[str, Any]) -> dict[str, Any]:
@@ -124,11 +118,7 @@ def get_erasure(erasure_id: int) -> Erasure:
     return fetch(Erasure, erasure_id)
 
 
-def list_erasures() -> Sequence[Row[Erasure, User]]:
-    """Requests that wait for a second person, the oldest first."""
-    return db.session.execute(
-        select(Erasure, User)
-        .join(User, User.id == Erasure.user_id)
-        .where(Erasure.done_at.is_(None), Erasure.refused_at.is_(None))
-        .order_by(Erasure.id)
-    ).all()
+def list_erasures(user_id: int) -> Sequence[Erasure]:
+    """Requests about this person that wait for a second one, the oldest first."""
+    waiting = select(Erasure).where(Erasure.user_id == user_id, Erasure.done_at.is_(None), Erasure.refused_at.is_(None))
+    return db.session.scalars(waiting.order_by(Erasure.id)).all()

@@ -48,7 +48,7 @@ from govern.people.accounts.routes.login import HALF_WAY, half_way, onward, visi
 from govern.services.cluster.queries import translated_for
 from govern.web import acting
 from govern.web.access import actor, allow, public
-from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted, text_value
+from govern.web.forms import PlainForm, attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.transaction import release
 
@@ -171,13 +171,9 @@ def session_end() -> Response:
 @allow(rules.is_signed_in)
 def address() -> Response:
     form, user = AddressForm(), get_user(actor().user_id)
-    if form.validate_on_submit() and accepted(form, lambda: identity.ask_address(user, text_value(form.email))):
-        flash_message(
-            _(
-                "We have sent a link to %(email)s. Open it, then confirm from your old address.",
-                email=text_value(form.email),
-            )
-        )
+    email = text_value(form.email)
+    done = _("We have sent a link to %(email)s. Open it, then confirm from your old address.", email=email)
+    if submitted(form, lambda: identity.ask_address(user, email), done):
         return redirect(url_for("accounts.account"), code=303)
     return page("accounts/address.html", form=form, user=user)
 
@@ -234,16 +230,11 @@ def ask_for_second_step() -> Response | None:
     return redirect(url_for("accounts.account", _anchor="ways-in"), code=303)
 
 
-def _address(secret: str) -> str:
-    user = get_user(actor().user_id)
-    return keys.totp_address(secret, email=user.email, issuer=current_user.cluster.name)
-
-
 @bp.post("/account/second-step/start")
 @allow(rules.is_signed_in)
 def second_step_start() -> Response:
     """Make a secret; it waits in this browser's cookie until a first code proves that it arrived."""
-    if not rules.is_fresh(current_user.method, current_user.signed_in_at, clock.now()):
+    if not rules.is_fresh(*_came()):
         raise NotAllowedError(
             _("Sign out and sign in again first. This is possible within half an hour of signing in.")
         )
@@ -268,7 +259,8 @@ def second_step_qr() -> Response:
     """The code to scan, as a file: the content security policy allows no inline images."""
     if WAITING not in session:
         abort(404)
-    return current_app.response_class(keys.qr_svg(_address(session[WAITING])), mimetype="image/svg+xml")
+    shown = keys.totp_address(session[WAITING], email=get_user(actor().user_id).email, issuer=current_user.cluster.name)
+    return current_app.response_class(keys.qr_svg(shown), mimetype="image/svg+xml")
 
 
 @bp.post("/account/second-step")
@@ -395,9 +387,8 @@ def refuse_rescue(rescue: Rescue) -> Response:
 
 
 def _decide(rescue: Rescue, action: Callable[[Actor, Rescue], None], done: str) -> Response:
-    plain, key, user_id = PlainForm(), rescue.id, rescue.user_id
-    if plain.validate_on_submit() and accepted(plain, lambda: action(actor(), get_rescue(key))):
-        flash_message(done)
+    plain, user_id = PlainForm(), rescue.user_id
+    if submitted(plain, lambda: action(actor(), rescue), done):
         return redirect(url_for("people.second_step", user_id=user_id), code=303)
     form = RescueForm(formdata=None)
     form.form_errors = plain.form_errors

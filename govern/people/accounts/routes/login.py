@@ -81,7 +81,7 @@ def _remembered() -> tuple[str, list[int]]:
 
 def visitor() -> Visitor:
     device, people = _remembered()
-    return Visitor(request.remote_addr or "", device, frozenset(people))
+    return Visitor(remote_address(), device, frozenset(people))
 
 
 def remember(response: Response, user_id: int) -> Response:
@@ -295,9 +295,8 @@ def _demo_let_in(appointment_id: int) -> Response:
     if not _demo_here():
         raise NotFoundError
     appointment = get_appointment(appointment_id)
-    user = get_user(appointment.user_id)
     next_url = request.form.get("next")
-    return let_in(user, method="demo", next_url=next_url or home(), capacity_key=capacity_of(appointment))
+    return let_in(appointment.user, method="demo", next_url=next_url, capacity_key=capacity_of(appointment))
 
 
 @bp.post("/demo-sign-in/<int:appointment_id>")

@@ -1,6 +1,6 @@
 """People of the cluster or of one member: appointments, terms, closing an account, personal data."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import date
 from functools import partial
 from json import dumps
@@ -13,7 +13,7 @@ from flask_login import current_user
 from werkzeug.wrappers import Response
 
 from govern.extensions import db
-from govern.kernel.actor import Capacity, Role, under
+from govern.kernel.actor import Actor, Capacity, Role, under
 from govern.kernel.errors import RuleBrokenError
 from govern.people.accounts import keys, rules
 from govern.people.accounts.actions import closing
@@ -64,7 +64,7 @@ from govern.services.notifications.actions.queue import day_text
 from govern.services.notifications.queries import list_undelivered
 from govern.web import acting
 from govern.web.access import actor, allow, public
-from govern.web.forms import PlainForm, accepted, attempt, flash_message, submitted, text_value
+from govern.web.forms import PlainForm, attempt, flash_message, submitted, text_value
 from govern.web.pages import page
 from govern.web.paging import cut, keyset
 from govern.web.sheets import Cell
@@ -164,7 +164,7 @@ def end(appointment: Appointment) -> Response:
         "accounts/end.html",
         form=form,
         appointment=appointment,
-        person=get_user(appointment.user_id),
+        person=appointment.user,
         label=get_appointment_label(appointment),
         role_name=ROLE_NAMES[appointment.role],
     )
@@ -421,13 +421,12 @@ def privacy(user: User) -> Response:
 
 
 def _erasure_page(user: User, form: ErasureForm) -> Response:
-    waiting = [request for request, person in list_erasures() if person.id == user.id]
     shared = user.active and shares_mailbox(user)
     return page(
         "accounts/privacy.html",
         form=form,
         user=user,
-        waiting=waiting,
+        waiting=list_erasures(user.id),
         me=actor().user_id,
         shared=shared,
         erased=user.email == rules.pseudonym(user.id)[1],
@@ -437,20 +436,18 @@ def _erasure_page(user: User, form: ErasureForm) -> Response:
 @people_bp.post("/people/erasures/<int:erasure_id>/confirm")
 @allow(rules.may_erase, erasure=get_erasure)
 def confirm_erasure(erasure: Erasure) -> Response:
-    return _decide(erasure, erase=True)
+    return _decide(erasure, closing.confirm_erasure, _("Data of a person erased"))
 
 
 @people_bp.post("/people/erasures/<int:erasure_id>/refuse")
 @allow(rules.may_erase, erasure=get_erasure)
 def refuse_erasure(erasure: Erasure) -> Response:
-    return _decide(erasure, erase=False)
+    return _decide(erasure, closing.refuse_erasure, _("Nothing was erased."))
 
 
-def _decide(erasure: Erasure, *, erase: bool) -> Response:
-    plain, key, user_id = PlainForm(), erasure.id, erasure.user_id
-    action = closing.confirm_erasure if erase else closing.refuse_erasure
-    if plain.validate_on_submit() and accepted(plain, lambda: action(actor(), get_erasure(key))):
-        flash_message(_("Data of a person erased") if erase else _("Nothing was erased."))
+def _decide(erasure: Erasure, action: Callable[[Actor, Erasure], None], done: str) -> Response:
+    plain, user_id = PlainForm(), erasure.user_id
+    if submitted(plain, lambda: action(actor(), erasure), done):
         return redirect(url_for("people.privacy", user_id=user_id), code=303)
     form = ErasureForm(formdata=None)
     form.form_errors = plain.form_errors

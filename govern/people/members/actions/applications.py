@@ -52,7 +52,7 @@ class AdmissionMotion:
     appeal: bool
 
 
-def add_criterion(actor: Actor, *, question: str, evidence: str = "", category: Category | None = None) -> Criterion:
+def add_criterion(actor: Actor, *, question: str, evidence: str = "", category: Category | None = None) -> None:
     """One more question every applicant (of ``category``) answers with evidence."""
     if not question.strip():
         raise RuleBrokenError(_("Type the question as the applicant will read it."))
@@ -67,7 +67,6 @@ def add_criterion(actor: Actor, *, question: str, evidence: str = "", category: 
     db.session.flush()
     after = {"question": made.question, "evidence": made.evidence, "category": category.code if category else None}
     record(actor, "criterion.added", "criterion", made.id, after=after)
-    return made
 
 
 def retire_criterion(actor: Actor, criterion: Criterion) -> None:
@@ -174,9 +173,9 @@ def complete(actor: Actor, application: Application) -> None:
 def propose(actor: Actor, application: Application, *, text: str = "", title: str = "") -> int:
     """Put a complete, examined application to the vote of the body that admits; returns the key of the vote."""
     check_state(state_of(application), ApplicationState.COMPLETE)
-    findings = _findings(application)
+    findings = [(answer.criterion.question, answer.finding, answer.reason) for answer in list_answers(application.id)]
     check_findings(findings)
-    number, category = application.number, db.session.get_one(Category, application.category_id)
+    number, category = application.number, application.category
     with translated_for():
         said = text or motion_text(
             application.name,
@@ -193,10 +192,6 @@ def propose(actor: Actor, application: Application, *, text: str = "", title: st
     db.session.flush()
     record(actor, "application.proposed", "application", application.id, after={"vote": application.vote_id})
     return application.vote_id
-
-
-def _findings(application: Application) -> list[tuple[str, Finding, str]]:
-    return [(answer.criterion.question, answer.finding, answer.reason) for answer in list_answers(application.id)]
 
 
 def conclude(  # noqa: PLR0913 - the facts of a declared result
@@ -234,7 +229,7 @@ def _admit(actor: Actor, application: Application, on: date) -> Member:
         actor,
         code=next_code(),
         name=application.name,
-        category=db.session.get_one(Category, application.category_id),
+        category=application.category,
         joined_on=None,
         status=MemberStatus.ADMITTED,
         website=application.website,

@@ -1,6 +1,5 @@
 """Members, their categories and colleges, sites, licences and declared units."""
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -42,7 +41,7 @@ class Alert:
     cause: str
 
 
-def add_minimum(actor: Actor, *, label: str, category: Category, least: int, scope: str = "") -> CompositionMinimum:
+def add_minimum(actor: Actor, *, label: str, category: Category, least: int, scope: str = "") -> None:
     """At least ``least`` members of ``category``, with a licence of ``scope`` when it is given."""
     if least < 1:
         raise RuleBrokenError(_("A minimum is at least 1."))
@@ -52,12 +51,11 @@ def add_minimum(actor: Actor, *, label: str, category: Category, least: int, sco
     after = {"label": made.label, "category": category.code, "least": least, "scope": made.scope}
     record(actor, "minimum.added", "composition_minimum", made.id, after=after)
     review_composition(actor)
-    return made
 
 
 def remove_minimum(actor: Actor, minimum: CompositionMinimum) -> None:
     """No longer ask for it; the log keeps that it was asked."""
-    for alert in _alerts([minimum.id]):
+    for alert in db.session.scalars(select(CompositionAlert).where(CompositionAlert.minimum_id == minimum.id)).all():
         db.session.delete(alert)
     db.session.flush()
     record(actor, "minimum.removed", "composition_minimum", minimum.id, before={"label": minimum.label})
@@ -65,15 +63,15 @@ def remove_minimum(actor: Actor, minimum: CompositionMinimum) -> None:
     db.session.flush()
 
 
-def review_composition(actor: Actor, *, cause: str = "") -> list[Alert]:
-    """Compare the members of today with every minimum; tells areas above of each new shortfall once, returns those."""
+def review_composition(actor: Actor, *, cause: str = "") -> None:
+    """Compare the members of today with every minimum; tells areas above of each new shortfall once."""
     today = today_here()
     short = list_shortfalls(today)
-    known = {(alert.minimum_id, alert.since) for alert in _alerts()}
-    for alert in _alerts():
-        if alert.ended_on is None and not any(
-            minimum.id == alert.minimum_id and found.since == alert.since for minimum, found in short
-        ):
+    alerts = db.session.scalars(select(CompositionAlert).order_by(CompositionAlert.id)).all()
+    known = {(alert.minimum_id, alert.since) for alert in alerts}
+    lasting = {(minimum.id, found.since) for minimum, found in short}
+    for alert in alerts:
+        if alert.ended_on is None and (alert.minimum_id, alert.since) not in lasting:
             alert.ended_on = today
     told = []
     for minimum, found in short:
@@ -84,22 +82,13 @@ def review_composition(actor: Actor, *, cause: str = "") -> list[Alert]:
         )
         db.session.add(row)
         db.session.flush()
-        new = Alert(row.id, minimum.label, found, cause)
         after = {"minimum": minimum.label, "since": found.since, "found": found.found, "least": found.least}
         after["cause"] = row.cause
         record(actor, "composition.below_minimum", "composition_minimum", minimum.id, after=after)
-        told.append(new)
+        told.append(Alert(row.id, minimum.label, found, cause))
     db.session.flush()
     for new in told:
         signals.shortfall.send(actor, new)
-    return told
-
-
-def _alerts(minima: Sequence[int] | None = None) -> Sequence[CompositionAlert]:
-    statement = select(CompositionAlert).order_by(CompositionAlert.id)
-    if minima is not None:
-        statement = statement.where(CompositionAlert.minimum_id.in_(minima))
-    return db.session.scalars(statement).all()
 
 
 # --- Members, their categories and colleges, sites, licences and declared units.
@@ -188,19 +177,18 @@ def change_member(actor: Actor, member: Member, **changes: Any) -> None:
 
 def report_units(  # noqa: PLR0913 - the fields of a declaration
     actor: Actor, member: Member, *, year: int, units: int, evidence: str = "", reported_on: date
-) -> UnitReport:
+) -> None:
     """The figure the tariff reads for ``year``; reporting a year again corrects it, the log keeps both figures."""
     check_units(units, year)
     found = db.session.scalar(select(UnitReport).where(UnitReport.member_id == member.id, UnitReport.year == year))
     values = {"units": units, "evidence": evidence, "reported_on": reported_on}
     if found is not None:
         _change(actor, "units.corrected", found, values, {"member": member.code, "year": year})
-        return found
+        return
     report = UnitReport(member_id=member.id, year=year, **values)
     db.session.add(report)
     db.session.flush()
     record(actor, "units.reported", "unit_report", report.id, after={"member": member.code, "year": year, **values})
-    return report
 
 
 def add_licence(  # noqa: PLR0913 - the fields of a licence
@@ -267,7 +255,7 @@ def add_site(  # noqa: PLR0913 - the fields of a site
     address: str = "",
     inside_territory: bool = True,
     jurisdiction: str = "",
-) -> Site:
+) -> None:
     """A place where the member works; ``jurisdiction``: whose licences and ordinances hold there."""
     site = Site(
         member_id=member.id,
@@ -281,7 +269,6 @@ def add_site(  # noqa: PLR0913 - the fields of a site
     after = {"member": member.code, "name": name, "address": address, "inside": inside_territory}
     after["jurisdiction"] = site.jurisdiction
     record(actor, "site.added", "site", site.id, after=after)
-    return site
 
 
 def remove_site(actor: Actor, site: Site) -> None:

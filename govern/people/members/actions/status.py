@@ -63,7 +63,7 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
     document: str = "",
     notice_on: date | None = None,
     merged: bool = False,
-) -> StatusChange:
+) -> None:
     """Another status from ``on`` (day of the cluster), for ``reason``, by ``document``; the history stays.
 
     A day to come is recorded now and holds from then on. When a member leaves, its people, seats, proxies and tasks
@@ -72,7 +72,7 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
     exclusion, or its end, names no decision.
     """
     _check_reason(reason)
-    check_order(on, _days_of_changes(member.id))
+    check_order(on, [change.valid_from for change in list_changes(member.id)])
     now, left_on = list_statuses([member.id], on)[member.id], member.left_on
     check_move(now, to)
     if MemberStatus.EXCLUDED in (to, now):
@@ -82,41 +82,6 @@ def move_member(  # noqa: PLR0913 - the facts of a change of status
     if now in GONE:
         _take_back_merger(actor, member, on)
     lost = list_lost(member.id, on) if now in GONE else []
-    change = _record_change(actor, member, now, to, on=on, reason=reason, document=document, notice_on=notice_on)
-    _carry(member, to, on)
-    if to in GONE and now in ON_THE_ROLL:
-        tell_leaving(actor, change.id, member.id, member.name, on)
-    elif now in GONE and left_on == on:  # it never left: the change of that day is taken back
-        tell_staying(actor, change.id, member.name, lost)
-    elif now in GONE:
-        end_before_return(actor, lost, on)
-    review_composition(actor, cause=_("%(name)s has another status from %(day)s on.", name=member.name, day=on))
-    signals.standing_changed.send(member.id)
-    if to in {MemberStatus.SUSPENDED, MemberStatus.EXCLUDED}:
-        signals.sanctioned.send(change)
-    return change
-
-
-def _check_reason(reason: str) -> None:
-    if not reason.strip():
-        raise RuleBrokenError(_("Say why: the decision, the letter or the rule behind this change."))
-
-
-def _days_of_changes(member_id: int) -> list[date]:
-    return list(db.session.scalars(select(StatusChange.valid_from).where(StatusChange.member_id == member_id)))
-
-
-def _record_change(  # noqa: PLR0913 - the facts of a change of status
-    actor: Actor,
-    member: Member,
-    now: MemberStatus,
-    to: MemberStatus,
-    *,
-    on: date,
-    reason: str,
-    document: str,
-    notice_on: date | None,
-) -> StatusChange:
     change = StatusChange(
         member_id=member.id,
         before=now,
@@ -132,7 +97,22 @@ def _record_change(  # noqa: PLR0913 - the facts of a change of status
     db.session.flush()
     after = {"status": to, "on": on, "reason": change.reason, "document": change.document, "notice_on": notice_on}
     record(actor, f"member.{to}", "member", member.id, before={"status": now}, after=after)
-    return change
+    _carry(member, to, on)
+    if to in GONE and now in ON_THE_ROLL:
+        tell_leaving(actor, change.id, member.id, member.name, on)
+    elif now in GONE and left_on == on:  # it never left: the change of that day is taken back
+        tell_staying(actor, change.id, member.name, lost)
+    elif now in GONE:
+        end_before_return(actor, lost, on)
+    review_composition(actor, cause=_("%(name)s has another status from %(day)s on.", name=member.name, day=on))
+    signals.standing_changed.send(member.id)
+    if to in {MemberStatus.SUSPENDED, MemberStatus.EXCLUDED}:
+        signals.sanctioned.send(change)
+
+
+def _check_reason(reason: str) -> None:
+    if not reason.strip():
+        raise RuleBrokenError(_("Say why: the decision, the letter or the rule behind this change."))
 
 
 def _carry(member: Member, to: MemberStatus, on: date) -> None:
@@ -259,7 +239,7 @@ def lift_restriction(actor: Actor, restriction: Restriction, *, on: date, reason
 
 def merge_member(  # noqa: PLR0913 - the facts of a merger
     actor: Actor, member: Member, into: Member, *, on: date, reason: str, document: str
-) -> Succession:
+) -> None:
     """``member`` becomes part of ``into`` on ``on``: sites and licences move with that day, as do open dues.
 
     The history of both stays; a vote that has opened keeps the roll it froze. RuleBrokenError when it cannot be.
@@ -280,7 +260,6 @@ def merge_member(  # noqa: PLR0913 - the facts of a merger
     record(actor, "member.merged", "member", member.id, after=after)
     signals.merger_changed.send(actor, member.id, into.id, on)
     review_composition(actor, cause=_("%(name)s was merged into %(into)s.", name=member.name, into=into.name))
-    return made
 
 
 def _move_places(old: int, new: int, on: date, why: str) -> dict[str, int]:
@@ -343,11 +322,7 @@ def set_by_laws(actor: Actor, figures: ByLaws) -> None:
         )
     if not 0 <= figures.inside_percent <= 100:  # noqa: PLR2004 - percent
         raise RuleBrokenError(_("The share inside the territory is a percentage from 0 to 100."))
-    found = db.session.get(MembershipRules, 1)
     before = asdict(get_by_laws())
-    row = found or MembershipRules(id=1)
-    for name, value in asdict(figures).items():
-        setattr(row, name, value)
-    db.session.add(row)
+    db.session.merge(MembershipRules(id=1, **asdict(figures)))
     db.session.flush()
     record(actor, "membership_rules.set", "membership_rules", 1, before=before, after=asdict(figures))

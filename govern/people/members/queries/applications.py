@@ -8,7 +8,6 @@ from sqlalchemy.orm import contains_eager, joinedload
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.kernel.errors import NotFoundError
 from govern.people.members.models import Application, ApplicationAnswer, Criterion, Member
 from govern.people.members.queries.register import on_the_roll
 
@@ -20,14 +19,6 @@ def find_application(number: str) -> Application | None:
 def get_application(application_id: int) -> Application:
     """The application, or NotFoundError."""
     return fetch(Application, application_id)
-
-
-def get_application_by_number(number: str) -> Application:
-    """The application with this number, or NotFoundError."""
-    found = find_application(number)
-    if found is None:
-        raise NotFoundError
-    return found
 
 
 def list_applications(*, open_only: bool) -> Sequence[Application]:
@@ -44,11 +35,9 @@ def list_applications(*, open_only: bool) -> Sequence[Application]:
     return db.session.scalars(waiting.order_by(Application.received_on, Application.id)).all()
 
 
-def list_criteria(category_id: int | None = None, *, retired: bool = False) -> Sequence[Criterion]:
+def list_criteria(category_id: int | None = None) -> Sequence[Criterion]:
     """Questions asked today, in order: of one category with those of all, or every one."""
-    statement = select(Criterion).order_by(Criterion.position, Criterion.id)
-    if not retired:
-        statement = statement.where(Criterion.retired_on.is_(None))
+    statement = select(Criterion).where(Criterion.retired_on.is_(None)).order_by(Criterion.position, Criterion.id)
     if category_id is not None:
         statement = statement.where(or_(Criterion.category_id.is_(None), Criterion.category_id == category_id))
     return db.session.scalars(statement).all()

@@ -19,7 +19,6 @@ from govern.people.members.rules.importing import (
     LEFT,
     MEMBER_FIELDS,
     Known,
-    KnownCategory,
     Plan,
     plan_import,
     understood,
@@ -55,7 +54,7 @@ def plan_for(sheet: Sheet, given: Mapping[str, str], *, today: date) -> Plan:
         )
         for member, category in rows
     ]
-    categories = [KnownCategory(code, name) for code, name in db.session.execute(select(Category.code, Category.name))]
+    categories = {category.code: category.name for category in db.session.scalars(select(Category))}
     return plan_import(sheet, given, members=members, categories=categories, today=today)
 
 

@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any
 
 from sqlalchemy import ColumnElement, Row, Select, String, and_, cast, exists, func, not_, or_, select, type_coerce
-from sqlalchemy.orm import aliased
+from sqlalchemy.orm import joinedload
 
 from govern.database import fetch
 from govern.extensions import db
@@ -76,11 +76,10 @@ def list_changes(member_id: int) -> Sequence[StatusChange]:
     ).all()
 
 
-def list_due_changes(day: date) -> Sequence[tuple[Member, MemberStatus]]:
+def list_due_changes(day: date) -> Sequence[Row[Member, MemberStatus]]:
     """Members whose recorded status has begun by ``day`` but is not the one they carry yet, by code."""
     status = status_on(day)
-    rows = db.session.execute(select(Member, status).where(status != Member.status).order_by(Member.code))
-    return [(row[0], row[1]) for row in rows]
+    return db.session.execute(select(Member, status).where(status != Member.status).order_by(Member.code)).all()
 
 
 def list_statuses(ids: Sequence[int], day: date) -> dict[int, MemberStatus]:
@@ -125,26 +124,14 @@ def get_restriction(restriction_id: int) -> Restriction:
     return fetch(Restriction, restriction_id)
 
 
-def list_successions(member_id: int) -> Sequence[Row[Any]]:
-    """Mergers this member was part of: columns on, reason, document, from_id, from_name, to_id, to_name."""
-    old, new = aliased(Member), aliased(Member)
-    old_and_new: Any = (
-        select(
-            Succession.on,
-            Succession.reason,
-            Succession.document,
-            Succession.from_id,
-            old.name.label("from_name"),
-            Succession.to_id,
-            new.name.label("to_name"),
-        )
-        .join(old, old.id == Succession.from_id)
-        .join(new, new.id == Succession.to_id)
+def list_successions(member_id: int) -> Sequence[Succession]:
+    """Mergers this member was part of, by day."""
+    return db.session.scalars(
+        select(Succession)
+        .options(joinedload(Succession.absorbed), joinedload(Succession.successor))
         .where(or_(Succession.from_id == member_id, Succession.to_id == member_id))
         .order_by(Succession.on, Succession.id)
-    )
-    found: Sequence[Row[Any]] = db.session.execute(old_and_new).all()
-    return found
+    ).all()
 
 
 def list_heirs(day: date) -> dict[int, int]:

@@ -333,8 +333,7 @@ def list_members(
     column = SORTS.get(sort.removeprefix("-"), SORTS["name"])
     order = column.desc() if sort.startswith("-") else column.asc()
     statement = _narrowed(select(Member, Category, College), chosen).order_by(order, Member.id)
-    rows: Members = db.session.execute(statement.limit(limit).offset(offset)).all()
-    return rows
+    return db.session.execute(statement.limit(limit).offset(offset)).all()
 
 
 def count_by_category() -> dict[int, int]:
@@ -383,8 +382,7 @@ def count_views() -> ViewCounts:
         .select_from(Member)
         .join(Member.category)
     ).one()
-    here, loose, gone, joining, invitees = tuple[Any, ...](row)
-    return ViewCounts(here, loose, gone, joining, bool(invitees))
+    return ViewCounts(*row)
 
 
 def get_category_by_id(category_id: int) -> Category:

@@ -25,15 +25,15 @@ from govern.people.members.forms import (
     examination,
 )
 from govern.people.members.models import Application, Category, Criterion
-from govern.people.members.queries.applications import get_application as load
 from govern.people.members.queries.applications import (
-    get_application_by_number,
+    find_application,
     get_criterion,
     list_answers,
     list_applications,
     list_criteria,
     list_rivals,
 )
+from govern.people.members.queries.applications import get_application as load
 from govern.people.members.queries.composition import share_inside
 from govern.people.members.queries.membership import get_by_laws
 from govern.people.members.queries.register import get_category, list_categories
@@ -62,7 +62,9 @@ def application_behind(token: str) -> Application:
         number = _signer().loads(token)
     except BadSignature:
         raise NotFoundError from None
-    return get_application_by_number(str(number))
+    if (found := find_application(str(number))) is None:
+        raise NotFoundError
+    return found
 
 
 # --- Applications in the secretariat: the list, one application from examination to the answer, the criteria.
@@ -105,14 +107,11 @@ def _page(found: Application, form: Any = None) -> Response:
         states=STATE_NAMES,
         findings=FINDING_NAMES,
         answers=answers,
-        category=found.category,
         rivals=list_rivals(found, today),
         share=share,
         after=share.with_applicant(inside=found.inside_territory),
         laws=laws,
         today=today,
-        answer_on=found.answer_on,
-        appeal_on=found.appeal_on,
         link=status_address(found.number),
     )
 
@@ -127,15 +126,15 @@ def new_application() -> Response:
     category = get_category(code)
     criteria = list_criteria(category.id)
     form = ask(criteria)
-    if form.validate_on_submit() and (made := attempt(form, lambda: receive(form, category, criteria))):
+
+    def act() -> Application:
+        values, answers = form.values(), form.answers(criteria)
+        return actions.submit_application(actor(), category=category, answers=answers, link=status_address, **values)
+
+    if form.validate_on_submit() and (made := attempt(form, act)):
         flash_message(_("The application %(number)s is received.", number=made.number))
         return _at(made.id)
     return page("members/new_application.html", form=form, category=category, criteria=criteria)
-
-
-def receive(form: Any, category: Any, criteria: Any) -> Application:
-    values, answers = form.values(), form.answers(criteria)
-    return actions.submit_application(actor(), category=category, answers=answers, link=status_address, **values)
 
 
 def _at(application_id: int) -> Response:
@@ -147,18 +146,16 @@ def _at(application_id: int) -> Response:
 def examine(application: Application) -> Response:
     answers = list_answers(application.id)
     form = examination(answers, blank=False)
-    key = application.id
-    if submitted(form, lambda: actions.examine(actor(), load(key), form.findings(answers)), _("Saved.")):
-        return _at(key)
-    return _page(load(key), form)
+    if submitted(form, lambda: actions.examine(actor(), application, form.findings(answers)), _("Saved.")):
+        return _at(application.id)
+    return _page(application, form)
 
 
 def _step(application: Application, action: Any, said: str) -> Response:
-    form, key = PlainForm(), application.id
-    if form.validate_on_submit() and accepted(form, lambda: action(actor(), load(key))):
-        flash_message(said)
-        return _at(key)
-    return _page(load(key), form)
+    form = PlainForm()
+    if submitted(form, lambda: action(actor(), application), said):
+        return _at(application.id)
+    return _page(application, form)
 
 
 @bp.post("/applications/<int:application_id>/complete")
@@ -294,7 +291,6 @@ def application_status(token: str) -> Response:
 def _status(token: str, form: AppealForm) -> Response:
     found = application_behind(token)
     today, state = today_here(), state_of(found)
-    appeal_on = found.appeal_on
     told = found.told_on is not None or state in {ApplicationState.APPEALED, ApplicationState.DECIDED}
     return page(
         "members/application_status.html",
@@ -302,12 +298,8 @@ def _status(token: str, form: AppealForm) -> Response:
         token=token,
         application=found,
         state=state,
-        states=STATE_NAMES,
         told=told,
-        category=found.category,
-        answer_on=found.answer_on,
-        appeal_on=appeal_on,
-        may_appeal=state is ApplicationState.REFUSED and appeal_on is not None and today <= appeal_on,
+        may_appeal=state is ApplicationState.REFUSED and found.appeal_on is not None and today <= found.appeal_on,
     )
 
 

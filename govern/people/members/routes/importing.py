@@ -91,14 +91,14 @@ def _import_page(run: ImportRun, form: ApplyForm) -> Response:
 @allow(rules.may_manage_members, run=get_run)
 @reads_first
 def columns(run: ImportRun) -> Response:
-    form, key = PlainForm(), run.id
+    form = PlainForm()
 
     def headers(written: Mapping[str, str]) -> Sequence[str]:
         return read_sheet(run.content, understood, written_here(written)).headers if run.content else ()
 
-    if columns_kept(form, lambda given, name: map_columns(actor(), get_run(key), given, name=name), headers):
-        return _at(get_run(key))
-    return _columns_page(get_run(key), [], form)
+    if columns_kept(form, lambda given, name: map_columns(actor(), run, given, name=name), headers):
+        return _at(run)
+    return _columns_page(run, [], form)
 
 
 def _columns_page(run: ImportRun, unclear: Sequence[str], form: PlainForm | None = None) -> Response:
@@ -132,20 +132,16 @@ def apply(run: ImportRun) -> Response:
     rows = len(read_import(run).rows) if run.content else 0
     if rows > MOST_AT_ONCE:
         skip = bool(form.skip_refused.data)
-        if accepted(form, lambda: _hand_over(get_run(run.id), rows, skip=skip)):
+        if accepted(form, lambda: hand_to_worker(actor(), run, rows=rows, skip_refused=skip)):
             return _at(run)
-        return _import_page(get_run(run.id), form)
+        return _import_page(run, form)
     plan = attempt(form, lambda: _apply(run, form))
     if plan is None:
-        return _import_page(get_run(run.id), form)
+        return _import_page(run, form)
     count = len(plan.created) + len(plan.changed)
     way = {"href": url_for("members.invitations"), "href_text": _("Invite people")} if plan.people else {}
     flash_message(ngettext("%(num)s member imported.", "%(num)s members imported.", count), **way)
     return _at(run)
-
-
-def _hand_over(run: ImportRun, rows: int, *, skip: bool) -> None:
-    hand_to_worker(actor(), run, rows=rows, skip_refused=skip)
 
 
 def _apply(run: ImportRun, form: ApplyForm) -> Plan:

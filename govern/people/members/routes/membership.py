@@ -8,7 +8,6 @@ from flask_babel import gettext as _
 from werkzeug.wrappers import Response
 
 from govern.people.accounts.models import Appointment
-from govern.people.accounts.queries.people import get_user
 from govern.people.accounts.queries.terms import list_lost
 from govern.people.members import rules
 from govern.people.members.actions import status as status_actions
@@ -198,7 +197,7 @@ def _status_page(card: Card, form: StatusForm) -> Response:
         status_names=STATUS_NAMES,
         coming=coming,
         leaves=card.member.status in ON_THE_ROLL and coming is None,
-        acted={post.id: get_user(post.user_id).email for post in shown},
+        acted={post.id: post.user.email for post in shown},
     )
 
 
@@ -212,9 +211,7 @@ def _offer(form: StatusForm, card: Card, coming: StatusChange | None, *, leaving
     ways = sorted(TRANSITIONS[now] - hidden, key=list(MemberStatus).index)
     form.status.choices = {"": _("Choose the new status")} | {way.value: str(STATUS_NAMES[way]) for way in ways}
     acted = _acted(card)
-    form.again.choices = [
-        (post.id, f"{get_user(post.user_id).name}, {ROLE_NAMES.get(post.role, post.role)}") for post in acted
-    ]
+    form.again.choices = [(post.id, f"{post.user.name}, {ROLE_NAMES.get(post.role, post.role)}") for post in acted]
     return acted
 
 
@@ -254,7 +251,7 @@ def _move(card: Card, form: StatusForm) -> None:
         appoint_representative(
             actor(),
             card.member,
-            get_user(post.user_id),
+            post.user,
             role=post.role,
             valid_from=on,
             document=document or text_value(form.reason),

@@ -26,7 +26,6 @@ from govern.people.accounts.queries.terms import list_deputies
 from govern.people.accounts.rules import may_end_deputy, may_name_deputy
 from govern.people.members import rules
 from govern.people.members.actions import people
-from govern.people.members.actions import people as people_actions
 from govern.people.members.actions.invitations import invite_people, remove_contact
 from govern.people.members.actions.people import appoint_representative
 from govern.people.members.forms import (
@@ -63,7 +62,7 @@ def person_of(email: str, name: str) -> User:
 @allow(rules.may_manage_members, member=get_member)
 def new_representative(member: Member) -> Response:
     """Appoint a person; ``?role=`` and ``?contact=`` fill in the form."""
-    form = prefilled(RepresentativeForm, valid_from=today_here()).offer()
+    form = prefilled(RepresentativeForm, valid_from=today_here())
     if not form.is_submitted():
         form.role.data = request.args.get("role", Role.DELEGATE.value)
         named = next((one for one in list_contacts(member.id) if str(one.id) == request.args.get("contact")), None)
@@ -97,7 +96,7 @@ def new_representative(member: Member) -> Response:
 @allow(rules.may_manage_members, member=get_member, appointment=get_appointment)
 def replace_representative(member: Member, appointment: Appointment) -> Response:
     """End the old appointment and begin the new one, in one act."""
-    others = _others(appointment)
+    others = {other: label for other, label in list_held(appointment.user_id, today_here()) if other is not appointment}
     places = {other.id: label for other, label in others.items()}
     form = prefilled(
         ReplaceForm, valid_from=today_here(), ends=[other.id for other in others if other.member_id == member.id]
@@ -122,14 +121,9 @@ def replace_representative(member: Member, appointment: Appointment) -> Response
         form=form,
         member=member,
         appointment=appointment,
-        person=get_user(appointment.user_id),
+        person=appointment.user,
         role_name=ROLE_NAMES.get(appointment.role, appointment.role),
     )
-
-
-def _others(replaced: Appointment) -> dict[Appointment, str]:
-    held = list_held(replaced.user_id, today_here())
-    return {other: label for other, label in held if other.id != replaced.id}
 
 
 def _warn_when_late(changed_on: date) -> None:
@@ -156,7 +150,7 @@ def end_representative(member: Member, appointment: Appointment) -> Response:
         form=form,
         member=member,
         appointment=appointment,
-        person=get_user(appointment.user_id),
+        person=appointment.user,
         role_name=ROLE_NAMES.get(appointment.role, appointment.role),
     )
 
@@ -175,13 +169,13 @@ def deputy(member: Member) -> Response:
         chosen = (
             get_user(form.deputy.data) if form.deputy.data else person_of(text_value(form.email), text_value(form.name))
         )
-        return people_actions.name_deputy(
+        return people.name_deputy(
             actor(), member, chosen, first=date_value(form.valid_from), last=date_value(form.valid_to)
         )
 
     known = form.validate_on_submit() and (form.deputy.data or knows_whose(form, actor(), member.id))
     if known and (made := attempt(form, act)):
-        done = _("%(name)s can vote for you on these days and gets an e-mail.", name=get_user(made.user_id).name)
+        done = _("%(name)s can vote for you on these days and gets an e-mail.", name=made.user.name)
         flash_message(told_after(made, done))
         return redirect(url_for("members.deputy", member_id=member.id), code=303)
     return page("members/deputy.html", form=form, member=member, deputies=list_deputies(member.id, today), today=today)
@@ -189,17 +183,16 @@ def deputy(member: Member) -> Response:
 
 def _colleagues(member: Member) -> dict[int, str]:
     """Everybody else who acts for the member: nothing has to be typed for them."""
-    today = today_here()
-    people = {user.id: user.name for _held, user in list_representatives(member.id, today) if user.active}
-    return {key: name for key, name in people.items() if key != actor().user_id}
+    acting = list_representatives(member.id, today_here())
+    return {user.id: user.name for _held, user in acting if user.active and user.id != actor().user_id}
 
 
 @bp.post("/<int:member_id>/deputy/<int:appointment_id>/end")
 @allow(may_end_deputy, member=get_member, appointment=get_appointment)
 def end_deputy(member: Member, appointment: Appointment) -> Response:
     """The delegate is back earlier, or somebody else shall stand in."""
-    name = get_user(appointment.user_id).name
-    people_actions.end_deputy(actor(), appointment)
+    name = appointment.user.name
+    people.end_deputy(actor(), appointment)
     flash_message(_("%(name)s no longer votes for you. Votes already cast stay valid.", name=name))
     return redirect(url_for("members.deputy", member_id=member.id), code=303)
 
@@ -220,17 +213,17 @@ def invitations() -> Response:
         for why in refused:
             flash_message(why, kind="warn")
         return redirect(url_for("members.invitations" if refused else "people.index"), code=303)
-    people = list_invitees(today_here())
+    invitees = list_invitees(today_here())
     if not form.is_submitted():
-        if not people:
+        if not invitees:
             return redirect(url_for("people.new"))
-        form.document.data = in_cluster_language(messages.gettext("Member list %(file)s", file=people[-1].file))
-    free = [one for one in people if not one.delegate]
+        form.document.data = in_cluster_language(messages.gettext("Member list %(file)s", file=invitees[-1].file))
+    free = [one for one in invitees if not one.delegate]
     return page(
         "members/invitations.html",
         form=form,
         people=free,
-        taken=[one for one in people if one.delegate],
+        taken=[one for one in invitees if one.delegate],
         count=len({(one.person.name, one.person.email) for one in free if one.person.email}),
         role_names=ROLE_NAMES,
         sent=request.form,

@@ -91,7 +91,7 @@ def new_units(member: Card) -> Response:
 @bp.route("/<int:member_id>/licences/new", methods=["GET", "POST"])
 @allow(rules.may_manage_members, member=get_member)
 def new_licence(member: Member) -> Response:
-    form = LicenceForm().offer()
+    form = LicenceForm()
     if submitted(form, lambda: add_licence(actor(), member, **form.values()), _("Saved.")):
         return to_member(member.id, "licences")
     return page("members/new_licence.html", form=form, member=member)
@@ -101,7 +101,7 @@ def new_licence(member: Member) -> Response:
 @allow(rules.may_manage_members, licence=get_licence)
 def renew_licence(licence: Licence) -> Response:
     """Add the licence that takes its place; the old one stays as it was."""
-    form, member = prefilled(LicenceForm, obj=licence).offer(), get_member(licence.member_id)
+    form, member = prefilled(LicenceForm, obj=licence), get_member(licence.member_id)
     if not form.is_submitted():
         form.valid_from.data = licence.valid_to + timedelta(days=1) if licence.valid_to else None
         form.valid_to.data, form.document.data = None, ""

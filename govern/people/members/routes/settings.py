@@ -44,12 +44,10 @@ def _back() -> Response:
 @allow(rules.may_manage_members)
 def categories() -> Response:
     """Categories with their colleges and how many members they have."""
-    colleges = list_colleges()
     return page(
         "members/categories.html",
         categories=list_categories(),
-        colleges=colleges,
-        college_of={college.id: college for college in colleges},
+        colleges=list_colleges(),
         counts=count_by_category(),
     )
 
@@ -73,9 +71,8 @@ def new_category() -> Response:
 @bp.route("/categories/<int:category_id>/edit", methods=["GET", "POST"])
 @allow(rules.may_manage_members, category=get_category_by_id)
 def edit_category(category: Category) -> Response:
-    colleges = list_colleges()
-    code = next((college.code for college in colleges if college.id == category.college_id), "")
-    form = editing(CategoryForm, obj=category, college=code).offer(colleges)
+    code = category.college.code if category.college else ""
+    form = editing(CategoryForm, obj=category, college=code).offer(list_colleges())
 
     def act() -> None:
         college = get_college(text_value(form.college)) if text_value(form.college) else None
@@ -103,9 +100,7 @@ def new_college() -> Response:
 @allow(rules.may_manage_members, college=get_college_by_id)
 def edit_college(college: College) -> Response:
     form = editing(CollegeForm, obj=college)
-    if form.validate_on_submit():
-        change_college(actor(), college, name=text_value(form.name))
-        flash_message(_("Saved."))
+    if submitted(form, lambda: change_college(actor(), college, name=text_value(form.name)), _("Saved.")):
         return _back()
     return page("members/college.html", form=form, college=college)
 
@@ -166,4 +161,4 @@ def licences() -> Response:
     """Licences that end soon or ended without a renewal, the earliest first."""
     today = today_here()
     rows = [(licence, member, warning_due(licence.valid_to, today)) for licence, member in list_expiring(today)]
-    return page("members/licences.html", rows=rows, today=today)
+    return page("members/licences.html", rows=rows)

@@ -263,17 +263,9 @@ def last_day(first: date, months: int) -> date | None:
 class Named(Protocol):
     """What a member is called by."""
 
-    @property
-    def id(self) -> int:
-        """Its key."""
-
-    @property
-    def code(self) -> str:
-        """Its code."""
-
-    @property
-    def name(self) -> str:
-        """Its name."""
+    id: int
+    code: str
+    name: str
 
 
 def by_text(members: Collection[Named]) -> dict[str, int]:

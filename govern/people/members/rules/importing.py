@@ -263,14 +263,6 @@ class Known:
 
 
 @dataclass(frozen=True, slots=True)
-class KnownCategory:
-    """A category the register has."""
-
-    code: str
-    name: str
-
-
-@dataclass(frozen=True, slots=True)
 class Change:
     """A member to be created (``member_id`` None) or changed; ``category`` is a code, None to leave it."""
 
@@ -323,10 +315,13 @@ def plan_import(
     given: Mapping[str, Any],
     *,
     members: Sequence[Known],
-    categories: Sequence[KnownCategory],
+    categories: Mapping[str, str],
     today: date,
 ) -> Plan:
-    """What importing ``sheet`` does to the register; declared units without a year are for that of ``today``."""
+    """What importing ``sheet`` does to the register; declared units without a year are for that of ``today``.
+
+    ``categories``: name by code.
+    """
     columns = recognise(sheet.headers, given)
     if "code" not in {*given, *given.values()}:
         columns = without_running_numbers(columns, sheet)
@@ -390,14 +385,14 @@ def _unknown(said: str) -> str:
 class _Planner:
     """Compares rows with the register, one after the other."""
 
-    def __init__(self, plan: Plan, members: Sequence[Known], categories: Sequence[KnownCategory], today: date) -> None:
+    def __init__(self, plan: Plan, members: Sequence[Known], categories: Mapping[str, str], today: date) -> None:
         self.plan, self.today = plan, today
         self.by_code = {key_of(member.code): member for member in members}
         self.by_name: dict[str, list[Known]] = {}
         for member in members:
             self.by_name.setdefault(key_of(member.values["name"]), []).append(member)
-        self.categories = {key_of(word): c.code for c in categories for word in (c.name, c.code)}
-        self.category_codes = {c.code for c in categories}
+        self.categories = {key_of(word): code for code, name in categories.items() for word in (name, code)}
+        self.category_codes = set(categories)
         self.seen: dict[str, int] = {}
         self.names: dict[str, int] = {}
         self.spare = self.counted = ""
