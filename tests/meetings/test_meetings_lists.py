@@ -13,7 +13,14 @@ from govern.meetings.actions.agenda import add_item, remove_item
 from govern.meetings.actions.calling import call_meeting
 from govern.meetings.actions.minutes import answer_correction, ask_correction, circulate
 from govern.meetings.models import AgendaItem, Meeting
-from govern.meetings.queries.lists import PAGE_SIZE, count_views, find_next_meeting, list_meetings, pending_items
+from govern.meetings.queries.lists import (
+    PAGE_SIZE,
+    MeetingFilter,
+    count_views,
+    find_next_meeting,
+    list_meetings,
+    pending_items,
+)
 from govern.meetings.queries.meetings import list_items
 from govern.meetings.rules.access import may_read
 from govern.meetings.rules.lifecycle import ItemKind
@@ -89,8 +96,8 @@ def test_lists_show_what_may_be_read(house, at_d):
     assert listed(auditor) == everything - {planned.title}
     assert listed(make.actor_of(make.user(), Capacity.LIAISON, Role.LIAISON)) == {assembly.title}
     assert listed(make.actor_of(make.user())) == set()
-    assert listed(house["staff"], q="standards") == {closed.title}
-    assert listed(house["staff"], q="100%") == {assembly.title}
+    assert listed(house["staff"], chosen=MeetingFilter(q="standards")) == {closed.title}
+    assert listed(house["staff"], chosen=MeetingFilter(q="100%")) == {assembly.title}
     assert count_views(house["staff"]) == (4, 0)
     with clock.frozen_at(START + timedelta(hours=2)):
         assert count_views(house["staff"]) == (0, 4)

@@ -13,17 +13,17 @@ from govern.kernel.actor import Actor, Role
 from govern.kernel.canonical import digest
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
-from govern.meetings.actions.competition import hold_again
+from govern.meetings.actions.competition import hold_again, lock_minutable
 from govern.meetings.actions.item_votes import attach_vote, carry_votes, matter_of, share_readers, take_votes_off
 from govern.meetings.models import AgendaItem, Demand, Meeting, Proposal
 from govern.meetings.queries.agenda import is_about_tasks, is_confidential, list_demands, list_left, task_lines
-from govern.meetings.queries.lists import find_prepared_meeting
+from govern.meetings.queries.lists import find_prepared_meeting, select_next_prepared
 from govern.meetings.queries.meetings import guarded_tasks, list_items
 from govern.meetings.queries.votes import list_votes
 from govern.meetings.rules.access import may_demand, proposes_to
 from govern.meetings.rules.competition import check_subject, held_words
 from govern.meetings.rules.lifecycle import ItemKind, Mode, Outcome, check_decidable
-from govern.meetings.rules.minutes import check_minutable, without_access
+from govern.meetings.rules.minutes import without_access
 from govern.meetings.rules.planning import ItemText, check_late_item, check_period, check_prepared
 from govern.people.accounts.queries.people import get_user, list_holders
 from govern.people.bodies.models import Body
@@ -80,7 +80,7 @@ def change_meeting(  # noqa: PLR0913 - the fields of a meeting
     place: str,
     mode: Mode,
     dial_in: str = "",
-) -> Meeting:
+) -> None:
     """Another title, time or place, until the meeting is called."""
     lock_prepared(meeting)
     check_period(starts_at, ends_at)
@@ -89,7 +89,6 @@ def change_meeting(  # noqa: PLR0913 - the fields of a meeting
     meeting.starts_at, meeting.ends_at, meeting.dial_in = starts_at, ends_at, dial_in.strip()
     db.session.flush()
     record(actor, "meeting.changed", "meeting", meeting.id, before=before, after=_values(meeting))
-    return meeting
 
 
 def add_item(  # noqa: PLR0913 - the fields of an item
@@ -142,10 +141,9 @@ def change_item(  # noqa: PLR0913 - the fields of an item
     purpose: str,
     minutes_planned: int,
     confidential: bool | None = None,
-) -> AgendaItem:
+) -> None:
     """Other words, time or readers (None: the same), until the meeting is called."""
-    meeting = item.meeting
-    lock_prepared(meeting)
+    lock_prepared(item.meeting)
     if list_votes(item):
         check_decidable(title)
     before = _item_values(item)
@@ -157,7 +155,6 @@ def change_item(  # noqa: PLR0913 - the fields of an item
     item.confidential = item.confidential if confidential is None else confidential
     share_readers(actor, item, reopened=reopened)
     record(actor, "agenda_item.changed", "agenda_item", item.id, before=before, after=_item_values(item))
-    return item
 
 
 def move_item(actor: Actor, item: AgendaItem, *, up: bool) -> None:
@@ -421,15 +418,7 @@ def _fill(item: AgendaItem, text: ItemText, position: int) -> None:
 
 def follow_missed(actor: Actor) -> None:
     """Write them on the next assembly that is planned and not called yet; later ones get them when they are planned."""
-    statement = (
-        select(Meeting)
-        .join(Body, Body.id == Meeting.body_id)
-        .where(Body.kind == BodyKind.ASSEMBLY, Meeting.starts_at > clock.now())
-        .where(Meeting.called_at.is_(None), Meeting.cancelled_at.is_(None))
-        .order_by(Meeting.starts_at, Meeting.id)
-    )
-    meeting = db.session.scalars(statement.limit(1)).first()
-    if meeting is not None:
+    if meeting := db.session.scalar(select_next_prepared().join(Meeting.body).where(Body.kind == BodyKind.ASSEMBLY)):
         put_missed(actor, meeting)
 
 
@@ -466,9 +455,7 @@ def put_missed(actor: Actor, meeting: Meeting) -> None:
 
 def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> None:
     """The meeting did not reach the item, or (None) it did after all; the next agenda takes up what was not reached."""
-    meeting = item.meeting
-    db.session.refresh(meeting, with_for_update=True)
-    check_minutable(meeting.state, meeting.minutes_state)
+    lock_minutable(item.meeting)
     db.session.refresh(item)
     if item.outcome is outcome:
         return
@@ -481,7 +468,7 @@ def note_outcome(actor: Actor, item: AgendaItem, outcome: Outcome | None) -> Non
     record(actor, "agenda_item.outcome", "agenda_item", item.id, before={"outcome": before}, after={"outcome": outcome})
 
 
-def propose_item(actor: Actor, body: Body, *, title: str, purpose: str, demands: bool = False) -> Proposal:
+def propose_item(actor: Actor, body: Body, *, title: str, purpose: str, demands: bool = False) -> None:
     """Propose an item for the next meeting; NotAllowedError for whoever does not belong to the body.
 
     ``demands``: the actor's member demands an assembly for it, and others can join.
@@ -500,7 +487,6 @@ def propose_item(actor: Actor, body: Body, *, title: str, purpose: str, demands:
     record(actor, "item.proposed", "body", body.id, after={"title": proposal.title, "purpose": proposal.purpose})
     if demands:
         join_demand(actor, proposal)
-    return proposal
 
 
 def join_demand(actor: Actor, proposal: Proposal) -> None:

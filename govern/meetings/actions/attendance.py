@@ -24,7 +24,7 @@ from govern.meetings.queries.attendance import (
 )
 from govern.meetings.queries.meetings import has_attendance_correction, list_attendance
 from govern.meetings.queries.presence import count_expected, is_here
-from govern.meetings.queries.votes import find_open_vote, most_proxies
+from govern.meetings.queries.votes import day_of_meeting, find_open_vote, most_proxies
 from govern.meetings.rules import lifecycle
 from govern.meetings.rules.access import may_give_proxy
 from govern.meetings.rules.lifecycle import CAME, FORECAST, Answer, Duty, Mark, Participant, Presence, check_ending
@@ -32,8 +32,7 @@ from govern.meetings.rules.minutes import arrives, check_attendance
 from govern.meetings.rules.planning import check_answerable
 from govern.people.accounts.models import User
 from govern.services.audit.actions import record
-from govern.services.cluster.queries import get_cluster, in_cluster_language
-from govern.voting.votes.models import Proxy
+from govern.services.cluster.queries import in_cluster_language
 
 # --- The register of presence: who comes into the room, goes and comes back, presides and takes the minutes.
 
@@ -229,8 +228,7 @@ def send_stand_in(actor: Actor, line: Attendance, user_id: int) -> None:
     """Somebody else of the organisation comes instead, is on the list from now on and gets the notice."""
     meeting = line.meeting
     _lock_called(meeting)
-    day = clock.local_day(meeting.starts_at, get_cluster().zone)
-    user = list_stand_ins([line], day)[line.id].get(user_id)
+    user = list_stand_ins([line], day_of_meeting(meeting))[line.id].get(user_id)
     if user is None:
         raise InputError(_("Choose somebody who represents %(organisation)s.", organisation=line.organisation))
     known = next((each for each in lines_of(meeting.id, user.id) if each.member_id == line.member_id), None)
@@ -307,8 +305,7 @@ def follow_appointments(_arguments: Mapping[str, object] | None = None) -> None:
 
 def _follow(meeting: Meeting) -> None:
     db.session.refresh(meeting, with_for_update=True)
-    body, day = meeting.body, clock.local_day(meeting.starts_at, get_cluster().zone)
-    entitled = {_post(person): person for person in list_participants(CLERK, body, day)}
+    entitled = {_post(person): person for person in list_participants(CLERK, meeting.body, day_of_meeting(meeting))}
     listed = list_lines(meeting.id)
     lines, names = {_post(line): line for line in listed}, {(line.name, line.organisation) for line in listed}
     # Whoever comes instead of somebody was chosen by its organisation, and guests by the secretariat: they stay.
@@ -342,13 +339,12 @@ def _post(person: Participant | Attendance) -> tuple[int | None, int | None, int
     return person.user_id, person.seat_id, None if person.seat_id else person.member_id
 
 
-def give_proxy(actor: Actor, meeting: Meeting, *, member_id: int, holder: User, paper: str = "") -> Proxy:
+def give_proxy(actor: Actor, meeting: Meeting, *, member_id: int, holder: User, paper: str = "") -> None:
     """Let ``holder`` vote for a member that cannot come; its delegate gives it, or the secretariat from a ``paper``."""
     db.session.refresh(meeting, with_for_update=True)
     if not may_give_proxy(actor, meeting) or not (actor.is_staff or actor.member_id == member_id):
         raise NotAllowedError
     document = paper if actor.is_staff else in_cluster_language(_("Given in Govern by %(name)s", name=actor.name))
     given = {"member_id": member_id, "holder": holder, "document": document, "most": most_proxies(meeting)}
-    proxy = signals.proxies.get().grant(actor, meeting, **given)
+    signals.proxies.get().grant(actor, meeting, **given)
     excuse(meeting, member_id)
-    return proxy

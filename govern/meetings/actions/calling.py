@@ -55,15 +55,12 @@ def call_meeting(actor: Actor, meeting: Meeting, *, short_notice: str = "") -> N
         if vote.announced_at is None:
             announce_vote(actor, vote, expires_at=vote.expires_at, with_agenda=True)
     meeting.called_at, meeting.called_by = clock.now(), actor.signature
-    meeting.notice_days, meeting.short_notice = (
-        notice.asked,
-        short_notice.strip() if notice.given < notice.asked else "",
-    )
+    meeting.notice_days = notice.asked
+    meeting.short_notice = short_notice.strip() if notice.given < notice.asked else ""
     meeting.unreached = "\n".join(member.name for member in notice.unreached)
     meeting.second_call_after, meeting.statement = second_call_after(meeting), competition_statement()
-    for person in {
-        (one.name, one.organisation): one for one in notice.participants
-    }.values():  # two accounts, one person
+    once = {(one.name, one.organisation): one for one in notice.participants}  # two accounts, one person
+    for person in once.values():
         put_on_list(meeting, person)
     db.session.flush()
     invitations.called(meeting, notice.participants, notice.others)

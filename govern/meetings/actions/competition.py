@@ -8,7 +8,12 @@ from govern.kernel.messages import gettext as _
 from govern.meetings.models import AgendaItem, Attendance, Meeting, Objection
 from govern.meetings.queries.meetings import get_item, objections_of
 from govern.meetings.queries.votes import words_to_vote
-from govern.meetings.rules.competition import held_sentences, held_words, is_own_purchase, sensitive_words
+from govern.meetings.rules.competition import (
+    held_sentences,
+    held_words,
+    is_own_purchase,
+    words_to_release,
+)
 from govern.meetings.rules.minutes import check_minutable
 from govern.services.audit.actions import record
 from govern.services.cluster.queries import get_cluster, in_cluster_language
@@ -34,7 +39,7 @@ def release_item(actor: Actor, item: AgendaItem, *, reason: str) -> None:
     """Let the item and its prepared votes pass as they are written. The cluster's own purchases need no reason."""
     db.session.refresh(item, with_for_update=True)
     sentences = held_sentences(item, *words_to_vote(item.meeting_id).get(item.id, ()))
-    words = tuple(dict.fromkeys((*held_words(item), *sensitive_words(*sentences))))
+    words = words_to_release(item, sentences)
     if not words:
         raise RuleBrokenError(_("This item does not need a release."))
     own = _("The cluster's own purchase") if is_own_purchase(item) and not sentences else ""
@@ -50,7 +55,7 @@ def release_item(actor: Actor, item: AgendaItem, *, reason: str) -> None:
 
 
 def note_statement(actor: Actor, meeting: Meeting, *, read: bool) -> None:
-    _lock_running(meeting)
+    lock_minutable(meeting)
     meeting.statement = meeting.statement or competition_statement()
     meeting.statement_read_at = clock.now() if read else None
     db.session.flush()
@@ -62,7 +67,7 @@ def object_to_item(actor: Actor, item: AgendaItem, *, person: Attendance | None 
 
     ``person``: for whom the secretariat notes it. InputError where that is missing.
     """
-    _lock_running(item.meeting)
+    lock_minutable(item.meeting)
     if person is None and actor.is_staff:
         raise InputError(_("Choose who objects."))
     if person is not None and (not actor.is_staff or person.meeting_id != item.meeting_id):
@@ -80,7 +85,7 @@ def object_to_item(actor: Actor, item: AgendaItem, *, person: Attendance | None 
 def take_back_objection(actor: Actor, objection: Objection) -> None:
     """By whoever made it, or by the secretariat where it was pressed by mistake; the audit log keeps it."""
     item = get_item(objection.item_id)
-    _lock_running(item.meeting)
+    lock_minutable(item.meeting)
     if not actor.is_staff and actor.user_id != objection.user_id:
         raise NotAllowedError(_("Only the person who objected can withdraw the objection."))
     before = {"by": objection.by, "at": objection.at}
@@ -89,6 +94,7 @@ def take_back_objection(actor: Actor, objection: Objection) -> None:
     record(actor, "objection.taken_back", "agenda_item", item.id, before=before)
 
 
-def _lock_running(meeting: Meeting) -> None:
+def lock_minutable(meeting: Meeting) -> None:
+    """Keep the meeting from others until we are done; RuleBrokenError unless its minutes are being written."""
     db.session.refresh(meeting, with_for_update=True)
     check_minutable(meeting.state, meeting.minutes_state)

@@ -47,11 +47,6 @@ def reply_token(meeting_id: int, user_id: int) -> str:
     return str(_signer().dumps([meeting_id, user_id]))
 
 
-def reply_address(meeting_id: int, user_id: int) -> str:
-    """For mails."""
-    return address(f"/meetings/replies/{reply_token(meeting_id, user_id)}")
-
-
 def read_token(token: str) -> tuple[int, int]:
     """(meeting, person) of a token; NotFoundError for any other text."""
     try:
@@ -146,10 +141,8 @@ def called(meeting: Meeting, people: Sequence[Participant], others: Sequence[Add
     if not people and not others:
         return
     items = list_items(meeting.id)
-    count, votes = (
-        len(papers_of("agenda_item", *(item.id for item in items))),
-        votes_by_item([item.id for item in items]),
-    )
+    count = len(papers_of("agenda_item", *(item.id for item in items)))
+    votes = votes_by_item([item.id for item in items])
     prepared = [each for lines in votes.values() for each in lines if each.sheet.state is VoteState.PREPARED]
     for_all = {each.vote.id for each in prepared if is_for_all(each.sheet)}
     by_proxy = signals.proxies.find() is not None and most_proxies(meeting) > 0
@@ -284,7 +277,8 @@ def _send(  # noqa: PLR0913 - who gets what
 def _asking(meeting: Meeting, person: Participant | None, words: Words) -> Words:
     """With the way to answer."""
     if person is not None:
-        words["button"] = (_("Say whether you are coming"), reply_address(meeting.id, person.user_id))
+        token = reply_token(meeting.id, person.user_id)
+        words["button"] = (_("Say whether you are coming"), address(f"/meetings/replies/{token}"))
     else:
         words["text"] += "\n\n" + _(
             "Your organisation has no delegate in Govern yet. If another mail invited you to Govern, open its link. "

@@ -1,8 +1,7 @@
 """The mails about meetings, each in its reader's language."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Sequence
 from json import loads
-from typing import Protocol
 
 from flask_babel import gettext as _
 from flask_babel import ngettext
@@ -16,49 +15,36 @@ from govern.people.accounts.models import User
 from govern.people.accounts.queries.people import list_holders
 from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import day_text, link, queue_mail
-from govern.services.notifications.rules import Words
 from govern.tasks.queries import list_kept
 from govern.voting.votes.queries.access import seat_holder
 from govern.voting.votes.rules.decisions import winners_of
 
-Letter = Callable[[str], Words]
-"""Writes the mail in the language now in force; its links open in the role that is given."""
 MOST_DECISIONS = 3
 """Named in a mail; the others are in the minutes."""
 
 
-class _Reader(Protocol):
-    @property
-    def email(self) -> str:
-        """Where to."""
-
-    @property
-    def locale(self) -> str:
-        """In which language, empty for the cluster's."""
-
-
-def circulated(meeting: Meeting, body: str, people: Sequence[Participant], lines: Sequence[ItemLine]) -> None:
+def circulated(meeting: Meeting, people: Sequence[Participant], lines: Sequence[ItemLine]) -> None:
     """What was decided, what the reader has to do, and until when corrections are possible."""
     until = meeting.corrections_until
     if until is None:
         raise AssertionError("circulated minutes have a last day for corrections")
     for reader in {each.user_id: each for each in people}.values():
         own = [each for each in people if each.user_id == reader.user_id]
-
-        def letter(role: str, own: Sequence[Participant] = own) -> Words:
+        with translated_for(reader):
             text = _(
                 "The minutes of the %(body)s are ready. You can ask for corrections until the end of %(day)s. "
                 "If you do not answer, you agree.",
-                body=body,
+                body=meeting.body.name,
                 day=day_text(until),
             )
-            return Words(
+            queue_mail(
+                key=f"minutes-circulated:{meeting.id}:{reader.user_id}",
+                to=reader.email,
                 subject=_("Minutes of %(day)s: %(title)s", day=day_of(meeting), title=meeting.title),
                 text="\n\n".join(filter(None, (text, _decided(lines), _tasks_of(own, meeting, lines)))),
-                button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", role)),
+                button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", reader.role)),
+                user_id=reader.user_id,
             )
-
-        _send(f"minutes-circulated:{meeting.id}", [(reader.user_id, reader.role, reader)], letter)
 
 
 def _decided(lines: Sequence[ItemLine]) -> str:
@@ -95,22 +81,21 @@ def _tasks_of(reader: Sequence[Participant], meeting: Meeting, lines: Sequence[I
 
 def correction_asked(meeting: Meeting, correction: Correction) -> None:
     """To the secretariat: a correction waits for its answer."""
-    holders = list_holders({Role.SECRETARIAT}, today_here())
-    _send(
-        f"correction-asked:{correction.id}",
-        [(user.id, Capacity.STAFF, user) for user in holders],
-        lambda role: Words(
-            subject=_("Correction to the minutes: %(title)s", title=meeting.title),
-            text=_("%(by)s asks for a correction:\n\n%(text)s", by=correction.by, text=correction.text),
-            button=(_("Answer"), link(f"/meetings/corrections/{correction.id}/answer", role)),
-        ),
-    )
+    for user in list_holders({Role.SECRETARIAT}, today_here()):
+        with translated_for(user):
+            queue_mail(
+                key=f"correction-asked:{correction.id}:{user.id}",
+                to=user.email,
+                subject=_("Correction to the minutes: %(title)s", title=meeting.title),
+                text=_("%(by)s asks for a correction:\n\n%(text)s", by=correction.by, text=correction.text),
+                button=(_("Answer"), link(f"/meetings/corrections/{correction.id}/answer", Capacity.STAFF)),
+                user_id=user.id,
+            )
 
 
 def correction_answered(meeting: Meeting, correction: Correction, reader: User) -> None:
     """To whoever asked: what became of the correction, and how the text reads now."""
-
-    def letter(role: str) -> Words:
+    with translated_for(reader):
         if correction.accepted:
             subject = _("Your correction was accepted: %(title)s", title=meeting.title)
         else:
@@ -122,30 +107,24 @@ def correction_answered(meeting: Meeting, correction: Correction, reader: User) 
             else "",
             _("New text:\n%(text)s", text=correction.text_after) if correction.text_after else "",
         ]
-        return Words(
+        queue_mail(
+            key=f"correction-answered:{correction.id}:{reader.id}",
+            to=reader.email,
             subject=subject,
             text="\n\n".join(part for part in parts if part),
-            button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", role)),
+            button=(_("Read the minutes"), link(f"/meetings/{meeting.id}/minutes", correction.role)),
+            user_id=reader.id,
         )
-
-    _send(f"correction-answered:{correction.id}", [(reader.id, correction.role, reader)], letter)
 
 
 def to_sign(meeting: Meeting, reader: User) -> None:
     """To who presided: the approved minutes wait for a signature."""
-    _send(
-        f"minutes-to-sign:{meeting.id}",
-        [(reader.id, "", reader)],
-        lambda role: Words(
+    with translated_for(reader):
+        queue_mail(
+            key=f"minutes-to-sign:{meeting.id}:{reader.id}",
+            to=reader.email,
             subject=_("Sign the minutes: %(title)s", title=meeting.title),
             text=_("The minutes of the meeting that you chaired are approved. Only your signature is missing."),
-            button=(_("Sign the minutes"), link(f"/meetings/{meeting.id}/minutes", role)),
-        ),
-    )
-
-
-def _send(key: str, readers: Iterable[tuple[int, str, _Reader]], letter: Letter) -> None:
-    """``readers``: (person, role in which the mail concerns it, where to and in which language)."""
-    for user_id, role, reader in readers:
-        with translated_for(reader):
-            queue_mail(key=f"{key}:{user_id}", to=reader.email, user_id=user_id, **letter(role))
+            button=(_("Sign the minutes"), link(f"/meetings/{meeting.id}/minutes", "")),
+            user_id=reader.id,
+        )

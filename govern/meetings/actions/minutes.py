@@ -22,6 +22,7 @@ from govern.meetings.actions.attendance import (
     record_attendance,
     remove_attendee,
 )
+from govern.meetings.actions.competition import lock_minutable
 from govern.meetings.actions.item_votes import source_label
 from govern.meetings.models import ActionItem, AgendaItem, Attendance, Correction, Meeting, MinuteVersion
 from govern.meetings.queries.agenda import approval_title, day_of
@@ -53,7 +54,6 @@ from govern.meetings.rules.minutes import (
     check_circulating,
     check_corrected,
     check_list_change,
-    check_minutable,
     check_tasks,
     check_unchanged,
     last_day_for_corrections,
@@ -81,10 +81,8 @@ def write_minute(actor: Actor, item: AgendaItem, text: str, *, seen: str | None 
     ``seen``: mark (rules.text_mark) of the text that the writer had before them. RuleBrokenError when another one
     stands there by now, or the minutes are no longer written; ``keep_text`` then saves what was typed.
     """
-    meeting = item.meeting
-    db.session.refresh(meeting, with_for_update=True)
+    lock_minutable(item.meeting)
     db.session.refresh(item)
-    check_minutable(meeting.state, meeting.minutes_state)
     text = text.strip()
     if text == item.minute:
         return
@@ -131,8 +129,7 @@ def _keep_unknown(item: AgendaItem) -> None:
 
 def assign_task(actor: Actor, item: AgendaItem, **draft: Unpack[TaskDraft]) -> Task:
     """Give a task that was agreed under an item; the minutes keep it as agreed, whatever becomes of it later."""
-    meeting = _lock(item.meeting)
-    check_tasks(meeting.state, meeting.minutes_state)
+    _lock_for_tasks(item)
     task = tasks.assign_task(actor, source_kind=SOURCE, source_id=item.id, source_label=source_label(item), **draft)
     name = name_of(owner_of(task))
     db.session.add(ActionItem(item_id=item.id, task_id=task.id, title=task.title, owner=name, due_on=task.due_on))
@@ -142,16 +139,15 @@ def assign_task(actor: Actor, item: AgendaItem, **draft: Unpack[TaskDraft]) -> T
 
 def circulate(actor: Actor, meeting: Meeting) -> None:
     """Send the minutes to the people of the body; corrections are taken for the next ten days."""
-    _lock(meeting)
+    db.session.refresh(meeting, with_for_update=True)
     check_complete(meeting)
     items = list_items(meeting.id)
     today = today_here()
     meeting.minutes_state, meeting.circulated_at = MinutesState.CIRCULATED, clock.now()
     meeting.corrections_until = last_day_for_corrections(today)
     db.session.flush()
-    body = meeting.body
     lines = list_item_lines(actor, meeting.id, with_tasks=True)
-    mails.circulated(meeting, body.name, list_participants(actor, body, today), lines)
+    mails.circulated(meeting, list_participants(actor, meeting.body, today), lines)
     after = {"corrections_until": meeting.corrections_until, "minutes": {str(i.position): i.minute for i in items}}
     record(actor, "minutes.circulated", "meeting", meeting.id, after=after)
 
@@ -163,17 +159,12 @@ def check_complete(meeting: Meeting) -> None:
     check_circulating(meeting, clock.now(), items, [line.presence for line in list_attendance(meeting.id)])
 
 
-def _lock(meeting: Meeting) -> Meeting:
-    db.session.refresh(meeting, with_for_update=True)
-    return meeting
-
-
 # --- What was agreed under an item, put right until the minutes are approved.
 
 
 def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date, owner: Owner) -> None:
     """What was agreed reads so from now on; the task follows in what changes, whatever else became of it."""
-    meeting = _lock_for_tasks(line)
+    meeting = _lock_for_tasks(line.item)
     before, task = _agreed_text(line), get_task(line.task_id)
     name = name_of(owner)
     correct_task(
@@ -189,7 +180,7 @@ def change_agreed(actor: Actor, line: ActionItem, *, title: str, due_on: date, o
 
 def take_out(actor: Actor, line: ActionItem) -> None:
     """It was not agreed: the minutes forget it, and nobody has to do it."""
-    _strike(actor, _lock_for_tasks(line), line)
+    _strike(actor, _lock_for_tasks(line.item), line)
     drop(actor, get_task(line.task_id), reason=_("Entered by mistake."))
 
 
@@ -234,8 +225,8 @@ def _note(actor: Actor, meeting: Meeting, line: ActionItem, before: str, after: 
     record(actor, "agreed.corrected", "agenda_item", line.item_id, before={"agreed": before}, after={"agreed": after})
 
 
-def _lock_for_tasks(line: ActionItem) -> Meeting:
-    meeting = line.item.meeting
+def _lock_for_tasks(item: AgendaItem) -> Meeting:
+    meeting = item.meeting
     db.session.refresh(meeting, with_for_update=True)
     check_tasks(meeting.state, meeting.minutes_state)
     return meeting
@@ -439,7 +430,7 @@ def sign(actor: Actor, meeting: Meeting) -> None:
     record(actor, "minutes.signed", "meeting", meeting.id, after={"minutes_hash": meeting.minutes_hash})
 
 
-def add_to_minutes(actor: Actor, meeting: Meeting, text: str) -> Correction:
+def add_to_minutes(actor: Actor, meeting: Meeting, text: str) -> None:
     """Write down beside the sealed minutes what they lack; they stay as they were approved."""
     db.session.refresh(meeting, with_for_update=True)
     minutes.check_addendum(meeting.minutes_state, text)
@@ -459,7 +450,6 @@ def add_to_minutes(actor: Actor, meeting: Meeting, text: str) -> Correction:
     db.session.add(addendum)
     db.session.flush()
     record(actor, "minutes.added_to", "meeting", meeting.id, after={"text": addendum.text})
-    return addendum
 
 
 # --- Meetings that were held without Govern: recorded afterwards with their minutes, without notice or votes.
@@ -495,11 +485,8 @@ def record_held(  # noqa: PLR0913 - what is known of such a meeting
     for name, organisation in dict.fromkeys(people):
         line = Attendance(meeting_id=meeting.id, name=name, organisation=organisation, presence=Presence.PRESENT)
         db.session.add(line)
-    item = AgendaItem(meeting_id=meeting.id, position=1, title=meeting.title)
-    item.kind, item.minute = (
-        ItemKind.INFORMATION,
-        text.strip() or in_cluster_language(_("The minutes are in the file.")),
-    )
+    minute = text.strip() or in_cluster_language(_("The minutes are in the file."))
+    item = AgendaItem(meeting_id=meeting.id, position=1, title=meeting.title, kind=ItemKind.INFORMATION, minute=minute)
     db.session.add(item)
     db.session.flush()
     if files and (refused := add_papers(actor, find_place("agenda_item", item.id), files).refused):

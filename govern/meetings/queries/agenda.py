@@ -8,18 +8,17 @@ from sqlalchemy import ColumnElement, Row, and_, func, or_, select
 
 from govern.database import fetch
 from govern.extensions import db
-from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.meetings.models import AgendaItem, Demand, Meeting, Proposal
 from govern.meetings.queries.lists import readable_items
 from govern.meetings.queries.meetings import SOURCE, get_item, guarded_tasks
-from govern.meetings.queries.votes import list_votes, select_votes
+from govern.meetings.queries.votes import day_of_meeting, list_votes, select_votes
 from govern.meetings.rules.lifecycle import ItemKind, MeetingState, MinutesState, Outcome
 from govern.meetings.rules.planning import ItemText, members_needed
 from govern.people.bodies.models import Body
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
-from govern.services.cluster.queries import get_cluster, today_here, translated_for
+from govern.services.cluster.queries import today_here, translated_for
 from govern.services.notifications.actions.queue import day_text
 from govern.tasks.models import Task
 from govern.tasks.queries import came_from, list_marked, list_readable
@@ -40,16 +39,16 @@ def first_items(last: Meeting) -> list[ItemText]:
 
     In the cluster's language, whoever plans it: everybody invited reads them.
     """
-    found, meeting = [], last
+    found = []
     with translated_for():
         if last.state is MeetingState.HELD and last.minutes_state is not MinutesState.APPROVED:
             asked = _("Do they say what was said and agreed?")
-            found.append(ItemText(approval_title(meeting), asked, 5, ItemKind.DECISION))
+            found.append(ItemText(approval_title(last), asked, 5, ItemKind.DECISION))
         if last.state is not MeetingState.CANCELLED and task_lines(last.body_id):
             found.append(ItemText(tasks_title(), _tasks_purpose(), 10, ItemKind.INFORMATION))
     return found + [
         ItemText(item.title, item.purpose, item.minutes_planned, item.kind, confidential=is_confidential(item))
-        for item in list_left(meeting)
+        for item in list_left(last)
     ]
 
 
@@ -65,7 +64,7 @@ def approval_title(meeting: Meeting) -> str:
 
 
 def day_of(meeting: Meeting) -> str:
-    return day_text(clock.local_day(meeting.starts_at, get_cluster().zone))
+    return day_text(day_of_meeting(meeting))
 
 
 def tasks_title() -> str:
@@ -126,8 +125,8 @@ def list_latest(body_id: int) -> Sequence[Meeting]:
     return db.session.scalars(statement.order_by(Meeting.starts_at.desc(), Meeting.id.desc()).limit(LATEST)).all()
 
 
-def list_proposals(*, body_id: int | None = None, user_id: int | None = None) -> Sequence[Proposal]:
-    """What people propose, the oldest first: what waits, of one body or of all; with ``user_id`` all of one person.
+def list_proposals(*, user_id: int | None = None) -> Sequence[Proposal]:
+    """What people propose, the oldest first: what waits; with ``user_id`` all of one person.
 
     Demands for an assembly that wait are among those of every person.
     """
@@ -136,8 +135,6 @@ def list_proposals(*, body_id: int | None = None, user_id: int | None = None) ->
         statement = statement.where(Proposal.answered_at.is_(None))
     else:
         statement = statement.where(or_(Proposal.user_id == user_id, Proposal.demands & Proposal.answered_at.is_(None)))
-    if body_id is not None:
-        statement = statement.where(Proposal.body_id == body_id)
     return db.session.scalars(statement.order_by(Proposal.id)).all()
 
 

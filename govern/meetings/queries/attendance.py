@@ -72,7 +72,7 @@ def _holders(body: Body, day: date) -> list[Participant]:
             user.name,
             user.email,
             user.locale,
-            _short(line.label, body.name),
+            line.label.removeprefix(f"{body.name}: "),  # in its own minutes a body need not be named
             line.member_id,
             capacity_key(Capacity.SEAT, line.seat.id),
             line.seat.id,
@@ -80,11 +80,6 @@ def _holders(body: Body, day: date) -> list[Participant]:
         for line in list_seat_lines(body.id, day)
         for user in line.people
     ]
-
-
-def _short(label: str, body_name: str) -> str:
-    """``Board: independent chair`` -> ``independent chair``: in its own minutes a body need not be named."""
-    return label.removeprefix(f"{body_name}: ")
 
 
 class Addressee(NamedTuple):
@@ -172,7 +167,7 @@ def list_stand_ins(lines: Collection[Attendance], day: date) -> dict[int, dict[i
 def list_alternates(meeting: Meeting) -> list[Participant]:
     """Who is not on the list and may come instead of somebody, by organisation."""
     lines = [line for line in list_attendance(meeting.id) if vote_of(meeting.body_kind, line) is not None]
-    day, listed = clock.local_day(meeting.starts_at, get_cluster().zone), {line.user_id for line in lines}
+    day, listed = day_of_meeting(meeting), {line.user_id for line in lines}
     instead = list_stand_ins(lines, day)
     found = {
         user.id: replace(participant_of(line, user), name=user.name)
@@ -257,10 +252,8 @@ def list_waits(meeting: Meeting, meets_on: date) -> list[Wait]:
     if not prepared:
         return []
     today, zone = today_here(), get_cluster().zone
-    profiles, in_force = (
-        {each.id: each for each in list_profiles()},
-        {each.code: each for each in list_in_force(meets_on)},
-    )
+    profiles = {each.id: each for each in list_profiles()}
+    in_force = {each.code: each for each in list_in_force(meets_on)}
     holidays, found = holidays_between(today - timedelta(days=366), today + timedelta(days=366)), []
     for vote, item, motion in prepared:
         profile = in_force.get(profiles[vote.profile_id].code, profiles[vote.profile_id])

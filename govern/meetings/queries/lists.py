@@ -37,8 +37,6 @@ from govern.people.bodies.rules import BodyKind
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.voting.votes.queries.access import Barred, barred_for
 
-# --- Lists of meetings, each as its reader may see it.
-
 PAGE_SIZE = 50
 
 
@@ -65,13 +63,13 @@ EVERY_MEETING = MeetingFilter()
 
 
 def list_meetings(
-    actor: Actor, *, q: str = "", chosen: MeetingFilter = EVERY_MEETING, limit: int = PAGE_SIZE
+    actor: Actor, *, chosen: MeetingFilter = EVERY_MEETING, limit: int = PAGE_SIZE
 ) -> Sequence[Row[Meeting, str]]:
     """Rows ``(Meeting, body name)`` the actor may read: coming ones soonest first, others latest first."""
-    statement = _with_body().where(_readable(actor), *_shown(chosen.view))
-    words = q or chosen.q
-    if words:
-        statement = statement.where(holds_text(words, Meeting.title, Body.name))
+    statement = select(Meeting, Body.name.label("body_name")).join(Body, Body.id == Meeting.body_id)
+    statement = statement.where(_readable(actor), *_shown(chosen.view))
+    if chosen.q:
+        statement = statement.where(holds_text(chosen.q, Meeting.title, Body.name))
     if chosen.year is not None:
         statement = statement.where(in_year(Meeting.starts_at, chosen.year, get_cluster().zone))
     place, is_coming = (Meeting.starts_at, Meeting.id), chosen.view is View.COMING
@@ -102,20 +100,14 @@ def find_next_meeting(actor: Actor) -> Meeting | None:
     return db.session.scalar(statement)
 
 
+def select_next_prepared() -> Select[Meeting]:
+    """The next meeting whose agenda is still open: planned, not called."""
+    prepared = (Meeting.called_at.is_(None), Meeting.cancelled_at.is_(None), Meeting.starts_at > clock.now())
+    return select(Meeting).where(*prepared).order_by(Meeting.starts_at, Meeting.id).limit(1)
+
+
 def find_prepared_meeting(body_id: int) -> Meeting | None:
-    """The next meeting of a body whose agenda is still open: planned, not called; None when there is none."""
-    statement = (
-        select(Meeting)
-        .where(
-            Meeting.body_id == body_id,
-            Meeting.called_at.is_(None),
-            Meeting.cancelled_at.is_(None),
-            Meeting.starts_at > clock.now(),
-        )
-        .order_by(Meeting.starts_at, Meeting.id)
-        .limit(1)
-    )
-    return db.session.scalar(statement)
+    return db.session.scalar(select_next_prepared().where(Meeting.body_id == body_id))
 
 
 def items_of_vote(vote_id: int, actor: Actor | None = None, barred: Barred | None = None) -> Sequence[Row[Any]]:
@@ -185,12 +177,15 @@ def pending_items(actor: Actor) -> Select[Any] | None:
     if actor.is_staff:
         over = (Meeting.minutes_state == MinutesState.CIRCULATED, Meeting.corrections_until < today_here())
         parts.append(_need("approval").where(*over, ~_has_correction()))
-        parts.append(_proposed_items().where(Proposal.answered_at.is_(None)))
+        proposed = select_item("proposal", Proposal.id, Proposal.title, Proposal.by)
+        parts.append(proposed.where(Proposal.answered_at.is_(None)))
     if (presided := _presided(actor)) is not None:
         unsigned = (Meeting.minutes_state == MinutesState.APPROVED, Meeting.signed_at.is_(None), ~Meeting.recorded)
         parts.append(_need("signature").where(*unsigned, presided))
     if may_release(actor):
-        parts.append(_held_items().where(AgendaItem.held, Meeting.cancelled_at.is_(None), Meeting.ends_at > now))
+        held = select_item("held", AgendaItem.id, AgendaItem.title, Meeting.title, due_at=Meeting.starts_at)
+        held = held.join(Meeting, Meeting.id == AgendaItem.meeting_id)
+        parts.append(held.where(AgendaItem.held, Meeting.cancelled_at.is_(None), Meeting.ends_at > now))
     return select(union_all(*parts).subquery()) if len(parts) > 1 else soon
 
 
@@ -227,20 +222,6 @@ def _need(kind: str, *, due_at: Any = None, due_on: Any = None) -> Select[Any]:
         .select_from(Meeting)
         .join(Body, Body.id == Meeting.body_id)
     )
-
-
-def _held_items() -> Select[Any]:
-    return select_item("held", AgendaItem.id, AgendaItem.title, Meeting.title, due_at=Meeting.starts_at).join(
-        Meeting, Meeting.id == AgendaItem.meeting_id
-    )
-
-
-def _proposed_items() -> Select[Any]:
-    return select_item("proposal", Proposal.id, Proposal.title, Proposal.by)
-
-
-def _with_body() -> Select[Meeting, str]:
-    return select(Meeting, Body.name.label("body_name")).join(Body, Body.id == Meeting.body_id)
 
 
 def _called() -> Sequence[ColumnElement[bool]]:

@@ -6,7 +6,6 @@ body see its number, and that of its decision.
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
 from typing import Any, NamedTuple
 
 from flask_babel import gettext as _
@@ -141,11 +140,6 @@ class Minutes:
     attendance: Sequence[Attendance]
     corrections: Sequence[Correction] = field(default=())
     objections: Mapping[int, Sequence[Objection]] = field(default_factory=dict)
-
-    @property
-    def until(self) -> date | None:
-        """The last day for corrections."""
-        return self.meeting.corrections_until
 
 
 def get_meeting(meeting_id: int) -> Meeting:

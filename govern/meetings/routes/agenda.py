@@ -33,7 +33,11 @@ from govern.meetings.queries.votes import list_free_votes, words_to_vote
 from govern.meetings.routes import bp, labels
 from govern.meetings.rules import access
 from govern.meetings.rules.access import chairs, may_manage, may_object, may_propose, may_read, may_release, proposes_to
-from govern.meetings.rules.competition import held_sentences, held_words, is_own_purchase, sensitive_words
+from govern.meetings.rules.competition import (
+    held_sentences,
+    is_own_purchase,
+    words_to_release,
+)
 from govern.meetings.rules.lifecycle import MeetingState
 from govern.meetings.rules.planning import check_prepared
 from govern.people.bodies.queries import get_body_by_id, list_bodies
@@ -67,9 +71,7 @@ def new_item(meeting: Meeting) -> Response | Redirect:
 @allow(may_manage, agenda_item=get_item)
 def edit_item(agenda_item: AgendaItem) -> Response | Redirect:
     item = agenda_item
-    kept: dict[str, object] = {"title": item.title, "purpose": item.purpose, "kind": item.kind.value}
-    kept |= {"minutes_planned": item.minutes_planned, "confidential": is_confidential(item)}
-    form = editing(ItemForm, data=kept)
+    form = editing(ItemForm, obj=item, kind=item.kind.value, confidential=is_confidential(item))
     if not form.is_submitted():
         check_prepared(agenda_item.state)
     if submitted(form, lambda: change_item(actor(), item, **form.values), _("Saved.")):
@@ -135,14 +137,14 @@ def release(agenda_item: AgendaItem) -> Response | Redirect:
     ):
         if not may_read(actor(), agenda_item):
             return redirect(url_for(".index"), code=303)
-        return _to_item(agenda_item)
+        return _back(agenda_item)
     sentences = held_sentences(agenda_item, *words_to_vote(agenda_item.meeting_id).get(agenda_item.id, ()))
     return page(
         "meetings/release.html",
         form=form,
         meeting=agenda_item.meeting,
         item=agenda_item,
-        held=tuple(dict.fromkeys((*held_words(agenda_item), *sensitive_words(*sentences)))),
+        held=words_to_release(agenda_item, sentences),
         sentences=sentences,
         own=is_own_purchase(agenda_item) and not sentences,
         words=labels,
@@ -173,12 +175,7 @@ def object_to_item(agenda_item: AgendaItem) -> Redirect:
         line = get_attendee(person) if person else None
         competition.object_to_item(actor(), agenda_item, person=line)
         flash_message(_("The objection is recorded in the minutes."))
-    return _to_item(agenda_item)
-
-
-def _to_item(agenda_item: AgendaItem) -> Redirect:
-    anchor = f"item-{agenda_item.id}"
-    return redirect(url_for(".show", meeting_id=agenda_item.meeting.id, _anchor=anchor), code=303)
+    return _back(agenda_item)
 
 
 # --- Items that people propose for the next meeting.

@@ -36,7 +36,7 @@ from govern.people.members.queries.register import list_roll
 from govern.services.cluster.queries import today_here
 from govern.tasks import queries as tasks
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, editing, flash_message, prefilled, submitted, text_value
+from govern.web.forms import accepted, editing, flash_message, prefilled, submitted, text_value
 from govern.web.pages import page, wants_fragment
 
 
@@ -166,13 +166,10 @@ def attendee(attendance: Attendance) -> Response:
 @allow(may_manage, attendance=get_attendee)
 def rename_attendee(attendance: Attendance) -> Response | Redirect:
     form = editing(NameForm, obj=attendance)
-    if form.validate_on_submit():
-        given = {"name": text_value(form.name), "organisation": text_value(form.organisation)}
-        attempt(form, lambda: minutes.rename_attendee(actor(), attendance, **given))
-    if form.errors:
-        return _show_attendee(attendance, form)
-    flash_message(_("Saved."))
-    return _back(attendance.meeting_id)
+    given = {"name": text_value(form.name), "organisation": text_value(form.organisation)}
+    if submitted(form, lambda: minutes.rename_attendee(actor(), attendance, **given), _("Saved.")):
+        return _back(attendance.meeting_id)
+    return _show_attendee(attendance, form)
 
 
 @bp.post("/attendance/<int:attendance_id>/duty")
@@ -235,9 +232,8 @@ def _head(meeting: Meeting, count: Count) -> dict[str, Any]:
 
 
 def _show_attendee(attendance: Attendance, form: NameForm) -> Response:
-    meeting = attendance.meeting
     person = get_with_movements(attendance)
-    return page("meetings/attendee.html", form=form, meeting=meeting, person=person, words=labels)
+    return page("meetings/attendee.html", form=form, meeting=attendance.meeting, person=person, words=labels)
 
 
 def _choice(kind: type[Choice], text: str) -> Choice:

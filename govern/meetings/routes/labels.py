@@ -21,10 +21,9 @@ from govern.meetings.queries.presence import count_expected
 from govern.meetings.routes.ballots import takes_votes
 from govern.meetings.rules.competition import (
     held_sentences,
-    held_words,
     is_own_purchase,
     names_no_subject,
-    sensitive_words,
+    words_to_release,
 )
 from govern.meetings.rules.lifecycle import (
     CAME,
@@ -149,7 +148,7 @@ def waiting_words(line: ItemLine) -> tuple[str, ...]:
     """The words for which an item or one of its prepared votes waits to be released."""
     prepared = [each.sheet for each in line.held if each.sheet.state is VoteState.PREPARED and not each.hidden]
     sentences = held_sentences(line.item, *(words for sheet in prepared for words in (sheet.motion.title, sheet.text)))
-    return tuple(dict.fromkeys((*held_words(line.item), *sensitive_words(*sentences))))
+    return words_to_release(line.item, sentences)
 
 
 def is_under_way(meeting: Meeting) -> bool:

@@ -28,7 +28,7 @@ from govern.meetings.queries.meetings import (
     objections_of,
 )
 from govern.meetings.queries.presence import count_here
-from govern.meetings.queries.votes import Glance, get_glance
+from govern.meetings.queries.votes import Glance, day_of_meeting, get_glance
 from govern.meetings.routes import bp, labels
 from govern.meetings.routes.attendance import takes_proxies
 from govern.meetings.routes.ballots import steps_of
@@ -47,7 +47,6 @@ from govern.meetings.rules.lifecycle import Answer, MeetingState, Mode
 from govern.meetings.rules.minutes import arrives
 from govern.meetings.rules.planning import may_be_cancelled, took_place
 from govern.people.accounts.queries.people import get_user
-from govern.services.cluster.queries import get_cluster
 from govern.tasks import rules as task_rules
 from govern.voting.votes.rules.access import may_see
 from govern.web.access import actor, allow, find_actor, public
@@ -99,11 +98,10 @@ def reply_choices(meeting: Meeting, lines: list[Attendance], token: str = "") ->
     """What the block of answers needs; None where this person is not invited or the meeting has begun."""
     if not lines or meeting.state is not MeetingState.CALLED:
         return None
-    day = clock.local_day(meeting.starts_at, get_cluster().zone)
     return {
         "token": token or reply_token(meeting.id, lines[0].user_id or 0),
         "lines": lines,
-        "others": {key: others.values() for key, others in list_stand_ins(lines, day).items()},
+        "others": {key: others.values() for key, others in list_stand_ins(lines, day_of_meeting(meeting)).items()},
         "by_proxy": any(line.member_id for line in lines) and takes_proxies(meeting),
         "online": meeting.mode is not Mode.IN_PERSON,
         "on_site": meeting.mode is not Mode.ONLINE,

@@ -35,8 +35,6 @@ from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message, submitted
 from govern.web.pages import page, wants_fragment
 
-# --- The secretary's one screen: every item with its minutes, votes and tasks, beside the register of presence.
-
 Owners = list[tuple[int | str, str]]
 
 
@@ -77,7 +75,7 @@ def save_typed(agenda_item: AgendaItem) -> Response | Redirect:
     else:
         form.form_errors = [*form.form_errors, *form.minute.errors]
     if not wants_fragment():
-        return _back(agenda_item)
+        return back_to_item(agenda_item)
     return page(
         "meetings/saved.html", fragment="saved", status=200, item=agenda_item, minute_form=form, now=clock.now()
     )
@@ -108,7 +106,7 @@ def note_outcome(agenda_item: AgendaItem) -> Redirect:
     """The meeting did not reach the item, or did so after all (without ``outcome``)."""
     reached = request.form.get("outcome") != Outcome.NOT_REACHED
     agenda.note_outcome(actor(), agenda_item, None if reached else Outcome.NOT_REACHED)
-    return _back(agenda_item)
+    return back_to_item(agenda_item)
 
 
 @bp.get("/items/<int:agenda_item_id>/versions")
@@ -130,12 +128,11 @@ def take_back(agenda_item: AgendaItem) -> Redirect:
     version = get_version(agenda_item.id, request.form.get("version", type=int) or 0)
     minutes.write_minute(actor(), agenda_item, version.text)
     flash_message(_("The earlier text is restored. The other one is saved under “Earlier texts”."))
-    return _back(agenda_item)
+    return back_to_item(agenda_item)
 
 
-def _back(agenda_item: AgendaItem) -> Redirect:
-    anchor = f"item-{agenda_item.id}"
-    return redirect(url_for(".edit_minutes", meeting_id=agenda_item.meeting.id, _anchor=anchor), code=303)
+def back_to_item(item: AgendaItem) -> Redirect:
+    return redirect(url_for(".edit_minutes", meeting_id=item.meeting_id, _anchor=f"item-{item.id}"), code=303)
 
 
 def _owners(meeting: Meeting) -> Owners:
@@ -154,15 +151,15 @@ def _task_form(item_id: int, owners: Owners, *, fresh: bool = False) -> TaskForm
     return form
 
 
-def _sent(agenda_item: AgendaItem) -> ItemForms:
+def _sent(item: AgendaItem) -> ItemForms:
     """The forms of one item as they were sent; minutes that were not sent are those that stand."""
-    item, owners = agenda_item, _owners(agenda_item.meeting)
+    owners = _owners(item.meeting)
     return ItemForms(_minute_form(item.id, minute=item.minute), _task_form(item.id, owners), owners)
 
 
-def _store(agenda_item: AgendaItem, form: MinuteForm) -> None:
+def _store(item: AgendaItem, form: MinuteForm) -> None:
     """Save the text. Where another one stands by now, or nothing is written any more, what was typed is still kept."""
-    item, text = agenda_item, form.minute.data or ""
+    text = form.minute.data or ""
     seen = None if form.over.data and form.over.data == text_mark(item.minute) else form.seen.data or None
     if form.join.data and item.minute not in text:
         text, seen = join_texts(item.minute, text), None
@@ -175,15 +172,15 @@ def _store(agenda_item: AgendaItem, form: MinuteForm) -> None:
         form.minute.data = item.minute
 
 
-def _save(agenda_item: AgendaItem, forms: ItemForms, *, with_task: bool) -> Response | Redirect:
-    item, minute, task = agenda_item, forms.minute, forms.task
+def _save(item: AgendaItem, forms: ItemForms, *, with_task: bool) -> Response | Redirect:
+    minute, task = forms.minute, forms.task
     said = _("The minutes of item %(number)s are saved.", number=item.position)
     if minute.minute.name in request.form and minute.validate():
-        _store(agenda_item, minute)
+        _store(item, minute)
     if with_task and not minute.errors and task.validate():
         attempt(task, lambda: minutes.assign_task(actor(), item, **task.draft))
         said = _("Task assigned")
-    return _written(agenda_item, forms, said)
+    return _written(item, forms, said)
 
 
 def _context(line: ItemLine, owners: Owners | None, tried: ItemForms | None = None) -> dict[str, object]:
@@ -240,7 +237,7 @@ def _written(agenda_item: AgendaItem, forms: ItemForms, said: str) -> Response |
     if forms.refused:
         return _write(agenda_item.meeting, forms, agenda_item.id)
     flash_message(said)
-    return _back(agenda_item)
+    return back_to_item(agenda_item)
 
 
 # --- What was agreed under an item, put right.
@@ -257,7 +254,7 @@ def edit_agreed(agreed: ActionItem) -> Response | Redirect:
         change_agreed(actor(), agreed, **given)
 
     if submitted(form, act, _("The minutes and the task are changed.")):
-        return _back_to_agreed(agreed)
+        return back_to_item(agreed.item)
     check_tasks(agreed.item.meeting.state, agreed.item.meeting.minutes_state)
     return page("meetings/edit_agreed.html", form=form, agreed=agreed, meeting=agreed.item.meeting)
 
@@ -267,7 +264,7 @@ def edit_agreed(agreed: ActionItem) -> Response | Redirect:
 def remove_agreed(agreed: ActionItem) -> Redirect:
     take_out(actor(), agreed)
     flash_message(_("The task is removed from the minutes and cancelled."))
-    return _back_to_agreed(agreed)
+    return back_to_item(agreed.item)
 
 
 def _agreed_form(line: ActionItem) -> TaskForm:
@@ -280,8 +277,3 @@ def _agreed_form(line: ActionItem) -> TaskForm:
     form = editing(TaskForm, title=line.title, due_on=line.due_on, owner=owner)
     form.offer(list(owners.items()))
     return form
-
-
-def _back_to_agreed(agreed: ActionItem) -> Redirect:
-    anchor = f"item-{agreed.item.id}"
-    return redirect(url_for(".edit_minutes", meeting_id=agreed.item.meeting.id, _anchor=anchor), code=303)

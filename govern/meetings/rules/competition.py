@@ -28,27 +28,16 @@ Phrases = Mapping[str, Sequence[tuple[str, ...]]]
 
 
 class Examined(Protocol):
-    """What of an agenda item the guard looks at."""
+    """What of an agenda item the guard looks at.
 
-    @property
-    def position(self) -> int:
-        """Its number."""
+    ``released_at``: when its words were released; ``released_words``: the sentences of its votes that were, one a line.
+    """
 
-    @property
-    def title(self) -> str:
-        """Its subject."""
-
-    @property
-    def purpose(self) -> str:
-        """What it is for."""
-
-    @property
-    def released_at(self) -> datetime | None:
-        """When these words were released; None while they were not."""
-
-    @property
-    def released_words(self) -> str:
-        """The sentences of its votes that were released, one a line."""
+    position: int
+    title: str
+    purpose: str
+    released_at: datetime | None
+    released_words: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,6 +90,11 @@ def held_sentences(item: Examined, *texts: str) -> list[str]:
     """The sentences of votes under an item that wait for a release: each is released once, as it is written."""
     released = {*item.released_words.split("\n"), *(_sentences(item.title, item.purpose) if item.released_at else ())}
     return [each for each in dict.fromkeys(_sentences(*texts)) if each not in released and sensitive_words(each)]
+
+
+def words_to_release(item: Examined, sentences: Iterable[str]) -> tuple[str, ...]:
+    """The words for which an item and the ``held_sentences`` of its votes wait, each once."""
+    return tuple(dict.fromkeys((*held_words(item), *sensitive_words(*sentences))))
 
 
 def _sentences(*texts: str) -> Iterator[str]:

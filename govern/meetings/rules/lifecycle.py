@@ -217,31 +217,14 @@ PURPOSES = {
 
 
 class Held(Protocol):
-    """What of a vote says whether its hands can be counted again."""
+    """What of a vote says whether its hands can be counted again; ``follows_id``: the one it amends or repeats."""
 
-    @property
-    def id(self) -> int:
-        """Its key."""
-
-    @property
-    def room(self) -> Room | None:
-        """How it was held in a meeting."""
-
-    @property
-    def follows_id(self) -> int | None:
-        """The vote that it amends or repeats."""
-
-    @property
-    def opens_at(self) -> datetime | None:
-        """When it opened."""
-
-    @property
-    def declared_at(self) -> datetime | None:
-        """When its result was declared."""
-
-    @property
-    def annulled_at(self) -> datetime | None:
-        """When that was annulled."""
+    id: int
+    room: Room | None
+    follows_id: int | None
+    opens_at: datetime | None
+    declared_at: datetime | None
+    annulled_at: datetime | None
 
 
 def check_decidable(title: str) -> None:

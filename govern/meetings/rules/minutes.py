@@ -55,17 +55,9 @@ CHANGED_SINCE = _(
 class Minuted(Protocol):
     """What of an agenda item circulating looks at."""
 
-    @property
-    def position(self) -> int:
-        """Its number."""
-
-    @property
-    def minute(self) -> str:
-        """What was minuted."""
-
-    @property
-    def outcome(self) -> Outcome | None:
-        """What became of it, where it was not dealt with."""
+    position: int
+    minute: str
+    outcome: Outcome | None
 
 
 def check_minutable(state: MeetingState, minutes: MinutesState) -> None:
@@ -267,21 +259,10 @@ def text_mark(text: str) -> str:
 class Attended(Protocol):
     """What of a line of the attendance list says who presided."""
 
-    @property
-    def duty(self) -> Duty | None:
-        """What the person did in the meeting beside attending."""
-
-    @property
-    def seat_id(self) -> int | None:
-        """The seat it holds."""
-
-    @property
-    def user_id(self) -> int | None:
-        """The person's account."""
-
-    @property
-    def presence(self) -> Presence:
-        """How it attended."""
+    duty: Duty | None
+    seat_id: int | None
+    user_id: int | None
+    presence: Presence
 
 
 Line = TypeVar("Line", bound=Attended)
@@ -290,13 +271,8 @@ Line = TypeVar("Line", bound=Attended)
 class Held(Protocol):
     """When which body met."""
 
-    @property
-    def body_id(self) -> int:
-        """The body."""
-
-    @property
-    def starts_at(self) -> datetime:
-        """When it starts."""
+    body_id: int
+    starts_at: datetime
 
 
 class Signing(Protocol):

@@ -1,7 +1,7 @@
 """An agenda as people write it, what a meeting needs before it is called, and when the body meets again. Pure."""
 
 import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from itertools import pairwise
@@ -169,25 +169,11 @@ LONGEST = 400
 class Written(Protocol):
     """An item as it stands on the agenda."""
 
-    @property
-    def title(self) -> str:
-        """Its subject."""
-
-    @property
-    def purpose(self) -> str:
-        """What it is for."""
-
-    @property
-    def kind(self) -> ItemKind:
-        """Decision, discussion or information."""
-
-    @property
-    def minutes_planned(self) -> int:
-        """How long it is to take."""
-
-    @property
-    def confidential(self) -> bool:
-        """Whether it stays with the body."""
+    title: str
+    purpose: str
+    kind: ItemKind
+    minutes_planned: int
+    confidential: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -253,9 +239,8 @@ def _apart(lines: Sequence[str], first: int, last: int) -> int:
     return next((at for at in range(first + 1, last) if not lines[at - 1].strip() and lines[at][:1].strip()), 0)
 
 
-class _Begins(Protocol):
-    def __call__(self, line: str, before: int, /) -> str | None:
-        """The subject when an item begins with this line, None where the line belongs to the item above."""
+_Begins = Callable[[str, int], str | None]
+"""Of a line, after so many items: the subject when an item begins with it, None where it belongs to the one above."""
 
 
 def _beginning(lines: Sequence[str]) -> _Begins:
