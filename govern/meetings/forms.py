@@ -29,6 +29,7 @@ from govern.meetings.queries.lists import MeetingFilter, View
 from govern.meetings.rules.lifecycle import PRESENCES, ItemKind, Mode, Presence
 from govern.meetings.rules.minutes import ListChange, text_mark
 from govern.services.cluster.forms import DayToCome
+from govern.voting.elections.forms import count_field
 from govern.voting.votes.forms import RecusingForm
 from govern.voting.votes.queries.room import Voice
 from govern.voting.votes.rules.lifecycle import Choice
@@ -328,7 +329,6 @@ class ReasonForm(FlaskForm):
 
 NO_HAND = "none"
 HAND = "hand"
-MOST = 1_000_000
 
 
 class OpeningForm(RecusingForm):
@@ -401,14 +401,10 @@ def hands_form(voices: Sequence[Voice], *, phones: bool) -> HandsForm:
     return made
 
 
-def _number(label: Any) -> IntegerField:
-    return IntegerField(label, validators=[InputRequired(_l("Give a number, 0 for nobody.")), NumberRange(0, MOST)])
-
-
 class NumbersForm(FlaskForm):
-    yes = _number(_l("For"))
-    no = _number(_l("Against"))
-    abstain = _number(_l("Abstain"))
+    yes = count_field(_l("For"))
+    no = count_field(_l("Against"))
+    abstain = count_field(_l("Abstain"))
 
     @property
     def numbers(self) -> Numbers:

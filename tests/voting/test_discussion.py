@@ -229,7 +229,7 @@ def test_an_amendment_to_an_ordinary_motion_is_voted_on_under_the_same_rule(hous
     forum = announced(house)
     story.adopt(house, story.simple("2/3"), code="later", terms=Terms(secrecy="secret"))
     put = amendments.put_amendment_to_vote(house.staff, forum, propose(house, forum, "", key="/2"))
-    assert put.profile_id == forum.sheet.profile.id
+    assert put.profile_id == forum.profile.id
 
 
 def test_a_withdrawn_vote_gives_the_amendment_back(house):

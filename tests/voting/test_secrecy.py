@@ -169,7 +169,7 @@ def test_naming_holders_again_keeps_who_is_ready(house):
     ann, ben = secret.trustees("Ann", "Ben")
     vote = secret.locked_up(house, secret.prepared(house), [ann])
     name_holders(house.staff, vote, [ann.user_id, ben.user_id], needed=2)
-    assert [(line.name, line.holder.ready_at is None) for line in list_holders(vote.id)] == [
+    assert [(each.user.name, each.ready_at is None) for each in list_holders(vote.id)] == [
         ("Ann", False),
         ("Ben", True),
     ]

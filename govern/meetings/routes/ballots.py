@@ -77,7 +77,7 @@ def ballot_of(line: VoteLine) -> Ballot:
         turnout=" ".join(map(_turnout, stored["quorum"])),
         counted=url_for("votes.count", vote_id=sheet.vote.id) if href else None,
         number=decision.number,
-        decision_href=vote_words.decision_href(decision.number),
+        decision_href=url_for("overview.decision", decision_id=decision.number),
     )
     if sheet.vote.kind is VoteKind.OPTIONS:
         return replace(ballot, remarks=remarks(stored["count"]) if decision.outcome != NO_QUORUM else ())

@@ -9,6 +9,7 @@ from flask import Response, make_response, redirect, request, url_for
 from flask_babel import force_locale
 from flask_babel import gettext as _
 from flask_wtf import FlaskForm
+from sqlalchemy import Row
 from werkzeug.wrappers import Response as Answer
 from werkzeug.wrappers import Response as Redirect
 
@@ -70,7 +71,7 @@ from govern.services.audit.rules.heads import public_bytes
 from govern.services.cluster.queries import get_cluster, today_here
 from govern.services.files.routes import send_pdf, why_no_pdf
 from govern.tasks import rules as task_rules
-from govern.voting.votes.queries.room import Voter, list_voters
+from govern.voting.votes.queries.room import list_voters
 from govern.web import formats
 from govern.web.access import actor, allow
 from govern.web.forms import PlainForm, accepted, attempt, flash_message, prefilled, submitted
@@ -122,9 +123,9 @@ def _held_there(meeting: Meeting, line: VoteLine) -> bool:
     return meeting.starts_at - BEFORE <= vote.opens_at <= (meeting.ended_at or meeting.ends_at)
 
 
-def _roll(line: ItemLine, voters: Sequence[Voter]) -> dict[int, tuple[str, bool]]:
+def _roll(line: ItemLine, voters: Sequence[Row[int, Any, str, bool]]) -> dict[int, tuple[str, bool]]:
     keys = {each.vote.id for each in line.held}
-    return {voter.key: (voter.label, voter.took_part) for voter in voters if voter.vote_id in keys}
+    return {key: (label, took_part) for vote_id, key, label, took_part in voters if vote_id in keys}
 
 
 def _said(hint: Hint) -> str:
@@ -246,7 +247,6 @@ def circulate(meeting: Meeting) -> Response | Redirect:
         until=last_day_for_corrections(today_here()),
         hints=hints_of(meeting, found.lines, found.attendance) if meeting.minutes_state == MinutesState.DRAFT else [],
         lacking=None if form.errors else _lacking(meeting),
-        words=labels,
         **told,
     )
 
@@ -361,12 +361,10 @@ def sign(meeting: SigningCase) -> Answer:
 def add_to_minutes(meeting: Meeting) -> Answer:
     """Write down beside the sealed minutes what they lack."""
     form = AddendumForm()
-    if form.validate_on_submit():
-        attempt(form, lambda: minutes_actions.add_to_minutes(actor(), meeting, form.text.data or ""))
-    if form.errors:
-        return show_minutes(meeting, form)
-    flash_message(_("Your addition is saved below the minutes."))
-    return redirect(url_for(".minutes", meeting_id=meeting.id, _anchor="addenda"), code=303)
+    done = _("Your addition is saved below the minutes.")
+    if submitted(form, lambda: minutes_actions.add_to_minutes(actor(), meeting, form.text.data or ""), done):
+        return redirect(url_for(".minutes", meeting_id=meeting.id, _anchor="addenda"), code=303)
+    return show_minutes(meeting, form)
 
 
 @bp.get("/<int:meeting_id>/minutes/print")

@@ -18,6 +18,7 @@ from govern.meetings.queries.presence import count_here, quorum_of_vote
 from govern.meetings.queries.votes import find_open_vote, find_undecided, is_for_all, rules_of
 from govern.meetings.routes import bp, labels
 from govern.meetings.routes.ballots import ballot_of, steps_of, waits_again
+from govern.meetings.routes.writing import back_to_item
 from govern.meetings.rules.access import may_approve, may_manage
 from govern.meetings.rules.competition import held_sentences, sensitive_words
 from govern.meetings.rules.lifecycle import MeetingState, next_words, purpose_named, runs
@@ -138,7 +139,7 @@ def count_ballots(agenda_item: AgendaItem) -> Response | Redirect:
 @allow(may_manage, agenda_item=get_item)
 def take_up(agenda_item: AgendaItem) -> Redirect:
     voting.take_up(agenda_item)
-    return _to_item(agenda_item)
+    return back_to_item(agenda_item)
 
 
 @bp.post("/<int:meeting_id>/second-call")
@@ -168,15 +169,11 @@ def _prefix(item: AgendaItem) -> str:
     return f"b{item.id}-"
 
 
-def _to_item(item: AgendaItem) -> Redirect:
-    return redirect(url_for(".edit_minutes", meeting_id=item.meeting_id, _anchor=f"item-{item.id}"), code=303)
-
-
 def _done(item: AgendaItem, said: str) -> Response | Redirect:
     if wants_fragment():
         return _page(get_item_line(actor(), item))
     flash_message(said)
-    return _to_item(item)
+    return back_to_item(item)
 
 
 def _page(line: ItemLine, form: FlaskForm | None = None, **step: Any) -> Response:
@@ -366,7 +363,7 @@ def _counting_unnamed(line: ItemLine, chosen: VoteLine, tried: FlaskForm | None)
     shown: dict[str, Any] = {"counting": True, "vote": chosen.sheet, "item": item}
     if waits_for_key(vote):
         ring = key_ring_of(chosen.sheet)
-        holds = any(each.holder.user_id == actor().user_id and not each.holder.given_at for each in ring.holders)
+        holds = any(each.user_id == actor().user_id and not each.given_at for each in ring.holders)
         ceremony = tried if isinstance(tried, CeremonyForm) else CeremonyForm(formdata=None, prefix=_prefix(item))
         return _page(line, tried, ring=ring, ceremony=ceremony if holds else None, **shown)
     voices, numbers = list_voices(vote), None

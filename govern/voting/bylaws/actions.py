@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 
 from govern.counting.errors import CountingError
-from govern.counting.rule import Rule, parse_rule
+from govern.counting.rule import parse_rule
 from govern.extensions import db
 from govern.finance.dues.actions.tariffs import fix_draft, put_in_force
 from govern.finance.dues.models import TariffDraft
@@ -17,7 +17,6 @@ from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.accounts.queries.terms import list_voting_posts
 from govern.people.bodies.models import Body
-from govern.people.bodies.queries import get_body_by_id
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.models import Member
 from govern.people.members.queries.register import on_the_roll
@@ -60,17 +59,12 @@ class ProfileDraft:
     terms: Terms = Terms()  # noqa: RUF009 - frozen
 
 
-def read_rule_object(rule: dict[str, Any]) -> Rule:
-    """The rule of a draft; InputError with every fault when it cannot be counted by."""
-    try:
-        return parse_rule(rule)
-    except CountingError as refused:
-        raise InputError([str(fault) for fault in refused.faults]) from refused
-
-
 def store_version(actor: Actor, draft: ProfileDraft, status: ProfileStatus = ProfileStatus.ADOPTED) -> RuleProfile:
     """The next version of a rule; InputError with every fault when it cannot be counted by."""
-    parsed = read_rule_object(draft.rule)
+    try:
+        parsed = parse_rule(draft.rule)
+    except CountingError as refused:
+        raise InputError([str(fault) for fault in refused.faults]) from refused
     if draft.counting not in {BY_HEADS, BY_WEIGHT}:
         raise InputError(_("A vote is counted by heads or by weight, not by %(given)s.", given=draft.counting))
     check_terms(draft.terms)
@@ -151,10 +145,10 @@ def settle_draft(motion_id: int, number: str, *, adopted_on: date | None) -> Non
     It comes into force on its planned day, or on ``adopted_on`` if that is later: never backwards. None: the motion
     was not adopted.
     """
-    found = find_draft(motion_id)
-    if found is None:
+    draft = find_draft(motion_id)
+    if draft is None:
         return
-    draft, profile = found
+    profile = draft.profile
     if adopted_on is None:
         profile.status = ProfileStatus.DROPPED
         record(SYSTEM, "rule.dropped", "rule_profile", profile.id, after={"number": number})
@@ -168,23 +162,21 @@ def settle_draft(motion_id: int, number: str, *, adopted_on: date | None) -> Non
 
 def hand_on_draft(motion_id: int, further_id: int) -> None:
     """Let the version that the motion carries wait for the motion that takes up its words again."""
-    found = find_draft(motion_id)
-    if found is not None:
-        found[0].motion_id = further_id
+    if draft := find_draft(motion_id):
+        draft.motion_id = further_id
         db.session.flush()
 
 
 def renew_draft(actor: Actor, motion_id: int, further_id: int) -> None:
     """Let a motion with the words of one that changed nothing carry the same version of a rule, as the next one."""
-    found = find_draft(motion_id)
-    if found is None or found[1].status is ProfileStatus.ADOPTED:
+    draft = find_draft(motion_id)
+    if draft is None or draft.profile.status is ProfileStatus.ADOPTED:
         return
-    profile = found[1]
+    profile = draft.profile
     profile.status = ProfileStatus.DROPPED
     kept = ("code", "name", "counting", "opening_days", "review_days", "mandate_days", "source", "in_force_from")
     same = {name: getattr(profile, name) for name in kept}
-    body = get_body_by_id(profile.body_id)
-    again = ProfileDraft(**same, body=body, rule=rule_data(profile), terms=terms_of(profile))
+    again = ProfileDraft(**same, body=profile.body, rule=rule_data(profile), terms=terms_of(profile))
     carry_version(draft_version(actor, again), further_id)
 
 

@@ -56,6 +56,8 @@ class RuleDraft(Model):
     drafted_at: Mapped[datetime] = mapped_column(Instant)
     number: Mapped[str] = mapped_column(default="")
 
+    profile: Mapped[RuleProfile] = relationship(viewonly=True)
+
 
 @certified()
 class PaperVote(Model):

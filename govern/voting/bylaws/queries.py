@@ -3,11 +3,12 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
+from fractions import Fraction
 from functools import lru_cache
 from json import loads
 from typing import Any, Protocol
 
-from sqlalchemy import Row, Select, select
+from sqlalchemy import Select, select
 from sqlalchemy.orm import joinedload
 
 from govern.counting.errors import CountingError
@@ -37,11 +38,9 @@ from govern.voting.bylaws.rules.terms import ProfileStatus, Terms, may_confirm, 
 
 
 class HasTerms(Protocol):
-    """A rule profile, or a vote that froze one."""
+    """A rule profile, or a vote that froze one; ``terms``: the stored document."""
 
-    @property
-    def terms(self) -> str:
-        """The stored document."""
+    terms: str
 
 
 def get_profile(profile_id: int) -> RuleProfile:
@@ -136,7 +135,7 @@ def noun_of(kind: BodyKind) -> str:
 
 def bylaw_of(profile: RuleProfile) -> Bylaw:
     return Bylaw(
-        rule=parse_rule(loads(profile.rule)),
+        rule=read_rule(profile.rule),
         terms=terms_of(profile),
         counting=profile.counting,
         body=profile.body.name,
@@ -152,14 +151,10 @@ def as_shown(bylaw: Bylaw) -> Bylaw:
     return bylaw if not bylaw.review_days or uses(Extra.MINISTRIES) else replace(bylaw, review_days=0)
 
 
-def find_draft(motion_id: int) -> Row[RuleDraft, RuleProfile] | None:
-    """The drafted version of a rule that the motion would bring into force."""
-    statement = (
-        select(RuleDraft, RuleProfile)
-        .join(RuleProfile, RuleProfile.id == RuleDraft.profile_id)
-        .where(RuleDraft.motion_id == motion_id)
-    )
-    return db.session.execute(statement).one_or_none()
+def find_draft(motion_id: int) -> RuleDraft | None:
+    """The draft of the version of a rule that the motion would bring into force."""
+    statement = select(RuleDraft).options(joinedload(RuleDraft.profile)).where(RuleDraft.motion_id == motion_id)
+    return db.session.scalar(statement)
 
 
 def text_of_version(profile: RuleProfile) -> str:
@@ -274,14 +269,9 @@ MOST_SIMULATED = 2000
 """On a longer roll the exact search would take longer than anybody waits while typing."""
 
 
-def roll_today(body: Body, counting: str, terms: Terms) -> list[RollLine]:
-    """The roll a vote of ``body`` would have if it opened now under these terms."""
-    return draw_up_roll(body, counting, terms, today_here())
-
-
 def simulate_today(body: Body, rule: Rule, counting: str, terms: Terms) -> Simulation | None:
     """What the rule takes on the roll of today; None on a roll too long to try."""
-    voices = voices_of(groups(roll_today(body, counting, terms)))
+    voices = voices_of(groups(draw_up_roll(body, counting, terms, today_here())))
     if len(voices) > MOST_SIMULATED:
         return None
     if terms.method != "motion":
@@ -299,7 +289,7 @@ def check_shares(body: Body, rule: dict[str, Any], counting: str, terms: Terms) 
         parsed = parse_rule(rule)
     except CountingError:
         return  # said in full where the rule is stored
-    roll = roll_today(body, counting, terms)
+    roll = draw_up_roll(body, counting, terms, today_here())
     if terms.secrecy == "secret":
         # What else must be alike matters to motions alone, and an election may be held under this rule too.
         check_alike(roll, parsed, between_options=True)
@@ -310,5 +300,5 @@ def check_shares(body: Body, rule: dict[str, Any], counting: str, terms: Terms) 
     roll_rules.check_member_cap(roll, terms)
 
 
-def _limit(counting: str) -> Any:
+def _limit(counting: str) -> Fraction | None:
     return category_cap(today_here().year) if counting == BY_WEIGHT else None

@@ -16,8 +16,7 @@ from govern.voting.votes.queries.room import Amendments, WaitingAmendment
 
 def _list_waiting(motion_ids: Collection[int]) -> list[WaitingAmendment]:
     statement = select(Amendment).where(Amendment.motion_id.in_(motion_ids), Amendment.state == AmendmentState.PROPOSED)
-    found = {each.id: each for each in db.session.scalars(statement)}
-    in_turn = (found[each.id] for each in furthest_first(found.values()))
+    in_turn = furthest_first(db.session.scalars(statement))
     return [WaitingAmendment(each.id, each.motion_id, each.organisation) for each in in_turn]
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import timedelta
 from typing import Any
 
-from sqlalchemy import Select, and_, cast, func, null, or_, select, union_all
+from sqlalchemy import Select, and_, cast, exists, func, null, or_, select, union_all
 
 from govern.database import Instant, at_this_instant
 from govern.extensions import db
@@ -22,7 +22,6 @@ from govern.services.attachments.queries import PaperVersions, lines_of, with_pa
 from govern.services.audit.queries import read_payloads
 from govern.services.cluster.models import Department
 from govern.services.cluster.queries import get_cluster
-from govern.voting.bylaws.queries import terms_of
 from govern.voting.bylaws.rules import roll
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.discussion import rules
@@ -34,54 +33,26 @@ from govern.voting.votes.queries.ballots import Exported
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.motions import list_versions_of
 from govern.voting.votes.queries.roll import Opening
-from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail
+from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail, terms_of_vote
 from govern.voting.votes.rules.lifecycle import VoteKind, VoteState, state_of
 
 MOST_SHOWN = 500
 TOLD_FOR = timedelta(days=7)
 """How long home says that a comment is answered."""
 _PREPARED = in_state(VoteState.PREPARED)
+_UNANSWERED = and_(Comment.parent_id.is_(None), Comment.late.is_(False), Comment.disposition.is_(None))
 
 
 @dataclass(frozen=True, slots=True)
-class Forum:
+class Forum(VoteDetail):
     """A vote with its discussion. ``kept_from``: what ``hides_from`` has found for each reader."""
 
-    sheet: VoteDetail
     kept_from: dict[Actor, bool] = field(default_factory=dict)
-
-    @property
-    def vote(self) -> Vote:
-        return self.sheet.vote
-
-    @property
-    def motion(self) -> Motion:
-        return self.sheet.motion
-
-    @property
-    def state(self) -> VoteState:
-        return self.sheet.state
-
-    @property
-    def opened(self) -> bool:
-        return self.sheet.opened
 
     @property
     def announced(self) -> bool:
         """Whether notice was given of a motion; votes between options have nominations instead."""
-        return self.sheet.announced and self.vote.kind is VoteKind.MOTION
-
-    @property
-    def body_id(self) -> int:
-        return self.sheet.body_id
-
-    @property
-    def body_kind(self) -> BodyKind:
-        return self.sheet.body_kind
-
-    @property
-    def confidential(self) -> bool:
-        return self.sheet.confidential
+        return self.vote.announced_at is not None and self.vote.kind is VoteKind.MOTION
 
     @property
     def mover(self) -> str:
@@ -94,7 +65,7 @@ class Forum:
 
     @property
     def terms(self) -> Terms:
-        return terms_of(self.vote if self.opened else self.sheet.profile)
+        return terms_of_vote(self)
 
     def hides_from(self, actor: Actor) -> bool:
         """Whether the papers are hidden from the person (queries.access). Read at the first question."""
@@ -105,7 +76,8 @@ class Forum:
 
 def get_forum(vote_id: int) -> Forum:
     """The vote with its discussion, or NotFoundError."""
-    return Forum(get_vote_detail(vote_id))
+    sheet = get_vote_detail(vote_id)
+    return Forum(sheet.vote, sheet.motion, sheet.profile, sheet.body, sheet.decision)
 
 
 def list_comments(motion_id: int, *, limit: int | None = MOST_SHOWN) -> Sequence[Comment]:
@@ -177,14 +149,10 @@ def find_window(vote: Vote, terms: Terms) -> Window:
     )
 
 
-def _waiting_comments() -> Select[*tuple[Any, ...]]:
-    return select(Comment.id).where(Comment.parent_id.is_(None), Comment.late.is_(False), Comment.disposition.is_(None))
-
-
 def list_unanswered(motion_id: int) -> Sequence[Comment]:
     """Comments on this motion that wait for an answer, in the order in which they were written."""
-    waiting = Comment.id.in_(_waiting_comments().where(Comment.motion_id == motion_id))
-    return db.session.scalars(select(Comment).where(waiting).order_by(Comment.id).limit(MOST_SHOWN)).all()
+    statement = select(Comment).where(Comment.motion_id == motion_id, _UNANSWERED)
+    return db.session.scalars(statement.order_by(Comment.id).limit(MOST_SHOWN)).all()
 
 
 def check_discussed(vote: Vote, planned: Opening) -> None:
@@ -196,19 +164,14 @@ def check_discussed(vote: Vote, planned: Opening) -> None:
     if vote.kind is not VoteKind.MOTION:
         return
     now, window = clock.now(), find_window(vote, planned.terms)
-    waiting = _waiting_comments().where(Comment.motion_id == vote.motion_id).subquery()
+    waiting = select(func.count()).where(Comment.motion_id == vote.motion_id, _UNANSWERED)
     undecided = select(func.count()).where(Amendment.motion_id == vote.motion_id, Amendment.state.in_(UNDECIDED))
-    row = db.session.execute(
-        select(
-            select(func.count()).select_from(waiting).scalar_subquery().label("comments"),
-            undecided.scalar_subquery().label("amendments"),
-        )
-    ).one()
+    comments, amendments = db.session.execute(select(waiting.scalar_subquery(), undecided.scalar_subquery())).one()
     end = window.grace_at if planned.call == 1 else None
     rules.check_ready(
         open_until=roll.last_moment(end, get_cluster().zone) if end and now < end else None,
-        unanswered=row.comments,
-        undecided=row.amendments,
+        unanswered=comments,
+        undecided=amendments,
     )
 
 
@@ -271,11 +234,8 @@ def _consultations(actor: Actor) -> Select[*tuple[Any, ...]]:
 
 def _needs_of_staff() -> list[Select[*tuple[Any, ...]]]:
     waiting = {
-        "comment": _waiting_comments().where(Comment.motion_id == Vote.motion_id).correlate(Vote).exists(),
-        "amendment": select(Amendment.id)
-        .where(Amendment.motion_id == Vote.motion_id, Amendment.state.in_(UNDECIDED))
-        .correlate(Vote)
-        .exists(),
+        "comment": exists().where(Comment.motion_id == Vote.motion_id, _UNANSWERED),
+        "amendment": exists().where(Amendment.motion_id == Vote.motion_id, Amendment.state.in_(UNDECIDED)),
     }
     return [_need(kind, Vote.expires_at).where(_PREPARED, found) for kind, found in waiting.items()]
 

@@ -8,7 +8,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
-from typing import Protocol
+from itertools import combinations
+from typing import Protocol, TypeVar
 
 from govern import texts
 from govern.kernel import clock
@@ -16,11 +17,10 @@ from govern.kernel.actor import VOTING_ROLES, Actor, Capacity, Role
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.kernel.messages import ngettext
-from govern.people.bodies.rules import BodyKind
 from govern.voting.bylaws.rules.terms import Terms
 from govern.voting.votes.rules import figures
-from govern.voting.votes.rules.access import VoteHead, may_see, takes_part
-from govern.voting.votes.rules.lifecycle import VoteState
+from govern.voting.votes.rules.access import VoteHead, may_declare, may_see, takes_part
+from govern.voting.votes.rules.lifecycle import VoteState, last_day
 
 EDIT_MINUTES = 15
 LONGEST_COMMENT = 10_000
@@ -67,47 +67,25 @@ class Head(VoteHead, Protocol):
 
 
 class Spoken(Protocol):
-    """A comment, as far as its rules go."""
+    """A comment, as far as its rules go: who wrote it, and when first."""
 
-    @property
-    def user_id(self) -> int:
-        """Who wrote it."""
-
-    @property
-    def written_at(self) -> datetime:
-        """When it was first written."""
+    user_id: int
+    written_at: datetime
 
 
 class Proposed(Protocol):
-    """An amendment, as far as its rules go."""
+    """An amendment, as far as its rules go; ``distance``: how far it goes from the text."""
 
-    @property
-    def id(self) -> int:
-        """Key."""
+    id: int
+    user_id: int
+    clause_key: str
+    old_text: str
+    new_text: str
+    distance: int
+    state: AmendmentState
 
-    @property
-    def user_id(self) -> int:
-        """Who proposed it."""
 
-    @property
-    def clause_key(self) -> str:
-        """The clause it changes."""
-
-    @property
-    def old_text(self) -> str:
-        """The words of the clause it was written against."""
-
-    @property
-    def new_text(self) -> str:
-        """The words it proposes."""
-
-    @property
-    def distance(self) -> int:
-        """How far it goes from the text."""
-
-    @property
-    def state(self) -> AmendmentState:
-        """Where it stands."""
+P = TypeVar("P", bound=Proposed)
 
 
 def may_read_discussion(actor: Actor, head: Head) -> bool:
@@ -136,8 +114,7 @@ def may_settle(actor: Actor, head: Head) -> bool:
 
 def may_order(actor: Actor, head: Head) -> bool:
     """The secretariat and chairs may say which amendment goes furthest, until the vote opens."""
-    chairs = actor.has(Role.CHAIR) and (actor.body_id == head.body_id or head.body_kind is BodyKind.ASSEMBLY)
-    return (actor.is_staff or chairs) and not head.hides_from(actor) and head.state is VoteState.PREPARED
+    return may_declare(actor, head) and not head.hides_from(actor) and head.state is VoteState.PREPARED
 
 
 def may_accept(actor: Actor, head: Head) -> bool:
@@ -183,7 +160,7 @@ def window_of(
     if not ends:
         return Window(None, None)
     end = max(ends)
-    last = clock.local_day(end - timedelta(microseconds=1), zone)
+    last = last_day(end, zone)
     return Window(end, max(end, clock.end_of_day(last + timedelta(days=grace_days), zone)) if grace_days else end)
 
 
@@ -240,12 +217,10 @@ def check_ready(*, open_until: datetime | None, unanswered: int, undecided: int)
 def conflicts(amendments: Sequence[Proposed]) -> dict[int, list[int]]:
     """Amendment -> those undecided ones that change the same words of the same clause."""
     found: dict[int, list[int]] = {each.id: [] for each in amendments}
-    open_ones = [each for each in amendments if each.state in UNDECIDED]
-    for at, one in enumerate(open_ones):
-        for two in open_ones[at + 1 :]:
-            if collides(one, two):
-                found[one.id].append(two.id)
-                found[two.id].append(one.id)
+    for one, two in combinations([each for each in amendments if each.state in UNDECIDED], 2):
+        if collides(one, two):
+            found[one.id].append(two.id)
+            found[two.id].append(one.id)
     return found
 
 
@@ -254,7 +229,7 @@ def collides(one: Proposed, two: Proposed) -> bool:
     return same and (one.old_text != two.old_text or _both(one.old_text, one.new_text, two.new_text) is None)
 
 
-def furthest_first(amendments: Iterable[Proposed]) -> list[Proposed]:
+def furthest_first(amendments: Iterable[P]) -> list[P]:
     """The order in which they are voted: what goes furthest first, the earlier one of two that go equally far."""
     return sorted(amendments, key=lambda each: (-each.distance, each.id))
 

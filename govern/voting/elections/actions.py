@@ -37,7 +37,6 @@ from govern.voting.elections.rules import (
     Asked,
     ContestDraft,
     Method,
-    OptionDraft,
     Order,
     RoomCount,
     Standing,
@@ -94,7 +93,8 @@ def revise_contest(actor: Actor, vote: Vote, draft: ContestDraft) -> None:
 
     Notice of it is taken back where it asks for something else.
     """
-    _check_prepared(vote)
+    if state_of(vote, clock.now()) is not VoteState.PREPARED:
+        raise RuleBrokenError(_("This vote has opened and cannot be changed."))
     sheet = get_contest(vote.id)
     if sheet.contest.follows:
         raise RuleBrokenError(_("This ballot follows from the one before and cannot be changed."))
@@ -145,11 +145,6 @@ def withdraw_candidate(actor: Actor, option: ContestOption) -> None:
         mails.tell_roll(vote, f"withdrew-{option.id}", write)
 
 
-def _check_prepared(vote: Vote) -> None:
-    if state_of(vote, clock.now()) is not VoteState.PREPARED:
-        raise RuleBrokenError(_("This vote has opened and cannot be changed."))
-
-
 def _colleges() -> set[str]:
     return {college.code for college in list_colleges()}
 
@@ -177,24 +172,20 @@ def _add_reserves(vote_id: int, draft: ContestDraft) -> None:
 
 def _enter_options(vote_id: int, draft: ContestDraft, earlier: Sequence[ContestOption]) -> None:
     """The options anew, in the order given; who was nominated under the same name keeps its answer."""
-    answers = {(_label(option), option.user_id): (option.standing, option.answered_at) for option in earlier}
+    answers = {(plain_label(option.label), option.user_id): (option.standing, option.answered_at) for option in earlier}
     db.session.execute(delete(ContestOption).where(ContestOption.vote_id == vote_id))
     for option in draft.options:
         first = Standing.NOMINATED if draft.asked is Asked.PERSONS else Standing.ACCEPTED
-        standing, answered_at = answers.get((_label(option), option.user_id), (first, None))
+        standing, answered_at = answers.get((plain_label(option.label), option.user_id), (first, None))
         values = {"college": option.college, "cost_minor": option.cost_minor, "user_id": option.user_id}
-        texts = {"label": _label(option), "detail": option.detail.strip(), "sponsor": option.sponsor.strip()}
+        texts = {"label": plain_label(option.label), "detail": option.detail.strip(), "sponsor": option.sponsor.strip()}
         db.session.add(ContestOption(vote_id=vote_id, standing=standing, answered_at=answered_at, **texts, **values))
         db.session.flush()
 
 
-def _label(option: OptionDraft | ContestOption) -> str:
-    return plain_label(option.label)
-
-
 def _audit_values(draft: ContestDraft) -> dict[str, object]:
     told = {"asked": draft.asked, "method": draft.method, "seats": draft.seats, "reserved": dict(draft.reserved)}
-    return told | {"electorate": draft.electorate, "options": [_label(option) for option in draft.options]}
+    return told | {"electorate": draft.electorate, "options": [plain_label(option.label) for option in draft.options]}
 
 
 ASKED = ("asked", "method", "seats", "most", "top", "order_rule", "budget_minor", "body_id", "follows")
@@ -203,18 +194,18 @@ ASKED = ("asked", "method", "seats", "most", "top", "order_rule", "budget_minor"
 OFFERED = ("label", "detail", "sponsor", "college", "cost_minor", "user_id", "standing", "answered_at")
 
 
-def copy_contest(old: int, new: int) -> None:
+def copy_contest(vote_id: int, further_id: int) -> None:
     """What was asked, with the options that stood. The public input of the lot is given anew."""
-    sheet = get_contest(old)
-    db.session.add(Contest(vote_id=new, **_kept(sheet.contest, ASKED)))
+    sheet = get_contest(vote_id)
+    db.session.add(Contest(vote_id=further_id, **_kept(sheet.contest, ASKED)))
     db.session.flush()
-    db.session.add_all(ContestReserve(vote_id=new, college=key, seats=seats) for key, seats in sheet.reserved.items())
+    _add_reserves(further_id, sheet.draft)
     for option in sheet.standing:
-        db.session.add(ContestOption(vote_id=new, **_kept(option, OFFERED)))
+        db.session.add(ContestOption(vote_id=further_id, **_kept(option, OFFERED)))
         db.session.flush()
 
 
-def prepare_further(vote: Vote, count: Mapping[str, Any]) -> Vote:
+def prepare_further(vote: Vote, count: Mapping[str, Any]) -> None:
     """Prepare the run-off or the repeat that a stored count asks for; the notice of the first ballot holds for it."""
     sheet, motion, asked = get_contest(vote.id), get_motion(vote.motion_id), count["further"]
     conditions = further_conditions(sheet.frozen, count["winners"], asked["for"])
@@ -222,11 +213,8 @@ def prepare_further(vote: Vote, count: Mapping[str, Any]) -> Vote:
     title = _ballot_title(motion.title.removesuffix(_ballot_title("", number - 1)), number)
     again = draft_motion(SYSTEM, title=title, text=vote.text, mover=motion.mover, subjects=[], follows=motion)
     further = prepare_vote(SYSTEM, again, get_profile(vote.profile_id), follows=vote)
-    further.kind, further.electorate, further.announced_at = (
-        vote.kind,
-        vote.electorate,
-        vote.announced_at or clock.now(),
-    )
+    further.kind, further.electorate = vote.kind, vote.electorate
+    further.announced_at = vote.announced_at or clock.now()
     won = [option.college for option in sheet.options if option.label in count["winners"]]
     left = vacancies(sheet.contest.seats, sheet.reserved, won)
     draft = replace(
@@ -241,7 +229,6 @@ def prepare_further(vote: Vote, count: Mapping[str, Any]) -> Vote:
     _add_reserves(further.id, draft)
     _enter_options(further.id, draft, sheet.options)
     record(SYSTEM, "contest.prepared", "vote", further.id, after=_audit_values(draft) | {"follows": vote.id})
-    return further
 
 
 def _ballot_title(title: str, number: int) -> str:

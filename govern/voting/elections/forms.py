@@ -15,6 +15,7 @@ from govern.kernel.errors import InputError
 from govern.voting.bylaws.rules.terms import ELECTIONS
 from govern.voting.elections.queries import ContestSheet
 from govern.voting.elections.rules import Asked, ContestDraft, Method, OptionDraft, Order, RoomCount
+from govern.voting.votes.forms import LONGEST_TEXT, LONGEST_TITLE
 from govern.voting.votes.rules.ballots import ContentKind
 from govern.web.amounts import minor_typed
 from govern.web.forms import EditForm, Required, sent_or
@@ -25,8 +26,6 @@ ASKED = {
     Asked.PROPOSALS: _l("One of several proposals"),
     Asked.PROJECTS: _l("Projects within a budget"),
 }
-LONGEST_TITLE = 200
-LONGEST_TEXT = 100_000
 LONGEST_DETAIL = 2000
 RESERVE = "reserve_"
 
@@ -60,7 +59,7 @@ class ContestForm(EditForm):
     )
     method = SelectField(
         _l("Method"),
-        choices=[SelectChoice("", _l("Choose"))],
+        choices=[SelectChoice("", _l("Choose")), *(SelectChoice(each, text) for each, text in ELECTIONS.items())],
         validators=[Required()],
     )
     seats = IntegerField(_l("Seats"), validators=[Required()], default=1)
@@ -156,8 +155,6 @@ def contest_form(  # noqa: PLR0913 - what the lists of the form offer
     options: FieldList[Any] = FieldList(FormField(OptionRow), min_entries=entries + SPARE_ROWS)
     form: ContestForm = type("ContestFormHere", (ContestForm,), {"options": options} | reserve)(**sent_or(data))
     form.profile.choices = [SelectChoice("", _l("Choose a rule")), *(SelectChoice(*each) for each in profiles)]
-    form.method.choices = [SelectChoice("", _l("Choose"))]
-    form.method.choices += [SelectChoice(each, text) for each, text in ELECTIONS.items()]
     if form.asked.data == Asked.PROJECTS:
         form.method.data = Method.EQUAL_SHARES.value  # the only method for them
     form.electorate.choices = [SelectChoice("", _l("Everybody who can vote by the rule"))]
@@ -192,7 +189,7 @@ def contest_data(sheet: ContestSheet, currency: str) -> dict[str, Any]:
     return kept | chosen | reserved | {"body": str(draft.body_id or ""), "budget": budget, "options": rows}
 
 
-def _number(label: Any) -> IntegerField:
+def count_field(label: Any) -> IntegerField:
     return IntegerField(label, validators=[InputRequired(_l("Give a number, 0 for nobody.")), NumberRange(0, 10**6)])
 
 
@@ -218,14 +215,14 @@ class CountForm(FlaskForm):
 def count_form(sheet: ContestSheet, *, on_paper: bool, **given: Any) -> CountForm:
     """A number for each option on the ballot, and for the ballots that elect nobody."""
     names = {f"marks{number}": label for number, label in enumerate(sheet.paper.labels, 1)}
-    fields: dict[str, Any] = {name: _number(label) for name, label in names.items()}
+    fields: dict[str, Any] = {name: count_field(label) for name, label in names.items()}
     if sheet.paper.kind is ContentKind.CHOICE:
-        fields = {"marks1": _number(_l("For")), "against": _number(_l("Against"))}
+        fields = {"marks1": count_field(_l("For")), "against": count_field(_l("Against"))}
     elif sheet.paper.limit > 1:
-        fields["valid"] = _number(_l("Ballots with at least one mark"))
-    fields["blank"] = _number(_l("Blank") if on_paper else _l("Abstain"))
+        fields["valid"] = count_field(_l("Ballots with at least one mark"))
+    fields["blank"] = count_field(_l("Blank") if on_paper else _l("Abstain"))
     if on_paper:
-        fields["invalid"] = _number(_l("Invalid"))
+        fields["invalid"] = count_field(_l("Invalid"))
         for name, label in {"teller": _l("First teller"), "second_teller": _l("Second teller")}.items():
             fields[name] = StringField(label, [InputRequired(_l("Type a name.")), Length(max=LONGEST_TITLE)])
     form: CountForm = type("CountFormHere", (CountForm,), fields | {"names": names})(**given)

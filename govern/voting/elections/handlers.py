@@ -1,6 +1,6 @@
 """What votes between options do in place of those on a motion."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from json import loads
 from typing import Any
@@ -29,7 +29,6 @@ from govern.voting.elections.queries import (
     lot_of,
 )
 from govern.voting.elections.rules import (
-    ContestResult,
     check_bylaw,
     check_ready,
     contest_to_dict,
@@ -49,6 +48,12 @@ from govern.voting.votes.rules.lifecycle import Room, SubjectDraft, VoteKind, Vo
 class Options:
     """A vote between options, as votes.queries.votes.Kind says it; its question is a ContestSheet."""
 
+    list_options = staticmethod(list_option_names)
+    repeats = staticmethod(asks_the_same)
+    copy = staticmethod(copy_contest)
+    verdict_of = staticmethod(contest_result_of)
+    count_lines = staticmethod(count_lines)
+
     def get(self, vote: Vote) -> ContestSheet:
         return get_contest(vote.id)
 
@@ -64,18 +69,6 @@ class Options:
     def paper(self, vote: Vote) -> BallotPaper:
         return get_contest(vote.id).paper
 
-    def list_options(self, vote_ids: Collection[int]) -> dict[int, list[str]]:
-        """Those that stand; until the opening also those who have not answered yet."""
-        return list_option_names(vote_ids)
-
-    def repeats(self, asked: ContestSheet, earlier_id: int) -> bool:
-        """The same options that stand, seats and method."""
-        return asks_the_same(asked, earlier_id)
-
-    def copy(self, vote_id: int, further_id: int) -> None:
-        """The options that stood; the public input of the lot is given anew."""
-        copy_contest(vote_id, further_id)
-
     def explain(self, asked: ContestSheet, bylaw: Bylaw) -> Bylaw:
         """How seats are filled; majorities and reviews are for motions, so that the quorum alone holds."""
         question = question_of(asked.frozen, bylaw.rule, bylaw.noun)
@@ -85,14 +78,6 @@ class Options:
     def certify(self, asked: ContestSheet, result: Mapping[str, Any]) -> dict[str, object]:
         """``contest``: what was asked, who won, the figures, the lot."""
         return {"contest": contest_to_dict(asked.frozen, result, lot_of(asked.contest))}
-
-    def verdict_of(self, vote: Vote, count: int) -> ContestResult:
-        """By the frozen method."""
-        return contest_result_of(vote, count)
-
-    def count_lines(self, vote: Vote) -> Iterator[bytes]:
-        """A ``govern-ballots/1`` file."""
-        return count_lines(vote)
 
 
 def follow_up(decision: Decision, vote: Vote, _profile: RuleProfile, _subjects: Sequence[SubjectDraft]) -> None:
@@ -152,7 +137,7 @@ def check_key_holders(vote: Vote, planned: Opening) -> None:
     standing = planned.asked.standing
     people, names = {each.user_id for each in standing}, {each.label.casefold() for each in standing}
     holders = list_holders(vote.id)
-    if holders and all(line.holder.user_id in people or line.name.casefold() in names for line in holders):
+    if holders and all(holder.user_id in people or holder.user.name.casefold() in names for holder in holders):
         raise RuleBrokenError(
             _("Only candidates hold the key to this election. Choose a key holder who is no candidate.")
         )

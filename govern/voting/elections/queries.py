@@ -16,7 +16,6 @@ from govern.counting.rankings import marks_of
 from govern.counting.versions import FIRST, NOW
 from govern.database import at_this_instant, fetch
 from govern.extensions import db
-from govern.kernel import clock
 from govern.kernel.actor import Actor
 from govern.kernel.canonical import canonical_bytes, canonical_text, sha256_hex
 from govern.kernel.errors import InputError, NotFoundError
@@ -63,11 +62,12 @@ from govern.voting.elections.rules import (
 )
 from govern.voting.secret_ballots.queries import opened_piles
 from govern.voting.votes.models import Decision, Elector, InRoom, Motion, OptionBallot, Proxy, RollBlock, Vote
-from govern.voting.votes.queries.ballots import MOST_SHOWN
+from govern.voting.votes.queries.ballots import MOST_SHOWN, check_has_closed
+from govern.voting.votes.queries.checks import last_commitments
 from govern.voting.votes.queries.counting import Turnout, turnout_of
 from govern.voting.votes.queries.lists import in_state, running_votes
 from govern.voting.votes.rules.ballots import BallotPaper, Content, ContentKind, is_blank, numbers_of, parse
-from govern.voting.votes.rules.lifecycle import Choice, VoteState, check_closed, receipt, state_of
+from govern.voting.votes.rules.lifecycle import Choice, VoteState, receipt
 
 # --- Self-checks that ``govern check`` runs over votes between options.
 
@@ -90,9 +90,7 @@ def check_lots() -> Finding:
 
 def check_option_ballots() -> Finding:
     """Each is of an entitled elector, cast in time, readable, and the one whose commitment the log holds last."""
-    logged: dict[tuple[int, str], str] = {}
-    for vote_id, after in read_afterwards(("marks.cast", "marks.replaced")):
-        logged[int(vote_id), after["elector"]] = after["commitment"]
+    logged = last_commitments("marks")
     outside = or_(OptionBallot.cast_at < Vote.opens_at, OptionBallot.cast_at >= Vote.closes_at)
     wrong = or_(Elector.entitled.is_(False), Elector.recused.is_(True), Elector.vote_id != Vote.id, outside)
     statement = (
@@ -260,12 +258,12 @@ def list_option_names(vote_ids: Collection[int]) -> dict[int, list[str]]:
     return found
 
 
-def asks_the_same(sheet: ContestSheet, earlier_id: int) -> bool:
+def asks_the_same(asked: ContestSheet, earlier_id: int) -> bool:
     """Whether an earlier vote asked just this: the same options that stand, seats and method."""
     earlier = db.session.get(Contest, earlier_id)
     if earlier is None or not earlier.frozen:
         return False
-    now, before = ({**each, "format": "", "conditions": {}} for each in (sheet.frozen, loads(earlier.frozen)))
+    now, before = ({**each, "format": "", "conditions": {}} for each in (asked.frozen, loads(earlier.frozen)))
     return now == before
 
 
@@ -322,9 +320,9 @@ def get_nomination(option_id: int) -> ContestOption:
     return fetch(ContestOption, option_id)
 
 
-def list_nominable() -> Sequence[Row[int, str]]:
-    """(key, name) of everybody who can be nominated, by name."""
-    return db.session.execute(select(User.id, User.name).order_by(User.name, User.id)).all()
+def list_nominable() -> dict[int, str]:
+    """The names of everybody who can be nominated by their keys, in the order of the names."""
+    return dict(db.session.execute(select(User.id, User.name).order_by(User.name, User.id)).all())
 
 
 def content_of(ballot: OptionBallot) -> Content:
@@ -332,16 +330,14 @@ def content_of(ballot: OptionBallot) -> Content:
     return found
 
 
-def list_named_contents(
-    vote: Vote, *, after: str = "", limit: int | None = MOST_SHOWN
-) -> Sequence[Row[Elector, str | None, str]]:
+def list_named_contents(vote: Vote, *, limit: int = MOST_SHOWN) -> Sequence[Row[Elector, str | None, str]]:
     """The roll by code: elector, content (None where there is none), who carried its proxy; refused before closing."""
-    check_closed(state_of(vote, clock.now()))
+    check_has_closed(vote)
     statement = (
         select(Elector, OptionBallot.content, Proxy.holder_name)
         .outerjoin(OptionBallot, OptionBallot.elector_id == Elector.id)
         .outerjoin(Proxy, Proxy.id == OptionBallot.proxy_id)
-        .where(Elector.vote_id == vote.id, Elector.code > after)
+        .where(Elector.vote_id == vote.id)
         .order_by(Elector.code)
         .limit(limit)
     )
@@ -405,7 +401,7 @@ class Tally:
 
 def piles_of(vote: Vote) -> Iterator[Pile]:
     """All ballots that stand, alike ones together; RuleBrokenError before closing. One statement, streamed."""
-    check_closed(state_of(vote, clock.now()))
+    check_has_closed(vote)
     if vote.secret:
         yield from (Pile(loads(content), weight, None, number) for content, weight, number in opened_piles(vote))
         return
@@ -427,10 +423,6 @@ def _paperless(vote: Vote, sheet: ContestSheet) -> Ballots:
     return parse_ballots(sheet.head() | {"ballots": []}, f"vote {vote.id}", FIRST)  # whose names were taken as they are
 
 
-def _names(value: object) -> list[object]:
-    return value if isinstance(value, list) else []
-
-
 def _add(ballots: Ballots, content: Content, weight: int) -> None:
     (kind, value), *_none = content.items()
     if value == Choice.NO:
@@ -438,17 +430,13 @@ def _add(ballots: Ballots, content: Content, weight: int) -> None:
     elif kind == ContentKind.CHOICE:
         ballots.approvals.add((0,) if value == Choice.YES else (), weight, 0)
     elif isinstance(value, dict):
-        scores = tuple((int(number) - 1, Fraction(score)) for number, score in sorted(value.items(), key=_by_number))
+        scores = tuple(sorted((int(number) - 1, Fraction(score)) for number, score in value.items()))
         ballots.scores.add(scores, weight, 0)
-    elif kind == "ranking":
-        ranks = ([number - 1 for number in rank] for rank in _names(value))  # type: ignore[attr-defined]  # ranks are lists
+    elif kind == "ranking" and isinstance(value, list):
+        ranks = ([number - 1 for number in rank] for rank in value)
         ballots.rankings.add(marks_of(ranks), weight, 0)
     else:
         ballots.approvals.add(tuple(number - 1 for number in numbers_of(content)), weight, 0)
-
-
-def _by_number(item: tuple[str, object]) -> int:
-    return int(item[0])
 
 
 def tally_of(vote: Vote, sheet: ContestSheet | None = None, count: int = NOW) -> Tally:
@@ -489,7 +477,7 @@ def contest_result_of(vote: Vote, count: int = NOW) -> ContestResult:
 
 def count_lines(vote: Vote) -> Iterator[bytes]:
     """The vote as a ``govern-ballots/1`` file, a pile to a line; RuleBrokenError before closing."""
-    check_closed(state_of(vote, clock.now()))
+    check_has_closed(vote)
     sheet, title = get_contest(vote.id), db.session.scalars(select(Motion.title).where(Motion.id == vote.motion_id))
     head = canonical_bytes(sheet.head(title.one()))
     yield head[:-1] + b',"ballots":['
@@ -585,7 +573,6 @@ class Place:
     """
 
     label: str
-    college: str
     user_id: int | None
     seat: Seat | None
     sits_already: bool
@@ -646,9 +633,7 @@ def plan_seats(decision: Decision, sheet: ContestSheet, on: date) -> list[Place]
         last = ends.get(seat.id) if seat else None
         first = last + timedelta(days=1) if last else begun[own.id] if own else on
         sits_already = own is not None and not last
-        places.append(
-            Place(label, option.college, option.user_id, seat, sits_already, max(on, first, waits.get(label, on)), kept)
-        )
+        places.append(Place(label, option.user_id, seat, sits_already, max(on, first, waits.get(label, on)), kept))
     return places
 
 

@@ -37,7 +37,7 @@ from govern.voting.secret_ballots.actions import put_sealed
 from govern.voting.secret_ballots.queries import get_box
 from govern.voting.votes.actions import mails
 from govern.voting.votes.actions.casting import BallotSlot, put_ballot, until_stored
-from govern.voting.votes.models import Proxy, Vote
+from govern.voting.votes.models import Elector, Proxy, Vote
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail, lock_vote
 from govern.voting.votes.rules.ballots import ON_PAPER, PROXY, Content, check_rank
 from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind, check_open, state_of
@@ -162,12 +162,7 @@ def _check(vote: Vote, member_id: int, holder_id: int, holder: str) -> None:
     terms = terms_of(vote if vote.opens_at else get_profile(vote.profile_id))
     elector = find_elector(member_id, vote.id)
     if elector is not None:
-        rules.check_principal(
-            entitled=elector.entitled,
-            recused=elector.recused,
-            reason=told_later(elector.reason, vote.record_date),
-            label=elector.label,
-        )
+        _check_principal(elector, vote)
     elif vote.opens_at is not None:
         raise RuleBrokenError(_("This member cannot vote here."))
     carried = rules.carried_beside(member_id, list_carried(holder_id, vote.id))
@@ -175,11 +170,16 @@ def _check(vote: Vote, member_id: int, holder_id: int, holder: str) -> None:
     rules.check_not_recused(holder, recused=is_recused(holder_id, vote.id))
 
 
+def _check_principal(elector: Elector, vote: Vote) -> None:
+    reason = told_later(elector.reason, vote.record_date)
+    rules.check_principal(entitled=elector.entitled, recused=elector.recused, reason=reason, label=elector.label)
+
+
 def answer_proxy(actor: Actor, proxy: Proxy, *, accept: bool) -> None:
     """The holder accepts it, and it counts from now on; or declines it."""
     if not rules.is_holder(actor, proxy):
         raise NotAllowedError(_("Only the person named in the proxy can answer it."))
-    if proxy.accepted_at or proxy.declined_at or proxy.revoked_at:
+    if not rules.waits(proxy):
         raise RuleBrokenError(_("This proxy has already been answered or revoked."))
     rules.check_ahead(find_meeting(proxy))
     if accept:
@@ -277,12 +277,7 @@ def _check_casting(actor: Actor, vote_id: int, proxy: Proxy, kind: VoteKind, man
     elector = find_elector(proxy.member_id, vote_id)
     if elector is None:
         raise NotAllowedError(_("This member cannot vote here."))
-    rules.check_principal(
-        entitled=elector.entitled,
-        recused=elector.recused,
-        reason=told_later(elector.reason, vote.record_date),
-        label=elector.label,
-    )
+    _check_principal(elector, vote)
     rules.check_not_recused(actor.name, recused=is_recused(actor.user_id, vote_id))
     lines = list_ballots_carried(actor, vote)
     own = next((line for line in lines if line.holds and line.proxy.id == proxy.id), None)
@@ -291,9 +286,9 @@ def _check_casting(actor: Actor, vote_id: int, proxy: Proxy, kind: VoteKind, man
         raise NotAllowedError(told if vote.room else _("This proxy is not for this vote."))
     rules.check_cap(terms_of(vote).proxies, actor.name, rules.carried_before(own, lines))
     check_confirmed(actor)
-    if own.ballot is not None:
-        _check_standing(vote, own.ballot.rank)
     standing = None if own.ballot is None else own.ballot.rank
+    if standing is not None:
+        _check_standing(vote, standing)
     named = check_resolution(elector.code, mandate, own.mandate.number) if own.mandate else ""
     slot = BallotSlot(elector.id, elector.code, elector.block or 0, PROXY, now, proxy_id=proxy.id)
     return vote, slot._replace(standing_rank=standing, resolution=named)
@@ -311,8 +306,4 @@ def _check_holder(actor: Actor, proxy: Proxy) -> None:
     db.session.refresh(proxy, with_for_update={"read": True})
     if not rules.is_holder(actor, proxy):
         raise NotAllowedError(_("Only the person named in the proxy can use it."))
-    rules.check_counts(
-        accepted=proxy.accepted_at is not None,
-        declined=proxy.declined_at is not None,
-        revoked=proxy.revoked_at is not None,
-    )
+    rules.check_counts(proxy)

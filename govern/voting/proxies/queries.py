@@ -32,9 +32,9 @@ from govern.voting.bylaws.queries import terms_of
 from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.proxies import rules
 from govern.voting.votes import signals
-from govern.voting.votes.models import Ballot, BallotMandate, BallotReceipt, Elector, Motion, OptionBallot, Proxy, Vote
+from govern.voting.votes.models import BallotMandate, Elector, Motion, Proxy, Vote
 from govern.voting.votes.queries.ballots import Exported, ballots_of
-from govern.voting.votes.queries.electors import cast_under, is_bound, is_in_room
+from govern.voting.votes.queries.electors import TOOK_PART, cast_under, is_bound, is_in_room
 from govern.voting.votes.queries.lists import running_votes
 from govern.voting.votes.queries.room import Carrier
 from govern.voting.votes.queries.votes import VoteDetail
@@ -295,15 +295,12 @@ def pending_items(actor: Actor) -> Select[*tuple[Any, ...]] | None:
     # The frozen terms are canonical JSON: this one figure of them is read where it stands.
     known = and_(Vote.terms.contains('"proxies":'), ~Vote.terms.contains('"proxies":0,'))
     allowed = and_(known, ~is_bound(Proxy.holder_id, Vote.id), or_(Vote.room.is_(None), _needed_in_room()))
-    cast_already = (
-        exists().where(cast_ballot.elector_id == Elector.id) for cast_ballot in (Ballot, OptionBallot, BallotReceipt)
-    )
     uncast = (
         _need("carry", Vote.id, Motion.title, Vote.closes_at, Member.name)
         .join(Elector, and_(Elector.member_id == Proxy.member_id, Elector.kind == ElectorKind.MEMBER))
         .join(Vote, and_(Vote.id == Elector.vote_id, covers(Vote.id)))
         .join(Motion, Motion.id == Vote.motion_id)
-        .where(Proxy.accepted_at.is_not(None), Vote.closes_at > now, counts, allowed, ~or_(*cast_already))
+        .where(Proxy.accepted_at.is_not(None), Vote.closes_at > now, counts, allowed, ~TOOK_PART)
     )
     own = (part.where(Proxy.holder_id == actor.user_id, alive()) for part in (waiting, uncast))
     return select(union_all(*own).subquery())

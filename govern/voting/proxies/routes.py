@@ -79,7 +79,7 @@ def by_proxy(vote: VoteDetail, own: OwnElector, sent: Sent = NOTHING) -> dict[st
         "beyond": beyond,
         "forms": {line.proxy.id: _form(vote, line, sent) for line in carried} if motion else {},
         "uncast": _uncast(own, [line for line in carried if line.proxy.id not in beyond]),
-        "may_grant": rules.may_grant(actor(), vote) and (actor().is_staff or _has_vote(own)),
+        "may_grant": rules.may_grant(actor(), vote) and (actor().is_staff or own.has_vote),
     }
 
 
@@ -93,14 +93,10 @@ def _form(vote: VoteDetail, line: Carried, sent: Sent) -> CarriedForm:
 
 def _uncast(own: OwnElector, carried: Sequence[Carried]) -> list[tuple[str, str]]:
     """(place, name) of the ballots that are still to be cast, once another one is."""
-    mine = [(OWN, own.elector.label, own.ballot)] if own.elector and _has_vote(own) and may_cast(actor()) else []
+    mine = [(OWN, own.elector.label, own.ballot)] if own.elector and own.has_vote and may_cast(actor()) else []
     found = mine + [(line.place, line.elector.label, line.ballot) for line in carried]
     waiting = [(place, name) for place, name, ballot in found if ballot is None]
     return waiting if len(waiting) < len(found) else []
-
-
-def _has_vote(own: OwnElector) -> bool:
-    return own.elector is not None and own.elector.entitled and not own.recused
 
 
 def find_carried(vote: VoteDetail, key: str) -> Carried:

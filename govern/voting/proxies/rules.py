@@ -25,27 +25,13 @@ RUNNING = frozenset({VoteState.PREPARED, VoteState.OPEN})
 
 
 class Written(Protocol):
-    """A proxy as it is stored."""
+    """A proxy as it is stored: the vote of ``member_id`` in the hands of the person ``holder_id``."""
 
-    @property
-    def member_id(self) -> int:
-        """Whose vote it is."""
-
-    @property
-    def holder_id(self) -> int:
-        """The person who carries it."""
-
-    @property
-    def accepted_at(self) -> datetime | None:
-        """From when on it counts."""
-
-    @property
-    def declined_at(self) -> datetime | None:
-        """When its holder declined it."""
-
-    @property
-    def revoked_at(self) -> datetime | None:
-        """When it was taken back."""
+    member_id: int
+    holder_id: int
+    accepted_at: datetime | None
+    declined_at: datetime | None
+    revoked_at: datetime | None
 
 
 class Gathering(Protocol):
@@ -182,9 +168,9 @@ def check_not_recused(holder: str, *, recused: bool) -> None:
         )
 
 
-def check_counts(*, accepted: bool, declined: bool, revoked: bool) -> None:
+def check_counts(proxy: Written) -> None:
     """NotAllowedError for a proxy that does not count now."""
-    if revoked:
+    if proxy.revoked_at:
         raise NotAllowedError(_("This proxy has been revoked."))
-    if declined or not accepted:
+    if proxy.declined_at or not proxy.accepted_at:
         raise NotAllowedError(_("Accept this proxy first."))

@@ -70,7 +70,7 @@ def name_holders(actor: Actor, vote: Vote, user_ids: Sequence[int], *, needed: i
     _check_prepared(vote)
     secrecy.check_holders(user_ids, needed)
     users = [get_user(key) for key in user_ids]
-    kept = {line.holder.user_id for line in list_holders(vote.id)}
+    kept = {holder.user_id for holder in list_holders(vote.id)}
     db.session.execute(delete(KeyHolder).where(KeyHolder.vote_id == vote.id, KeyHolder.user_id.not_in(user_ids)))
     box = find_box(vote.id)
     if box is None:
@@ -105,15 +105,11 @@ def hand_on_key(actor: Actor, vote: Vote, earlier: Vote) -> None:
         or vote.profile_id != earlier.profile_id
     ):
         return
-    before = [line.holder for line in list_holders(earlier.id)]
+    before = list_holders(earlier.id)
     name_holders(actor, vote, [holder.user_id for holder in before], needed=box.needed)
-    for line, holder in zip(list_holders(vote.id), before, strict=True):
-        if holder.salt and earlier.withdrawn_at is None:
-            line.holder.salt, line.holder.public_key, line.holder.ready_at = (
-                holder.salt,
-                holder.public_key,
-                holder.ready_at,
-            )
+    for holder, was in zip(list_holders(vote.id), before, strict=True):
+        if was.salt and earlier.withdrawn_at is None:
+            holder.salt, holder.public_key, holder.ready_at = was.salt, was.public_key, was.ready_at
     db.session.flush()
 
 
@@ -142,18 +138,18 @@ def _own_part(actor: Actor, vote: Vote) -> KeyHolder:
 
 def make_key(actor: Actor, vote: Vote) -> None:
     """Make the key pair of a secret vote that opens: the private half is split, sealed to its holders and forgotten."""
-    box, lines = get_box(vote.id), list_holders(vote.id)
+    box, holders = get_box(vote.id), list_holders(vote.id)
     private = sealing.new_key()
-    shares = sharing.split(private, len(lines), box.needed)
-    for number, line in enumerate(lines, 1):
+    shares = sharing.split(private, len(holders), box.needed)
+    for number, holder in enumerate(holders, 1):
         share = f"{number} {shares[number]:x}".encode()
-        sealed = sealing.seal(bytes.fromhex(line.holder.public_key), share, secrecy.bound_share(vote.id, number))
-        line.holder.share = sealed.hex()
+        sealed = sealing.seal(bytes.fromhex(holder.public_key), share, secrecy.bound_share(vote.id, number))
+        holder.share = sealed.hex()
     box.public_key = sealing.public_of(private).hex()
     paper = paper_of_vote(vote)
     box.size = len(ballots.padded(paper, ballots.blank(paper)))
     db.session.flush()
-    after = {"public_key": box.public_key, "holders": [line.name for line in lines], "needed": box.needed}
+    after = {"public_key": box.public_key, "holders": [holder.user.name for holder in holders], "needed": box.needed}
     record(actor, "ballot_key.made", "vote", vote.id, after=after)
 
 
@@ -213,7 +209,7 @@ def give_share(actor: Actor, vote: Vote, private: bytes) -> bool:
         return True
     _use(vote, holder, private)
     db.session.flush()
-    given = dict(_parts(line.holder.given) for line in list_holders(vote.id) if line.holder.given)
+    given = dict(_parts(each.given) for each in list_holders(vote.id) if each.given)
     record(actor, "ballot_key.given", "vote", vote.id, after={"given": len(given), "needed": box.needed})
     if len(given) < box.needed:
         return False
@@ -223,7 +219,7 @@ def give_share(actor: Actor, vote: Vote, private: bytes) -> bool:
 
 
 def _use(vote: Vote, holder: KeyHolder, private: bytes) -> None:
-    number = [line.holder.id for line in list_holders(vote.id)].index(holder.id) + 1
+    number = list_holders(vote.id).index(holder) + 1
     try:
         share = sealing.unseal(private, bytes.fromhex(holder.share), secrecy.bound_share(vote.id, number))
     except sealing.SealBrokenError as broken:

@@ -22,9 +22,9 @@ def check_secret(vote: Vote, planned: Opening) -> None:
         return
     check_alike(planned.roll, planned.rule, between_options=vote.kind is VoteKind.OPTIONS)
     holders = list_holders(vote.id)
-    if gone := [line.name for line in holders if not still_acts(line.holder.user_id, planned.day)]:
+    if gone := [holder.user.name for holder in holders if not still_acts(holder.user_id, planned.day)]:
         raise RuleBrokenError(_("Choose other key holders. These act for nobody any more: %(names)s.", names=gone))
-    rules.check_ready(find_box(vote.id), [line.name for line in holders if line.holder.ready_at is None])
+    rules.check_ready(find_box(vote.id), [holder.user.name for holder in holders if holder.ready_at is None])
 
 
 def lock_box(actor: Actor, vote: Vote, _planned: Opening, _roll_hash: str) -> None:

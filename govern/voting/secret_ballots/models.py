@@ -3,10 +3,11 @@
 from datetime import datetime
 
 from sqlalchemy import CheckConstraint, ForeignKey, UniqueConstraint
-from sqlalchemy.orm import Mapped, mapped_column
+from sqlalchemy.orm import Mapped, mapped_column, relationship
 
 from govern.database import Instant
 from govern.extensions import Model
+from govern.people.accounts.models import User
 from govern.services.audit.models import certified
 
 
@@ -53,6 +54,8 @@ class KeyHolder(Model):
     share: Mapped[str] = mapped_column(default="")
     given: Mapped[str] = mapped_column(default="")
     given_at: Mapped[datetime | None] = mapped_column(Instant)
+
+    user: Mapped[User] = relationship(viewonly=True)
 
 
 class SealedBallot(Model):

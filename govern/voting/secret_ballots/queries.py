@@ -7,15 +7,16 @@ from json import loads
 from typing import Any
 
 from sqlalchemy import Row, Select, and_, func, inspect, or_, select, union_all
+from sqlalchemy.orm import joinedload
 
 from govern.counting.electors import Elector as CountedElector
 from govern.counting.electors import Group
 from govern.extensions import db
 from govern.kernel import clock
 from govern.kernel.actor import Actor
+from govern.kernel.errors import RuleBrokenError
 from govern.kernel.findings import Finding
 from govern.kernel.messages import gettext as _
-from govern.people.accounts.models import User
 from govern.people.accounts.queries.terms import Duty
 from govern.services.audit.queries import Filters, Inclusion, list_entries, list_instants, prove, read_afterwards, run
 from govern.services.audit.rules.heads import Head, head_document
@@ -23,20 +24,16 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.secret_ballots import rules as secrecy
 from govern.voting.secret_ballots.models import BallotBox, KeyHolder, OpenedBallot, SealedBallot
 from govern.voting.votes.models import BallotReceipt, Elector, Motion, RollBlock, Vote
+from govern.voting.votes.queries.ballots import check_has_closed
+from govern.voting.votes.queries.checks import last_commitments
 from govern.voting.votes.queries.counting import unnamed, with_room
 from govern.voting.votes.queries.electors import own
 from govern.voting.votes.queries.lists import in_state, need, readable
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
 from govern.voting.votes.rules.ballots import spread
-from govern.voting.votes.rules.lifecycle import VoteState, check_closed, state_of
+from govern.voting.votes.rules.lifecycle import VoteState
 
 # --- Secret votes: the box, the holders of its key, receipts, and - once opened - what the ballots say.
-
-
-@dataclass(frozen=True, slots=True)
-class HolderLine:
-    holder: KeyHolder
-    name: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +42,7 @@ class KeyRing:
 
     sheet: VoteDetail
     box: BallotBox | None
-    holders: list[HolderLine]
+    holders: Sequence[KeyHolder]
 
     @property
     def vote(self) -> Vote:
@@ -57,17 +54,17 @@ class KeyRing:
 
     @property
     def holder_ids(self) -> list[int]:
-        return [line.holder.user_id for line in self.holders]
+        return [holder.user_id for holder in self.holders]
 
     @property
     def unready(self) -> list[str]:
         """The names of those who have set no passphrase."""
-        return [line.name for line in self.holders if line.holder.ready_at is None]
+        return [holder.user.name for holder in self.holders if holder.ready_at is None]
 
     @property
     def given(self) -> int:
         """How many have given their part since closing."""
-        return sum(line.holder.given_at is not None for line in self.holders)
+        return sum(holder.given_at is not None for holder in self.holders)
 
     @property
     def is_open(self) -> bool:
@@ -91,15 +88,10 @@ def get_box(vote_id: int) -> BallotBox:
     return db.session.scalars(select(BallotBox).where(BallotBox.vote_id == vote_id)).one()
 
 
-def list_holders(vote_id: int) -> list[HolderLine]:
+def list_holders(vote_id: int) -> Sequence[KeyHolder]:
     """Who holds the key, in the order in which they were named."""
-    statement = (
-        select(KeyHolder, User.name)
-        .join(User, User.id == KeyHolder.user_id)
-        .where(KeyHolder.vote_id == vote_id)
-        .order_by(KeyHolder.id)
-    )
-    return [HolderLine(*row) for row in db.session.execute(statement)]
+    statement = select(KeyHolder).options(joinedload(KeyHolder.user)).where(KeyHolder.vote_id == vote_id)
+    return db.session.scalars(statement.order_by(KeyHolder.id)).all()
 
 
 def find_holder(actor: Actor, vote_id: int) -> KeyHolder | None:
@@ -121,14 +113,14 @@ def find_own_receipt(actor: Actor, vote_id: int) -> Row[BallotReceipt, str] | No
 
 def list_commitments(vote: Vote) -> list[str]:
     """The commitments of all ballots that stand, in the order of the hashes; RuleBrokenError before closing."""
-    check_closed(state_of(vote, clock.now()))
+    check_has_closed(vote)
     statement = select(BallotReceipt.commitment).where(BallotReceipt.vote_id == vote.id)
     return list(db.session.scalars(statement.order_by(BallotReceipt.commitment)))
 
 
 def list_receipts(vote: Vote) -> Sequence[Row[str, int, str]]:
     """(code, block, commitment) of everybody who took part, by code; RuleBrokenError before closing."""
-    check_closed(state_of(vote, clock.now()))
+    check_has_closed(vote)
     statement = (
         select(Elector.code, BallotReceipt.block, BallotReceipt.commitment)
         .join(BallotReceipt, BallotReceipt.elector_id == Elector.id)
@@ -148,10 +140,16 @@ def list_sealed(vote_id: int) -> Sequence[Row[str, bytes]]:
     return db.session.execute(statement).all()
 
 
+def _check_opened(vote: Vote) -> None:
+    check_has_closed(vote)
+    box = find_box(vote.id)
+    if box is None or box.opened_at is None:
+        raise RuleBrokenError(_("The ballots of this secret vote are not open yet. The key holders open them."))
+
+
 def opened_piles(vote: Vote) -> list[tuple[str, int, int]]:
     """(content, votes of each, number) of the opened ballots, alike ones together; RuleBrokenError while sealed."""
-    check_closed(state_of(vote, clock.now()))
-    secrecy.check_box_opened(find_box(vote.id))
+    _check_opened(vote)
     alike = select(func.max(RollBlock.weight)).where(RollBlock.vote_id == vote.id, RollBlock.recused.is_(False))
     statement = (
         select(OpenedBallot.content, alike.scalar_subquery(), func.count())
@@ -164,8 +162,7 @@ def opened_piles(vote: Vote) -> list[tuple[str, int, int]]:
 
 def list_opened(vote: Vote) -> list[str]:
     """What each ballot says, in the order of the lot; RuleBrokenError while they are sealed."""
-    check_closed(state_of(vote, clock.now()))
-    secrecy.check_box_opened(find_box(vote.id))
+    _check_opened(vote)
     statement = select(OpenedBallot.content).where(OpenedBallot.vote_id == vote.id)
     return list(db.session.scalars(statement.order_by(OpenedBallot.position)))
 
@@ -219,9 +216,7 @@ UNLINKED = {"vote_id", "position", "content"}
 
 def check_receipts() -> Finding:
     """Who took part in secret votes, and with which sealed ballot, is what the audit log holds last."""
-    logged: dict[tuple[int, str], str] = {}
-    for vote_id, after in read_afterwards(("sealed_ballot.cast", "sealed_ballot.replaced")):
-        logged[int(vote_id), after["elector"]] = after["commitment"]
+    logged = last_commitments("sealed_ballot")
     statement = (
         select(BallotReceipt.vote_id, Elector.code, BallotReceipt.commitment)
         .join(Elector, Elector.id == BallotReceipt.elector_id)

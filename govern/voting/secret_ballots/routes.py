@@ -30,7 +30,6 @@ from govern.voting.votes.forms import BallotForm, read_choice
 from govern.voting.votes.queries.ballots import find_own_elector
 from govern.voting.votes.queries.counting import turnout_of
 from govern.voting.votes.queries.votes import VoteDetail, get_vote, get_vote_detail
-from govern.voting.votes.routes import labels
 from govern.voting.votes.routes.ballots import (
     COUNTED,
     NOTHING,
@@ -42,7 +41,6 @@ from govern.voting.votes.routes.ballots import (
     ballot_page,
     common,
     find_marked,
-    locked,
     or_too_late,
     own_form,
     papers,
@@ -102,16 +100,12 @@ def _ballot(vote: VoteDetail, form: BallotForm | None = None, sent: Sent = NOTHI
         form = own_form({"mandate": own.mandate.number if own.mandate else ""}, sent)
     else:
         form.ask_again(own.mandate.number if own.mandate else None)
-    lock, shut = locked(vote, own), labels.gate_shut(own)
     return ballot_page(
         "secret_ballots/ballot.html",
         vote,
         own,
         form=form,
         receipt=own.ballot,
-        locked=lock,
-        gate_shut=shut,
-        votes_itself=own.elector is not None and lock is None and not shut,
         **shown_beside(vote, own, sent),
     )
 

@@ -24,14 +24,6 @@ REMINDED = timedelta(days=30)
 INVALID = "invalid"
 
 
-class Box(Protocol):
-    """How far the ceremony of a secret vote has come."""
-
-    @property
-    def opened_at(self) -> object:
-        """When its ballots were opened, None before."""
-
-
 def check_holders(holders: Sequence[int], needed: int) -> None:
     """InputError unless the key can be split so."""
     faults: list[str] = []
@@ -69,12 +61,6 @@ def check_ready(box: object | None, waiting: Sequence[str]) -> None:
         raise RuleBrokenError(
             _("Before this secret vote can open, a passphrase is needed from: %(names)s.", names=waiting)
         )
-
-
-def check_box_opened(box: Box | None) -> None:
-    """RuleBrokenError while the ballots of a closed secret vote are still sealed."""
-    if box is None or box.opened_at is None:
-        raise RuleBrokenError(_("The ballots of this secret vote are not open yet. The key holders open them."))
 
 
 def bound(vote_id: int, elector: str) -> bytes:

@@ -50,13 +50,8 @@ CHOICES = {Choice.YES: _l("For"), Choice.NO: _l("Against"), Choice.ABSTAIN: _l("
 class Department(Protocol):
     """A department as the form offers it."""
 
-    @property
-    def id(self) -> int:
-        """Key."""
-
-    @property
-    def name(self) -> str:
-        """Name."""
+    id: int
+    name: str
 
 
 class MarksForm(FlaskForm):

@@ -12,10 +12,6 @@ from govern.voting.bylaws.rules.roll import ElectorKind
 from govern.voting.votes.rules.decisions import ActKind
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS, Choice, ReminderStage, Room, VoteKind
 
-# --- Motions, rule profiles, votes with their frozen rule and roll, contests, ballots, decisions.
-
-# --- What stands beside votes: further calls, extensions, mandates, certificates, annulments.
-
 
 @certified()
 class VoteCall(Model):
@@ -83,9 +79,6 @@ class Annulment(Model):
     annulled_by: Mapped[str]
     reason: Mapped[str]
     effects: Mapped[str] = mapped_column(default="")
-
-
-# --- Motions, rule profiles, votes with their frozen rule and roll, ballots, decisions.
 
 
 @certified()
@@ -345,9 +338,6 @@ class BallotReceipt(CastBallot, Model):
     commitment: Mapped[str]
 
 
-# --- What today's count says of decisions that an earlier one made.
-
-
 @certified()
 class Recount(Model):
     """A decision of an earlier count, counted again by today's.
@@ -364,9 +354,6 @@ class Recount(Model):
     confirmed_at: Mapped[datetime | None] = mapped_column(Instant)
     confirmed_by: Mapped[str] = mapped_column(default="")
     reason: Mapped[str] = mapped_column(default="")
-
-
-# --- What the register says of a decision after it was declared.
 
 
 @certified()
@@ -393,9 +380,6 @@ class RegisterAct(Model):
     reason: Mapped[str]
     recorded_at: Mapped[datetime] = mapped_column(Instant)
     recorded_by: Mapped[str]
-
-
-# --- Conflicts of interest beside the roll: of members that are not on it, and objections to recusals.
 
 
 @certified()
@@ -428,9 +412,6 @@ class RecusalContest(Model):
     ruled_by: Mapped[str] = mapped_column(default="")
 
 
-# --- Words that stand beside motions and ballots: earlier versions of a text, and why somebody voted as it did.
-
-
 @certified()
 class TextVersion(Model):
     """The words of a motion at one time. A motion that was never changed has none: its own text is version 1."""
@@ -460,9 +441,6 @@ class BallotReason(Model):
     written_at: Mapped[datetime] = mapped_column(Instant)
 
 
-# --- What stands beside a vote that was held in a meeting.
-
-
 @certified()
 class InRoom(Model):
     """An elector that was in the room when the vote closed, voting or not. ``block`` repeats the elector's."""
@@ -484,9 +462,6 @@ class HandCount(Model):
     yes: Mapped[int]
     no: Mapped[int]
     abstain: Mapped[int]
-
-
-# --- Which reminders of a vote were sent.
 
 
 class VoteReminder(Model):

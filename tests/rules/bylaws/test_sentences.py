@@ -119,7 +119,7 @@ def test_each_part_of_a_second_call_changes_the_text(call):
 def test_a_version_is_compared_by_sentence():
     after = sentences(replace(PLAIN, terms=replace(Terms(), proxies=2)))
     changes = compare(sentences(PLAIN), after)
-    assert [(each.op, each.text) for each in changes if each.op != "same"] == [
+    assert [(op, text) for op, text in changes if op != "same"] == [
         ("removed", "Proxies are not allowed."),
         ("added", "One person may hold 2 proxies."),
         ("added", "A member's own ballot replaces its proxy's."),

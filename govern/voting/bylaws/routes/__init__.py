@@ -34,6 +34,7 @@ from govern.voting.bylaws.queries import (
     list_profiles,
     list_versions,
     noun_of,
+    read_rule,
     rule_data,
     simulate_today,
     terms_of,
@@ -65,7 +66,6 @@ def index() -> Response:
         paper_votes=list_paper_votes(),
         in_force={profile.id for profile in current.values()},
         newest=newest,
-        today=today_here(),
         said={profile.id: _said(profile) for profile in shown},
         may_manage=may_write(actor()),
     )
@@ -77,14 +77,13 @@ def show(profile: RuleProfile) -> Response:
     """The versions of a rule, and what each says differently from the one before."""
     versions = list_versions(profile.code)
     before = next((each for each in versions if each.version < profile.version and _is_adopted(each)), None)
-    changes = compare(_said(before) if before else [], _said(profile))
     in_force = find_profile_in_force(profile.code, today_here())
     return page(
         "bylaws/show.html",
         profile=profile,
         versions=versions,
         before=before,
-        changes=[(each.op, each.text) for each in changes],
+        changes=compare(_said(before) if before else [], _said(profile)),
         in_force=in_force.id if in_force else None,
         today=today_here(),
         may_manage=may_write(actor()),
@@ -153,7 +152,7 @@ def _form(bodies: Sequence[Body], data: dict[str, Any] | None = None) -> BylawFo
 
 def _copied(newest: RuleProfile) -> dict[str, Any]:
     kept = ("code", "name", "counting", "opening_days", "review_days", "mandate_days")
-    start = start_data(parse_rule(rule_data(newest)), terms_of(newest), today_here())
+    start = start_data(read_rule(newest.rule), terms_of(newest), today_here())
     return start | {key: getattr(newest, key) for key in kept} | {"body": newest.body_id}
 
 

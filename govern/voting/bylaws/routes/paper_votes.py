@@ -62,17 +62,15 @@ def show(paper_vote: PaperVote) -> Response:
 @bp.post("/<int:paper_vote_id>/confirm")
 @allow(may_confirm, paper_vote=get_paper_vote)
 def confirm(paper_vote: PaperVote) -> Response:
-    back = url_for(".show", paper_vote_id=paper_vote.id)
     run_and_flash(
         lambda: actions.confirm(actor(), paper_vote, seen=request.form.get("seen", "")),
         _("It is adopted. The members get an e-mail."),
     )
-    return redirect(back, code=303)
+    return redirect(url_for(".show", paper_vote_id=paper_vote.id), code=303)
 
 
 @bp.post("/<int:paper_vote_id>/refuse")
 @allow(may_confirm, paper_vote=get_paper_vote)
 def refuse(paper_vote: PaperVote) -> Response:
-    back = url_for(".show", paper_vote_id=paper_vote.id)
     run_and_flash(lambda: actions.refuse(actor(), paper_vote), _("It is not adopted. Nothing has changed."))
-    return redirect(back, code=303)
+    return redirect(url_for(".show", paper_vote_id=paper_vote.id), code=303)

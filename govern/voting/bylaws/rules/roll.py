@@ -22,8 +22,6 @@ from govern.voting.bylaws.rules.simulation import category_shares, voices_of
 from govern.voting.bylaws.rules.terms import ALL, SecondCall, Terms, days_of
 from govern.voting.bylaws.rules.terms import days as count_of_days
 
-# --- Who stands on the roll with how many votes, and whether a vote may open with it.
-
 BY_HEADS = "heads"
 BY_WEIGHT = "weight"
 

@@ -96,22 +96,15 @@ def _election(terms: Terms) -> list[str]:
     return [ngettext("%(num)s seat to fill.", "%(num)s seats to fill.", terms.seats), method, HELD[terms.method]]
 
 
-@dataclass(frozen=True, slots=True)
-class Change:
-    """A line of the comparison of two versions; ``op``: same, added or removed."""
-
-    op: str
-    text: str
-
-
-def compare(before: Sequence[str], after: Sequence[str]) -> list[Change]:
+def compare(before: Sequence[str], after: Sequence[str]) -> list[tuple[str, str]]:
+    """Two versions line by line, each line behind what became of it: same, added or removed."""
     from difflib import SequenceMatcher  # noqa: PLC0415 - only the comparison needs it
 
-    changes: list[Change] = []
+    changes: list[tuple[str, str]] = []
     for op, a, b, c, d in SequenceMatcher(None, before, after, autojunk=False).get_opcodes():
         if op == "equal":
-            changes += [Change("same", text) for text in before[a:b]]
+            changes += [("same", text) for text in before[a:b]]
         else:
-            changes += [Change("removed", text) for text in before[a:b]]
-            changes += [Change("added", text) for text in after[c:d]]
+            changes += [("removed", text) for text in before[a:b]]
+            changes += [("added", text) for text in after[c:d]]
     return changes

@@ -15,7 +15,7 @@ from govern.voting.bylaws.models import RuleProfile
 from govern.voting.bylaws.queries import find_profile_for, terms_of
 from govern.voting.discussion import rules
 from govern.voting.discussion.models import Amendment
-from govern.voting.discussion.queries import Forum, find_amendment_of, list_amendments, list_comments
+from govern.voting.discussion.queries import Forum, find_amendment_of, is_undecided, list_amendments, list_comments
 from govern.voting.discussion.rules import UNDECIDED, AmendmentState, carried
 from govern.voting.votes.actions.lifecycle import prepare_vote
 from govern.voting.votes.actions.motions import Rewording, adopt_text, draft_motion
@@ -29,7 +29,7 @@ from govern.voting.votes.queries.motions import (
     read_text,
     tidy_amounts,
 )
-from govern.voting.votes.queries.votes import get_motion, get_vote, lock_motion, lock_vote, subjects_of, votes_of
+from govern.voting.votes.queries.votes import get_motion, lock_motion, lock_vote, subjects_of, votes_of
 from govern.voting.votes.rules import figures
 from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteState, state_of
 
@@ -172,15 +172,14 @@ def put_amendment_to_vote(actor: Actor, forum: Forum, amendment: Amendment) -> V
     rules.check_undecided(amendment)
     rules.check_turn(amendment, list_amendments(motion.id))
     day = today_here()
-    own = forum.sheet.profile
+    own = forum.profile
     profile = find_profile_for("procedure", day, body_id=own.body_id)
     if profile is None and terms_of(own).purpose != "ordinary":
         profile = find_profile_for("ordinary", day, body_id=own.body_id)
+    title = in_cluster_language(_("Amendment %(number)s to %(title)s", number=str(amendment.id), title=motion.title))
     drafted = draft_motion(
         actor,
-        title=in_cluster_language(_("Amendment %(number)s to %(title)s", number=str(amendment.id), title=motion.title))[
-            :200
-        ],
+        title=title[:200],
         text=in_cluster_language(_question(amendment)),
         mover=amendment.organisation,
         subjects=[],
@@ -222,10 +221,8 @@ def _lock(forum: Forum, amendment: Amendment) -> Motion:
         raise RuleBrokenError(_("This vote has opened. Its text can no longer change."))
     motion = lock_motion(forum.motion.id)
     db.session.refresh(amendment)
-    if amendment.vote_id is not None and amendment.state is AmendmentState.VOTING:
-        held = get_vote(amendment.vote_id)
-        if state_of(held, clock.now()) is VoteState.WITHDRAWN:
-            amendment.state, amendment.vote_id = AmendmentState.PROPOSED, None
+    if amendment.state is AmendmentState.VOTING and is_undecided(amendment):
+        amendment.state, amendment.vote_id = AmendmentState.PROPOSED, None
     return motion
 
 

@@ -28,9 +28,9 @@ def new_amendment(vote: Forum) -> Response | Redirect:
     """Propose other words for the clause of ``?clause=``."""
     form = AmendmentForm()
     if not form.is_submitted():
-        first = clause_of(vote, request.args.get("clause", "")) or texts.split(vote.sheet.text)[0]
+        first = clause_of(vote, request.args.get("clause", "")) or texts.split(vote.text)[0]
         form.words.data, form.clause.data, form.seen.data = first.text, first.key, first.hash
-    clause = texts.find_clause(texts.split(vote.sheet.text), form.clause.data or "", form.seen.data or "")
+    clause = texts.find_clause(texts.split(vote.text), form.clause.data or "", form.seen.data or "")
     own = wording.find_form(clause.text) if clause else None
 
     def act() -> Amendment:
@@ -116,7 +116,7 @@ def _form_page(form: AmendmentForm, own: PassageForm | None, clause: texts.Claus
         amendment=form,
         passage_form=own,
         clause=clause,
-        clauses=texts.split(vote.sheet.text),
+        clauses=texts.split(vote.text),
         for_others=actor().is_staff,
         place=labels.place_of(clause) if clause else labels.GONE,
         is_figures=clause is not None and figures.is_line(clause.text),
@@ -126,7 +126,7 @@ def _form_page(form: AmendmentForm, own: PassageForm | None, clause: texts.Claus
 
 def _page(vote: Forum, found: Amendment, form: DistanceForm) -> Response:
     me, every = actor(), read.list_amendments(vote.motion.id)
-    shown = labels.proposals_of(texts.split(vote.sheet.text), every)
+    shown = labels.proposals_of(texts.split(vote.text), every)
     is_open = read.is_undecided(found)
     return page(
         "discussion/amendment.html",

@@ -1,6 +1,5 @@
 """The discussion of a motion: its text clause by clause, comments with their answers and papers, versions."""
 
-from datetime import timedelta
 from typing import Any, NamedTuple
 
 from flask import Response, redirect, request, url_for
@@ -31,14 +30,11 @@ from govern.voting.votes.queries.motions import count_versions, find_proposed, l
 from govern.voting.votes.queries.votes import VoteDetail, votes_of
 from govern.voting.votes.routes import labels as vote_labels
 from govern.voting.votes.routes import wording
-from govern.voting.votes.rules.access import may_see
-from govern.voting.votes.rules.lifecycle import VoteState
+from govern.voting.votes.rules.lifecycle import VoteState, last_day
 from govern.web.access import actor, allow
 from govern.web.forms import attempt, editing, flash_message, prefilled, submitted
 from govern.web.markdown import as_file
 from govern.web.pages import page
-
-# --- The discussion of a motion: its text clause by clause, comments and their answers, versions.
 
 
 @bp.get("/<int:vote_id>/discussion")
@@ -127,7 +123,7 @@ def disposition(vote: Forum, number: int) -> Response | Redirect:
 
     if submitted(form, act, _("Comment answered")):
         return _back(vote, comment)
-    clause = texts.find_clause(texts.split(vote.sheet.text), comment.clause_key, comment.clause_hash)
+    clause = texts.find_clause(texts.split(vote.text), comment.clause_key, comment.clause_hash)
     place = labels.place_or_gone(clause) if comment.clause_key else ""
     return page("discussion/disposition.html", form=form, comment=comment, place=place, **frame(vote))
 
@@ -136,7 +132,7 @@ def disposition(vote: Forum, number: int) -> Response | Redirect:
 @allow(may.may_settle, vote=read.get_forum)
 def window(vote: Forum) -> Response | Redirect:
     kept, zone = read.find_discussion(vote.motion.id), current_user.cluster.zone
-    last = clock.local_day(kept.closes_at - timedelta(microseconds=1), zone) if kept and kept.closes_at else None
+    last = last_day(kept.closes_at, zone) if kept and kept.closes_at else None
     form = editing(WindowForm, obj=kept, last_day=last)
 
     def act() -> None:
@@ -159,7 +155,7 @@ def clause_of(vote: Forum, key: str) -> Clause | None:
     """The clause of the text as it stands; NotFoundError for one that is not there, None for the whole text."""
     if not key:
         return None
-    found = texts.find_clause(texts.split(vote.sheet.text), key)
+    found = texts.find_clause(texts.split(vote.text), key)
     if found is None:
         raise NotFoundError
     return found
@@ -169,7 +165,7 @@ def _comment_page(form: CommentForm, vote: Forum) -> Response:
     given = form.parent.data or ""
     parent = read.get_comment(vote.motion.id, int(given)) if given.isdecimal() else None
     key, seen = form.clause.data or "", form.seen.data or ""
-    clause = texts.find_clause(texts.split(vote.sheet.text), key, seen) if key and not parent else None
+    clause = texts.find_clause(texts.split(vote.text), key, seen) if key and not parent else None
     place = labels.place_of(clause) if clause else labels.GONE if key else _("The whole text")
     at = read.find_window(vote.vote, vote.terms)
     late = may.is_late(actor(), vote.state, at, clock.now())
@@ -180,20 +176,20 @@ def _comment_page(form: CommentForm, vote: Forum) -> Response:
 
 def frame(vote: Forum) -> dict[str, Any]:
     """What every page of a discussion shows."""
-    return {"vote": vote.sheet, "words": vote_labels, "say_it": labels, "state": vote_labels.stage_tag(vote.sheet)}
+    return {"vote": vote, "say_it": labels, "state": vote_labels.stage_tag(vote)}
 
 
 def _shown(vote: Forum) -> dict[str, Any]:
     me, at = actor(), read.find_window(vote.vote, vote.terms)
     comments, papers = read.list_comments_with_papers(vote.motion.id)
     amendments = read.list_amendments(vote.motion.id)
-    clauses, whole, late = labels.passages(me, vote.sheet.text, comments, amendments)
+    clauses, whole, late = labels.passages(me, vote.text, comments, amendments)
     return frame(vote) | {
         "clauses": clauses,
         "whole": whole,
         "late": late,
         "papers": papers,
-        "counts": labels.counts(vote, labels.remarks_of(me, comments)),
+        "counts": labels.counts(labels.remarks_of(me, comments)),
         "proposals": [each for passage in (*clauses, whole) for each in passage.proposals],
         "until": labels.until(at),
         "grace": labels.grace(at),
@@ -203,7 +199,6 @@ def _shown(vote: Forum) -> dict[str, Any]:
         "may_amend": may.may_amend(me, vote) and find_proposed(vote.motion) is None,
         "may_settle": may.may_settle(me, vote),
         "prepared": vote.state is VoteState.PREPARED,
-        "may_see": may_see(me, vote),
     }
 
 
@@ -246,16 +241,12 @@ def _find(comment_id: int) -> Said:
     return Said(comment, get_forum(votes_of(comment.motion_id)[-1].id))
 
 
-def _why_fixed(said: Said) -> str:
-    return _("The comment has its answer.") if said.comment.disposition else ""
-
-
 PAPERS = Holder(
     find=_find,
     lock=_find,
     reads=lambda actor, said: rules.may_read_discussion(actor, said.forum),
     adds=lambda actor, said: said.comment.user_id == actor.user_id and rules.may_comment(actor, said.forum),
-    fixed=_why_fixed,
+    fixed=lambda said: _("The comment has its answer.") if said.comment.disposition else "",
     name=lambda said: str(said.forum.motion.title),
     href=lambda said: url_for("discussion.index", vote_id=said.forum.vote.id, _anchor=f"comment-{said.comment.id}"),
     readers=lambda said: "body" if said.forum.confidential else "decision",

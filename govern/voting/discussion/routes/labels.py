@@ -13,7 +13,6 @@ from govern.kernel.actor import Actor
 from govern.texts import Change, Clause, Part
 from govern.voting.discussion import rules
 from govern.voting.discussion.models import Amendment, Comment
-from govern.voting.discussion.queries import Forum
 from govern.voting.discussion.rules import AmendmentState, Disposition, Window
 from govern.voting.votes.models import TextVersion
 from govern.voting.votes.queries.motions import readable
@@ -46,7 +45,7 @@ class Remark:
 
     comment: Comment
     replies: list["Remark"]
-    answer: tuple[str, str, str] | None
+    answer: tuple[str, object, str] | None
     is_waiting: bool
     may_edit: bool
 
@@ -58,7 +57,7 @@ class ComparedAmendment:
     amendment: Amendment
     place: str
     parts: list[Part]
-    state: tuple[str, str, str]
+    state: tuple[str, object, str]
     conflicts: list[int]
 
 
@@ -127,7 +126,7 @@ def remarks_of(actor: Actor, comments: Sequence[Comment]) -> list[Remark]:
         remark = Remark(
             comment,
             [],
-            _worded(ANSWERS[comment.disposition]) if comment.disposition else None,
+            ANSWERS[comment.disposition] if comment.disposition else None,
             is_waiting=comment.parent_id is None and not comment.late and comment.disposition is None,
             may_edit=comment.disposition is None and rules.may_edit_comment(actor, comment, now),
         )
@@ -146,15 +145,11 @@ def proposals_of(clauses: Sequence[Clause], amendments: Sequence[Amendment]) -> 
             each,
             place_or_gone(clause_of(clauses, each)),
             wording.diff_words(each.old_text, each.new_text),
-            _worded(STATES[each.state]),
+            STATES[each.state],
             meeting[each.id],
         )
         for each in sorted(amendments, key=lambda one: (one.state not in rules.UNDECIDED, -one.distance, one.id))
     ]
-
-
-def _worded(tag: tuple[str, object, str]) -> tuple[str, str, str]:
-    return tag[0], str(tag[1]), tag[2]
 
 
 def until(window: Window) -> str:
@@ -205,10 +200,10 @@ def side(change: Change, op: str) -> list[Part]:
     return [part for part in change.parts if part[0] in {"same", op}]
 
 
-def counts(forum: Forum, remarks: Sequence[Remark]) -> dict[str, int]:
+def counts(remarks: Sequence[Remark]) -> dict[str, int]:
     """Figures of the discussion: comments, those without an answer, and those kept for the next review."""
     return {
         "all": len(remarks),
-        "waiting": sum(remark.is_waiting for remark in remarks) if forum.state == "prepared" else 0,
+        "waiting": sum(remark.is_waiting for remark in remarks),
         "late": sum(remark.comment.late for remark in remarks),
     }

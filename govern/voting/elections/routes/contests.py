@@ -7,13 +7,11 @@ from flask_babel import gettext as _
 from flask_login import current_user
 from werkzeug.wrappers import Response as Redirect
 
-from govern.kernel.errors import InputError, NotFoundError
+from govern.kernel.errors import NotFoundError
 from govern.people.bodies.queries import list_bodies
 from govern.people.bodies.rules import BodyKind
 from govern.people.members.queries.register import list_colleges
 from govern.services.cluster.queries import today_here
-from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries import find_profile_in_force
 from govern.voting.elections.actions import (
     answer_nomination,
     decline_seat,
@@ -32,11 +30,11 @@ from govern.voting.votes.actions.lifecycle import change_profile
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.votes import VoteDetail, get_vote_detail
-from govern.voting.votes.routes.votes import offered_rules, say_saved
+from govern.voting.votes.routes.votes import chosen_rule, offered_rules, say_saved
 from govern.voting.votes.rules.access import may_answer_nomination, may_declare, may_manage, may_manage_prepared
 from govern.voting.votes.rules.lifecycle import VoteKind
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message
+from govern.web.forms import accepted, attempt, flash_message
 from govern.web.pages import page
 
 MORE_ROWS = 8
@@ -61,7 +59,7 @@ def edit(vote: VoteDetail) -> Response | Redirect:
     _only_options(vote)
     stored, announced = _form(_kept(vote)), vote.announced
     form = (_form() if request.method == "POST" else stored).guard(stored)
-    if "more" not in request.form and form.validate_on_submit() and attempt(form, lambda: _revise(form, vote)):
+    if "more" not in request.form and form.validate_on_submit() and accepted(form, lambda: _revise(form, vote)):
         say_saved(vote, announced=announced)
         _tell_vacant(vote.vote.id)
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
@@ -134,27 +132,16 @@ def _only_options(vote: VoteDetail) -> None:
         raise NotFoundError
 
 
-def _people() -> dict[int, str]:
-    return {key: name for key, name in list_nominable()}  # noqa: C416 - rows are not pairs to a type checker
-
-
 def _form(data: dict[str, Any] | None = None) -> ContestForm:
     rows = sum(name.endswith("-label") for name in request.form)
     return contest_form(
         profiles=offered_rules(elections=True),
         colleges=[(college.code, f"{college.code} {college.name}") for college in list_colleges()],
         bodies=[(str(body.id), body.name) for body in list_bodies() if body.kind is not BodyKind.ASSEMBLY],
-        people=_people(),
+        people=list_nominable(),
         data=data,
         rows=rows + (MORE_ROWS if "more" in request.form else 0),
     )
-
-
-def _profile(form: ContestForm) -> RuleProfile:
-    found = find_profile_in_force(form.profile.data, today_here())
-    if found is None:
-        raise InputError(_("Choose a rule that is in force."))
-    return found
 
 
 def _motion(form: ContestForm) -> dict[str, Any]:
@@ -163,16 +150,15 @@ def _motion(form: ContestForm) -> dict[str, Any]:
 
 
 def _prepare(form: ContestForm) -> Vote:
-    draft = form.draft(current_user.cluster.currency, _people())
-    return prepare_contest(actor(), draft_motion(actor(), **_motion(form)), _profile(form), draft)
+    draft = form.draft(current_user.cluster.currency, list_nominable())
+    return prepare_contest(actor(), draft_motion(actor(), **_motion(form)), chosen_rule(form.profile.data), draft)
 
 
-def _revise(form: ContestForm, vote: VoteDetail) -> Vote:
-    draft = form.draft(current_user.cluster.currency, _people())
+def _revise(form: ContestForm, vote: VoteDetail) -> None:
+    draft = form.draft(current_user.cluster.currency, list_nominable())
     revise_motion(actor(), vote.motion, **_motion(form))
-    change_profile(actor(), vote.vote, _profile(form))
+    change_profile(actor(), vote.vote, chosen_rule(form.profile.data))
     revise_contest(actor(), vote.vote, draft)
-    return vote.vote
 
 
 def _form_page(form: ContestForm, vote: VoteDetail | None) -> Response:

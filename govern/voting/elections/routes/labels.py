@@ -54,12 +54,8 @@ def said(content: Content, labels: Sequence[str]) -> list[str]:
     if not isinstance(value, list):
         return [f"{labels[0]}: {VOTED[Choice(str(value))][1]}"]
     if kind == "ranking":
-        return [_joined(rank, labels) for rank in value]
+        return [" = ".join(labels[number - 1] for number in rank) for rank in value]
     return [labels[number - 1] for number in value]
-
-
-def _joined(rank: Sequence[int], labels: Sequence[str]) -> str:
-    return " = ".join(labels[number - 1] for number in rank)
 
 
 def in_a_row(content: Content, labels: Sequence[str]) -> str:

@@ -38,7 +38,6 @@ from govern.voting.votes.routes.ballots import (
     find_other,
     in_place,
     in_sight,
-    locked,
     mark_other,
     opened_beside,
     or_too_late,
@@ -237,9 +236,6 @@ def _ballot(
         receipt=own.ballot if secret else None,
         said=contest_words.said(content, sheet.paper.labels) if content is not None else [],
         given=_given(sheet, content, fields),
-        locked=locked(vote, own),
-        gate_shut=labels.gate_shut(own),
-        just_cast=cast is not None and request.args.get("receipt") == cast.receipt,
         **_asked(vote, sheet),
         **shown_beside(vote, own),
     )

@@ -201,7 +201,7 @@ def check_paper(actor: Actor, paper: Any, now: datetime, mandate: str) -> Ballot
             )
         )
     rank = check_gates(actor, paper, now)
-    check_final(paper)
+    check_final(paper.standing_rank, may_change=paper.may_change)
     named = "" if paper.mandate is None else check_resolution(paper.code, mandate, str(paper.mandate))
     standing = {"standing_rank": paper.standing_rank, "standing_user": paper.standing_user}
     return BallotSlot(paper.elector_id, paper.code, paper.block, rank, now, actor.user_id, resolution=named, **standing)

@@ -1,7 +1,6 @@
 """Declare the result of a closed vote as a numbered, certified decision."""
 
 from json import loads
-from typing import TYPE_CHECKING
 
 from govern.extensions import db
 from govern.kernel import clock
@@ -22,7 +21,7 @@ from govern.voting.votes import signals
 from govern.voting.votes.actions.lifecycle import plan_next_call
 from govern.voting.votes.models import Ballot, BallotReason, Certificate, Decision, Recount, Vote
 from govern.voting.votes.queries.counting import Corrected, get_corrected, list_uncompared, verdict_of
-from govern.voting.votes.queries.decisions import certificate_document, find_decision_of, verdict_hash
+from govern.voting.votes.queries.decisions import certificate_document, find_decision_of, hash_of
 from govern.voting.votes.queries.lists import list_undeclared
 from govern.voting.votes.queries.votes import get_motion, get_vote, lock_vote, subjects_of
 from govern.voting.votes.rules.decisions import correction
@@ -30,14 +29,11 @@ from govern.voting.votes.rules.lifecycle import VoteState, check_declaring, deci
 
 # --- The declaring officer's certificate: what was computed, in words and hashes, signed with the key of the log.
 
-if TYPE_CHECKING:
-    from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-
-def certify(actor: Actor, decision: Decision) -> Certificate:
+def certify(actor: Actor, decision: Decision) -> None:
     """Write and sign the certificate of a decision that is being declared."""
     document = canonical_text(certificate_document(decision, declared_as=actor.label))
-    key: Ed25519PrivateKey = signing_key()
+    key = signing_key()
     certificate = Certificate(
         decision_id=decision.id,
         certified_by=actor.signature,
@@ -51,13 +47,6 @@ def certify(actor: Actor, decision: Decision) -> Certificate:
     db.session.flush()
     after = {"number": decision.number, "certificate_hash": certificate.document_hash}
     record(actor, "decision.certified", "decision", decision.id, after=after)
-    return certificate
-
-
-def check_seen(vote: Vote, seen: str) -> None:
-    """RuleBrokenError unless ``seen`` is the hash of the verdict as computed now: nobody certifies another one."""
-    if seen and seen != verdict_hash(vote):
-        raise RuleBrokenError(_("The result has changed since you saw it. Read it again, then certify it."))
 
 
 def record_tally(actor: Actor, vote: Vote) -> None:
@@ -67,7 +56,7 @@ def record_tally(actor: Actor, vote: Vote) -> None:
         return
     vote.tallied_at = clock.now()
     db.session.flush()
-    record(actor, "vote.tallied", "vote", vote.id, after={"result_hash": verdict_hash(vote)})
+    record(actor, "vote.tallied", "vote", vote.id, after={"result_hash": hash_of(verdict_of(vote))})
 
 
 # --- Declaring results: the decision, its number, and what other areas do then.
@@ -85,13 +74,13 @@ def declare(actor: Actor, vote: Vote, *, seen: str = "") -> Decision:
     """
     vote = lock_vote(vote.id)
     state = state_of(vote, clock.now())
-    existing = find_decision_of(vote.id) if state is VoteState.DECLARED else None
-    if existing is not None:
+    if state is VoteState.DECLARED and (existing := find_decision_of(vote.id)):
         return existing
     check_declaring(state)
     if vote.room and vote.tallied_at is None:
         raise RuleBrokenError(_("This vote takes place in a meeting. Close it from its agenda item."))
-    check_seen(vote, seen)
+    if seen and seen != hash_of(verdict_of(vote)):
+        raise RuleBrokenError(_("The result has changed since you saw it. Read it again, then certify it."))
     decision = _number(actor, vote)
     vote.declared_at = decision.declared_at
     vote.tallied_at = vote.tallied_at or decision.declared_at

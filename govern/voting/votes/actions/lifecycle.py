@@ -85,6 +85,7 @@ from govern.voting.votes.rules.lifecycle import (
     VoteState,
     check_confidential,
     check_withdrawing,
+    last_day,
     state_of,
 )
 from govern.voting.votes.rules.room import InMeeting, minutes_to_second_call
@@ -355,15 +356,11 @@ def _opened(vote: Vote, planned: Opening, roll_hash: str) -> dict[str, object]:
 # --- Opening further calls when their time has come, as the clock.
 
 
-def list_due_calls() -> list[int]:
-    """Keys of the prepared further calls whose time has come and whose words are still the same."""
-    now = clock.now()
-    return [each.vote_id for each in list_waiting_calls() if each.opens_at <= now and not each.trouble]
-
-
 def open_due_calls() -> int:
-    """Open what is due, for the worker: each in a transaction of its own; returns how many."""
-    return do_each("vote to open", list_due_calls(), open_call)
+    """Open the further calls that are due, for the worker: each in a transaction of its own; returns how many."""
+    now = clock.now()
+    due = [each.vote_id for each in list_waiting_calls() if each.opens_at <= now and not each.trouble]
+    return do_each("vote to open", due, open_call)
 
 
 def open_call(vote_id: int) -> None:
@@ -496,9 +493,8 @@ def announce_vote(
 
     def write() -> mails.Letter:
         said = _("A vote is announced. You get an e-mail when it opens.")
-        if vote.kind is VoteKind.OPTIONS:
-            return mails.Letter(_("Notice of a vote"), said, _("See what can be chosen"))
-        return mails.Letter(_("Notice of a vote"), said, _("Read and discuss the text"))
+        go = _("See what can be chosen") if vote.kind is VoteKind.OPTIONS else _("Read and discuss the text")
+        return mails.Letter(_("Notice of a vote"), said, go)
 
     mails.tell_expected(vote, f"announced-{now:%Y%m%d%H%M%S}", write)
 
@@ -532,7 +528,7 @@ def end_undecided(actor: Actor, vote: Vote, reason: str) -> None:
     record(actor, "vote.withdrawn", "vote", vote.id, after={"reason": reason})
 
 
-def extend_vote(actor: Actor, vote: Vote, *, closes_at: datetime, reason: str) -> VoteExtension:
+def extend_vote(actor: Actor, vote: Vote, *, closes_at: datetime, reason: str) -> None:
     """Close an open vote later, for a reason that everybody is told; RuleBrokenError once it has closed (T14)."""
     vote = lock_vote(vote.id)
     closed_at = check_extension(vote, closes_at=closes_at, reason=reason)
@@ -549,8 +545,13 @@ def extend_vote(actor: Actor, vote: Vote, *, closes_at: datetime, reason: str) -
     db.session.flush()
     told = {"closes_at": closes_at, "reason": extension.reason}
     record(actor, "vote.extended", "vote", vote.id, before={"closes_at": extension.closed_at}, after=told)
-    _tell_of_extension(vote, extension)
-    return extension
+
+    def write() -> mails.Letter:
+        said = _("This vote closes later than announced.\n\nReason: %(reason)s", reason=extension.reason)
+        stays = _("If you have voted, there is nothing to do: your vote still counts.")
+        return mails.Letter(_("Vote extended"), f"{said}\n\n{stays}")
+
+    mails.tell_roll(vote, f"extended-{extension.id}", write)
 
 
 def end_complete_votes() -> int:
@@ -575,28 +576,12 @@ def _end_early(vote_id: int) -> None:
 
 def check_extension(vote: Vote, *, closes_at: datetime, reason: str) -> datetime:
     """When the vote closes now; refused where it cannot be extended so. Nothing is written."""
-    if state_of(vote, clock.now()) is not VoteState.OPEN or vote.closes_at is None:
+    if state_of(vote, clock.now()) is not VoteState.OPEN or vote.closes_at is None or vote.record_date is None:
         raise RuleBrokenError(_("Only an open vote can be extended."))
     if not reason.strip():
         raise InputError(_("Give the reason. All voters can read it."))
     if closes_at <= vote.closes_at:
         raise InputError(_("Choose a later time than the present closing."))
-    _check_bounds(vote, closes_at)
+    last = last_day(closes_at, get_cluster().zone)
+    roll_rules.check_days(terms_of(vote), vote.record_date, last, holidays_between(vote.record_date, last))
     return vote.closes_at
-
-
-def _check_bounds(vote: Vote, closes_at: datetime) -> None:
-    terms, zone = terms_of(vote), get_cluster().zone
-    if vote.record_date is None:
-        raise AssertionError("an open vote has a record date")
-    last = clock.local_day(closes_at - timedelta(microseconds=1), zone)
-    roll_rules.check_days(terms, vote.record_date, last, holidays_between(vote.record_date, last))
-
-
-def _tell_of_extension(vote: Vote, extension: VoteExtension) -> None:
-    def write() -> mails.Letter:
-        said = _("This vote closes later than announced.\n\nReason: %(reason)s", reason=extension.reason)
-        stays = _("If you have voted, there is nothing to do: your vote still counts.")
-        return mails.Letter(_("Vote extended"), f"{said}\n\n{stays}")
-
-    mails.tell_roll(vote, f"extended-{extension.id}", write)

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
-from functools import partial
 from textwrap import shorten
 from typing import Any
 
@@ -165,16 +164,12 @@ def remind_due() -> int:
     done = list_reminded([vote.id for vote in votes])
     due: dict[int, ReminderStage] = {}
     for vote in votes:
-        stage = _due(vote, now, cluster.zone)
+        if vote.opens_at is None or vote.closes_at is None:
+            continue
+        stage = due_stage(vote.opens_at, vote.closes_at, now, cluster.zone)
         if stage is not None and (vote.id, stage, _about(vote, stage)) not in done:
             due[vote.id] = stage
-    return do_each("vote to remind of", due, partial(_remind, due)) if due else 0
-
-
-def _due(vote: Vote, now: datetime, zone: str) -> ReminderStage | None:
-    if vote.opens_at is None or vote.closes_at is None:
-        return None
-    return due_stage(vote.opens_at, vote.closes_at, now, zone)
+    return do_each("vote to remind of", due, lambda key: remind(lock_vote(key), due[key])) if due else 0
 
 
 def _about(vote: Vote, stage: ReminderStage) -> datetime:
@@ -184,25 +179,18 @@ def _about(vote: Vote, stage: ReminderStage) -> datetime:
     return about
 
 
-def _remind(due: dict[int, ReminderStage], vote_id: int) -> None:
-    remind(lock_vote(vote_id), due[vote_id])
-
-
-def remind(vote: Vote, stage: ReminderStage) -> int:
-    """Queue the mails of one stage and note that it was dealt with; returns how many people are told."""
+def remind(vote: Vote, stage: ReminderStage) -> None:
+    """Queue the mails of one stage and note that it was dealt with."""
     cluster, about = get_cluster(), _about(vote, stage)
     db.session.add(VoteReminder(vote_id=vote.id, stage=stage, about=about, sent_at=clock.now()))
     db.session.flush()
     electors = list_silent(vote.id)
     posts = list_voting_posts(*_keys(electors), clock.today(cluster.zone))
-    told = 0
     for elector in electors:
         for post, user in _recipients(elector, posts, stage):
             if stage is ReminderStage.THREE_DAYS and wants_summary(user.id):
                 continue
             _mail(cluster, vote, elector, post, user, stage)
-            told += 1
-    return told
 
 
 def _keys(electors: Sequence[Elector]) -> tuple[list[int], list[int]]:
@@ -226,14 +214,13 @@ def _recipients(
 def _mail(cluster: Cluster, vote: Vote, elector: Elector, post: Appointment, user: User, stage: ReminderStage) -> None:  # noqa: PLR0913, PLR0917 - what a mail is about
     about = _about(vote, stage)
     motion = get_motion(vote.motion_id)
-    title = motion.title
     if vote.closes_at is None:
         raise AssertionError("an open vote closes")
     path = f"/votes/{vote.id}"
     link = make_ballot_link(user, post, next_url=path, expires_at=vote.closes_at)
     with translated_for(user):
         until = closing_text(vote.closes_at, cluster.zone)
-        subject, lead = _said(stage, title, until)
+        subject, lead = _said(stage, motion.title, until)
         away = _("Should somebody else vote? You can name a deputy on the page of the vote.")
         small = _(
             "The link is personal and works once. Do not forward it. Later, sign in here: %(page)s",

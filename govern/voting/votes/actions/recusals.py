@@ -14,13 +14,13 @@ from govern.services.cluster.queries import get_cluster
 from govern.voting.bylaws.rules.roll import RollLine
 from govern.voting.votes.actions import mails
 from govern.voting.votes.models import RecusalContest, Vote
-from govern.voting.votes.queries.roll import Recusals, get_recusals
+from govern.voting.votes.queries.roll import get_recusals
 from govern.voting.votes.queries.votes import lock_vote
 from govern.voting.votes.rules import recusals
 from govern.voting.votes.rules.lifecycle import VoteState
 
 
-def contest(actor: Actor, vote: Vote, code: str, *, reason: str) -> RecusalContest:
+def contest(actor: Actor, vote: Vote, code: str, *, reason: str) -> None:
     """Object to the recusal proposed for the actor's own elector, before the vote opens; once."""
     lock_vote(vote.id)
     found = get_recusals(vote.id)
@@ -41,7 +41,6 @@ def contest(actor: Actor, vote: Vote, code: str, *, reason: str) -> RecusalConte
     db.session.add(row)
     db.session.flush()
     record(actor, "recusal.contested", "vote", vote.id, after={"elector": code, "reason": row.reason})
-    return row
 
 
 def rule_on(actor: Actor, vote: Vote, code: str, *, lifted: bool, reason: str) -> RecusalContest:
@@ -74,7 +73,7 @@ def _ruled(vote: Vote, row: RecusalContest) -> mails.Letter:
 
 def tell_proposed(vote: Vote) -> None:
     """Write to those whose recusal is proposed; each is told once for a vote. The mail names no paper of the item."""
-    found: Recusals = get_recusals(vote.id)
+    found = get_recusals(vote.id)
     if found.sheet.state is not VoteState.PREPARED:
         return
     for proposal in found.proposals:

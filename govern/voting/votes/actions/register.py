@@ -25,8 +25,6 @@ from govern.voting.votes.queries.votes import get_vote, get_vote_detail, list_ap
 from govern.voting.votes.rules.access import check_annulling
 from govern.voting.votes.rules.decisions import BY_DECISION, ActKind, check_act, check_other
 
-# --- Enter in the register what becomes of a decision.
-
 
 def enter_act(  # noqa: PLR0913 - the fields of an act
     actor: Actor,

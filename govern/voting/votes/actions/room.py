@@ -23,11 +23,10 @@ from govern.voting.votes.queries.lists import is_sealed
 from govern.voting.votes.queries.room import Voice, list_voices, waits_for_key
 from govern.voting.votes.queries.votes import get_vote, get_vote_detail, lock_vote
 from govern.voting.votes.rules.ballots import FIRST, PROXY
-from govern.voting.votes.rules.lifecycle import Choice, Room, VoteKind, VoteState, state_of
+from govern.voting.votes.rules.lifecycle import TICK, Choice, Room, VoteKind, VoteState, state_of
 from govern.voting.votes.rules.room import (
     LATEST,
     ON_PHONES,
-    TICK,
     InMeeting,
     Numbers,
     check_list,

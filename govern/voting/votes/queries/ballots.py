@@ -28,8 +28,6 @@ from govern.voting.votes.queries.access import find_ground
 from govern.voting.votes.queries.electors import Cast, behind_gates, gate_columns
 from govern.voting.votes.rules.lifecycle import Choice, VoteKind, check_closed, state_of
 
-# --- The roll, who took part, and - after closing only - how the votes fell.
-
 MOST_SHOWN = 100
 
 
@@ -50,6 +48,10 @@ class OwnElector:
     mandate: BallotMandate | None = None
     reason: str = ""
     gates: Any = None
+
+    @property
+    def has_vote(self) -> bool:
+        return self.elector is not None and self.elector.entitled and not self.recused
 
 
 def find_own_elector(actor: Actor, vote: Vote) -> OwnElector:
@@ -206,7 +208,7 @@ class Exported(NamedTuple):
 
 def list_salted_ballots(vote: Vote) -> Sequence[Row[*tuple[Any, ...]]]:
     """(code, choice, salt, cast_at) of every ballot that stands, by elector; RuleBrokenError before closing."""
-    check_closed(state_of(vote, clock.now()))
+    check_has_closed(vote)
     statement = (
         select(Elector.code, Ballot.choice, Ballot.salt, Ballot.cast_at)
         .join(Ballot, Ballot.elector_id == Elector.id)
@@ -235,7 +237,7 @@ def list_recusals(vote: Vote) -> Sequence[Row[*tuple[Any, ...]]]:
 
 def list_salted_contents(vote: Vote) -> Sequence[Row[*tuple[Any, ...]]]:
     """(code, block, weight, content, salt, cast_at) of every ballot between options, by elector; after closing only."""
-    check_closed(state_of(vote, clock.now()))
+    check_has_closed(vote)
     ballot = (OptionBallot.content, OptionBallot.salt, OptionBallot.cast_at)
     statement = (
         select(Elector.code, OptionBallot.block, Elector.weight, *ballot)

@@ -49,8 +49,6 @@ def check_present() -> Finding:
     return Finding("votes in meetings: who was in the room", len(found), faults)
 
 
-# --- Self-checks that ``govern check`` runs over rolls, ballots and decisions.
-
 CASTING = [f"{kind}.{how}" for kind in ("ballot", "marks", "sealed_ballot") for how in ("cast", "replaced")]
 
 
@@ -79,11 +77,15 @@ def check_ballots() -> Finding:
     return Finding("ballots: one for each elector, entitled, in time", total, faults)
 
 
+def last_commitments(kind: str) -> dict[tuple[int, str], str]:
+    """By vote and code of the elector: what the audit log holds last of a ballot of this kind."""
+    entries = read_afterwards((f"{kind}.cast", f"{kind}.replaced"))
+    return {(int(vote_id), after["elector"]): after["commitment"] for vote_id, after in entries}
+
+
 def check_commitments() -> Finding:
     """Every ballot is the one whose commitment the audit log holds last for its elector."""
-    logged: dict[tuple[int, str], str] = {}
-    for vote_id, after in read_afterwards(("ballot.cast", "ballot.replaced")):
-        logged[int(vote_id), after["elector"]] = after["commitment"]
+    logged = last_commitments("ballot")
     statement = (
         select(Ballot.vote_id, Elector.code, Ballot.choice, Ballot.salt, Ballot.receipt)
         .join(Elector, Elector.id == Ballot.elector_id)

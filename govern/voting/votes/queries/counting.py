@@ -1,6 +1,6 @@
 """Where a vote is counted: the stored ballots are added up here and handed to the engine, ``govern.counting``."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from fractions import Fraction
 from itertools import groupby
@@ -24,7 +24,6 @@ from govern.counting.electors import Elector as CountedElector
 from govern.counting.electors import Group, MotionFile
 from govern.counting.errors import CountingError
 from govern.counting.motion import MotionResult, QuorumResult, Roll, count_motion_groups
-from govern.counting.rule import parse_rule
 from govern.counting.versions import NOW
 from govern.extensions import db
 from govern.kernel.actor import Actor
@@ -33,6 +32,7 @@ from govern.kernel.errors import NotFoundError, RuleBrokenError
 from govern.kernel.findings import Finding
 from govern.pending import select_item
 from govern.services.audit.queries import read_afterwards
+from govern.voting.bylaws.queries import read_rule
 from govern.voting.votes import signals
 from govern.voting.votes.models import (
     Ballot,
@@ -89,7 +89,7 @@ def turnout_of(vote: Vote, among: type[InRoom] | None = None) -> Turnout:
         heads_entitled=int(sums.base("heads", "entitled")),
         votes=int(sums.took_part("weight")),
         votes_entitled=int(sums.base("weight", "entitled")),
-        quorums=count_motion_groups(parse_rule(loads(vote.rule)), groups).quorum,
+        quorums=count_motion_groups(read_rule(vote.rule), groups).quorum,
     )
 
 
@@ -128,7 +128,7 @@ def groups_of(vote: Vote) -> list[Group]:
 
 def result_of(vote: Vote, count: int = NOW) -> MotionResult:
     """The result by the frozen rule, counted from the ballots now; RuleBrokenError before closing."""
-    return count_motion_groups(parse_rule(loads(vote.rule)), groups_of(vote), count)
+    return count_motion_groups(read_rule(vote.rule), groups_of(vote), count)
 
 
 def count_file(vote: Vote) -> dict[str, object]:
@@ -139,13 +139,12 @@ def count_file(vote: Vote) -> dict[str, object]:
     check_has_closed(vote)
     title = db.session.scalars(select(Motion.title).where(Motion.id == vote.motion_id)).one()
     if vote.secret:
-        return MotionFile(
-            parse_rule(loads(vote.rule)), tuple(signals.secret_tally.get().electors(vote)), title
-        ).to_dict()
-    rows = db.session.execute(select_choices(vote))
-    electors = {elector.id: _counted(elector, choice) for elector, choice in rows if elector.entitled}
-    told = room_electors(vote, electors) if vote.room else electors.values()
-    return MotionFile(parse_rule(loads(vote.rule)), tuple(told), title).to_dict()
+        told: Iterable[CountedElector] = signals.secret_tally.get().electors(vote)
+    else:
+        rows = db.session.execute(select_choices(vote))
+        electors = {elector.id: _counted(elector, choice) for elector, choice in rows if elector.entitled}
+        told = room_electors(vote, electors) if vote.room else electors.values()
+    return MotionFile(read_rule(vote.rule), tuple(told), title).to_dict()
 
 
 def _counted(elector: Elector, choice: Choice | None) -> CountedElector:
@@ -174,7 +173,7 @@ def with_room(vote: Vote, groups: Sequence[Group], numbers: Sequence[int]) -> li
         .where(InRoom.vote_id == vote.id, cast.elector_id.is_(None))
         .group_by(InRoom.block)
     )
-    here = {row[0]: row[1] for row in db.session.execute(silent)}
+    here = dict(db.session.execute(silent).all())
     told: list[Group] = []
     for group, block in zip(groups, numbers, strict=True):
         inside = here.pop(block, 0) if group.vote is None else 0
@@ -225,19 +224,12 @@ def unnamed(vote: Vote, groups: Sequence[Group]) -> tuple[CountedElector, ...]:
         )
         for at, group in enumerate(everybody, 1)
     ]
+    recused = select(Elector).where(Elector.vote_id == vote.id, Elector.entitled.is_(True), Elector.recused.is_(True))
     away = [
-        CountedElector(code, None, label, kind.value, within, None, Fraction(weight), recused=True)
-        for code, label, kind, within, weight in db.session.execute(_recused(vote.id))
+        CountedElector(one.code, None, one.label, one.kind.value, one.college, None, Fraction(one.weight), recused=True)
+        for one in db.session.scalars(recused.order_by(Elector.code))
     ]
     return (*numbered, *away)
-
-
-def _recused(vote_id: int) -> Any:
-    return (
-        select(Elector.code, Elector.label, Elector.kind, Elector.college, Elector.weight)
-        .where(Elector.vote_id == vote_id, Elector.entitled.is_(True), Elector.recused.is_(True))
-        .order_by(Elector.code)
-    )
 
 
 # --- What a secret vote gives once its box is open.
@@ -345,12 +337,12 @@ class Corrected:
         return found
 
 
-def list_uncompared() -> Sequence[tuple[Decision, Vote]]:
+def list_uncompared() -> Sequence[Row[Decision, Vote]]:
     """The decisions whose result names no count and that were not counted again yet, with their votes."""
     named = Decision.result.contains(f'"count":{NOW},', autoescape=True)
     compared = exists().where(Recount.decision_id == Decision.id)
     statement = select(Decision, Vote).join(Vote, Vote.id == Decision.vote_id).where(~named, ~compared)
-    return [(decision, vote) for decision, vote in db.session.execute(statement.order_by(Decision.id))]
+    return db.session.execute(statement.order_by(Decision.id)).all()
 
 
 def unsettled() -> ColumnElement[bool]:

@@ -48,6 +48,7 @@ from govern.voting.votes.queries.votes import (
     Verdict,
     VoteDetail,
     bylaw_of_vote,
+    find_annulment,
     find_call,
     get_vote_detail,
     list_extensions,
@@ -55,10 +56,8 @@ from govern.voting.votes.queries.votes import (
     list_subject_lines,
 )
 from govern.voting.votes.rules.ballots import Content
-from govern.voting.votes.rules.decisions import TAKES_EFFECT, ActKind, standing_act, steps_of
+from govern.voting.votes.rules.decisions import PRECEDENCE, TAKES_EFFECT, ActKind, standing_act, steps_of
 from govern.voting.votes.rules.lifecycle import Choice
-
-# --- The register of decisions.
 
 DECISION_KEY: InstrumentedAttribute[int] = Decision.id
 """What pages of the register are cut by."""
@@ -209,12 +208,8 @@ def _tariff_replaced(day: date) -> ColumnElement[bool]:
 
 def stands(kind: ActKind, day: date) -> ColumnElement[bool]:
     """Condition on Decision: such an act stands on ``day``, and none that goes before it (rules.standing_act)."""
-    here = _standing(kind, day)
-    if kind is ActKind.RESCINDED:
-        return here
-    if kind is ActKind.SUPERSEDED:
-        return and_(here, ~_standing(ActKind.RESCINDED, day))
-    return and_(here, ~_standing(ActKind.RESCINDED, day), ~_standing(ActKind.SUPERSEDED, day))
+    before = PRECEDENCE[: PRECEDENCE.index(kind)]
+    return and_(_standing(kind, day), *(~_standing(other, day) for other in before))
 
 
 def untouched(day: date) -> ColumnElement[bool]:
@@ -350,7 +345,6 @@ def read_dossier_contents(actor: Actor, sheet: VoteDetail, decision: Decision, *
         entries.where(of_vote, or_(Elector.id.in_(first), own(actor))).order_by(Elector.code)
     ).all()
     roll = [RollEntry(elector, ballot) for elector, ballot, _is_own in rows]
-    annulments = select(Annulment).filter_by(decision_id=decision.id)
     return DossierContents(
         motion_id=sheet.motion.id,
         subjects=list_subject_lines(sheet.motion.id),
@@ -358,18 +352,13 @@ def read_dossier_contents(actor: Actor, sheet: VoteDetail, decision: Decision, *
         own=next((RollEntry(elector, ballot) for elector, ballot, is_own in rows if is_own), None),
         roll=roll[:electors],
         more=len(roll) > electors,
-        annulment=db.session.scalar(annulments) if sheet.vote.annulled_at else None,
+        annulment=find_annulment(decision.id) if sheet.vote.annulled_at else None,
     )
 
 
 # --- The content of a certificate, built from what is frozen and counted.
 
 FORMAT = "govern-certificate/1"
-
-
-def verdict_hash(vote: Vote) -> str:
-    """Hash of the result as it is computed now; RuleBrokenError before closing."""
-    return hash_of(verdict_of(vote))
 
 
 def hash_of(verdict: Verdict) -> str:

@@ -47,10 +47,6 @@ from govern.voting.votes.queries.electors import TOOK_PART, is_away, own
 from govern.voting.votes.rules.access import keeps_record, may_cast, may_manage, may_propose_declaring, sees_everything
 from govern.voting.votes.rules.lifecycle import BY_NUMBERS, ReminderStage, VoteState
 
-# --- Lists of votes, each as its reader may see it.
-
-VOTE_KEY: InstrumentedAttribute[int] = Vote.id
-"""What pages of the list are cut by."""
 VIEWS = ("open", "prepared", "closed", "all")
 
 
@@ -264,9 +260,6 @@ def running_votes(kind: str, told: ColumnElement[bool]) -> Select[*tuple[Any, ..
     )
 
 
-# --- How often a member took part in the votes it could vote in.
-
-
 def list_open(actor: Actor, most: int) -> Sequence[Row[*tuple[Any, ...]]]:
     """The open online votes that the actor sees, the next to close first: id, title, closes_at, took_part, could."""
     could = select(func.count()).where(Elector.vote_id == Vote.id, Elector.entitled, Elector.recused.is_(False))
@@ -379,4 +372,4 @@ def list_closings(members: Collection[int], seats: Collection[int]) -> Sequence[
 def count_extensions(vote_ids: Collection[int]) -> dict[int, int]:
     """How often each of these votes was extended; those that never were are left out."""
     statement = select(VoteExtension.vote_id, func.count()).where(VoteExtension.vote_id.in_(vote_ids))
-    return {row[0]: row[1] for row in db.session.execute(statement.group_by(VoteExtension.vote_id))}
+    return dict(db.session.execute(statement.group_by(VoteExtension.vote_id)).all())

@@ -1,17 +1,15 @@
 """The text of a motion: its versions, its figures, what it follows and what it brings into force."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from datetime import date
 from typing import Any, NamedTuple
 
-from sqlalchemy import ScalarSelect, Select, and_, case, func, or_, select, true
+from sqlalchemy import Row, ScalarSelect, Select, and_, case, func, or_, select, true
 
 from govern.extensions import db
 from govern.finance.dues.handlers import TARIFF
 from govern.finance.dues.models import TariffDraft
 from govern.finance.dues.queries.declarations import find_voted_tariff
-from govern.kernel import clock
 from govern.kernel.canonical import sha256_hex
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
@@ -26,9 +24,10 @@ from govern.voting.bylaws.queries import find_draft, find_profile_for, find_prof
 from govern.voting.bylaws.rules.terms import ProfileStatus
 from govern.voting.votes import signals
 from govern.voting.votes.models import Ballot, BallotReason, Decision, Elector, Motion, TextVersion, Vote
+from govern.voting.votes.queries.ballots import check_has_closed
 from govern.voting.votes.queries.votes import SubjectLine, get_motion, list_subject_lines, subjects_of
 from govern.voting.votes.rules import figures
-from govern.voting.votes.rules.lifecycle import Choice, SubjectDraft, check_closed, check_subjects, state_of
+from govern.voting.votes.rules.lifecycle import Choice, SubjectDraft, check_subjects
 
 # --- Versions of a motion's text, and the reasons given with ballots.
 
@@ -58,22 +57,12 @@ def count_versions(motion: Motion) -> int:
     return db.session.scalar(statement) or 1
 
 
-@dataclass(frozen=True, slots=True)
-class Statement:
-    """Why an elector voted as it did."""
-
-    code: str
-    label: str
-    choice: Choice
-    text: str
-
-
-def list_statements(vote: Vote) -> list[Statement]:
-    """The reasons given with named ballots, by code; RuleBrokenError before closing.
+def list_statements(vote: Vote) -> Sequence[Row[str, str, Choice, str]]:
+    """(code, label, choice, text) of the reasons given with named ballots, by code; RuleBrokenError before closing.
 
     A reason stands only beside the ballot it was given with.
     """
-    check_closed(state_of(vote, clock.now()))
+    check_has_closed(vote)
     statement = (
         select(Elector.code, Elector.label, Ballot.choice, BallotReason.text)
         .join(Ballot, Ballot.elector_id == Elector.id)
@@ -81,7 +70,7 @@ def list_statements(vote: Vote) -> list[Statement]:
         .where(BallotReason.vote_id == vote.id)
         .order_by(Elector.code)
     )
-    return [Statement(*row) for row in db.session.execute(statement)]
+    return db.session.execute(statement).all()
 
 
 # --- Motions that take up earlier ones: what a decision follows, and what followed it.
@@ -216,7 +205,7 @@ FIXED = _(
 def find_proposed(motion: Motion) -> Proposed | None:
     """Return what waits for this motion to be adopted, or None."""
     if (drafted := find_draft(motion.id)) is not None:
-        return None if drafted[1].status is ProfileStatus.ADOPTED else drafted[1]
+        return None if drafted.profile.status is ProfileStatus.ADOPTED else drafted.profile
     for subject in subjects_of(motion.id):
         if subject.kind == TARIFF and subject.code.isdecimal():
             draft = db.session.get(TariffDraft, int(subject.code))

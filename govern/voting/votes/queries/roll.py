@@ -2,13 +2,12 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime, timedelta
-from json import loads
+from datetime import date, datetime
 from typing import Any
 
 from sqlalchemy import select
 
-from govern.counting.rule import Rule, parse_rule
+from govern.counting.rule import Rule
 from govern.extensions import db
 from govern.finance.dues.queries.tariffs import category_cap
 from govern.kernel import clock
@@ -28,7 +27,7 @@ from govern.people.members.rules.admission import SUBJECT
 from govern.services.cluster.queries import find_stage, get_cluster, list_holidays, today_here
 from govern.services.cluster.rules import check_binding
 from govern.voting.bylaws.models import RuleProfile
-from govern.voting.bylaws.queries import draw_up_roll, find_profile_in_force, get_profile, terms_of
+from govern.voting.bylaws.queries import draw_up_roll, find_profile_in_force, get_profile, read_rule, terms_of
 from govern.voting.bylaws.rules import roll as roll_rules
 from govern.voting.bylaws.rules.roll import BY_WEIGHT, ElectorKind, RollLine, check_mandates, check_roll, recuse
 from govern.voting.bylaws.rules.terms import Terms, rule_of_call
@@ -45,7 +44,15 @@ from govern.voting.votes.queries.votes import (
     votes_of,
 )
 from govern.voting.votes.rules import recusals
-from govern.voting.votes.rules.lifecycle import Room, SubjectDraft, VoteKind, VoteState, check_opening, state_of
+from govern.voting.votes.rules.lifecycle import (
+    Room,
+    SubjectDraft,
+    VoteKind,
+    VoteState,
+    check_opening,
+    last_day,
+    state_of,
+)
 from govern.voting.votes.rules.recusals import Holder, ProposedRecusal, Tie, by_code, settled
 from govern.voting.votes.rules.room import WAY_OUT, InMeeting, is_second_call, minutes_to_second_call
 
@@ -220,7 +227,7 @@ class Opening:
     @property
     def rule(self) -> Rule:
         """The rule that would be frozen; a further call has its own quorum."""
-        return rule_of_call(parse_rule(loads(self.profile.rule)), self.terms, self.counted_as)
+        return rule_of_call(read_rule(self.profile.rule), self.terms, self.counted_as)
 
 
 def profile_for_opening(vote: Vote, day: date) -> RuleProfile:
@@ -258,7 +265,7 @@ def plan_opening(
     roll = roll_of_prepared(vote, profile, day)
     roll = recuse(roll, settled(list_proposals(vote, roll, day), by_code(roll, recusals, _seated_members(roll))))
     kind = signals.vote_kinds.find(vote.kind)
-    if kind and parse_rule(loads(profile.rule)).weight_cap is not None:
+    if kind and read_rule(profile.rule).weight_cap is not None:
         raise RuleBrokenError(_("This rule is for motions only. Choose a rule for elections."))
     asked = kind.plan(vote, profile) if kind else None
     if kind and earlier and not kind.repeats(asked, earlier.vote_id):
@@ -271,7 +278,7 @@ def plan_opening(
     cap = category_cap(day.year) if profile.counting == BY_WEIGHT else None
     check_roll(roll, planned.rule, cap)
     roll_rules.check_member_cap(roll, terms)
-    last = clock.local_day(closes_at - timedelta(microseconds=1), zone)
+    last = last_day(closes_at, zone)
     _check_days(vote, planned, last, zone)
     second_call = profile.mandate_days > 0 and _is_second_call(motion)
     check_mandates(roll, days=profile.mandate_days, opens=day, last=last, second_call=second_call)

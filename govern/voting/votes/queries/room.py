@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, NamedTuple
 
-from sqlalchemy import exists, func, or_, select, true
+from sqlalchemy import Row, exists, func, or_, select, true
 
 from govern.counting.electors import Group
 from govern.extensions import db
@@ -67,11 +67,6 @@ class Voice:
     person: str = ""
     trouble: str = ""
     carrier: Carrier | None = None
-
-    @property
-    def key(self) -> int:
-        """Of its seat, or of the member."""
-        return _key(self.elector)
 
     @property
     def can_raise(self) -> bool:
@@ -180,20 +175,11 @@ def _trouble(row: Any, now: datetime) -> str:
     return ""
 
 
-class Voter(NamedTuple):
-    """An elector that was entitled and not recused. ``key``: of its seat, or of the member."""
-
-    vote_id: int
-    key: int
-    label: str
-    took_part: bool
-
-
-def list_voters(vote_ids: Collection[int]) -> Sequence[Voter]:
-    """Who took part in several votes; how they voted is not read."""
+def list_voters(vote_ids: Collection[int]) -> Sequence[Row[int, int | None, str, bool]]:
+    """(vote, key of the seat or member, label, whether it took part) of who could vote; how is not read."""
     statement = (
         select(Elector.vote_id, func.coalesce(Elector.seat_id, Elector.member_id), Elector.label, TOOK_PART)
         .where(Elector.vote_id.in_(vote_ids), Elector.entitled.is_(True), Elector.recused.is_(False))
         .order_by(Elector.vote_id, Elector.code)
     )
-    return [Voter(*row) for row in db.session.execute(statement)] if vote_ids else []
+    return db.session.execute(statement).all() if vote_ids else []

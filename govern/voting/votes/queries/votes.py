@@ -45,8 +45,6 @@ from govern.voting.votes.rules.decisions import count_of
 from govern.voting.votes.rules.figures import BUDGET_LINE, is_budget_line, shown_words, split
 from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteState, state_of
 
-# --- Motions, rule profiles and votes with what belongs to them.
-
 
 @dataclass(frozen=True, slots=True)
 class VoteDetail:
@@ -60,7 +58,7 @@ class VoteDetail:
 
     @classmethod
     def of(cls, row: Row[*tuple[Any, ...]]) -> "VoteDetail":
-        """Out of a row of ``sheet_statement``, whatever stands behind its columns."""
+        """Out of a row of ``select_details``, whatever stands behind its columns."""
         return cls(*row[: len(fields(cls))])
 
     @property
@@ -182,7 +180,7 @@ def subjects_of(motion_id: int | ColumnElement[int]) -> list[SubjectDraft]:
         .where(Subject.motion_id == motion_id)
         .order_by(Subject.id, SubjectShare.department_id)
     )
-    return drafts_of((subject, department, minor) for subject, department, minor in db.session.execute(statement))
+    return drafts_of(db.session.execute(statement))
 
 
 def count_subjects(decision_id: Any) -> ColumnElement[int]:
@@ -323,7 +321,7 @@ def list_recused(vote_id: int) -> dict[str, str]:
     statement = select(Elector.code, Elector.recusal_ground).where(
         Elector.vote_id == vote_id, Elector.recused.is_(True)
     )
-    return {row.code: row.recusal_ground for row in db.session.execute(statement)}
+    return dict(db.session.execute(statement).all())
 
 
 def list_mandates(vote_id: int) -> Sequence[Row[str, str, str]]:

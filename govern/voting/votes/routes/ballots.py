@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import wraps
 from typing import Any, NamedTuple, Protocol
 
-from flask import Response, current_app, jsonify, request, url_for
+from flask import Response, jsonify, request, url_for
 from flask_babel import LazyString
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
@@ -41,7 +41,6 @@ from govern.voting.votes.queries.electors import find_withdrawal
 from govern.voting.votes.queries.motions import list_statements, read_motion
 from govern.voting.votes.queries.roll import get_recusals
 from govern.voting.votes.queries.votes import (
-    SubjectLine,
     VoteDetail,
     bylaw_of_vote,
     find_annulment,
@@ -142,8 +141,7 @@ def shown_beside(vote: VoteDetail, own: OwnElector, sent: Sent = NOTHING) -> dic
 
 def _deputy_of(own: OwnElector) -> int | None:
     """The member whose delegate reads this and may let a deputy vote."""
-    has_vote = own.elector is not None and own.elector.entitled and not own.recused
-    return own.elector.member_id if own.elector and has_vote and actor().has(Role.DELEGATE) else None
+    return own.elector.member_id if own.elector and own.has_vote and actor().has(Role.DELEGATE) else None
 
 
 def list_others(vote: VoteDetail) -> list[Other]:
@@ -220,10 +218,6 @@ class Secret(NamedTuple):
     key: str
 
 
-def tell_subjects(vote: VoteDetail, subjects: Sequence[SubjectLine]) -> list[str]:
-    return [said for said in signals.subject_notes.send(vote, subjects) if said]
-
-
 def shown_by(parts: Mapping[str, PagePart], vote: VoteDetail) -> dict[str, Any]:
     """What these templates need, and their names as ``parts``."""
     shown: dict[str, Any] = {"parts": [part.template for part in parts.values()]}
@@ -279,7 +273,7 @@ def or_too_late(view: Callable[..., Any]) -> Callable[..., Any]:
             now = clock.now().astimezone(formats.current().zone)
             came = f"{formats.current().day(now)}, {now:%H:%M:%S}"
             shown: dict[str, Any] = {"title": ended(vote), "told": str(late), "came": came, "written": _written(vote)}
-            return page("votes/late.html", fragment="main", status=409, vote=vote, words=labels, **shown)
+            return page("votes/late.html", fragment="main", status=409, vote=vote, **shown)
 
     return kept
 
@@ -357,7 +351,7 @@ def _without_vote(vote: VoteDetail, own: OwnElector) -> Locked:
     if told == elector.reason:
         fixed = _("Changes since the vote opened count from the next vote on.")
         return Locked(title, f"{told} {fixed}")
-    if elector.member_id is None or "dues.restore" not in current_app.view_functions:
+    if elector.member_id is None:
         return Locked(title, told)
     standing = standing_of(elector.member_id, today_here())
     if not standing.good:
@@ -491,17 +485,12 @@ def _ballot(vote: VoteDetail, own: OwnElector, form: BallotForm | None, sent: Se
     shown = form or own_form(given, sent)
     if form is not None:
         form.ask_again(mandate.number if mandate else None)
-    lock, shut = locked(vote, own), labels.gate_shut(own)
     return ballot_page(
         "votes/ballot.html",
         vote,
         own,
         form=shown,
         ballot=ballot,
-        mandate=mandate,
-        locked=lock,
-        gate_shut=shut,
-        votes_itself=own.elector is not None and lock is None and not shut,
         just_cast=ballot is not None and (sent.cast == OWN or request.args.get("receipt") == ballot.receipt),
         **shown_beside(vote, own, sent),
     )
@@ -519,6 +508,8 @@ def ballot_page(template: str, vote: VoteDetail, own: OwnElector, /, **shown: An
         around = common(vote) | papers(vote, own) | {"extensions": list_extensions(vote.vote.id)}
     if vote.vote.secret or not place:
         around["turnout"] = turnout_of(vote.vote)
+    lock, shut = locked(vote, own), labels.gate_shut(own)
+    around |= {"locked": lock, "gate_shut": shut, "votes_itself": own.elector is not None and lock is None and not shut}
     around |= {"own": own, "in_place": place, "gate_next": url_for("votes.show", vote_id=vote.vote.id)}
     return in_sight(page(template, fragment="ballots", **around | shown))
 
@@ -606,7 +597,7 @@ def declared(vote: VoteDetail) -> dict[str, Any]:
     return {
         "may_annul": may_propose_annulling(actor(), vote) and terms_of_vote(vote).annulling != "nobody",
         "annulment": find_annulment(decision.id) if decision and vote.vote.annulled_at else None,
-        "decision_href": labels.decision_href(decision.number) if decision else None,
+        "decision_href": url_for("overview.decision", decision_id=decision.number) if decision else None,
     }
 
 
@@ -636,5 +627,6 @@ def papers(vote: VoteDetail, own: OwnElector) -> dict[str, Any]:
     if own.recused:
         return {"hidden": True, "proposal": "", "subjects": [], "chain": []}
     papers = read_motion(vote.motion.id)
-    told, beside = tell_subjects(vote, papers.subjects), papers._replace(subjects=vote.beside(papers.subjects))
+    told = [said for said in signals.subject_notes.send(vote, papers.subjects) if said]
+    beside = papers._replace(subjects=vote.beside(papers.subjects))
     return {"hidden": False, "proposal": vote.words, "told_of_subjects": told, **beside._asdict()}

@@ -7,7 +7,6 @@ from fractions import Fraction
 from typing import Any
 
 from babel.numbers import get_decimal_symbol
-from flask import current_app, url_for
 from flask_babel import gettext as _
 from flask_babel import lazy_gettext as lazy
 from flask_babel import ngettext
@@ -260,17 +259,13 @@ def majority(rule: Rule) -> str:
     share, criterion = needed_share(rule.criteria[0]), rule.criteria[0]
     if criterion.of != "yes":
         return ""
+    if criterion.count == "heads" and criterion.base == "entitled":
+        return str(_("It passes if %(share)s of all members vote For.", share=share))
     if criterion.count == "heads":
-        whole = _("It passes if %(share)s of all members vote For.", share=share)
-        return str(
-            whole
-            if criterion.base == "entitled"
-            else _("It passes if %(share)s of those who vote say For.", share=share)
-        )
-    whole = _("It passes if %(share)s of all votes are For.", share=share)
-    return str(
-        whole if criterion.base == "entitled" else _("It passes if %(share)s of the votes cast are For.", share=share)
-    )
+        return str(_("It passes if %(share)s of those who vote say For.", share=share))
+    if criterion.base == "entitled":
+        return str(_("It passes if %(share)s of all votes are For.", share=share))
+    return str(_("It passes if %(share)s of the votes cast are For.", share=share))
 
 
 def _took_part(quorum: QuorumResult, noun: str) -> str:
@@ -313,18 +308,6 @@ def fill_words(elector: Elector, ballot: object) -> str:
     """The way to one of several ballots between options."""
     told = _("Change the ballot of %(name)s") if ballot else _("Fill in the ballot of %(name)s")
     return str(told) % {"name": elector.label}
-
-
-def decision_href(number: str) -> str | None:
-    """The page of a decision in the register, where there is one."""
-    known = "overview.decision" in current_app.view_functions
-    return url_for("overview.decision", decision_id=number) if known else None
-
-
-def certificate_href(number: str) -> str | None:
-    """The certificate of a decision as PDF, where there is a register."""
-    known = "overview.certificate_pdf" in current_app.view_functions
-    return url_for("overview.certificate_pdf", decision_id=number) if known else None
 
 
 def closing(instant: datetime) -> Markup:

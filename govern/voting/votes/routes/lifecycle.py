@@ -70,9 +70,10 @@ from govern.voting.votes.rules.access import (
     reads_grounds,
 )
 from govern.voting.votes.rules.decisions import steps_of
+from govern.voting.votes.rules.lifecycle import last_day
 from govern.web import formats
 from govern.web.access import actor, allow
-from govern.web.forms import accepted, attempt, flash_message, submitted
+from govern.web.forms import attempt, flash_message, submitted
 from govern.web.pages import page
 
 # --- What is said of a closing time before it is set.
@@ -88,7 +89,7 @@ class Remark(NamedTuple):
 def remarks(closes_at: datetime, usual_days: int) -> list[Remark]:
     """What a typing slip, or clocks that are put back, would hide in a closing time. ``usual_days``: under the rule."""
     zone = current_user.cluster.zone
-    last = clock.local_day(closes_at - timedelta(microseconds=1), zone)
+    last = last_day(closes_at, zone)
     days, found = (last - clock.today(zone)).days, []
     if days > usual_days:
         title = ngettext(
@@ -361,7 +362,7 @@ def certificate(vote: VoteDetail) -> Response:
         cosignatures=list_cosignatures(found.decision_id) if found else [],
         document=document,
         grounds=list_recused(vote.vote.id) if reads_grounds(actor()) else {},
-        paper_href=labels.certificate_href(document["number"]) if document else None,
+        paper_href=url_for("overview.certificate_pdf", decision_id=document["number"]) if document else None,
         part=other.certificate if other else None,
         **(other.certified(document) if other and document else {}),
         outcome=labels.OUTCOMES.get(vote.decision.outcome if vote.decision else "", ("plain", "", "stamp")),
@@ -398,32 +399,25 @@ def show_recusals(vote: Recusals) -> Response:
     return _page(vote)
 
 
-@bp.post("/<int:vote_id>/recusals/contest", endpoint="contest_recusal")
+@bp.post("/<int:vote_id>/recusals/contest")
 @allow(recusals.may_see_recusals, vote=get_recusals)
 def contest_recusal(vote: Recusals) -> Response | Redirect:
     form = ContestForm()
     code, reason = form.code.data or "", form.reason.data or ""
-    if not form.validate_on_submit() or not accepted(
-        form, lambda: contest(actor(), vote.sheet.vote, code, reason=reason)
-    ):
-        return _page(get_recusals(vote.sheet.vote.id), form)
-    flash_message(_("Your objection is saved. The chair decides before the vote opens."))
-    return redirect(url_for("votes.recusals", vote_id=vote.sheet.vote.id), code=303)
+    done = _("Your objection is saved. The chair decides before the vote opens.")
+    if submitted(form, lambda: contest(actor(), vote.sheet.vote, code, reason=reason), done):
+        return redirect(url_for("votes.recusals", vote_id=vote.sheet.vote.id), code=303)
+    return _page(get_recusals(vote.sheet.vote.id), form)
 
 
-@bp.post("/<int:vote_id>/recusals/ruling", endpoint="rule_recusal")
+@bp.post("/<int:vote_id>/recusals/ruling")
 @allow(recusals.may_see_recusals, vote=get_recusals)
 def rule_recusal(vote: Recusals) -> Response | Redirect:
     form = RulingForm()
-    if not form.validate_on_submit() or not accepted(form, lambda: _rule(vote, form)):
-        return _page(get_recusals(vote.sheet.vote.id), form)
-    flash_message(_("Saved."))
-    return redirect(url_for("votes.recusals", vote_id=vote.sheet.vote.id), code=303)
-
-
-def _rule(vote: Recusals, form: RulingForm) -> None:
-    lifted, reason = form.lifted.data == "lifted", form.reason.data or ""
-    rule_on(actor(), vote.sheet.vote, form.code.data or "", lifted=lifted, reason=reason)
+    code, lifted, reason = form.code.data or "", form.lifted.data == "lifted", form.reason.data or ""
+    if submitted(form, lambda: rule_on(actor(), vote.sheet.vote, code, lifted=lifted, reason=reason), _("Saved.")):
+        return redirect(url_for("votes.recusals", vote_id=vote.sheet.vote.id), code=303)
+    return _page(get_recusals(vote.sheet.vote.id), form)
 
 
 def _page(found: Recusals, tried: FlaskForm | None = None) -> Response:

@@ -19,8 +19,6 @@ from govern.voting.votes.rules.lifecycle import Choice
 from govern.web.access import actor, allow
 from govern.web.pages import page
 
-# --- A result at a glance: its headline, a bar for each majority, and the reader's own vote.
-
 
 class Glance(NamedTuple):
     """What stands at the top of a decision on a motion."""
@@ -60,9 +58,6 @@ def own_vote(elector: Elector | None, choice: Choice | None, ballot: CastBallot 
     return "ok", str(_("%(name)s voted", name=name) if name else _("You voted")), "check"
 
 
-# --- How a result came about: counted again from the ballots whenever somebody asks.
-
-
 @bp.get("/<int:vote_id>/count")
 @allow(may_see, vote=get_vote_detail)
 def count(vote: VoteDetail) -> Response:
@@ -72,7 +67,6 @@ def count(vote: VoteDetail) -> Response:
         "votes/count.html",
         vote=vote,
         outcome=labels.tag_of(vote.vote, again["outcome"]),
-        state=labels.stage_tag(vote),
         same=same,
         steps=steps_of(again),
         method=method_of(again),

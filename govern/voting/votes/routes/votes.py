@@ -26,7 +26,7 @@ from govern.voting.votes.actions.lifecycle import change_profile, prepare_vote, 
 from govern.voting.votes.actions.motions import draft_motion, revise_motion
 from govern.voting.votes.forms import KINDS, MotionForm, ReasonForm, motion_form, subject_data
 from govern.voting.votes.models import Vote
-from govern.voting.votes.queries.lists import VIEWS, VOTE_KEY, VoteFilter, votes_statement
+from govern.voting.votes.queries.lists import VIEWS, VoteFilter, votes_statement
 from govern.voting.votes.queries.motions import (
     FIXED,
     find_proposed,
@@ -44,18 +44,16 @@ from govern.voting.votes.rules.access import may_declare, may_manage, may_manage
 from govern.voting.votes.rules.lifecycle import SubjectDraft, VoteState, state_of
 from govern.web import paging
 from govern.web.access import actor, allow
-from govern.web.forms import attempt, flash_message
+from govern.web.forms import accepted, attempt, flash_message
 from govern.web.pages import page
 from govern.web.sheets import Cell
-
-# --- Lists of votes.
 
 
 @bp.get("/")
 @allow(may_read)
 def index() -> Response:
     chosen = _chosen()
-    statement, backwards = paging.keyset(votes_statement(actor(), chosen), VOTE_KEY)
+    statement, backwards = paging.keyset(votes_statement(actor(), chosen), Vote.id)
     rows = paging.cut(db.session.execute(statement).all(), backwards=backwards, key="key")
     return page(
         "votes/index.html",
@@ -173,7 +171,7 @@ def edit(vote: VoteDetail) -> Response | Redirect:
     stored, announced = _form(vote, _kept(vote)), vote.announced
     form = (_form(vote) if request.method == "POST" else stored).guard(stored)
 
-    def act() -> Vote:
+    def act() -> None:
         motion, free = vote.motion, "text" in form
         revise_motion(
             actor(),
@@ -185,9 +183,8 @@ def edit(vote: VoteDetail) -> Response | Redirect:
         )
         change_profile(actor(), vote.vote, chosen_rule(form.profile.data))
         set_confidential(actor(), vote.vote, confidential=form.confidential.data)
-        return vote.vote
 
-    if form.validate_on_submit() and attempt(form, act):
+    if form.validate_on_submit() and accepted(form, act):
         say_saved(vote, announced=announced)
         return redirect(url_for("votes.show", vote_id=vote.vote.id), code=303)
     return _form_page(form, vote, vote)
@@ -229,14 +226,14 @@ def _kept(vote: VoteDetail, only: str = "") -> dict[str, object]:
     if own:
         title = f"{only} {own[0].title}"
         return {"title": title, "mover": motion.mover, "profile": vote.profile.code, "subjects": subjects}
-    kept = {
+    return {
         "title": motion.title,
         "text": figures.split(motion.text)[0],
         "mover": motion.mover,
         "profile": vote.profile.code,
         "confidential": vote.confidential,
+        "subjects": subjects,
     }
-    return kept | {"subjects": subjects}
 
 
 def _form(source: VoteDetail | None, data: dict[str, object] | None = None) -> MotionForm:

@@ -12,11 +12,9 @@ from govern.voting.votes.rules.lifecycle import VoteState
 
 
 class Nominated(Protocol):
-    """Somebody or something that can be chosen."""
+    """Somebody or something that can be chosen; ``user_id``: the person, where it is one with an account."""
 
-    @property
-    def user_id(self) -> int | None:
-        """The person, where it is one with an account."""
+    user_id: int | None
 
 
 class VoteHead(Protocol):
@@ -204,4 +202,4 @@ def may_see_ballots(actor: Actor, sheet: VoteHead) -> bool:
 
 def sees_reasons(actor: Actor) -> bool:
     """Why a member has no vote may tell of its dues: for staff and auditor; the member reads it on its own ballot."""
-    return actor.is_staff or actor.has(Role.AUDITOR)
+    return keeps_record(actor)

@@ -329,31 +329,19 @@ AWAY = _("Only those who take part in the meeting can vote. If you do, ask the s
 
 
 class Gates(Protocol):
-    """What a statement that casts has read."""
+    """What a statement that casts has read.
 
-    @property
-    def asked_at(self) -> datetime | None:
-        """From when the cluster asks for confirmed interests."""
+    ``asked_at``: from when the cluster asks for confirmed interests; ``confirmed_until``: until when this person's
+    confirmation counts. ``bound``: it also acts for somebody who is recused from the vote; ``away``: the vote is held
+    in a meeting in which it does not take part. ``standing_rank``, ``standing_user``: of the ballot that stands.
+    """
 
-    @property
-    def confirmed_until(self) -> datetime | None:
-        """Until when this person's confirmation counts."""
-
-    @property
-    def bound(self) -> bool:
-        """Whether this person also acts for somebody who is recused from the vote."""
-
-    @property
-    def away(self) -> bool:
-        """Whether the vote is held in a meeting in which this person does not take part."""
-
-    @property
-    def standing_rank(self) -> int | None:
-        """The rank of the ballot that stands."""
-
-    @property
-    def standing_user(self) -> int | None:
-        """Who cast it."""
+    asked_at: datetime | None
+    confirmed_until: datetime | None
+    bound: bool
+    away: bool
+    standing_rank: int | None
+    standing_user: int | None
 
 
 def rank_of(actor: Actor) -> int:
@@ -381,21 +369,9 @@ def check_rank(own: int, standing: int | None, *, same_person: bool) -> None:
     )
 
 
-class Standing(Protocol):
-    """The ballot that stands, if any, and what the rule says of changing it."""
-
-    @property
-    def may_change(self) -> bool:
-        """Whether the rule lets ballots be replaced."""
-
-    @property
-    def standing_rank(self) -> int | None:
-        """The rank it was cast at."""
-
-
-def check_final(paper: Standing) -> None:
+def check_final(standing_rank: int | None, *, may_change: bool) -> None:
     """RuleBrokenError where ballots are final and one was cast; the member's own still replaces its proxy's."""
-    if not paper.may_change and paper.standing_rank not in {None, PROXY}:
+    if not may_change and standing_rank not in {None, PROXY}:
         raise RuleBrokenError(_("You have already voted. The rule of this vote does not allow changes."))
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 from enum import StrEnum
 from typing import Protocol
 
@@ -11,9 +11,8 @@ from govern.kernel.clock import at_local, local_day
 from govern.kernel.errors import InputError, NotAllowedError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 
-# --- The course of a vote from a draft to a decision, and the ballot on its way.
-
 RECEIPT_GROUPS = 4
+TICK = timedelta(microseconds=1)
 
 
 class Choice(StrEnum):
@@ -50,23 +49,12 @@ class Stage(StrEnum):
 
 
 class Dates(Protocol):
-    """The stored acts a vote's state follows from."""
+    """The stored acts a vote's state follows from; ``closes_at``: the first instant that is too late."""
 
-    @property
-    def opens_at(self) -> datetime | None:
-        """When it opened."""
-
-    @property
-    def closes_at(self) -> datetime | None:
-        """The first instant that is too late."""
-
-    @property
-    def withdrawn_at(self) -> datetime | None:
-        """When it was withdrawn."""
-
-    @property
-    def declared_at(self) -> datetime | None:
-        """When its result was declared."""
+    opens_at: datetime | None
+    closes_at: datetime | None
+    withdrawn_at: datetime | None
+    declared_at: datetime | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,20 +86,17 @@ def state_of(vote: Dates, now: datetime) -> VoteState:
     return VoteState.OPEN if now < vote.closes_at else VoteState.CLOSED
 
 
+def last_day(closes_at: datetime, zone: str) -> date:
+    """The last day before the first instant that is too late: 24:00 belongs to the day that ends."""
+    return local_day(closes_at - TICK, zone)
+
+
 class Life(Dates, Protocol):
-    """All stored acts of a vote."""
+    """All stored acts of a vote; ``tallied_at``: when the count of the closed vote was recorded."""
 
-    @property
-    def announced_at(self) -> datetime | None:
-        """When notice was given and the discussion began."""
-
-    @property
-    def tallied_at(self) -> datetime | None:
-        """When the count of the closed vote was recorded."""
-
-    @property
-    def annulled_at(self) -> datetime | None:
-        """When its declared result was annulled."""
+    announced_at: datetime | None
+    tallied_at: datetime | None
+    annulled_at: datetime | None
 
 
 def stage_of(vote: Life, now: datetime, contest_days: int = 0) -> Stage:
@@ -265,7 +250,6 @@ def check_confidential(subjects: Sequence[SubjectDraft]) -> None:
 
 MORNING = time(9)
 FRESH = timedelta(days=1)
-TICK = timedelta(microseconds=1)
 
 
 class ReminderStage(StrEnum):
@@ -288,7 +272,7 @@ def due_stage(opens_at: datetime, closes_at: datetime, now: datetime, zone: str)
     """
     if not opens_at <= now < closes_at:
         return None
-    closing_day = local_day(closes_at - TICK, zone)
+    closing_day = last_day(closes_at, zone)
     for stage, days in BEFORE:
         moment = at_local(closing_day - timedelta(days=days), MORNING, zone)
         if opens_at < moment <= now:

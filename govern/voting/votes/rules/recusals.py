@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from fractions import Fraction
 from typing import Protocol
 
-from govern.kernel.actor import Actor, Role
+from govern.kernel.actor import VOTING_ROLES, Actor
 from govern.kernel.errors import InputError, RuleBrokenError
 from govern.kernel.messages import gettext as _
 from govern.people.interests.rules import Counterparty, InterestKind
@@ -227,7 +227,7 @@ def may_see_recusals(actor: Actor, found: Found) -> bool:
 
 def may_contest(actor: Actor, head: VoteHead, proposal: ProposedRecusal) -> bool:
     """Who votes for the elector, until the vote opens and once."""
-    votes = actor.has(Role.DELEGATE, Role.ALTERNATE, Role.SEAT, Role.CHAIR)
+    votes = actor.has(*VOTING_ROLES)
     return votes and proposal.is_of(actor) and head.state is VoteState.PREPARED and not proposal.contested
 
 

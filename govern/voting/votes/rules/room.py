@@ -20,7 +20,6 @@ LATEST = timedelta(hours=3)
 """Nobody casts a ballot so long after the opening, even when the chair forgot to close."""
 WAY_OUT = _("It cannot be decided today. Give notice of it under Voting, or put it on the next agenda.")
 ON_PHONES = _("This vote is secret. Everybody votes on a phone.")
-TICK = timedelta(microseconds=1)
 
 
 @dataclass(frozen=True, slots=True)
