@@ -29,8 +29,10 @@ from govern.services.attachments.actions import Upload, add_papers
 from govern.services.attachments.queries import find_place, papers_of
 from govern.services.cluster.queries import get_cluster
 from govern.services.notifications.models import Mail
+from govern.tasks.queries import get_task
 from govern.voting.votes.actions.declaring import declare
-from govern.voting.votes.actions.lifecycle import announce_vote, open_vote, withdraw_vote
+from govern.voting.votes.actions.lifecycle import announce_vote, open_vote, set_confidential, withdraw_vote
+from govern.voting.votes.queries.votes import get_vote
 from tests.support.meetings import START, found, hold, minute, plan, pressed, vote_on
 from tests.support.pages import figures, flashed, has, leads_to, refusal, to_do
 
@@ -355,3 +357,20 @@ def test_a_line_in_other_words_keeps_its_vote_and_a_doubt_is_said(house, lines, 
     attach_vote(house["staff"], list_items(meeting.id)[0], vote.id)
     assert len(write_agenda(house["staff"], meeting, [ItemText(*line) for line in lines])) == said
     assert [list_votes(item) == [vote] for item in list_items(meeting.id)] == holds
+
+
+def test_a_vote_that_is_closed_on_the_next_agenda_takes_the_title_off_the_earlier_tasks(house, sign_in):
+    """The earlier item is closed with it, and the owner of its task does not belong to the board."""
+    with clock.frozen_at(AFTER):
+        meeting, vote = hold(house).id, vote_on(house, opened=False).id
+        first = list_items(meeting)[0]
+        attach_vote(house["staff"], first, vote)
+        note_outcome(house["staff"], first, Outcome.NOT_REACHED)
+        due, title = date(2027, 1, 15), first.title
+        task = assign_task(house["staff"], first, title="Ask the price", due_on=due, member_id=house.members["M03"]).id
+        db.session.commit()
+        staff = sign_in("petra")
+        pressed(staff, staff.get(f"/meetings/new?after={meeting}").text, "Plan a meeting")
+        assert title in get_task(task).source_label
+        set_confidential(house["staff"], get_vote(vote), confidential=True)
+        assert title not in get_task(task).source_label

@@ -9,7 +9,7 @@ from sqlalchemy import ColumnElement, Row, and_, func, or_, select
 from govern.database import fetch
 from govern.extensions import db
 from govern.kernel.actor import Actor
-from govern.meetings.models import AgendaItem, Demand, Meeting, Proposal
+from govern.meetings.models import AgendaItem, Demand, ItemVote, Meeting, Proposal
 from govern.meetings.queries.lists import readable_items
 from govern.meetings.queries.meetings import SOURCE, get_item, guarded_tasks
 from govern.meetings.queries.votes import day_of_meeting, list_votes, select_votes
@@ -23,6 +23,7 @@ from govern.services.notifications.actions.queue import day_text
 from govern.tasks.models import Task
 from govern.tasks.queries import came_from, list_marked, list_readable
 from govern.tasks.rules import TaskState
+from govern.voting.votes.models import Vote
 from govern.voting.votes.queries.access import barred_for
 from govern.voting.votes.queries.lists import in_state
 from govern.voting.votes.queries.votes import is_to_repeat, lock_vote
@@ -53,8 +54,9 @@ def first_items(last: Meeting) -> list[ItemText]:
 
 
 def is_confidential(item: AgendaItem) -> bool:
-    """Whether the item stays with the body, by itself or by one of its votes."""
-    return item.confidential or any(vote.confidential for vote in list_votes(item))
+    """Whether the item stays with the body, by itself or by one of its votes, even one that has moved on."""
+    closed = select(ItemVote.vote_id).join(Vote, Vote.id == ItemVote.vote_id).where(Vote.confidential)
+    return item.confidential or db.session.scalar(closed.where(ItemVote.item_id == item.id).limit(1)) is not None
 
 
 def approval_title(meeting: Meeting) -> str:
