@@ -213,3 +213,14 @@ def test_somebody_named_is_appointed_alone_or_taken_off_on_the_page_of_the_membe
     assert "Eva Lind" not in keys()
     assert client.post(f"/members/contacts/{keys()['Rui Costa']}/remove").status_code == 303
     assert "Rui Costa" not in keys()
+
+
+def test_somebody_named_who_replaces_the_delegate_is_a_contact_no_more(client):
+    written(client)
+    member = db.session.scalar(select(Member).where(Member.name == "Hotel Miramar"))
+    key, before = member.id, factories.delegate(member, "Ivo Brandt")
+    post = db.session.scalar(select(Appointment.id).filter_by(user_id=before.id))
+    sent = {"email": "eva@miramar.example", "name": "Eva Lind", "document": "Letter", "valid_from": "2026-11-20"}
+    assert "Eva Lind" in keys()
+    assert client.post(f"/members/{key}/representatives/{post}/replace", data=sent).status_code == 303
+    assert "Eva Lind" not in keys()

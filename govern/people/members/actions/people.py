@@ -37,7 +37,6 @@ def appoint_representative(  # noqa: PLR0913 - the fields of an appointment
     already, without a document, or when somebody appoints himself to a vote.
     """
     appointment = _appoint(actor, member, user, role, (valid_from, valid_to), document=document, rank=rank)
-    settle_contact(member.id, user)
     if by_mail:
         ask_or_tell(actor, user, appointment)
     elif appointment.awaits is Awaits.PERSON:
@@ -64,6 +63,7 @@ def _appoint(  # noqa: PLR0913 - the fields of an appointment
     if not document.strip():
         raise RuleBrokenError(_("Name the document that appoints this person."))
     check_mandate(user, role, member.id, days)
+    settle_contact(member.id, user)
     return appoint(
         actor,
         user,
